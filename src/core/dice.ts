@@ -26,8 +26,8 @@ export function openDice(seed: number, node: number, tick: number, purpose: stri
   const next = (): number => {
     const result = scramble(s0)
     s1 ^= s0
-    s0 = rotate(s0, 26) ^ s1 ^ (s1 << 9)
-    s1 = rotate(s1, 13)
+    s0 = ((s0 << 26) | (s0 >>> 6)) ^ s1 ^ (s1 << 9)
+    s1 = (s1 << 13) | (s1 >>> 19)
     return result
   }
   return { next, below: (count) => below(next, count) }
@@ -105,11 +105,8 @@ function keyOf(seed: number, node: number, tick: number, purpose: string, salt: 
 
 /** The number that the generator says when its state begins with this one. */
 function scramble(s0: number): number {
-  return Math.imul(rotate(Math.imul(s0, 0x9e3779bb), 5), 5) >>> 0
-}
-
-function rotate(x: number, bits: number): number {
-  return (x << bits) | (x >>> (32 - bits))
+  const product = Math.imul(s0, 0x9e3779bb)
+  return Math.imul((product << 5) | (product >>> 27), 5) >>> 0
 }
 
 function mix(hash: number, value: number): number {

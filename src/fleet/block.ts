@@ -20,12 +20,16 @@ const NO_LIST = -1
 /** Packs messages that were posted in a window. */
 export function packBlock(window: number, messages: readonly Message[]): Block {
   let length = 1 + HEAD * messages.length
-  for (const { body } of messages) if (body instanceof Float64Array) length += body.length
+  for (let i = 0; i < messages.length; i++) {
+    const { body } = messages[i] as Message
+    if (body instanceof Float64Array) length += body.length
+  }
   const row = new Float64Array(length)
   row[0] = window
   const bodies: unknown[] = []
   let at = 1
-  for (const { from, to, seq, kind, body, bytes, transport, sentTick, dueTick } of messages) {
+  for (let i = 0; i < messages.length; i++) {
+    const { from, to, seq, kind, body, bytes, transport, sentTick, dueTick } = messages[i] as Message
     const isList = body instanceof Float64Array
     row[at] = from
     row[at + 1] = to
@@ -64,8 +68,7 @@ export function unpackBlock(block: Block): Message[] {
       to: row[at + 1] as number,
       seq: row[at + 2] as number,
       kind: row[at + 3] as number,
-      // A copy, because a checkpoint would take the whole block along with a part of it.
-      body: length === NO_LIST ? bodies[beside++] : row.slice(list, list + length),
+      body: length === NO_LIST ? bodies[beside++] : listIn(row, list, length),
       bytes: row[at + 4] as number,
       transport: row[at + 5] === 1 ? 'stream' : 'datagram',
       sentTick: row[at + 6] as number,
@@ -76,7 +79,11 @@ export function unpackBlock(block: Block): Message[] {
   return messages
 }
 
-/** The row of a block, which may be handed over instead of copied. */
-export function rowOf(block: Block): Float64Array<ArrayBuffer> {
+/** A checkpoint takes the whole row along with a part of it: so a list is copied, unless it is alone there. */
+function listIn(row: Float64Array, at: number, length: number): Float64Array {
+  return row.length === 1 + HEAD + length ? row.subarray(at) : row.slice(at, at + length)
+}
+
+function rowOf(block: Block): Float64Array<ArrayBuffer> {
   return 'row' in block ? block.row : block
 }

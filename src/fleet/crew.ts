@@ -43,10 +43,12 @@ export function createCrew({ scenario, shards, script, placement, remember, cras
   const nameOf = (shard: number): string => shardName(shard, scenario.nodes, shards)
   let atOnce = Number.POSITIVE_INFINITY
 
-  const hear = (shard: number, data: FromShard, ports: readonly MessagePort[]): void => {
+  const hear = (shard: number, event: MessageEvent<FromShard>): void => {
+    const { data } = event
     if (data instanceof Uint32Array)
       answers.report(data).forEach((call, i) => {
-        workers.connect(shard, call.shard, ports[i] as MessagePort)
+        // A browser makes the list of ports when it is asked for it, and most reports bring none.
+        workers.connect(shard, call.shard, event.ports[i] as MessagePort)
       })
     else if (data.type === 'rejected') lifecycle.lose(shard, data.message)
     else if (data.type === 'snapshots') answers.copy(data.hosts)

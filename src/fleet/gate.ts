@@ -34,9 +34,11 @@ export function createGate<Block>(): Gate<Block> {
     const { expect, window, run } = waiting
     const due: Block[] = []
     const later: Arrived<Block>[] = []
-    for (const one of arrived)
+    for (let i = 0; i < arrived.length; i++) {
+      const one = arrived[i] as Arrived<Block>
       if (one.window < window) due.push(one.block)
       else later.push(one)
+    }
     if (handed + due.length < expect) return
     arrived = later
     handed += due.length

@@ -36,7 +36,7 @@ export interface Host {
   bodies(): readonly unknown[]
   /** What the process would leave behind if it ended now; not a copy. */
   memory(): NodeState | null
-  /** A copy of all that the node is, for a checkpoint. */
+  /** All that the node is, for a checkpoint; to be copied or posted before the node goes on. */
   snapshot(): HostSnapshot
   restore(snapshot: HostSnapshot): void
 }
@@ -75,17 +75,16 @@ export interface HostOptions {
 export function createHost(options: HostOptions): Host {
   const { scenario, faults, protocol, node, records } = options
   const { nodes } = scenario
-  let plan = nodePlanOf(planOf(scenario, faults), node)
-  const world = createWorld(scenario, node, () => plan)
+  const world = createWorld(scenario, node, nodePlanOf(planOf(scenario, faults), node))
   const { env, setTick, setSeeds, pose } = world
   const record = options.record ?? (records ? createNodeRecord(node, nodes) : null)
-  const outbox = createOutbox({ protocol, node, nodes, network: () => plan.network, record })
+  const outbox = createOutbox({ protocol, node, nodes, world, record })
   let inbox = createInbox()
   let process: Process | null = null
 
   /** Puts a process into the world as it stands. */
   const host = (state: NodeState): Process => {
-    process = createProcess({ protocol, node, world, plan: () => plan, inbox, outbox, record }, state)
+    process = createProcess({ protocol, node, world, inbox, outbox, record }, state)
     return process
   }
   const running = (): Process => {
@@ -99,7 +98,7 @@ export function createHost(options: HostOptions): Host {
     start({ tick, firstSeq, through, guise }, memory) {
       outbox.restart(firstSeq)
       if (guise && protocol.names?.(scenario.params)) pose(guise)
-      setSeeds(through === undefined ? plan.seeds : [through])
+      setSeeds(through === undefined ? world.plan.seeds : [through])
       // A node that starts on its phase begins its first round at once.
       setTick(tick, tick)
       const state = memory === null ? protocol.start(env) : resumeFrom(protocol, structuredClone(memory), env)
@@ -109,11 +108,12 @@ export function createHost(options: HostOptions): Host {
       const { state, run } = running()
       run(window, opening)
       const { wakeTick, sendTick, quitTick = NEVER } = state
-      return { node, ...outbox.take(), wakeTick, sendTick, quitTick, words: record?.take() ?? NO_WORDS }
+      const { messages, posted } = outbox.take()
+      return { node, messages, posted, wakeTick, sendTick, quitTick, words: record?.take() ?? NO_WORDS }
     },
     elapse: (tick) => running().elapse(tick),
     follow(next) {
-      plan = nodePlanOf(planOf(next, faults), node)
+      world.plan = nodePlanOf(planOf(next, faults), node)
     },
     members: () => protocol.members(running().state, env),
     glance: (member) => glanceAt(protocol, running().state, member, env),
@@ -122,14 +122,14 @@ export function createHost(options: HostOptions): Host {
     snapshot() {
       const { state } = running()
       const { nextSeq } = outbox
-      return structuredClone({
+      return {
         tick: env.tick,
         state,
         inbox: inbox.all(),
         nextSeq,
         seeds: env.seeds,
         guise: { name: env.self, address: env.postedAt },
-      })
+      }
     },
     restore(snapshot) {
       const { tick, state, inbox: held, nextSeq, seeds, guise } = structuredClone(snapshot)

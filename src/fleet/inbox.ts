@@ -25,8 +25,7 @@ export function createInbox(messages: readonly Message[] = []): Inbox {
       return held[0]?.dueTick ?? Number.POSITIVE_INFINITY
     },
     put(message) {
-      held.push(message)
-      isSorted = false
+      isSorted = held.push(message) === 1
     },
     sort() {
       if (!isSorted) held.sort(byDueTick)

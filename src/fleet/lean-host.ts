@@ -76,15 +76,14 @@ export function createLeanHost({
   let { plan } = options
   const { scenario } = plan
   // Their clocks are right, and one network judges their messages: what is in store for one of them is so for all.
-  let common = nodePlanOf(plan, 0)
-  const world = createWorld(scenario, 0, () => common)
+  const world = createWorld(scenario, 0, nodePlanOf(plan, 0))
   const env = Object.assign(world.env, { copyOf: createCopies() })
   /** Who is at work. */
   let record: NodeRecord | null = null
   const dispatch = createDispatch({
     protocol,
     nodes: scenario.nodes,
-    network: () => common.network,
+    world,
     put(message, lost, isGarbled) {
       record?.sent(message, isGarbled)
       overhear?.(message, lost >= 0)
@@ -159,7 +158,7 @@ export function createLeanHost({
     },
     follow(next) {
       plan = next
-      common = nodePlanOf(next, 0)
+      world.plan = nodePlanOf(next, 0)
     },
   }
 }

@@ -109,7 +109,7 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
     },
     checkpoint: () => ({
       conductor: conductor.snapshot(),
-      hosts: shard.hosts.map((host) => host?.snapshot() ?? null),
+      hosts: shard.hosts.map((host) => host && structuredClone(host.snapshot())),
       memories: [...memories],
     }),
     follow(next) {

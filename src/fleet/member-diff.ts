@@ -22,49 +22,68 @@ export function createMemberDiff(nodes: number): MemberDiff {
   const beliefs = new Uint8Array(nodes).fill(UNKNOWN)
   const notes: Int32Array[] = []
 
-  const compareNotes = (note: number, values: Int32Array, words: Uint32Array, start: number): number => {
-    notes[note] ??= new Int32Array(nodes)
-    const known = notes[note]
-    let at = start
-    for (let subject = 0; subject < nodes; subject++) {
-      const value = values[subject] as number
-      if (value === known[subject]) continue
-      known[subject] = value
-      words[at++] = NOTE | (subject << NODE_BIT) | (note << DETAIL_BIT)
-      words[at++] = value
-    }
-    return at
-  }
-
   return {
     mostWords: (members) => nodes * (LEARN_AND_JUDGE_WORDS + NOTE_WORDS * (members.notes?.length ?? 0)),
 
-    // Each worker has to translate and optimise this loop for itself, and it is run after each step of each node: hence no
-    // function is called for an event. What a word gets is cut to its 32 bits.
     compare(members, words, start) {
-      const { stamps: stampsNow, beliefs: beliefsNow } = members
-      let at = start
-      for (let subject = 0; subject < nodes; subject++) {
-        const stamp = stampsNow[subject] as number
-        if (stamp !== stamps[subject]) {
-          stamps[subject] = stamp
-          if (stamp !== ABSENT) {
-            words[at++] = LEARN | (subject << NODE_BIT)
-            words[at++] = stamp
-            words[at++] = Math.floor(stamp / TWO_32)
-          }
-        }
-        const belief = beliefsNow[subject] as number
-        if (belief !== beliefs[subject]) {
-          const change = (beliefs[subject] as number) | (belief << 4)
-          words[at++] = JUDGE | (subject << NODE_BIT) | (change << DETAIL_BIT)
-          beliefs[subject] = belief
-        }
+      let at = compareLists(stamps, beliefs, members, words, start)
+      for (let note = 0; members.notes && note < members.notes.length; note++) {
+        const known = notes[note] ?? new Int32Array(nodes)
+        notes[note] = known
+        at = compareNotes(note, known, members.notes[note] as Int32Array, words, at)
       }
-      members.notes?.forEach((values, note) => {
-        at = compareNotes(note, values, words, at)
-      })
       return at
     },
   }
+}
+
+/**
+ * Each worker has to translate and optimise this loop for itself, and it is run after each step of each node: hence no
+ * function is called for an event. What a word gets is cut to its 32 bits.
+ */
+function compareLists(
+  stamps: Float64Array,
+  beliefs: Uint8Array,
+  members: Members,
+  words: Uint32Array,
+  start: number,
+): number {
+  const { stamps: stampsNow, beliefs: beliefsNow } = members
+  let at = start
+  for (let subject = 0, nodes = stamps.length; subject < nodes; subject++) {
+    const stamp = stampsNow[subject] as number
+    if (stamp !== stamps[subject]) {
+      stamps[subject] = stamp
+      if (stamp !== ABSENT) {
+        words[at++] = LEARN | (subject << NODE_BIT)
+        words[at++] = stamp
+        words[at++] = Math.floor(stamp / TWO_32)
+      }
+    }
+    const belief = beliefsNow[subject] as number
+    const before = beliefs[subject] as number
+    if (belief !== before) {
+      words[at++] = JUDGE | (subject << NODE_BIT) | ((before | (belief << 4)) << DETAIL_BIT)
+      beliefs[subject] = belief
+    }
+  }
+  return at
+}
+
+function compareNotes(
+  note: number,
+  known: Int32Array,
+  values: Int32Array,
+  words: Uint32Array,
+  start: number,
+): number {
+  let at = start
+  for (let subject = 0; subject < known.length; subject++) {
+    const value = values[subject] as number
+    if (value === known[subject]) continue
+    known[subject] = value
+    words[at++] = NOTE | (subject << NODE_BIT) | (note << DETAIL_BIT)
+    words[at++] = value
+  }
+  return at
 }

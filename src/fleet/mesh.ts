@@ -4,9 +4,9 @@ import type { Scenario } from '../core/scenario.ts'
 import { type Checkpoint, hostsOf } from './checkpoint.ts'
 import { type CrewOptions, createCrew } from './crew.ts'
 import type { HostSnapshot } from './host.ts'
-import { createPlacement, type Placement } from './placement.ts'
-import type { Account, TickWindow } from './tick-window.ts'
-import { type Holding, packWork, type Work } from './work-order.ts'
+import { createPlacement } from './placement.ts'
+import type { Account, Start, TickWindow } from './tick-window.ts'
+import { packWork, type Work } from './work-order.ts'
 
 export interface Mesh {
   /**
@@ -40,6 +40,10 @@ export function createMesh(options: MeshOptions): Mesh {
   }
   const { workers, answers, lifecycle, ask, setPace } = createCrew({ ...options, placement, remember })
 
+  const withMemory = (start: Start) => ({
+    start,
+    memory: start.memory ? (memories[start.node] ?? null) : null,
+  })
   /** Sees to it that these nodes find a worker. */
   const house = (nodes: Iterable<number>): void => {
     for (const node of nodes) {
@@ -61,16 +65,23 @@ export function createMesh(options: MeshOptions): Mesh {
       workers.tellAll({ type: 'follow', scenario })
     },
 
-    async settle(tickWindow, calmly) {
-      const { downs, starts, opens } = tickWindow
+    async settle({ from, until, downs, starts, opens }, calmly) {
       setPace(calmly)
       if (downs.length > 0) await lifecycle.end(downs)
       house(starts.map(({ node }) => node))
       window++
-      const work = sortWork(tickWindow, placement, memories)
-      await ask(work.keys(), (shard) => {
-        const own = work.get(shard)
-        if (own) workers.tell(shard, packWork({ window, expect: answers.posted(shard), ...own }))
+      const starting = placement.sort(starts, ({ node }) => node)
+      const opening = placement.sort(opens, ({ node }) => node)
+      const workOf = (shard: number): Work => ({
+        window,
+        expect: answers.posted(shard),
+        from,
+        until,
+        opens: opening.get(shard) ?? [],
+        starts: starting.get(shard)?.map(withMemory) ?? [],
+      })
+      await ask(new Set([...starting.keys(), ...opening.keys()]), (shard) => {
+        workers.tell(shard, packWork(workOf(shard)))
       })
       const accounts = answers.takeAccounts()
       const leavers = opens.filter(({ leaves }) => leaves)
@@ -101,24 +112,4 @@ export function createMesh(options: MeshOptions): Mesh {
       )
     },
   }
-}
-
-/** What each shard has to do in a window; those that have nothing to do are left out. */
-function sortWork(
-  { from, until, starts, opens }: TickWindow,
-  placement: Placement,
-  memories: readonly (NodeState | null)[],
-): ReadonlyMap<number, Omit<Work, keyof Holding>> {
-  const starting = placement.sort(starts, ({ node }) => node)
-  const opening = placement.sort(opens, ({ node }) => node)
-  const workOf = (shard: number): Omit<Work, keyof Holding> => ({
-    from,
-    until,
-    opens: opening.get(shard) ?? [],
-    starts: (starting.get(shard) ?? []).map((start) => ({
-      start,
-      memory: start.memory ? (memories[start.node] ?? null) : null,
-    })),
-  })
-  return new Map([...new Set([...starting.keys(), ...opening.keys()])].map((shard) => [shard, workOf(shard)]))
 }

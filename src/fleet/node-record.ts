@@ -34,14 +34,18 @@ export interface NodeRecord {
   restart(members: Members): void
 }
 
+const TICK_HEAD = headWord(TICK, 0, 0)
+
 /** The record of one node, of whom nothing is known. */
 export function createNodeRecord(node: number, nodes: number): NodeRecord {
   const writer = createEventWriter()
   let diff = createMemberDiff(nodes)
   let writtenTick = -1
+  const deliverHead = headWord(DELIVER, node, 0)
+  const wakeHead = headWord(WAKE, node, 0)
 
   const openTick = (tick: number): void => {
-    if (writtenTick !== tick) writer.write2(headWord(TICK, 0, 0), tick)
+    if (writtenTick !== tick) writer.write2(TICK_HEAD, tick)
     writtenTick = tick
   }
   const compare = (members: Members): void =>
@@ -55,12 +59,12 @@ export function createNodeRecord(node: number, nodes: number): NodeRecord {
     },
     read(tick, { from, seq }, members) {
       openTick(tick)
-      writer.write3(headWord(DELIVER, node, 0), from, seq)
+      writer.write3(deliverHead, from, seq)
       compare(members)
     },
     woke(tick, members) {
       openTick(tick)
-      writer.write1(headWord(WAKE, node, 0))
+      writer.write1(wakeHead)
       compare(members)
     },
     left: () => writer.write1(headWord(DOWN, node, LEFT)),

@@ -23,20 +23,26 @@ const HEAD = 6
 /** Packs what the nodes of a shard report, and whom the shard called. */
 export function packReports(accounts: readonly Account[], calls: readonly Call[]): Uint32Array<ArrayBuffer> {
   let length = 1 + calls.length
-  for (const { posted, words } of accounts) length += HEAD + posted.length + words.length
+  for (let i = 0; i < accounts.length; i++) {
+    const { posted, words } = accounts[i] as Account
+    length += HEAD + posted.length + words.length
+  }
   const parcel = new Uint32Array(length)
   let at = 0
   parcel[at++] = calls.length
-  for (const { shard, isFirst } of calls) parcel[at++] = 2 * shard + (isFirst ? 1 : 0)
-  for (const { node, wakeTick, sendTick, quitTick, posted, words } of accounts) {
+  for (let i = 0; i < calls.length; i++) {
+    const { shard, isFirst } = calls[i] as Call
+    parcel[at++] = 2 * shard + (isFirst ? 1 : 0)
+  }
+  for (let i = 0; i < accounts.length; i++) {
+    const { node, wakeTick, sendTick, quitTick, posted, words } = accounts[i] as Account
     parcel[at++] = node
     parcel[at++] = wakeTick
     parcel[at++] = sendTick
     parcel[at++] = quitTick
     parcel[at++] = posted.length
     parcel[at++] = words.length
-    parcel.set(posted, at)
-    at += posted.length
+    for (let j = 0; j < posted.length; j++) parcel[at++] = posted[j] as number
     parcel.set(words, at)
     at += words.length
   }
@@ -47,21 +53,21 @@ export function packReports(accounts: readonly Account[], calls: readonly Call[]
 export function unpackReports(parcel: Uint32Array): { accounts: Account[]; calls: Call[] } {
   const calls: Call[] = []
   const accounts: Account[] = []
-  let at = 1 + (parcel[0] as number)
-  for (const call of parcel.subarray(1, at)) calls.push({ shard: call >>> 1, isFirst: (call & 1) === 1 })
+  const read = (at: number): number => parcel[at] as number
+  let at = 1 + read(0)
+  for (let i = 1; i < at; i++) calls.push({ shard: read(i) >>> 1, isFirst: (read(i) & 1) === 1 })
   while (at < parcel.length) {
-    const head = parcel.subarray(at, at + HEAD)
-    const [node = 0, wakeTick = 0, sendTick = 0, quitTick = 0, posted = 0, words = 0] = head
-    const wordsAt = at + HEAD + posted
+    const wordsAt = at + HEAD + read(at + 4)
+    const end = wordsAt + read(at + 5)
     accounts.push({
-      node,
-      wakeTick,
-      sendTick,
-      quitTick,
+      node: read(at),
+      wakeTick: read(at + 1),
+      sendTick: read(at + 2),
+      quitTick: read(at + 3),
       posted: parcel.subarray(at + HEAD, wordsAt),
-      words: parcel.subarray(wordsAt, wordsAt + words),
+      words: parcel.subarray(wordsAt, end),
     })
-    at = wordsAt + words
+    at = end
   }
   return { accounts, calls }
 }

@@ -1,4 +1,4 @@
-import { type Block, rowOf, windowOf } from './block.ts'
+import { type Block, windowOf } from './block.ts'
 import { ALL_CAME, createLastWords } from './last-words.ts'
 import type { FromPeer } from './wire.ts'
 
@@ -36,13 +36,13 @@ export function createPeers(arrived: (window: number, block: Block) => void): Pe
     post(peer, block) {
       const known = ports.get(peer)
       if (known) {
-        known.postMessage(block, [rowOf(block).buffer])
+        known.postMessage(block)
         return null
       }
       const { port1, port2 } = new MessageChannel()
       listen(peer, port1)
       ports.set(peer, port1)
-      port1.postMessage(block, [rowOf(block).buffer])
+      port1.postMessage(block)
       return port2
     },
     hangUp(peer) {

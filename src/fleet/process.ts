@@ -1,4 +1,3 @@
-import type { NodePlan } from '../core/node-plan.ts'
 import type { NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { garbleStamp } from './garble.ts'
 import type { Inbox } from './inbox.ts'
@@ -23,8 +22,6 @@ export interface ProcessParts {
   readonly protocol: Protocol<any, any>
   readonly node: number
   readonly world: World
-  /** What the scenario schedules for the node, as it stands now. */
-  plan(): NodePlan
   readonly inbox: Inbox
   readonly outbox: Outbox
   readonly record: NodeRecord | null
@@ -32,15 +29,17 @@ export interface ProcessParts {
 
 /** A process that stands at the world's tick. */
 export function createProcess(parts: ProcessParts, state: NodeState): Process {
-  const { protocol, node, plan, inbox, outbox, record } = parts
-  const { env, setTick, setSeeds } = parts.world
+  const { protocol, node, world, inbox, outbox, record } = parts
+  const { env, setTick, setSeeds } = world
   /** Ticks before this one are over: whoever reports of them now reports too late. */
   let openTick = env.tick
   /** The last tick in which an operator said something. */
   let toldTick = -1
+  /** When something next begins or ceases to be wrong with its clock. */
+  let turnTick = 0
 
   const post = (outgoing: readonly Outgoing[]): void => {
-    for (const item of outgoing) outbox.post(item, env.tick)
+    for (let i = 0; i < outgoing.length; i++) outbox.post(outgoing[i] as Outgoing, env.tick)
   }
   /** Reads what is due; `late` says that it may have been due before, because the node could not read it then. */
   const readDue = (tick: number, late: boolean): void => {
@@ -82,13 +81,13 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     return protocol.onJoin?.(state, through, env) ?? []
   }
   const nextTick = (): number => {
-    const { clock, stride } = plan()
-    const tick = Math.min(state.wakeTick, inbox.dueTick, clock.nextTurn(env.tick))
+    const { stride } = world.plan
+    const tick = Math.min(state.wakeTick, inbox.dueTick, turnTick)
     return stride === null ? tick : stride(tick)
   }
   const elapse = (tick: number): void => {
     if (!protocol.elapse) return
-    const { stride } = plan()
+    const { stride } = world.plan
     let last = tick
     while (stride && last > env.tick && stride(last) !== last) last--
     if (last <= env.tick) return
@@ -97,8 +96,9 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
   }
   const runTick = (tick: number, goesOn: boolean): void => {
     if (tick < openTick) throw new Error(`node ${node} is at tick ${openTick} and cannot go back to ${tick}`)
-    const { clock, stride } = plan()
-    const turns = clock.nextTurn(env.tick) <= tick
+    const { clock, stride } = world.plan
+    const turns = turnTick <= tick
+    if (turns) turnTick = clock.nextTurn(tick)
     if (!goesOn) elapse(tick - 1)
     setTick(tick, tick + 1)
     // Who goes on after a pause has overdue timers, and they come before what has waited in the port.
@@ -122,7 +122,8 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     elapse,
     begin: () => record?.began(env.tick, protocol.members(state, env)),
     run({ from, until }, { thawed, frozen, leaves, joins, removes, edits }) {
-      for (const change of edits ?? []) edit(change)
+      turnTick = world.plan.clock.nextTurn(env.tick)
+      edits?.forEach(edit)
       inbox.sort()
       if (leaves) leave(from)
       else if (joins !== undefined) obey(from, () => join(joins))

@@ -7,7 +7,7 @@ import { createPeers } from './peers.ts'
 import { createShard, type Shard, type ShardRegistry } from './shard.ts'
 import { workInShard } from './shard-work.ts'
 import type { FromShard, Thread, ToShard } from './wire.ts'
-import { unpackWork, type Work } from './work-order.ts'
+import { type Holding, unpackWork, type Work } from './work-order.ts'
 
 /** Begins to listen to the conductor; what the nodes live by may have to be fetched first. */
 export function runShard(
@@ -22,10 +22,10 @@ export function runShard(
   const tell = (message: FromShard, transfer: Transferable[] = []): void =>
     thread.postMessage(message, transfer)
   /** Goes on when all that was posted before a window has come, and is with those that still run. */
-  const whenHolding = ({ expect, window }: { expect: number; window: number }, goOn: () => void): void =>
-    gate.whenHolding(expect, window, (blocks) => {
-      for (const block of blocks) unpackBlock(block).forEach(shard.receive)
-      goOn()
+  const whenHolding = <Order extends Holding>(order: Order, goOn: (order: Order) => void): void =>
+    gate.whenHolding(order.expect, order.window, (blocks) => {
+      for (let i = 0; i < blocks.length; i++) unpackBlock(blocks[i] as Block).forEach(shard.receive)
+      goOn(order)
     })
   /** What the conductor says meanwhile waits. */
   const beginLater = (scenario: Scenario, coming: Promise<ShardRegistry>): void => {
@@ -40,13 +40,12 @@ export function runShard(
       .catch((error: unknown) => tell({ type: 'rejected', message: String(error) }))
   }
 
-  const work = (what: Work): void =>
-    whenHolding(what, () => workInShard({ shard, peers, homeOf, tell }, what))
+  const work = (what: Work): void => workInShard({ shard, peers, homeOf, tell }, what)
 
   const obey = (event: MessageEvent<ToShard>): void => {
     const { data } = event
     if (!('type' in data)) {
-      work(unpackWork(data))
+      whenHolding(unpackWork(data), work)
       return
     }
     switch (data.type) {
@@ -59,7 +58,7 @@ export function runShard(
         break
       }
       case 'open':
-        work(data)
+        whenHolding(data, work)
         break
       case 'dialled':
         peers.accept(data.peer, event.ports[0] as MessagePort)

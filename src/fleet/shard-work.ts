@@ -4,6 +4,7 @@ import type { Report } from './host.ts'
 import { type Call, packReports } from './parcel.ts'
 import type { Peers } from './peers.ts'
 import type { Shard } from './shard.ts'
+import type { Opening } from './tick-window.ts'
 import type { FromShard } from './wire.ts'
 import type { Work } from './work-order.ts'
 
@@ -15,36 +16,48 @@ export interface ShardWorkOptions {
   tell(message: FromShard, transfer?: Transferable[]): void
 }
 
-/** Runs a window in a shard, posts what its nodes send to the peers, and reports what they did to the conductor. */
-export function workInShard({ shard, peers, homeOf, tell }: ShardWorkOptions, work: Work): void {
-  const { window, from, until, starts, opens } = work
-
-  /** An exception ends the node in which it was thrown, and no other. */
-  const attempt = <T>(node: number, run: () => T): T | undefined => {
-    try {
-      return run()
-    } catch (error) {
-      shard.end(node)
-      tell({ type: 'threw', node, message: String(error) })
-      return undefined
-    }
-  }
-  for (const { start, memory } of starts) attempt(start.node, () => shard.start(start, memory))
+/**
+ * Runs a window in a shard, posts what its nodes send to the peers, and reports what they did to the conductor.
+ *
+ * A node with a worker of its own comes here once a round, which is too seldom for a browser to optimise it. Hence the loops
+ * count, here and in what packs and unpacks: until code is optimised, an iterator costs more than its one or two items.
+ */
+export function workInShard(options: ShardWorkOptions, work: Work): void {
+  const { shard, peers, homeOf, tell } = options
+  if (work.starts.length > 0) startNodes(options, work)
   const reports: Report[] = []
-  for (const opening of opens) {
-    const report = attempt(opening.node, () => shard.open({ from, until }, opening))
-    if (report) reports.push(report)
+  for (let i = 0; i < work.opens.length; i++) {
+    const opening = work.opens[i] as Opening
+    try {
+      reports.push(shard.open(work, opening))
+    } catch (error) {
+      endNode(options, opening.node, error)
+    }
   }
 
   const calls: Call[] = []
   const ends: MessagePort[] = []
-  for (const [peer, messages] of sortMessages(reports, shard, homeOf)) {
-    const end = peers.post(peer, packBlock(window, messages))
+  sortMessages(reports, shard, homeOf).forEach((messages, peer) => {
+    const end = peers.post(peer, packBlock(work.window, messages))
     if (end) ends.push(end)
     calls.push({ shard: peer, isFirst: end !== null })
-  }
-  const parcel = packReports(reports, calls)
-  tell(parcel, [parcel.buffer, ...ends])
+  })
+  tell(packReports(reports, calls), ends)
+}
+
+function startNodes(options: ShardWorkOptions, { starts }: Work): void {
+  for (const { start, memory } of starts)
+    try {
+      options.shard.start(start, memory)
+    } catch (error) {
+      endNode(options, start.node, error)
+    }
+}
+
+/** An exception ends the node in which it was thrown, and no other. */
+function endNode({ shard, tell }: ShardWorkOptions, node: number, error: unknown): void {
+  shard.end(node)
+  tell({ type: 'threw', node, message: String(error) })
 }
 
 /** Hands over what stays in this shard, and answers with the rest by the shard of the receivers. */
@@ -54,13 +67,16 @@ function sortMessages(
   homeOf: (node: number) => number,
 ): ReadonlyMap<number, readonly Message[]> {
   const blocks = new Map<number, Message[]>()
-  for (const { node, messages } of reports)
-    for (const message of messages) {
+  for (let i = 0; i < reports.length; i++) {
+    const { node, messages } = reports[i] as Report
+    for (let j = 0; j < messages.length; j++) {
+      const message = messages[j] as Message
       const peer = homeOf(message.to)
       const block = blocks.get(peer)
       if (peer === homeOf(node)) shard.receive(message)
       else if (block) block.push(message)
       else blocks.set(peer, [message])
     }
+  }
   return blocks
 }

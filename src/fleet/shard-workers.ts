@@ -28,7 +28,7 @@ export interface ShardWorkersOptions {
   /** The name of a shard, for the browser's tools. */
   nameOf(shard: number): string
   /** A shard has said something. */
-  heard(shard: number, data: FromShard, ports: readonly MessagePort[]): void
+  heard(shard: number, event: MessageEvent<FromShard>): void
   /** A worker has thrown an exception, which ended it; without a message, its script could not be had. */
   threw(shard: number, message: string | undefined): void
 }
@@ -62,10 +62,10 @@ export function createShardWorkers({
       workers[shard] = worker
       // What a worker that has ended said before may come in later, when another has its place.
       const isThere = (): boolean => workers[shard] === worker
-      worker.onmessage = ({ data, ports }: MessageEvent<FromShard>) => {
+      worker.onmessage = (event: MessageEvent<FromShard>) => {
         if (!isThere()) return
         spoken.add(shard)
-        heard(shard, data, ports)
+        heard(shard, event)
       }
       worker.onerror = (event) => {
         event.preventDefault()

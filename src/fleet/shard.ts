@@ -27,7 +27,7 @@ export interface Shard {
   open(window: Pick<TickWindow, 'from' | 'until'>, opening: Opening): Report
   /** Goes on under a scenario that agrees with the old one up to now. */
   follow(scenario: Scenario): void
-  /** Copies of all that run here, by node. */
+  /** All that run here, by node; to be posted before they go on. */
   snapshots(): ReadonlyMap<number, HostSnapshot>
   /** Puts these nodes where their snapshots say; no other runs. */
   restore(snapshots: ReadonlyMap<number, HostSnapshot>): void

@@ -35,8 +35,10 @@ export function packWork(work: Work): WorkOrder {
 }
 
 /** Reads a row of numbers. */
-export function unpackWork([window, expect, from, until, ...nodes]: PlainOrder): Work {
-  return { window, expect, from, until, starts: [], opens: nodes.map((node) => ({ node })) }
+export function unpackWork(order: PlainOrder): Work {
+  const opens: Opening[] = []
+  for (let at = 4; at < order.length; at++) opens.push({ node: order[at] as number })
+  return { window: order[0], expect: order[1], from: order[2], until: order[3], starts: [], opens }
 }
 
 /** Whether there is nothing to say of an opening but who is opened. */

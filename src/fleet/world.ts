@@ -7,6 +7,8 @@ import type { Scenario } from '../core/scenario.ts'
 /** The world of one node at a time, and how its host moves it. */
 export interface World {
   readonly env: Env
+  /** What is in store for the node; another scenario replaces it. */
+  plan: NodePlan
   /** Brings the world to a tick; the next round of the node begins no earlier than `earliestRoundTick`. */
   setTick(tick: number, earliestRoundTick: number): void
   setSeeds(seeds: readonly number[]): void
@@ -16,12 +18,8 @@ export interface World {
   pose(guise: Guise): void
 }
 
-/** The world of a node at tick 0; what is in store for it may be replaced. */
-export function createWorld(
-  scenario: Scenario,
-  node: number,
-  own: () => Pick<NodePlan, 'clock' | 'monotonic' | 'absent'>,
-): World {
+/** The world of a node at tick 0. */
+export function createWorld(scenario: Scenario, node: number, plan: NodePlan): World {
   const { params, nodes, seed } = scenario
   const ticksPerRound = params.ticksPerRound
   let phase = phaseOf(scenario, node)
@@ -31,25 +29,27 @@ export function createWorld(
     postedAt: node,
     nodes,
     seeds: [] as readonly number[],
-    absent: own().absent,
+    absent: plan.absent,
     params,
     tick: 0,
     clockMs: 0,
     monotonicMs: 0,
     nextRoundTick: phase,
-    tickAfterClock: (ms: number) => own().clock.tickAfter(ms, env.tick),
-    tickAfterMonotonic: (ms: number) => own().monotonic.tickAfter(ms, env.tick),
-    generation: () => own().clock.latest(env.tick),
+    tickAfterClock: (ms: number) => world.plan.clock.tickAfter(ms, env.tick),
+    tickAfterMonotonic: (ms: number) => world.plan.monotonic.tickAfter(ms, env.tick),
+    generation: () => world.plan.clock.latest(env.tick),
     dice: (purpose: string) => openDice(seed, env.place, env.tick, purpose),
   }
-  return {
+  const world: World = {
     env,
+    plan,
     setTick(tick, earliestRoundTick) {
       env.tick = tick
-      const { clock, monotonic } = own()
+      const { clock, monotonic } = world.plan
       env.clockMs = clock.at(tick)
       env.monotonicMs = monotonic.at(tick)
-      env.nextRoundTick = earliestRoundTick + modulo(phase - earliestRoundTick, ticksPerRound)
+      const waitTicks = (phase + ticksPerRound - (earliestRoundTick % ticksPerRound)) % ticksPerRound
+      env.nextRoundTick = earliestRoundTick + waitTicks
     },
     setSeeds(seeds) {
       env.seeds = seeds
@@ -63,13 +63,10 @@ export function createWorld(
       env.postedAt = address
     },
   }
+  return world
 }
 
 /** At which tick of a round the node begins its own. */
 export function phaseOf({ params, seed }: Scenario, node: number): number {
   return params.stagger ? openDice(seed, node, 0, 'phase').below(params.ticksPerRound) : 0
-}
-
-function modulo(value: number, divisor: number): number {
-  return ((value % divisor) + divisor) % divisor
 }

@@ -3,6 +3,8 @@ import { expect, test } from 'vitest'
 import { NEVER } from '../../src/core/clock.ts'
 import { openDice } from '../../src/core/dice.ts'
 import { MAXIMUM_MEMBERS } from '../../src/core/event.ts'
+import { nodePlanOf } from '../../src/core/node-plan.ts'
+import { planOf } from '../../src/core/plan.ts'
 import { packBlock, unpackBlock, windowOf } from '../../src/fleet/block.ts'
 import { garbleAny, garbleStamp } from '../../src/fleet/garble.ts'
 import { packReports, unpackReports } from '../../src/fleet/parcel.ts'
@@ -82,10 +84,9 @@ test('a garbled body is a copy with one bit of one stamp turned over', () => {
 })
 
 test('a node begins its rounds on a phase of its own, and not before the tick that it is told', () => {
-  const clock = { at: (tick: number) => 25 * tick, tickAfter: () => 0, latest: () => 0, nextTurn: () => 0 }
-  const own = () => ({ clock, monotonic: clock, absent: new Set<number>() })
   const roundsOf = (stagger: boolean, node: number) => {
-    const { env, setTick } = createWorld(scenarioOf({ nodes: 8, params: { stagger } }), node, own)
+    const scenario = scenarioOf({ nodes: 8, params: { stagger } })
+    const { env, setTick } = createWorld(scenario, node, nodePlanOf(planOf(scenario, []), node))
     const first = env.nextRoundTick
     const next = (tick: number): number => {
       setTick(tick, tick)
