@@ -6,6 +6,7 @@ import type { Plugin } from 'vite'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { offline } from './.ci/offline/plugin.ts'
 import { oneLanguage } from './.ci/one-language.ts'
+import { workers } from './.ci/workers.ts'
 
 // The page sends nothing anywhere and runs no text as a script, and the browser holds it to that.
 const policy = [
@@ -112,7 +113,7 @@ export default defineConfig({
       treeshake: { propertyReadSideEffects: false },
     },
   },
-  worker: { format: 'es' },
+  worker: workers,
   server: { headers: manners },
   preview: { cors: false },
   test: {

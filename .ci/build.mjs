@@ -10,6 +10,7 @@ const sources = [
   'vite.config.ts',
   '.ci/one-language.ts',
   '.ci/offline',
+  '.ci/workers.ts',
   'tsconfig.json',
   'package-lock.json',
 ]

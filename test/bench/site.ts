@@ -1,6 +1,7 @@
 /** The bench page, built aside from the product and served on a free port. */
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
+import { workers } from '../../.ci/workers.ts'
 
 export interface Site {
   readonly url: string
@@ -18,7 +19,7 @@ export async function openSite(): Promise<Site> {
     configFile: false as const,
     logLevel: 'warn' as const,
     build: { outDir: `${project}.cache/bench-page`, emptyOutDir: true, target: 'es2022' },
-    worker: { format: 'es' as const },
+    worker: workers,
   }
   await build({ ...shared, base: './' })
   const server = await preview({
