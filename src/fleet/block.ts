@@ -9,22 +9,21 @@
  * | its list      | behind each message; one of length −1 is none, and goes beside the row             |
  */
 import type { Message } from '../core/protocol.ts'
+import type { Room } from './room.ts'
 
-export type Block =
-  | Float64Array<ArrayBuffer>
-  | { readonly row: Float64Array<ArrayBuffer>; readonly bodies: readonly unknown[] }
+export type Block = Float64Array | { readonly row: Float64Array; readonly bodies: readonly unknown[] }
 
 const HEAD = 9
 const NO_LIST = -1
 
 /** Packs messages that were posted in a window. */
-export function packBlock(window: number, messages: readonly Message[]): Block {
+export function packBlock(window: number, messages: readonly Message[], room: Room<Float64Array>): Block {
   let length = 1 + HEAD * messages.length
   for (let i = 0; i < messages.length; i++) {
     const { body } = messages[i] as Message
     if (body instanceof Float64Array) length += body.length
   }
-  const row = new Float64Array(length)
+  const row = room(length)
   row[0] = window
   const bodies: unknown[] = []
   let at = 1
@@ -84,6 +83,6 @@ function listIn(row: Float64Array, at: number, length: number): Float64Array {
   return row.length === 1 + HEAD + length ? row.subarray(at) : row.slice(at, at + length)
 }
 
-function rowOf(block: Block): Float64Array<ArrayBuffer> {
+function rowOf(block: Block): Float64Array {
   return 'row' in block ? block.row : block
 }

@@ -24,7 +24,7 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
   const { ticksPerRound } = scenario.params
   const conduct = (next: Scenario, from?: ConductorSnapshot): Conductor => {
     const answers = answersIn(next, registry)
-    return createConductor({ scenario: next, faults: registry.faults, answers, from })
+    return createConductor({ scenario: next, faults: registry.faults, answers, writesLater: true, from })
   }
   let conductor = conduct(scenario)
   /** How far the nodes were told to run last. */
@@ -57,7 +57,10 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
   async function settle(tick: number, calmly: boolean): Promise<void> {
     for (let window = conductor.plan(tick); window !== null; window = conductor.plan(tick)) {
       windowEnd = window.until
-      conductor.settle(window, await mesh.settle(window, calmly))
+      const accounts = mesh.settle(window, calmly)
+      // The last window is written down while the nodes run this one.
+      conductor.write()
+      conductor.settle(window, await accounts)
     }
   }
 

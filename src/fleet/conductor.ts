@@ -37,6 +37,8 @@ export interface Conductor {
   lose(nodes: readonly number[]): void
   /** Takes the accounts of all opened nodes. A node that gave none has crashed at the window's start, like one that was lost. */
   settle(window: TickWindow, accounts: readonly Account[]): void
+  /** Merges what was settled into the trace. Only a conductor that `writesLater` has anything left to. */
+  write(): void
   /** The rounds that were settled since the last call. */
   takeChunks(): Chunk[]
   snapshot(): ConductorSnapshot
@@ -55,11 +57,19 @@ export interface ConductorOptions {
   readonly faults: readonly Fault[]
   /** Whether handling a message can itself send one. */
   readonly answers: boolean
+  /** Whether the words of accounts hold after their window, so that the next need not wait until they are in the trace. */
+  readonly writesLater?: boolean
   readonly from?: ConductorSnapshot
 }
 
 /** A conductor at the start of a scenario, or where a snapshot was taken. */
-export function createConductor({ scenario, faults, answers, from }: ConductorOptions): Conductor {
+export function createConductor({
+  scenario,
+  faults,
+  answers,
+  writesLater,
+  from,
+}: ConductorOptions): Conductor {
   const plan = planOf(scenario, faults)
   const { ticksPerRound } = plan.pace
   const ledger = createLedger(ticksPerRound, from)
@@ -146,9 +156,11 @@ export function createConductor({ scenario, faults, answers, from }: ConductorOp
       if (until > start) orders.calm()
       booking.closeWindow(window)
       now = until
-      ledger.write(accounts, now)
+      ledger.enter(accounts, now)
+      if (!writesLater) ledger.write()
     },
 
+    write: ledger.write,
     takeChunks: () => ledger.takeChunks(),
 
     snapshot() {

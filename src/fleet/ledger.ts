@@ -17,9 +17,18 @@ export interface Ledger {
   readonly digest: Digest
   /** Notes down what the conductor itself did. */
   note(tick: number, ...words: number[]): void
-  /** Writes down what was noted and reported; all before `until` is settled then. */
-  write(accounts: readonly Account[], until: number): void
+  /** Takes what was noted and reported; all before `until` is settled then. The accounts must hold until they are written. */
+  enter(accounts: readonly Account[], until: number): void
+  /** Writes down what was entered, as happens by itself before anything is read. */
+  write(): void
   takeChunks(): Chunk[]
+}
+
+/** A window that is settled and not yet written down. */
+interface Entry {
+  readonly noted: readonly Segment[]
+  readonly accounts: readonly Account[]
+  readonly until: number
 }
 
 /** A ledger that goes on from between two rounds. */
@@ -33,6 +42,7 @@ export function createLedger(
   let round = Math.floor((from?.now ?? 0) / ticksPerRound)
   let own: Segment[] = []
   let writtenTick = -1
+  const entered: Entry[] = []
 
   /** Closes the rounds that are settled whole; a quiet round has a chunk too, if an empty one. */
   const closeRounds = (until: number): void => {
@@ -43,25 +53,33 @@ export function createLedger(
     }
   }
 
+  const writeEntry = ({ noted, accounts, until }: Entry): void => {
+    const segments = accounts.flatMap((account) => segmentsOf(account.node, account.words))
+    for (const { tick, words, start, end } of [...noted, ...segments].sort(byTickAndNode)) {
+      closeRounds(tick)
+      // A tick in which somebody took leave is written in two parts.
+      if (tick !== writtenTick) writer.write2(headWord(TICK, 0, 0), tick)
+      writtenTick = tick
+      writer.append(words, start, end)
+    }
+    closeRounds(until)
+  }
+  const write = (): void => entered.splice(0).forEach(writeEntry)
+
   return {
     get digest() {
+      write()
       return digest
     },
     note: (tick, ...words) =>
       own.push({ tick, node: -1, words: Uint32Array.from(words), start: 0, end: words.length }),
-    write(accounts, until) {
-      const segments = accounts.flatMap((account) => segmentsOf(account.node, account.words))
-      for (const { tick, words, start, end } of [...own, ...segments].sort(byTickAndNode)) {
-        closeRounds(tick)
-        // A tick in which somebody took leave is written in two parts.
-        if (tick !== writtenTick) writer.write2(headWord(TICK, 0, 0), tick)
-        writtenTick = tick
-        writer.append(words, start, end)
-      }
+    enter(accounts, until) {
+      entered.push({ noted: own, accounts, until })
       own = []
-      closeRounds(until)
     },
+    write,
     takeChunks() {
+      write()
       const taken = chunks
       chunks = []
       return taken

@@ -4,11 +4,13 @@
  *
  * | words         |                                                                       |
  * | ------------- | --------------------------------------------------------------------- |
+ * | 1             | how many words count; those behind them are left over from before     |
  * | 1             | the number of shards that got a block of messages                     |
  * | 1 a shard     | twice its number, and one more when it was called for the first time  |
  * | 6 a node      | node, wake, send and quit tick, length of postings, length of events  |
  * | its rest      | two words a posting: receiver and fate, due tick; and the events      |
  */
+import type { Room } from './room.ts'
 import type { Account } from './tick-window.ts'
 
 /** A shard that got a block of messages. */
@@ -19,16 +21,23 @@ export interface Call {
 }
 
 const HEAD = 6
+/** Parcels grow by so many words, so that most are as long as the last one. */
+const STEP = 256
 
 /** Packs what the nodes of a shard report, and whom the shard called. */
-export function packReports(accounts: readonly Account[], calls: readonly Call[]): Uint32Array<ArrayBuffer> {
-  let length = 1 + calls.length
+export function packReports(
+  accounts: readonly Account[],
+  calls: readonly Call[],
+  room: Room<Uint32Array>,
+): Uint32Array {
+  let length = 2 + calls.length
   for (let i = 0; i < accounts.length; i++) {
     const { posted, words } = accounts[i] as Account
     length += HEAD + posted.length + words.length
   }
-  const parcel = new Uint32Array(length)
+  const parcel = room(length - (length % STEP) + STEP)
   let at = 0
+  parcel[at++] = length
   parcel[at++] = calls.length
   for (let i = 0; i < calls.length; i++) {
     const { shard, isFirst } = calls[i] as Call
@@ -54,9 +63,9 @@ export function unpackReports(parcel: Uint32Array): { accounts: Account[]; calls
   const calls: Call[] = []
   const accounts: Account[] = []
   const read = (at: number): number => parcel[at] as number
-  let at = 1 + read(0)
-  for (let i = 1; i < at; i++) calls.push({ shard: read(i) >>> 1, isFirst: (read(i) & 1) === 1 })
-  while (at < parcel.length) {
+  let at = 2 + read(1)
+  for (let i = 2; i < at; i++) calls.push({ shard: read(i) >>> 1, isFirst: (read(i) & 1) === 1 })
+  while (at < read(0)) {
     const wordsAt = at + HEAD + read(at + 4)
     const end = wordsAt + read(at + 5)
     accounts.push({

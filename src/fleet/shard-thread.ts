@@ -4,6 +4,7 @@ import { shardOf } from '../core/shards.ts'
 import { type Block, unpackBlock } from './block.ts'
 import { createGate } from './gate.ts'
 import { createPeers } from './peers.ts'
+import { createRoom } from './room.ts'
 import { createShard, type Shard, type ShardRegistry } from './shard.ts'
 import { workInShard } from './shard-work.ts'
 import type { FromShard, Thread, ToShard } from './wire.ts'
@@ -18,9 +19,11 @@ export function runShard(
   let homeOf: (node: number) => number
   const gate = createGate<Block>()
   const peers = createPeers(gate.arrive)
+  const blockRoom = createRoom<Float64Array>(Float64Array)
+  const parcelRoom = createRoom<Uint32Array>(Uint32Array)
 
-  const tell = (message: FromShard, transfer: Transferable[] = []): void =>
-    thread.postMessage(message, transfer)
+  const tell = (message: FromShard, transfer?: Transferable[]): void =>
+    transfer ? thread.postMessage(message, transfer) : thread.postMessage(message)
   /** Goes on when all that was posted before a window has come, and is with those that still run. */
   const whenHolding = <Order extends Holding>(order: Order, goOn: (order: Order) => void): void =>
     gate.whenHolding(order.expect, order.window, (blocks) => {
@@ -40,7 +43,7 @@ export function runShard(
       .catch((error: unknown) => tell({ type: 'rejected', message: String(error) }))
   }
 
-  const work = (what: Work): void => workInShard({ shard, peers, homeOf, tell }, what)
+  const work = (what: Work): void => workInShard({ shard, peers, blockRoom, parcelRoom, homeOf, tell }, what)
 
   const obey = (event: MessageEvent<ToShard>): void => {
     const { data } = event

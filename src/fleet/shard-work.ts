@@ -3,6 +3,7 @@ import { packBlock } from './block.ts'
 import type { Report } from './host.ts'
 import { type Call, packReports } from './parcel.ts'
 import type { Peers } from './peers.ts'
+import type { Room } from './room.ts'
 import type { Shard } from './shard.ts'
 import type { Opening } from './tick-window.ts'
 import type { FromShard } from './wire.ts'
@@ -11,6 +12,8 @@ import type { Work } from './work-order.ts'
 export interface ShardWorkOptions {
   readonly shard: Shard
   readonly peers: Peers
+  readonly blockRoom: Room<Float64Array>
+  readonly parcelRoom: Room<Uint32Array>
   /** The shard in which a node lives. */
   homeOf(node: number): number
   tell(message: FromShard, transfer?: Transferable[]): void
@@ -23,7 +26,7 @@ export interface ShardWorkOptions {
  * count, here and in what packs and unpacks: until code is optimised, an iterator costs more than its one or two items.
  */
 export function workInShard(options: ShardWorkOptions, work: Work): void {
-  const { shard, peers, homeOf, tell } = options
+  const { shard, peers, blockRoom, parcelRoom, homeOf, tell } = options
   if (work.starts.length > 0) startNodes(options, work)
   const reports: Report[] = []
   for (let i = 0; i < work.opens.length; i++) {
@@ -38,11 +41,11 @@ export function workInShard(options: ShardWorkOptions, work: Work): void {
   const calls: Call[] = []
   const ends: MessagePort[] = []
   sortMessages(reports, shard, homeOf).forEach((messages, peer) => {
-    const end = peers.post(peer, packBlock(work.window, messages))
+    const end = peers.post(peer, packBlock(work.window, messages, blockRoom))
     if (end) ends.push(end)
     calls.push({ shard: peer, isFirst: end !== null })
   })
-  tell(packReports(reports, calls), ends)
+  tell(packReports(reports, calls, parcelRoom), ends.length > 0 ? ends : undefined)
 }
 
 function startNodes(options: ShardWorkOptions, { starts }: Work): void {

@@ -10,7 +10,7 @@ export interface ShardWorkers {
   /** Whether a shard's worker has ever said anything: one that has not may never have begun. */
   hasSpoken(shard: number): boolean
   /** Says something to a shard; to one that has no worker, nothing. */
-  tell(shard: number, message: ToShard, transfer?: Transferable[]): void
+  tell(shard: number, message: ToShard): void
   tellAll(message: ToShard): void
   /** Starts the worker of a shard that has none. */
   spawn(shard: number, scenario: Scenario): void
@@ -46,8 +46,7 @@ export function createShardWorkers({
   /** By shard that is not there: who called it meanwhile, and holds a channel that leads nowhere. */
   const inVain = new Map<number, number[]>()
 
-  const tell = (shard: number, message: ToShard, transfer: Transferable[] = []): void =>
-    workers[shard]?.postMessage(message, transfer)
+  const tell = (shard: number, message: ToShard): void => workers[shard]?.postMessage(message)
 
   return {
     isThere: (shard) => Boolean(workers[shard]),
@@ -87,7 +86,7 @@ export function createShardWorkers({
     },
     connect(from, to, end) {
       // Nobody answers where no worker is; what is posted there is lost, as the conductor has counted it.
-      if (workers[to]) tell(to, { type: 'dialled', peer: from }, [end])
+      if (workers[to]) workers[to].postMessage({ type: 'dialled', peer: from }, [end])
       else {
         end.close()
         inVain.set(to, [...(inVain.get(to) ?? []), from])

@@ -12,6 +12,7 @@ import type { Holding, WorkOrder } from './work-order.ts'
 /** What the code of a thread needs of it: a worker's own scope has it, and two ends of a channel in a test. */
 export interface Thread<In, Out> {
   onmessage: ((event: MessageEvent<In>) => void) | null
+  postMessage(message: Out): void
   postMessage(message: Out, transfer: Transferable[]): void
 }
 

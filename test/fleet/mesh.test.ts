@@ -3,6 +3,7 @@ import { NEVER } from '../../src/core/clock.ts'
 import type { Loss } from '../../src/fleet/losses.ts'
 import { createMesh } from '../../src/fleet/mesh.ts'
 import { packReports } from '../../src/fleet/parcel.ts'
+import { createRoom } from '../../src/fleet/room.ts'
 import type { TickWindow } from '../../src/fleet/tick-window.ts'
 import type { FromShard, ToShard } from '../../src/fleet/wire.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -75,6 +76,7 @@ const report = (...nodes: readonly number[]) =>
   packReports(
     nodes.map((node) => ({ node, posted: [], ...IDLE, words: new Uint32Array(0) })),
     [],
+    createRoom<Uint32Array>(Uint32Array),
   )
 const says = (node: number): void => dummies[node]?.says(report(node))
 const asked = (type: Told): number => dummies.filter((dummy) => dummy.counts(type) > 0).length

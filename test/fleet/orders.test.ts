@@ -60,7 +60,7 @@ describe('a pause', () => {
     const accounts = firstAccounts(3)
     const told = (): string[] => {
       const events: string[] = []
-      ledger.write([], 100)
+      ledger.enter([], 100)
       hear(ledger.takeChunks(), {
         froze: (tick, node) => events.push(`${tick} froze ${node}`),
         goesOn: (tick, node) => events.push(`${tick} goes on ${node}`),

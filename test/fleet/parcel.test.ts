@@ -8,12 +8,14 @@ import { planOf } from '../../src/core/plan.ts'
 import { packBlock, unpackBlock, windowOf } from '../../src/fleet/block.ts'
 import { garbleAny, garbleStamp } from '../../src/fleet/garble.ts'
 import { packReports, unpackReports } from '../../src/fleet/parcel.ts'
+import { createRoom } from '../../src/fleet/room.ts'
 import { packWork, unpackWork } from '../../src/fleet/work-order.ts'
 import { createWorld } from '../../src/fleet/world.ts'
 import { CASES } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
-test('reports read back from their parcel as they were packed', () => {
+test('reports read back from their parcel as they were packed, over whatever was packed before', () => {
+  const room = createRoom<Uint32Array>(Uint32Array)
   const words = fc.array(fc.nat(), { maxLength: 6 }).map((list) => Uint32Array.from(list))
   const [tick, node] = [fc.nat(), fc.nat()]
   const ticks = { wakeTick: tick, sendTick: tick, quitTick: tick }
@@ -21,7 +23,7 @@ test('reports read back from their parcel as they were packed', () => {
   const call = fc.record({ shard: fc.nat(MAXIMUM_MEMBERS), isFirst: fc.boolean() })
   fc.assert(
     fc.property(fc.array(account), fc.array(call), (accounts, calls) => {
-      expect(unpackReports(packReports(accounts, calls))).toEqual({ accounts, calls })
+      expect(unpackReports(packReports(accounts, calls, room))).toEqual({ accounts, calls })
     }),
     { numRuns: CASES.plain },
   )
@@ -39,6 +41,7 @@ test('an order of work is a row of numbers as long as the nodes just go on, and 
 })
 
 test('messages read back from their block as they were packed, whatever they carry', () => {
+  const room = createRoom<Float64Array>(Float64Array)
   const body = fc.oneof(
     fc.array(fc.double()).map((list) => Float64Array.from(list)),
     fc.constantFrom(null, { news: [1, 2] }, 'text'),
@@ -57,7 +60,7 @@ test('messages read back from their block as they were packed, whatever they car
   })
   fc.assert(
     fc.property(fc.nat(), fc.array(message), (window, messages) => {
-      const block = packBlock(window, messages)
+      const block = packBlock(window, messages, room)
       expect([windowOf(block), unpackBlock(block)]).toEqual([window, messages])
     }),
     { numRuns: CASES.plain },

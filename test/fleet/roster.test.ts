@@ -17,7 +17,7 @@ function open() {
   roster.orders.calm()
   const told = (): string[] => {
     const events: string[] = []
-    ledger.write([], 100)
+    ledger.enter([], 100)
     hear(ledger.takeChunks(), {
       down: (tick, node, reason) => events.push(`${tick} down ${node} ${reason}`),
       up: (tick, node) => events.push(`${tick} up ${node}`),
