@@ -8,7 +8,7 @@ import { createRoom } from './room.ts'
 import { createShard, type Shard, type ShardRegistry } from './shard.ts'
 import { workInShard } from './shard-work.ts'
 import type { FromShard, Thread, ToShard } from './wire.ts'
-import { type Holding, unpackWork, type Work } from './work-order.ts'
+import { callersIn, type Holding, unpackWork, type Work } from './work-order.ts'
 
 /** Begins to listen to the conductor; what the nodes live by may have to be fetched first. */
 export function runShard(
@@ -43,11 +43,15 @@ export function runShard(
       .catch((error: unknown) => tell({ type: 'rejected', message: String(error) }))
   }
 
+  const accept = (callers: readonly number[], event: MessageEvent): void => {
+    for (let i = 0; i < callers.length; i++) peers.accept(callers[i] as number, event.ports[i] as MessagePort)
+  }
   const work = (what: Work): void => workInShard({ shard, peers, blockRoom, parcelRoom, homeOf, tell }, what)
 
   const obey = (event: MessageEvent<ToShard>): void => {
     const { data } = event
     if (!('type' in data)) {
+      accept(callersIn(data), event)
       whenHolding(unpackWork(data), work)
       return
     }
@@ -64,7 +68,7 @@ export function runShard(
         whenHolding(data, work)
         break
       case 'dialled':
-        peers.accept(data.peer, event.ports[0] as MessagePort)
+        accept(data.callers, event)
         break
       case 'hangup':
         peers.hangUp(data.peer)

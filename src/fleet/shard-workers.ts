@@ -1,4 +1,5 @@
 import type { Scenario } from '../core/scenario.ts'
+import { createDials } from './dials.ts'
 import { startWorker, type WorkerScript } from './script-url.ts'
 import type { FromShard, ToShard } from './wire.ts'
 
@@ -16,7 +17,7 @@ export interface ShardWorkers {
   spawn(shard: number, scenario: Scenario): void
   /** Ends workers, and only then tells those that are left, which may be nobody. */
   terminate(shards: readonly number[]): void
-  /** Hands one shard's end of a channel to the shard that it called. */
+  /** Hands one shard's end of a channel to the shard that it called, with what that is told next. */
   connect(from: number, to: number, end: MessagePort): void
 }
 
@@ -46,7 +47,10 @@ export function createShardWorkers({
   /** By shard that is not there: who called it meanwhile, and holds a channel that leads nowhere. */
   const inVain = new Map<number, number[]>()
 
-  const tell = (shard: number, message: ToShard): void => workers[shard]?.postMessage(message)
+  const dials = createDials((shard, message, ends) =>
+    ends ? workers[shard]?.postMessage(message, ends) : workers[shard]?.postMessage(message),
+  )
+  const { tell } = dials
 
   return {
     isThere: (shard) => Boolean(workers[shard]),
@@ -75,6 +79,7 @@ export function createShardWorkers({
       inVain.delete(shard)
     },
     terminate(ending) {
+      dials.flush()
       const ended = ending.filter((shard) => workers[shard])
       for (const shard of ended) {
         workers[shard]?.terminate()
@@ -86,7 +91,7 @@ export function createShardWorkers({
     },
     connect(from, to, end) {
       // Nobody answers where no worker is; what is posted there is lost, as the conductor has counted it.
-      if (workers[to]) workers[to].postMessage({ type: 'dialled', peer: from }, [end])
+      if (workers[to]) dials.add(from, to, end)
       else {
         end.close()
         inVain.set(to, [...(inVain.get(to) ?? []), from])

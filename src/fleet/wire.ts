@@ -25,8 +25,8 @@ export type ToShard =
   | { readonly type: 'end'; readonly nodes: readonly number[]; readonly peers: readonly number[] }
   /** From now on the scenario is another, which agrees with the old one up to now. */
   | { readonly type: 'follow'; readonly scenario: Scenario }
-  /** A peer has dialled; its end of the channel comes along. */
-  | { readonly type: 'dialled'; readonly peer: number }
+  /** Peers have dialled; the ends of their channels come along. */
+  | { readonly type: 'dialled'; readonly callers: readonly number[] }
   /** A peer's worker has ended, and every channel to it. */
   | { readonly type: 'hangup'; readonly peer: number }
   | ({ readonly type: 'snapshot' } & Holding)

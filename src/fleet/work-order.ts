@@ -24,21 +24,34 @@ type PlainOrder = readonly [
   expect: number,
   from: number,
   until: number,
-  ...nodes: readonly number[],
+  nodes: number,
+  ...nodesAndCallers: readonly number[],
 ]
+
+const HEAD = 5
 
 /** Packs what there is to do. */
 export function packWork(work: Work): WorkOrder {
   const { window, expect, from, until, starts, opens } = work
   if (starts.length > 0 || !opens.every(isPlain)) return { type: 'open', ...work }
-  return [window, expect, from, until, ...opens.map(({ node }) => node)]
+  return [window, expect, from, until, opens.length, ...opens.map(({ node }) => node)]
 }
 
 /** Reads a row of numbers. */
 export function unpackWork(order: PlainOrder): Work {
   const opens: Opening[] = []
-  for (let at = 4; at < order.length; at++) opens.push({ node: order[at] as number })
+  for (let at = HEAD; at < HEAD + order[4]; at++) opens.push({ node: order[at] as number })
   return { window: order[0], expect: order[1], from: order[2], until: order[3], starts: [], opens }
+}
+
+/** The same order, with the shards whose new channels come along. */
+export function withCallers(order: PlainOrder, callers: readonly number[]): PlainOrder {
+  return [...order, ...callers]
+}
+
+/** The shards whose new channels come along with an order, in the order of the ports. */
+export function callersIn(order: PlainOrder): readonly number[] {
+  return order.slice(HEAD + order[4])
 }
 
 /** Whether there is nothing to say of an opening but who is opened. */

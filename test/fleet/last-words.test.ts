@@ -34,7 +34,7 @@ test('a process says what it leaves behind when its peers hold all that it said,
   const starts = [{ start: { node: 0, tick: 0, firstSeq: 0 }, memory: null }]
   tell({ type: 'open', window: 1, expect: 0, from: 0, until: 0, starts, opens: [] })
   expect(said.splice(0)).toEqual([expect.any(Uint32Array)])
-  tell({ type: 'dialled', peer: 1 }, [port2])
+  tell({ type: 'dialled', callers: [1] }, [port2])
   tell({ type: 'end', nodes: [0], peers: [0, 1, 2] })
   await vi.waitFor(() => expect(heard).toEqual([ALL_CAME.question]))
   expect(said).toEqual([])
