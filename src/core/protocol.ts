@@ -1,4 +1,4 @@
-import { isDoubt, type Members } from './belief.ts'
+import { isDoubt, LIVE, type Members } from './belief.ts'
 import type { ScenarioParams, SettingsOf } from './cluster-parameters.ts'
 import type { Dice } from './dice.ts'
 import type { Parameter, Params } from './parameter.ts'
@@ -226,4 +226,11 @@ export interface Message extends Outgoing {
   readonly seq: number
   readonly sentTick: number
   readonly dueTick: number
+}
+
+/** What one member is in a whole list. */
+export function glanceIn({ beliefs, stamps }: Members, member: number): Glance {
+  let live = 0
+  for (const belief of beliefs) if (belief === LIVE) live++
+  return { belief: beliefs[member] as number, stamp: stamps[member] as number, live }
 }

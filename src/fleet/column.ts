@@ -17,7 +17,7 @@ export interface Column {
   readonly has: Uint16Array<ArrayBuffer>
   /** The member's stamps that anybody has, in their order; the first is ABSENT. */
   readonly stamps: readonly number[]
-  /** Who sent to whom in this round, in pairs; nothing where a whole fleet runs the crowd. */
+  /** Who sent to whom in this round, in pairs. */
   readonly calls: Uint16Array<ArrayBuffer>
   /** By call: 1 if it was lost on the way. */
   readonly lost: Uint8Array<ArrayBuffer>

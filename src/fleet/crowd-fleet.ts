@@ -19,16 +19,14 @@ export function createCrowdFleet(
   overhear?: LeanOptions['overhear'],
 ): LeanFleet {
   let fleet: LeanFleet | null = null
-  const isKnown = isLean(scenario, registry)
   const compact =
     scenario.protocol === timestamps.name
       ? compactTimestamps(scenario, () => fleet?.bodies() ?? [])
-      : // Its lists are no plain data, and so nothing for a fleet that copies them.
-        scenario.protocol === swim.name && isKnown && createCompactSwim(scenario.nodes)
+      : scenario.protocol === swim.name && createCompactSwim(scenario.nodes)
   const protocols = compact ? [compact] : registry.protocols
-  const options = { scenario, registry: { ...registry, protocols } }
-  fleet = isKnown
-    ? createLeanFleet({ ...options, ...(overhear && { overhear }) })
+  const options = { scenario, registry: { ...registry, protocols }, overhear }
+  fleet = isLean(scenario, registry)
+    ? createLeanFleet(options)
     : createLocalFleet({ ...options, records: false })
   return fleet
 }

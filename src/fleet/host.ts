@@ -12,7 +12,7 @@ import type { Scenario } from '../core/scenario.ts'
 import { createInbox } from './inbox.ts'
 import { glanceAt, resumeFrom } from './means.ts'
 import { createNodeRecord, type NodeRecord } from './node-record.ts'
-import { createOutbox } from './outbox.ts'
+import { createOutbox, type OutboxOptions } from './outbox.ts'
 import { createProcess, type Process } from './process.ts'
 import type { Account, Opening, Start, TickWindow } from './tick-window.ts'
 import { createWorld } from './world.ts'
@@ -59,7 +59,7 @@ export interface HostSnapshot {
   readonly guise: Guise
 }
 
-export interface HostOptions {
+export interface HostOptions extends Pick<OutboxOptions, 'overhear'> {
   readonly scenario: Scenario
   readonly faults: readonly Fault[]
   // biome-ignore lint/suspicious/noExplicitAny: the host hands a protocol back the state that the protocol made.
@@ -73,12 +73,12 @@ export interface HostOptions {
 
 /** A host with no node in it yet. */
 export function createHost(options: HostOptions): Host {
-  const { scenario, faults, protocol, node, records } = options
+  const { scenario, faults, protocol, node, records, overhear } = options
   const { nodes } = scenario
   const world = createWorld(scenario, node, nodePlanOf(planOf(scenario, faults), node))
   const { env, setTick, setSeeds, pose } = world
   const record = options.record ?? (records ? createNodeRecord(node, nodes) : null)
-  const outbox = createOutbox({ protocol, node, nodes, world, record })
+  const outbox = createOutbox({ protocol, node, nodes, world, record, overhear })
   let inbox = createInbox()
   let process: Process | null = null
 

@@ -10,7 +10,7 @@ import type { Host, Report } from './host.ts'
 import type { Chunk } from './ledger.ts'
 import type { NodeRecord } from './node-record.ts'
 import type { FleetRegistry } from './registry.ts'
-import { createShard } from './shard.ts'
+import { createShard, type ShardOptions } from './shard.ts'
 
 export interface LocalFleet {
   /** Settles all ticks before `tick`, and answers with the rounds that became whole. */
@@ -28,7 +28,7 @@ export interface LocalFleet {
   follow(scenario: Scenario): void
 }
 
-export interface LocalOptions {
+export interface LocalOptions extends Pick<ShardOptions, 'overhear'> {
   readonly scenario: Scenario
   readonly registry: FleetRegistry
   /** Left out, events are recorded. */
@@ -40,12 +40,12 @@ export interface LocalOptions {
 
 /** A fleet that is run by calling it. */
 export function createLocalFleet(options: LocalOptions): LocalFleet {
-  const { scenario, registry, records = true, recordOf, from } = options
+  const { scenario, registry, records = true, recordOf, overhear, from } = options
   const answers = answersIn(scenario, registry)
   const conduct = (next: Scenario, snapshot?: ConductorSnapshot): Conductor =>
     createConductor({ scenario: next, faults: registry.faults, answers, from: snapshot })
   let conductor = conduct(scenario, from?.conductor)
-  const shard = createShard({ scenario, registry, records, recordOf })
+  const shard = createShard({ scenario, registry, records, recordOf, overhear })
   /** By node: what its last process left behind. */
   const memories = [...(from?.memories ?? shard.hosts.map(() => null))]
   const end = (node: number): void => {

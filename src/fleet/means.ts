@@ -1,6 +1,5 @@
 /** What a protocol may leave to whoever hosts it. */
-import { LIVE } from '../core/belief.ts'
-import type { Env, Glance, NodeState, Protocol } from '../core/protocol.ts'
+import { type Env, type Glance, glanceIn, type NodeState, type Protocol } from '../core/protocol.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: a host hands a protocol back the state that the protocol made.
 type Any = Protocol<any>
@@ -15,9 +14,5 @@ export function resumeFrom(protocol: Any, memory: NodeState, env: Env): NodeStat
 
 /** What one member is to a node. */
 export function glanceAt(protocol: Any, state: NodeState, member: number, env: Env): Glance {
-  if (protocol.glance) return protocol.glance(state, member, env)
-  const { beliefs, stamps } = protocol.members(state, env)
-  let live = 0
-  for (const belief of beliefs) if (belief === LIVE) live++
-  return { belief: beliefs[member] as number, stamp: stamps[member] as number, live }
+  return protocol.glance?.(state, member, env) ?? glanceIn(protocol.members(state, env), member)
 }

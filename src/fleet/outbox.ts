@@ -21,10 +21,12 @@ export interface OutboxOptions extends Omit<DispatchOptions, 'put'> {
   readonly node: number
   /** Where it is written down; null where nobody wants to know. */
   readonly record: NodeRecord | null
+  /** Who wants to know only of what is sent, and whether it is lost on the way. */
+  overhear?(message: Message, isLost: boolean): void
 }
 
 /** An outbox from which nothing was posted. */
-export function createOutbox({ node, record, ...options }: OutboxOptions): Outbox {
+export function createOutbox({ node, record, overhear, ...options }: OutboxOptions): Outbox {
   let messages: Message[] = []
   let posted: number[] = []
   let nextSeq = 0
@@ -36,6 +38,7 @@ export function createOutbox({ node, record, ...options }: OutboxOptions): Outbo
       if (lost < 0) messages.push(message)
       posted.push(packPosting(to, lost, seq >= LINK_COPY, transport === 'stream'), dueTick)
       record?.sent(message, isGarbled)
+      overhear?.(message, lost >= 0)
     },
   })
   return {

@@ -2,7 +2,7 @@ import { textOf } from '../core/code.ts'
 import type { Message, NodeState } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
 import { behaviourOf } from './behaviour.ts'
-import { createHost, type Host, type HostSnapshot, type Report } from './host.ts'
+import { createHost, type Host, type HostOptions, type HostSnapshot, type Report } from './host.ts'
 import type { NodeRecord } from './node-record.ts'
 import type { FleetRegistry } from './registry.ts'
 import type { Opening, Start, TickWindow } from './tick-window.ts'
@@ -36,7 +36,7 @@ export interface Shard {
 /** What nodes live by, and what can happen to them. */
 export type ShardRegistry = Pick<FleetRegistry, 'protocols' | 'faults' | 'tell'>
 
-export interface ShardOptions {
+export interface ShardOptions extends Pick<HostOptions, 'overhear'> {
   readonly scenario: Scenario
   readonly registry: ShardRegistry
   /** Whether events are recorded. */
@@ -46,7 +46,7 @@ export interface ShardOptions {
 }
 
 /** A shard in which nobody runs yet. */
-export function createShard({ scenario: first, registry, records, recordOf }: ShardOptions): Shard {
+export function createShard({ scenario: first, registry, records, recordOf, overhear }: ShardOptions): Shard {
   /** By the text that a node lives by, if it does. Those that live by one share it, for only one of them runs at a time. */
   const protocols = new Map<string | undefined, ReturnType<typeof behaviourOf>>()
   const hosts: (Host | null)[] = Array.from({ length: first.nodes }, () => null)
@@ -63,6 +63,7 @@ export function createShard({ scenario: first, registry, records, recordOf }: Sh
       node,
       records,
       record: recordOf?.(node),
+      overhear,
     })
     hosts[node] = host
     return host

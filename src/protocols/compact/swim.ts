@@ -1,8 +1,9 @@
 /** SWIM for thousands of nodes: the rules are those of `swim.ts`, and only the lists are kept in less room. */
 import { ABSENT, type Members, UNKNOWN } from '../../core/belief.ts'
-import type { Env, NodeState, Protocol } from '../../core/protocol.ts'
+import { type Env, glanceIn, type NodeState, type Outgoing, type Protocol } from '../../core/protocol.ts'
 import { at, type ByMember, type Kept } from '../swim/by-member.ts'
 import { patienceAmong } from '../swim/limits.ts'
+import { membersOf } from '../swim/namesakes.ts'
 import type { Settings, SWIM_PARAMETERS } from '../swim/settings.ts'
 import { freshRest, type Lists, NOT_LISTED, plainLists, type SwimState } from '../swim/state.ts'
 import { swimDeclaration, swimWith } from '../swim.ts'
@@ -50,12 +51,17 @@ export function createCompactSwim(nodes: number): Protocol<NodeState, typeof SWI
     lists.suspicions.clear(1 + patienceAmong(nodes, env.params).confirmations)
     return Object.assign(state, freshRest(env), { quitTick: undefined })
   }
-  const members = ({ stamps, beliefs, notes }: SwimState): Members => ({
-    stamps: Float64Array.from({ length: nodes }, (_, member) => at(stamps, member)),
-    beliefs: Uint8Array.from({ length: nodes }, (_, member) => at(beliefs, member)),
-    notes: notes.map((note) => Int32Array.from({ length: nodes }, (_, member) => at(note, member))),
-  })
-  const { start, resume, onTick, onMessage, garble } = swimWith(stateFor, members)
+  const { start, resume, onTick, onMessage, onLeave, onJoin, onRemove, garble } = swimWith(
+    stateFor,
+    membersIn,
+  )
+  /** Does what an operator says. */
+  const obey = (plan: NodeState, env: Env, command: () => readonly Outgoing[] | undefined) => {
+    turnTo(env)
+    const outgoing = command() ?? []
+    tell(plan, state)
+    return outgoing
+  }
   return {
     ...swimDeclaration,
     garble,
@@ -80,12 +86,16 @@ export function createCompactSwim(nodes: number): Protocol<NodeState, typeof SWI
       tell(plan, state)
       return outgoing
     },
+    onLeave: (plan, env) => obey(plan, env, () => onLeave?.(state, env)),
+    onJoin: (plan, through, env) => obey(plan, env, () => onJoin?.(state, through, env)),
+    onRemove: (plan, member, env) => obey(plan, env, () => onRemove?.(state, member, env)),
     members(_, env) {
       turnTo(env)
-      return members(state)
+      return membersIn(state, env)
     },
     glance(_, member, env) {
       turnTo(env)
+      if (state.namesakes !== null) return glanceIn(membersIn(state, env), member)
       const { beliefs, stamps, order, departed, suspicions } = state
       return {
         belief: at(beliefs, member),
@@ -94,6 +104,21 @@ export function createCompactSwim(nodes: number): Protocol<NodeState, typeof SWI
       }
     },
   }
+}
+
+/** What a member believes of the nodes, as arrays. */
+function membersIn({ stamps, beliefs, notes, namesakes }: SwimState, env: Env): Members {
+  const byName = {
+    stamps: take(new Float64Array(env.nodes), stamps),
+    beliefs: take(new Uint8Array(env.nodes), beliefs),
+    notes: notes.map((note) => take(new Int32Array(env.nodes), note)),
+  }
+  return membersOf({ ...byName, namesakes }, env)
+}
+
+function take<List extends Uint8Array | Int32Array | Float64Array>(into: List, from: ByMember): List {
+  for (let member = 0; member < into.length; member++) into[member] = at(from, member)
+  return into
 }
 
 /** Tells whoever hosts a process what the process plans to do. */
@@ -107,9 +132,6 @@ function tell(plan: NodeState, { wakeTick, sendTick, quitTick }: NodeState): Nod
 /** The same lists as arrays. */
 function copyOf(lists: Lists, nodes: number): Lists {
   const copy = plainLists({ nodes })
-  const take = (into: Uint8Array | Int32Array | Float64Array, from: ByMember): void => {
-    for (let member = 0; member < nodes; member++) into[member] = at(from, member)
-  }
   take(copy.statuses, lists.statuses)
   take(copy.incarnations, lists.incarnations)
   take(copy.addresses, lists.addresses)

@@ -1,0 +1,61 @@
+/** Whatever a crowd speaks and whatever befalls it, it sends, judges and tells what the ordinary fleet does. */
+import { describe, expect } from 'vitest'
+import { ABSENT, UNKNOWN } from '../../src/core/belief.ts'
+import type { Message } from '../../src/core/protocol.ts'
+import type { Scenario } from '../../src/core/scenario.ts'
+import { readColumn } from '../../src/fleet/column.ts'
+import { createCrowdFleet } from '../../src/fleet/crowd-fleet.ts'
+import { isLean, type LeanFleet } from '../../src/fleet/lean.ts'
+import { createLocalFleet } from '../../src/fleet/local.ts'
+import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
+import { PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { law } from '../support/law.ts'
+import type { Case } from '../support/scenarios.ts'
+
+/** Writes down what is sent, and answers with what was since it was last asked. */
+function listen() {
+  const sent: string[] = []
+  return {
+    overhear: ({ from, to, seq, kind, bytes, sentTick, dueTick }: Message, isLost: boolean) =>
+      void sent.push([sentTick, from, seq, to, kind, bytes, dueTick, isLost].join(' ')),
+    take: () => sent.splice(0).sort(),
+  }
+}
+
+const judgementsOf = ({ hosts }: LeanFleet) => hosts.map((host) => host?.members().beliefs.join(' '))
+
+function agree(scenario: Scenario, rounds: number): void {
+  const [heard, heardCrowd] = [listen(), listen()]
+  const whole = createLocalFleet({ scenario, registry, overhear: heard.overhear })
+  const crowd = createCrowdFleet(scenario, registry, heardCrowd.overhear)
+  for (let round = 1; round <= rounds; round++) {
+    for (const fleet of [whole, crowd]) fleet.run(round * scenario.params.ticksPerRound)
+    const member = round % scenario.nodes
+    const { beliefs, has, stamps } = readColumn(crowd, member, round)
+    expect({
+      round,
+      sent: heardCrowd.take(),
+      judged: judgementsOf(crowd),
+      beliefs: [...beliefs],
+      stamps: Array.from(has, (place) => stamps[place]),
+    }).toEqual({
+      round,
+      sent: heard.take(),
+      judged: judgementsOf(whole),
+      beliefs: whole.hosts.map((host) => host?.members().beliefs[member] ?? UNKNOWN),
+      stamps: whole.hosts.map((host) => host?.members().stamps[member] ?? ABSENT),
+    })
+  }
+}
+
+/** Most storms have a fault that takes the whole fleet: so each is tried without those, too. */
+function agreeInBothFleets({ scenario, rounds }: Case): void {
+  const actions = scenario.actions.filter((action) => isLean({ ...scenario, actions: [action] }, registry))
+  agree(scenario, rounds)
+  if (actions.length < scenario.actions.length) agree({ ...scenario, actions }, rounds)
+}
+
+describe.each(someOf(registry.protocols))('a crowd of $name agrees with the ordinary fleet', ({ name }) => {
+  const storm = { protocols: [name], actions: 10 }
+  law('in a storm', share(500), storm, agreeInBothFleets, 5 * PATIENCE_MS)
+})
