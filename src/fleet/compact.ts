@@ -22,12 +22,7 @@ export function compactTimestamps(
     for (const body of underWay()) if (typeof body === 'number') yield body
   }
   const lists = createLists(nodes, memory, workOn(memory), used)
-  const shift = (member: number, from: number): void =>
-    lists.each((list) => {
-      const number = list[member] as number
-      if (number >= from) list[member] = number + 1
-    })
-  return createCompactTimestamps(lists, createNumbering(nodes, usualOf(scenario), shift), held)
+  return createCompactTimestamps(lists, createNumbering(nodes, usualOf(scenario), lists.shift), held)
 }
 
 /** For how many nodes there is memory, when there is none for these. */

@@ -27,8 +27,8 @@ export interface Lists {
   nth(list: number, before: number): number
   /** A list that nobody uses. What it holds is left over from before. */
   take(): number
-  /** Sees all lists that hold something, those under way among them. */
-  each(see: (list: Uint16Array) => void): void
+  /** In all lists, those under way among them, makes a member's number one larger if it is at least `from`. */
+  shift(member: number, from: number): void
 }
 
 /** What a page of memory has, in bytes. */
@@ -57,7 +57,6 @@ export function createLists(
   used: () => Iterable<number>,
 ): Lists {
   const recent: number[] = []
-  const allUsed = (): Set<number> => new Set([...recent, ...used()])
   const length = lengthOf(nodes)
   const width = length / BYTES_PER_NUMBER
   /** What rounds a list up to whole steps is 0 in all of them, and so is never older than that. */
@@ -66,7 +65,7 @@ export function createLists(
   const free: number[] = []
   const countLists = (): number => Math.floor(memory.buffer.byteLength / length)
   const findRoom = (): void => {
-    const taken = allUsed()
+    const taken = new Set([...recent, ...used()])
     for (let list = countLists() - 1; list >= nodes; list--) if (!taken.has(list)) free.push(list)
     if (free.length > SPARE) return
     const before = countLists()
@@ -86,9 +85,10 @@ export function createLists(
       if (recent.push(list) > RECENT) recent.shift()
       return list
     },
-    each(see) {
-      for (let node = 0; node < nodes; node++) see(at(node))
-      for (const list of allUsed()) see(at(list))
+    shift(member, from) {
+      // Also in those that nobody uses: to find out which these are takes longer.
+      for (let place = member; place < numbers.length; place += width)
+        if ((numbers[place] as number) >= from) (numbers[place] as number)++
     },
   }
 }
