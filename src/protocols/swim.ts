@@ -136,11 +136,12 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
 
   onMessage(state, message, env) {
     const settings = env.params
-    const { address, updates } = message.body as Body
+    const body = message.body as Body
+    const { address, updates } = body
     if (state.quitTick !== undefined) return []
     if (address >= 0 && address !== at(state.addresses, env.self)) return []
     let outgoing = obey(state, message, settings, env)
-    if (message.kind === PUSH_PULL || message.kind === PUSH_PULL_REPLY) merge(state, updates, settings, env)
+    if (message.kind === PUSH_PULL || message.kind === PUSH_PULL_REPLY) merge(state, body, settings, env)
     else for (const update of updates) hear(state, update, settings, env)
     for (const update of updates)
       if (update.word === 'whose') outgoing = andThen(outgoing, answerVote(state, update, settings, env))

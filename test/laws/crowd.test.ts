@@ -8,7 +8,7 @@ import { createCrowdFleet } from '../../src/fleet/crowd-fleet.ts'
 import { isLean, type LeanFleet } from '../../src/fleet/lean.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
-import { PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { IS_FULL, PATIENCE_MS, share, someOf } from '../support/cases.ts'
 import { law } from '../support/law.ts'
 import type { Case } from '../support/scenarios.ts'
 
@@ -59,3 +59,19 @@ describe.each(someOf(registry.protocols))('a crowd of $name agrees with the ordi
   const storm = { protocols: [name], actions: 10 }
   law('in a storm', share(500), storm, agreeInBothFleets, 5 * PATIENCE_MS)
 })
+
+// Of more than sixteen, some lists name what has changed while others are written out.
+const exchanging = {
+  protocols: ['swim'],
+  nodes: { min: 3, max: IS_FULL ? 20 : 6 },
+  rounds: { min: 8, max: 20 },
+  actions: 10,
+  params: () => ({ acquainted: true, roundMs: 1000, pushPullMs: 1000 }),
+}
+law(
+  'and so does one of SWIM whose members exchange whole lists in every round',
+  share(200),
+  exchanging,
+  ({ scenario, rounds }) => agree(scenario, rounds),
+  5 * PATIENCE_MS,
+)

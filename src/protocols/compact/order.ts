@@ -39,16 +39,21 @@ export function createOrders(nodes: number, turn: Turn): Required<Order> {
       ? places[turn.row * nodes + place]
       : (read(FIRST) + placeWith(gapsHere(), place) * stride) % nodes
   }
-  const writeDown = (): void => {
-    if (read(STRIDE) === 0) return
-    const those = room()
-    const left = gapsHere()
+  /** Writes an order that goes round into a row. */
+  const spell = (those: Uint16Array): Uint16Array => {
+    const left = [...gapsHere(), nodes]
+    const stride = read(STRIDE)
     let member = read(FIRST)
     for (let place = 0, gap = 0; place < nodes; place++) {
       if (left[gap] === place) gap++
       else those[place - gap] = member
-      member = (member + read(STRIDE)) % nodes
+      member = (member + stride) % nodes
     }
+    return those
+  }
+  const writeDown = (): void => {
+    if (read(STRIDE) === 0) return
+    spell(room())
     write(STRIDE, 0)
     gaps[turn.row] = undefined
   }
@@ -57,6 +62,7 @@ export function createOrders(nodes: number, turn: Turn): Required<Order> {
       return read(LENGTH)
     },
     at,
+    copy: () => (read(STRIDE) === 0 ? room().slice(0, read(LENGTH)) : spell(new Uint16Array(read(LENGTH)))),
     indexOf(member) {
       const place = read(STRIDE) === 0 ? room().indexOf(member) : placeOf(member)
       return place < read(LENGTH) ? place : -1

@@ -17,6 +17,8 @@ export function createRows(
 ): Rows & {
   /** Gives all members in a row these numbers again. */
   clear(row: number): void
+  /** The few members of a row that were written since it was filled; null when they are many, or it never was. */
+  othersIn(row: number): readonly number[] | null
 } {
   const { numberOf, likeBut, use } = createCombinations(first)
   const names = new Uint16Array(nodes * nodes)
@@ -89,5 +91,9 @@ export function createRows(
       else for (let member = 0; member < nodes; member++) write(row, field, member, value)
     },
     clear: (row) => setAll(row, 0),
+    othersIn(row) {
+      if (common[row] === MIXED || common[row] === 0) return null
+      return [...others.subarray(row * MOST_OTHERS, row * MOST_OTHERS + (counts[row] as number))]
+    },
   }
 }

@@ -41,6 +41,7 @@ export function createCompactSwim(nodes: number): Protocol<NodeState, typeof SWI
     notes: [field(8), field(9), field(10)] as const,
     order: createOrders(nodes, turn),
     suspicions: createSuspicions(nodes, turn, field(11)),
+    changed: () => rows.othersIn(turn.row),
   }
   const rest = createTurned({ ...freshRest({ nextRoundTick: 0 }), quitTick: undefined }, nodes, turn)
   const state: SwimState = Object.assign(rest, lists)

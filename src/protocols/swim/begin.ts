@@ -13,10 +13,15 @@ import { ALIVE, foreignAddress, type SwimState, sizeOf } from './state.ts'
 /** Ports to choose from. */
 const ADDRESSES = 65_535
 
+/** The incarnation in which a process begins. */
+export function firstIncarnation({ dialect }: Settings): number {
+  return dialect === 'paper' ? 0 : 1
+}
+
 /** Lets a process come up that knows nobody yet. */
 export function begin<State extends SwimState>(state: State, env: Env<Settings>): State {
   const settings = env.params
-  const incarnation = settings.dialect === 'paper' ? 0 : 1
+  const incarnation = firstIncarnation(settings)
   // Whoever comes up as somebody else is none of those that know each other.
   const isItself = env.self === env.place && env.postedAt === env.place
   if (settings.acquainted && env.tick === 0 && isItself && !env.absent.has(env.place))

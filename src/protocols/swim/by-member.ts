@@ -29,6 +29,8 @@ export interface Order extends Iterable<number> {
   splice(place: number, removed: number, ...put: number[]): unknown
   /** Lists all members, each by so many further than the last, without writing them down. */
   goRound?(first: number, stride: number): void
+  /** All of them as they stand now, sooner than one by one. */
+  copy?(): Uint16Array
 }
 
 /** The number of a member. */

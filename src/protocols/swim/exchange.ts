@@ -1,14 +1,16 @@
 /** Push-pull: two members exchange their whole lists. So one joins, and so what gossip has missed is mended. */
 import { pickSome } from '../../core/dice.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
+import { firstIncarnation } from './begin.ts'
 import { at } from './by-member.ts'
+import { entriesFor, type List, listOf } from './list.ts'
 import { hasHeardOf } from './namesakes.ts'
 import { hear } from './news.ts'
-import { aliveAs, isThere, pickOthers } from './roll.ts'
+import { isThere, pickOthers } from './roll.ts'
 import type { Settings } from './settings.ts'
-import { ALIVE, BURIED, GONE, SUSPECTED, type SwimState } from './state.ts'
-import { accusationOf, leftOf, type Update } from './update.ts'
-import { ANYWHERE, type Body, byStream, letterTo, NOTHING, PUSH_PULL, PUSH_PULL_REPLY } from './wire.ts'
+import { ALIVE, type SwimState } from './state.ts'
+import { accusationOf } from './update.ts'
+import { ANYWHERE, type Body, byStream, listTo, NOTHING, PUSH_PULL, PUSH_PULL_REPLY } from './wire.ts'
 
 /**
  * Calls one of the seeds that the member has never heard of, so that two halves that grew around a seed each must meet.
@@ -48,8 +50,8 @@ export function answer(state: SwimState, to: number, settings: Settings, env: En
  * Merges the list of another. Whom the other takes for dead one only suspects, so that it may defend itself; who left is
  * believed.
  */
-export function merge(state: SwimState, list: readonly Update[], settings: Settings, env: Env): void {
-  for (const entry of list) {
+export function merge(state: SwimState, list: List, settings: Settings, env: Env): void {
+  for (const entry of entriesFor(list, state)) {
     const { word, member, incarnation, from } = entry
     const isHearsay = word !== 'alive' && from !== member
     hear(state, isHearsay ? accusationOf('suspect', member, incarnation, env.self) : entry, settings, env)
@@ -76,27 +78,6 @@ function listFor(
   settings: Settings,
   env: Env,
 ): Outgoing {
-  const list = letterTo(state, to, kind, fields, listOf(state, env), settings)
+  const list = listTo(state, to, kind, fields, listOf(state, firstIncarnation(settings), env), settings)
   return settings.dialect === 'paper' ? list : byStream(list)
-}
-
-/** The whole list, as updates, and Serf's list of those that have left. */
-function listOf(state: SwimState, { self }: Env): Update[] {
-  const { incarnations, dismissed } = state
-  const members = [...state.order]
-  const list = members.map((member) => {
-    const incarnation = at(incarnations, member)
-    switch (at(state.statuses, member)) {
-      case SUSPECTED:
-        return accusationOf('suspect', member, incarnation, self)
-      case BURIED:
-        return accusationOf('dead', member, incarnation, self)
-      case GONE:
-        return accusationOf('dead', member, incarnation, member)
-      default:
-        return aliveAs(state, member)
-    }
-  })
-  const left = members.filter((member) => at(dismissed, member) === 1)
-  return [...list, ...left.map((member) => leftOf(member, at(incarnations, member)))]
 }

@@ -22,6 +22,8 @@ export const HEALTH = 1
 export const CONFLICTS = 2
 
 export interface SwimState extends NodeState {
+  /** Those of whom anything has changed since all knew each other at the start; null when that is not known. */
+  changed?(): readonly number[] | null
   /** When the member begins its next protocol period. */
   roundTick: number
   /** Whether a period has begun and waits for the last one's probe to end. */

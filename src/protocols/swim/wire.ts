@@ -3,6 +3,7 @@ import { turnBit } from '../../core/bit.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
 import { at } from './by-member.ts'
 import { retransmitLimit } from './limits.ts'
+import { entriesFor, type List } from './list.ts'
 import { placeOf } from './namesakes.ts'
 import { hasBit } from './number.ts'
 import { type Allowance, take } from './queue.ts'
@@ -34,7 +35,7 @@ export const SWIM_MESSAGES: readonly MessageKind[] = [
 export const ANYWHERE = -1
 
 /** What every message carries. */
-export interface Body {
+export interface Body extends List {
   /** The address that it was sent to; a process that has another never gets it. */
   readonly address: number
   /** The number of the ping that it is or answers; 0 where there is none. */
@@ -45,7 +46,6 @@ export interface Body {
   /** Of a ping: whom it is for. Of a ping-req: whom to ping, and whether to say when no answer comes. Of a vote: who is meant. */
   readonly target: number
   readonly nack: boolean
-  readonly updates: readonly Update[]
 }
 
 /** What a datagram holds, and what the parts of one weigh, as MessagePack packs them. */
@@ -84,6 +84,24 @@ export function letterTo(
   const place = other >= 0 ? other : address === ANYWHERE ? to : placeOf(state, to)
   const body = bodyOf(kind, address, fields, updates)
   return { to: place, kind, body, bytes: bytesOf(kind, updates, settings) }
+}
+
+/** The same with a whole list, of which every entry weighs, written out or not. */
+export function listTo(
+  state: SwimState,
+  to: number,
+  kind: number,
+  fields: Partial<Body>,
+  { updates, baseline }: List,
+  settings: Settings,
+): Outgoing {
+  const letter = letterTo(state, to, kind, fields, updates, settings)
+  if (baseline === undefined) return letter
+  return {
+    ...letter,
+    body: { ...(letter.body as Body), baseline },
+    bytes: letter.bytes + ENTRY_BYTES * baseline.count,
+  }
 }
 
 /** By kind: what was said last. */
@@ -149,11 +167,13 @@ export function laden(
 
 /** A copy of a body in which one bit of a member's incarnation is turned over; the same body if it has no news of it. */
 export function garble(body: Body, subject: number, bit: number): Body {
-  const at = body.updates.findIndex(({ member }) => member === subject)
-  const update = body.updates[at]
+  const updates = entriesFor(body)
+  const at = updates.findIndex(({ member }) => member === subject)
+  const update = updates[at]
   if (update === undefined || !hasBit(bit)) return body
   const incarnation = turnBit(update.incarnation, bit)
-  return { ...body, updates: body.updates.with(at, { ...update, incarnation }) }
+  const { baseline: _, ...head } = body
+  return { ...head, updates: updates.with(at, { ...update, incarnation }) }
 }
 
 function allowanceFor(state: SwimState, kind: number, reserved: number, settings: Settings): Allowance {

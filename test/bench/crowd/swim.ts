@@ -11,6 +11,8 @@ const WARM_ROUNDS = 5
 /** In the first of these it is noticed, and in the last all hold the member dead. */
 const ROUNDS_OF_DEATH = 50
 const TICKS_PER_ROUND = 20
+/** Among 10,000, memberlist exchanges whole lists in these rounds: each member once. */
+const PUSH_PULL_ROUNDS = { from: 300, count: 30 }
 const PER_SECOND = 5
 const MEMORY_BAR = 0.2
 const MEGABYTE = 1_000_000
@@ -21,6 +23,7 @@ export interface SwimFigures {
   /** Of the middle round while nothing happens, and while a death comes round. */
   readonly perSecond: number
   readonly perSecondAfterDeath: number
+  readonly perSecondLater: number
   readonly slowestMs: number
   readonly calmMegabytes: number
   readonly megabytes: number
@@ -53,12 +56,14 @@ export function measureSwim(nodes: number, dialect: string, repeats: number): Sw
   const calmMegabytes = megabytesSince(before)
   const busy = Array.from({ length: ROUNDS_OF_DEATH }, () => timed(crowd.next))
   const megabytes = megabytesSince(before)
-  crowd.next()
+  for (let round = calmRounds + ROUNDS_OF_DEATH; round < PUSH_PULL_ROUNDS.from; round++) crowd.next()
+  const later = Array.from({ length: PUSH_PULL_ROUNDS.count }, () => timed(crowd.next))
   return {
     dialect,
     startMs,
     perSecond: 1000 / median(calm),
     perSecondAfterDeath: 1000 / median(busy),
+    perSecondLater: 1000 / median(later),
     slowestMs: Math.max(...busy),
     calmMegabytes,
     megabytes,
@@ -67,7 +72,7 @@ export function measureSwim(nodes: number, dialect: string, repeats: number): Sw
 }
 
 /** Its rows in the table. */
-export function rowsOf({ dialect, ...figures }: SwimFigures): string[][] {
+export function rowsOf({ dialect, perSecondLater, ...figures }: SwimFigures): string[][] {
   const { startMs, perSecond, perSecondAfterDeath, slowestMs, calmMegabytes, megabytes, saidMegabytes } =
     figures
   const isAsSaid = (taken: number): boolean => Math.abs(taken - saidMegabytes) <= MEMORY_BAR * saidMegabytes
@@ -75,6 +80,11 @@ export function rowsOf({ dialect, ...figures }: SwimFigures): string[][] {
     [`SWIM, ${dialect}: until the first round is over, ms`, startMs.toFixed(0), ''],
     ['rounds a second', perSecond.toFixed(1), verdict(perSecond >= PER_SECOND)],
     ['the same after a death', perSecondAfterDeath.toFixed(1), verdict(perSecondAfterDeath >= PER_SECOND)],
+    [
+      `the same from round ${PUSH_PULL_ROUNDS.from} on`,
+      perSecondLater.toFixed(1),
+      verdict(perSecondLater >= PER_SECOND),
+    ],
     ['the slowest round after a death, ms', slowestMs.toFixed(0), ''],
     [`memory, MB (${saidMegabytes} said)`, calmMegabytes.toFixed(0), verdict(isAsSaid(calmMegabytes))],
     ['memory after a death, MB', megabytes.toFixed(0), verdict(isAsSaid(megabytes))],
