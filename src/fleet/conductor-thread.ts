@@ -4,6 +4,7 @@ import { WORKER_REGISTRY } from './browser-registry.ts'
 import { type ConductedRun, createConductedRun } from './conducted-run.ts'
 import type { Crash } from './fleet.ts'
 import { withLanguage } from './language.ts'
+import { launcherOf } from './launch.ts'
 import type { Chunk } from './ledger.ts'
 import type { FromConductor, Thread, ToConductor } from './wire.ts'
 
@@ -27,7 +28,7 @@ export function runConductor(thread: Thread<ToConductor, FromConductor>): void {
         const { scenario, script, shards = workersFor(scenario.nodes) } = command
         const registry = await withLanguage(scenario, WORKER_REGISTRY)
         const crashed = (crash: Crash): void => tell({ type: 'crashed', crash })
-        run = createConductedRun({ scenario, registry, shards, script, crashed })
+        run = createConductedRun({ scenario, registry, shards, launch: launcherOf(script), crashed })
         break
       }
       case 'advance':

@@ -7,8 +7,7 @@ import { createErrands } from './errands.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
 import { createLosses, type Loss } from './losses.ts'
 import type { Placement } from './placement.ts'
-import type { WorkerScript } from './script-url.ts'
-import { createShardWorkers, type ShardWorkers } from './shard-workers.ts'
+import { createShardWorkers, type ShardWorker, type ShardWorkers } from './shard-workers.ts'
 import type { FromShard } from './wire.ts'
 
 export interface Crew {
@@ -24,7 +23,8 @@ export interface CrewOptions {
   readonly scenario: Scenario
   /** In how many workers the nodes run: as many as there are nodes, or fewer. */
   readonly shards: number
-  readonly script: WorkerScript
+  /** Starts a worker that runs `runShard`. */
+  launch(name: string): ShardWorker
   readonly placement: Placement
   /** Hears what a process left behind. */
   remember(node: number, memory: NodeState | null): void
@@ -37,7 +37,7 @@ const PATIENCE_MS = 15_000
 const AT_ONCE_CALMLY = 2
 
 /** Nobody has a worker yet. */
-export function createCrew({ scenario, shards, script, placement, remember, crashed }: CrewOptions): Crew {
+export function createCrew({ scenario, shards, launch, placement, remember, crashed }: CrewOptions): Crew {
   const answers = createAnswers(shards)
   const losses = createLosses(crashed)
   const nameOf = (shard: number): string => shardName(shard, scenario.nodes, shards)
@@ -64,8 +64,7 @@ export function createCrew({ scenario, shards, script, placement, remember, cras
   const giveUp = (shard: number): void => errands.fail(new Error(`${nameOf(shard)} did not start`))
   const workers = createShardWorkers({
     shards,
-    script,
-    nameOf,
+    launch: (shard) => launch(nameOf(shard)),
     heard: hear,
     threw: (shard, message) => (message === undefined ? giveUp(shard) : lifecycle.lose(shard, message)),
   })

@@ -1,7 +1,13 @@
 import type { Scenario } from '../core/scenario.ts'
 import { createDials } from './dials.ts'
-import { startWorker, type WorkerScript } from './script-url.ts'
-import type { FromShard, ToShard } from './wire.ts'
+import type { FromShard, Thread, ToShard } from './wire.ts'
+
+/** What the conductor needs of a worker, be it a browser's or a terminal's. */
+export interface ShardWorker extends Thread<FromShard, ToShard> {
+  /** Hears of an exception that ended it; without a message, its script could not be had. */
+  whenThrown(hear: (message: string | undefined) => void): void
+  terminate(): void
+}
 
 /** The workers in which the shards run, and the channels between them. */
 export interface ShardWorkers {
@@ -24,10 +30,8 @@ export interface ShardWorkers {
 export interface ShardWorkersOptions {
   /** How many there can be. */
   readonly shards: number
-  /** What their workers run. */
-  readonly script: WorkerScript
-  /** The name of a shard, for the browser's tools. */
-  nameOf(shard: number): string
+  /** Starts the worker of a shard. */
+  launch(shard: number): ShardWorker
   /** A shard has said something. */
   heard(shard: number, event: MessageEvent<FromShard>): void
   /** A worker has thrown an exception, which ended it; without a message, its script could not be had. */
@@ -35,14 +39,8 @@ export interface ShardWorkersOptions {
 }
 
 /** No worker yet. */
-export function createShardWorkers({
-  shards,
-  script,
-  nameOf,
-  heard,
-  threw,
-}: ShardWorkersOptions): ShardWorkers {
-  const workers: (Worker | null)[] = Array.from({ length: shards }, () => null)
+export function createShardWorkers({ shards, launch, heard, threw }: ShardWorkersOptions): ShardWorkers {
+  const workers: (ShardWorker | null)[] = Array.from({ length: shards }, () => null)
   const spoken = new Set<number>()
   /** By shard that is not there: who called it meanwhile, and holds a channel that leads nowhere. */
   const inVain = new Map<number, number[]>()
@@ -61,7 +59,7 @@ export function createShardWorkers({
       for (let shard = 0; shard < shards; shard++) tell(shard, message)
     },
     spawn(shard, scenario) {
-      const worker = startWorker(script, nameOf(shard))
+      const worker = launch(shard)
       workers[shard] = worker
       // What a worker that has ended said before may come in later, when another has its place.
       const isThere = (): boolean => workers[shard] === worker
@@ -70,10 +68,9 @@ export function createShardWorkers({
         spoken.add(shard)
         heard(shard, event)
       }
-      worker.onerror = (event) => {
-        event.preventDefault()
-        if (isThere()) threw(shard, event.message)
-      }
+      worker.whenThrown((message) => {
+        if (isThere()) threw(shard, message)
+      })
       tell(shard, { type: 'begin', scenario, shards })
       for (const peer of inVain.get(shard) ?? []) tell(peer, { type: 'hangup', peer: shard })
       inVain.delete(shard)

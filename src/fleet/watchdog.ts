@@ -14,14 +14,12 @@ const GRACE_MS = 1000
 /** Calls `bite` when it was fed and then, for one to two times `patienceMs`, neither fed again nor sent to rest. */
 export function createWatchdog(patienceMs: number, bite: () => void): Watchdog {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let awake = false
   let fed = false
   const lookAfter = (waitMs: number, warned: boolean): void => {
     timer = setTimeout(() => look(warned), waitMs)
   }
   const look = (warned: boolean): void => {
     timer = undefined
-    if (!awake) return
     if (!fed && warned) {
       bite()
       return
@@ -31,12 +29,12 @@ export function createWatchdog(patienceMs: number, bite: () => void): Watchdog {
   }
   return {
     feed() {
-      awake = true
       fed = true
       if (timer === undefined) lookAfter(patienceMs, false)
     },
     rest() {
-      awake = false
+      clearTimeout(timer)
+      timer = undefined
     },
   }
 }

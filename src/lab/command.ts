@@ -1,5 +1,10 @@
 import type { Parameter, Read } from '../core/parameter.ts'
 import type { Result } from '../core/problem.ts'
+import type { Scenario } from '../core/scenario.ts'
+import type { Fleet } from '../fleet/fleet.ts'
+
+/** Starts a run whose nodes live in so many threads. */
+export type OpenThreads = (scenario: Scenario, shards: number) => Pick<Fleet, 'advance' | 'dispose'>
 
 /** An experiment, as the terminal offers it. */
 export interface Command<Options extends readonly Parameter[] = readonly Parameter[]> {
@@ -12,7 +17,12 @@ export interface Command<Options extends readonly Parameter[] = readonly Paramet
   /** What else the usage says, of a command that takes the parameters of a protocol. */
   readonly params?: readonly string[]
   /** Carries the experiment out on the text of its operand; the answer is plain data. */
-  carryOut(options: Read<Options>, text: string, params: Readonly<Record<string, string>>): Result<object>
+  carryOut(
+    options: Read<Options>,
+    text: string,
+    params: Readonly<Record<string, string>>,
+    openThreads?: OpenThreads,
+  ): Result<object> | Promise<Result<object>>
   /** Whether an answer says that what was to hold does not. */
   fails?(answer: object): boolean
 }

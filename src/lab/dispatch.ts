@@ -2,7 +2,7 @@
 import { bad, good, type Result } from '../core/problem.ts'
 import { type Answer, answerOf, complain, inWords } from './answer.ts'
 import { explain, readArgs } from './args.ts'
-import type { Command } from './command.ts'
+import type { Command, OpenThreads } from './command.ts'
 import { detect } from './detect.ts'
 import { follow } from './follow.ts'
 import { mistake } from './mistake.ts'
@@ -19,8 +19,12 @@ const COMMANDS: readonly Command[] = [run, follow, spread, stale, theory, mistak
 
 /** The exit code of a command that found what should not be. */
 const FAILED = 1
-/** Obeys a command line; `readText` fetches what an operand names, and may throw. */
-export function dispatch(words: readonly string[], readText: (path: string) => string): Answer {
+/** Obeys a command line; `readText` fetches what an operand names, and may throw. Left out, there are no threads. */
+export async function dispatch(
+  words: readonly string[],
+  readText: (path: string) => string,
+  openThreads?: OpenThreads,
+): Promise<Answer> {
   const [name, ...rest] = words
   if (words.includes('--help') || name === 'help') return { output: usage(), complaint: '', code: 0 }
   const command = COMMANDS.find((candidate) => candidate.name === name)
@@ -33,7 +37,7 @@ export function dispatch(words: readonly string[], readText: (path: string) => s
   if (operands.length < wanted) return complain(`${command.operand} is missing; see --help`)
   const text = fetchText(operands[0], readText)
   if (!text.ok) return complain(inWords(text.problem))
-  const result = command.carryOut(options, text.value, params)
+  const result = await command.carryOut(options, text.value, params, openThreads)
   const failed = result.ok && command.fails?.(result.value) === true
   return failed ? { ...answerOf(result), code: FAILED } : answerOf(result)
 }

@@ -5,16 +5,22 @@ import { isMainThread } from 'node:worker_threads'
 import type { Answer } from './answer.ts'
 import { dispatch } from './dispatch.ts'
 import { merge, sweep } from './sweep/command.ts'
+import { openThreads, serveShard } from './threads.ts'
 
 // What the threads of a sweep run, which load this very file.
 export { tryInThread } from './sweep/task.ts'
 
 const STANDARD_INPUT = 0
+const PROGRAM = fileURLToPath(import.meta.url)
 
 async function obey([name, ...rest]: readonly string[]): Promise<Answer> {
-  if (name === 'sweep') return sweep(rest, fileURLToPath(import.meta.url))
+  if (name === 'sweep') return sweep(rest, PROGRAM)
   if (name === 'merge') return merge(rest)
-  return dispatch(process.argv.slice(2), (path) => readFileSync(path === '-' ? STANDARD_INPUT : path, 'utf8'))
+  return dispatch(
+    process.argv.slice(2),
+    (path) => readFileSync(path === '-' ? STANDARD_INPUT : path, 'utf8'),
+    (scenario, shards) => openThreads(scenario, shards, PROGRAM),
+  )
 }
 
 if (isMainThread) {
@@ -22,4 +28,4 @@ if (isMainThread) {
   if (output !== '') console.log(output)
   if (complaint !== '') console.error(complaint)
   process.exitCode = code
-}
+} else serveShard()

@@ -226,8 +226,8 @@ measured('the chain of ten thousand nodes takes no second', () => {
 })
 
 describe('lab theory', () => {
-  test('prints what the band is made of', () => {
-    const { output, code } = dispatch(['theory', '--nodes', '10', '--exchange', 'push'], () => '')
+  test('prints what the band is made of', async () => {
+    const { output, code } = await dispatch(['theory', '--nodes', '10', '--exchange', 'push'], () => '')
     expect(code).toBe(0)
     const report = JSON.parse(output)
     expect(report).toMatchObject({
@@ -243,8 +243,8 @@ describe('lab theory', () => {
     expect(report.curve[2].expected).toBeCloseTo(2 + 8 * (1 - (8 / 9) ** 2), 6)
   })
 
-  test('refuses what is no cluster', () => {
-    expect(dispatch(['theory', '--nodes', '1'], () => '').complaint).toContain('out of range')
-    expect(dispatch(['theory', '--exchange', 'post'], () => '').complaint).toContain('not a choice')
+  test('refuses what is no cluster', async () => {
+    expect((await dispatch(['theory', '--nodes', '1'], () => '')).complaint).toContain('out of range')
+    expect((await dispatch(['theory', '--exchange', 'post'], () => '')).complaint).toContain('not a choice')
   })
 })

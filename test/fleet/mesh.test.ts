@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { NEVER } from '../../src/core/clock.ts'
+import { launcherOf } from '../../src/fleet/launch.ts'
 import type { Loss } from '../../src/fleet/losses.ts'
 import { createMesh } from '../../src/fleet/mesh.ts'
 import { packReports } from '../../src/fleet/parcel.ts'
@@ -59,7 +60,7 @@ function open(shards = NODES) {
   const mesh = createMesh({
     scenario: scenarioOf({ nodes: NODES }),
     shards,
-    script: 'shard.js',
+    launch: launcherOf('shard.js'),
     crashed: (lost) => losses.push(lost),
   })
   return { mesh, losses }

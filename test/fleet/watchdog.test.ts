@@ -102,9 +102,7 @@ describe('errands', () => {
     const asked = ask(2)
     errands.fail(new Error('lost'))
     await expect(asked).rejects.toThrow('lost')
-    expect([errands.isUnderWay(), vi.getTimerCount()]).toEqual([false, 1])
-    vi.advanceTimersByTime(10_000)
-    expect(vi.getTimerCount()).toBe(0)
+    expect([errands.isUnderWay(), vi.getTimerCount()]).toEqual([false, 0])
   })
 
   test('are over at once where there is nobody to ask', async () => {

@@ -9,8 +9,8 @@ const lab = (line: string) =>
   dispatch(line.split(' '), () => {
     throw new Error('nothing is read here')
   })
-const detect = (line: string): DetectReport => {
-  const { output, complaint } = lab(`detect ${line}`)
+const detect = async (line: string): Promise<DetectReport> => {
+  const { output, complaint } = await lab(`detect ${line}`)
   expect(complaint).toBe('')
   return JSON.parse(output) as DetectReport
 }
@@ -25,9 +25,9 @@ const within = (found: number | undefined, wanted: number, percent: number): voi
 describe('a cluster of memberlist finds out as a real one does', () => {
   measured(
     'of eight members: the first after 2.07 periods, all after 6.22',
-    () => {
+    async () => {
       const trials = IS_FULL ? 400 : 40
-      const { firstSuspicion, allDead, unfinished } = detect(
+      const { firstSuspicion, allDead, unfinished } = await detect(
         `--protocol swim --nodes 8 --trials ${trials} --seed 1 --param dialect=memberlist --quiet-rounds 1`,
       )
       within(firstSuspicion?.mean, 2.07, 10 + slack(firstSuspicion ?? {}, trials, 2.07))
@@ -44,8 +44,8 @@ describe('a cluster of memberlist finds out as a real one does', () => {
 
   measured(
     'of three, where nobody could confirm, a suspicion lasts as short as it can',
-    () => {
-      const { firstSuspicion, firstDead } = detect(
+    async () => {
+      const { firstSuspicion, firstDead } = await detect(
         `--protocol swim --nodes 3 --trials ${IS_FULL ? 60 : 12} --param dialect=memberlist --quiet-rounds 1`,
       )
       expect((firstDead?.mean ?? 0) - (firstSuspicion?.mean ?? 0)).toBeCloseTo(4, 2)
@@ -62,9 +62,9 @@ describe('SWIM with lock-step periods and random targets', () => {
   ] as const)
     measured(
       `notices a death among ${nodes} in the ${periods}th period on average`,
-      () => {
+      async () => {
         const trials = IS_FULL ? 2000 : Math.round(320 / nodes)
-        const { firstDetection } = detect(
+        const { firstDetection } = await detect(
           `--protocol swim --nodes ${nodes} --trials ${trials} --rounds 9 --quiet-rounds 1`,
         )
         within(firstDetection?.mean, periods, 3 + slack(firstDetection ?? {}, trials, periods))
@@ -74,11 +74,11 @@ describe('SWIM with lock-step periods and random targets', () => {
 
   measured(
     'costs each member two messages a period, however many they are and however many help',
-    () => {
+    async () => {
       for (const nodes of [4, 16, 32])
         for (const helpers of [1, 3]) {
           const line = `--protocol swim --nodes ${nodes} --trials 1 --param indirectChecks=${helpers}`
-          const { messagesPerNodePeriod, falseAlarmsPerNodeHour } = detect(
+          const { messagesPerNodePeriod, falseAlarmsPerNodeHour } = await detect(
             `${line} --rounds 1 --quiet-rounds ${IS_FULL ? 200 : 40}`,
           )
           expect(messagesPerNodePeriod).toEqual({ sent: 2, received: 2 })
@@ -90,8 +90,8 @@ describe('SWIM with lock-step periods and random targets', () => {
 
   measured(
     'gives a suspect three periods for each unit of the logarithm',
-    () => {
-      const { firstSuspicion, firstDead } = detect(
+    async () => {
+      const { firstSuspicion, firstDead } = await detect(
         `--protocol swim --nodes 8 --trials ${IS_FULL ? 20 : 5} --quiet-rounds 1 --param suspicionMult=3`,
       )
       // ⌈ln 9⌉ = 3.
@@ -104,9 +104,9 @@ describe('SWIM with lock-step periods and random targets', () => {
 describe('the lab measures detection', () => {
   test(
     'with every protocol there is',
-    () => {
+    async () => {
       for (const { name, beliefs } of someOf(PROTOCOLS, 2)) {
-        const report = detect(`--protocol ${name} --nodes 5 --trials 2 --quiet-rounds 20`)
+        const report = await detect(`--protocol ${name} --nodes 5 --trials 2 --quiet-rounds 20`)
         expect(report, name).toMatchObject({ protocol: name, nodes: 5, trials: 2, seed: 1 })
         const notices = beliefs.length > 1
         expect(report.firstSuspicion === null, name).toBe(!notices)
@@ -118,8 +118,8 @@ describe('the lab measures detection', () => {
     PATIENCE_MS,
   )
 
-  test('as T_fail and T_cleanup say, where nothing else counts', () => {
-    const { firstSuspicion, allSuspicion, allDead } = detect(
+  test('as T_fail and T_cleanup say, where nothing else counts', async () => {
+    const { firstSuspicion, allSuspicion, allDead } = await detect(
       '--protocol timestamps --nodes 5 --trials 20 --param tFailMs=2500 --quiet-rounds 1',
     )
     // The last timestamp is half a period old when its node dies, at a random moment.
@@ -128,34 +128,34 @@ describe('the lab measures detection', () => {
     expect(allDead?.mean).toBeCloseTo(20 - 0.5, 0)
   })
 
-  measured('and false alarms where messages get lost', () => {
+  measured('and false alarms where messages get lost', async () => {
     const line = `--protocol swim --nodes 8 --trials 1 --rounds 1 --quiet-rounds ${IS_FULL ? 300 : 120}`
-    expect(detect(line).falseAlarmsPerNodeHour).toBe(0)
-    const { falseAlarmsPerNodeHour, falseDeathsPerNodeHour } = detect(
+    expect((await detect(line)).falseAlarmsPerNodeHour).toBe(0)
+    const { falseAlarmsPerNodeHour, falseDeathsPerNodeHour } = await detect(
       `${line} --loss 20 --param indirectChecks=0`,
     )
     expect(falseAlarmsPerNodeHour).toBeGreaterThan(100)
     expect(falseDeathsPerNodeHour).toBeLessThan((falseAlarmsPerNodeHour ?? 0) / 10)
     // Where nobody is only suspected, nobody can object.
-    const rash = detect(`${line} --loss 20 --param indirectChecks=0 --param suspicion=false`)
+    const rash = await detect(`${line} --loss 20 --param indirectChecks=0 --param suspicion=false`)
     expect(rash.falseDeathsPerNodeHour).toBeGreaterThan(100)
   })
 
-  test('the same each time, and otherwise from another seed', () => {
+  test('the same each time, and otherwise from another seed', async () => {
     const line = 'detect --protocol swim --nodes 4 --trials 5 --quiet-rounds 5'
-    expect(lab(line).output).toBe(lab(line).output)
-    expect(lab(`${line} --seed 2`).output).not.toBe(lab(`${line} --seed 3`).output)
+    expect((await lab(line)).output).toBe((await lab(line)).output)
+    expect((await lab(`${line} --seed 2`)).output).not.toBe((await lab(`${line} --seed 3`)).output)
   })
 
-  test('and says what is wrong with a parameter', () => {
-    const complaint = (line: string): string => lab(`detect --protocol swim ${line}`).complaint
-    expect(complaint('--param')).toContain('missing')
-    expect(complaint('--param dialect')).toContain('missing')
-    expect(complaint('--param dialect=latin')).toContain('paper, memberlist')
-    expect(complaint('--param tFailMs=3')).toContain('tFailMs')
-    expect(complaint('--param __proto__=3')).toContain('__proto__')
-    expect(complaint('--param probeTimeoutMs=2000')).toContain('probeTimeoutMs')
-    expect(complaint('--protocol raft')).toContain('not a choice')
-    expect(lab('spread --param fanout=3').complaint).toContain('unknown')
+  test('and says what is wrong with a parameter', async () => {
+    const complaint = async (line: string) => (await lab(`detect --protocol swim ${line}`)).complaint
+    expect(await complaint('--param')).toContain('missing')
+    expect(await complaint('--param dialect')).toContain('missing')
+    expect(await complaint('--param dialect=latin')).toContain('paper, memberlist')
+    expect(await complaint('--param tFailMs=3')).toContain('tFailMs')
+    expect(await complaint('--param __proto__=3')).toContain('__proto__')
+    expect(await complaint('--param probeTimeoutMs=2000')).toContain('probeTimeoutMs')
+    expect(await complaint('--protocol raft')).toContain('not a choice')
+    expect((await lab('spread --param fanout=3')).complaint).toContain('unknown')
   })
 })

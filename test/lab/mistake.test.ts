@@ -5,8 +5,8 @@ import { dispatch } from '../../src/lab/dispatch.ts'
 const mistake = (...words: string[]) => dispatch(['mistake', ...words], () => '')
 
 describe('lab mistake', () => {
-  test('prints how long T_fail must be, as the paper has it', () => {
-    const report = JSON.parse(mistake('--nodes', '50').output)
+  test('prints how long T_fail must be, as the paper has it', async () => {
+    const report = JSON.parse((await mistake('--nodes', '50')).output)
     expect(report).toMatchObject({ nodes: 50, failed: 0, loss: 0, tfailRounds: 20 })
     expect(report.roundsNeeded['1e-3']).toBeCloseTo(20.9, 1)
     expect(report.roundsNeeded['1e-6']).toBeCloseTo(28.2, 1)
@@ -15,11 +15,13 @@ describe('lab mistake', () => {
     expect(report.mistake).toBeLessThan(1e-2)
   })
 
-  test('allows for those that have failed, and for messages that get lost', () => {
-    const { roundsNeeded } = JSON.parse(mistake('--nodes', '100', '--failed', '1', '--loss', '5').output)
+  test('allows for those that have failed, and for messages that get lost', async () => {
+    const { roundsNeeded } = JSON.parse(
+      (await mistake('--nodes', '100', '--failed', '1', '--loss', '5')).output,
+    )
     expect(roundsNeeded['1e-6']).toBeCloseTo(32.4, 1)
   })
 
-  test('refuses a cluster in which nobody could be mistaken', () =>
-    expect(mistake('--nodes', '3', '--failed', '2').complaint).toContain('failed'))
+  test('refuses a cluster in which nobody could be mistaken', async () =>
+    expect((await mistake('--nodes', '3', '--failed', '2')).complaint).toContain('failed'))
 })

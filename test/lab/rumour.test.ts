@@ -99,8 +99,8 @@ describe('the command', () => {
   const rumour = (...words: string[]) =>
     dispatch(['rumour', '--nodes', '50', '--trials', '3', ...words], () => '')
 
-  test('prints one object that says what was measured', () => {
-    const report = JSON.parse(rumour('--exchange', 'pull', '--k', '2').output)
+  test('prints one object that says what was measured', async () => {
+    const report = JSON.parse((await rumour('--exchange', 'pull', '--k', '2')).output)
     expect(report).toMatchObject({
       nodes: 50,
       exchange: 'pull',
@@ -110,20 +110,22 @@ describe('the command', () => {
       trials: 3,
     })
     expect(Object.keys(report).slice(-3)).toEqual(['s', 'm', 'tLast'])
-    expect(JSON.parse(rumour('--blind', '--coin').output)).toMatchObject({
+    expect(JSON.parse((await rumour('--blind', '--coin')).output)).toMatchObject({
       feedback: false,
       interest: 'coin',
     })
-    expect(JSON.parse(rumour('--feedback', '--counter').output)).toEqual(JSON.parse(rumour().output))
+    expect(JSON.parse((await rumour('--feedback', '--counter')).output)).toEqual(
+      JSON.parse((await rumour()).output),
+    )
   })
 
-  test('gives the same for the same seed, and something else for another', () => {
-    expect(rumour('--seed', '5').output).toBe(rumour('--seed', '5').output)
-    expect(rumour('--seed', '5').output).not.toBe(rumour('--seed', '6').output)
+  test('gives the same for the same seed, and something else for another', async () => {
+    expect((await rumour('--seed', '5')).output).toBe((await rumour('--seed', '5')).output)
+    expect((await rumour('--seed', '5')).output).not.toBe((await rumour('--seed', '6')).output)
   })
 
-  test('refuses what contradicts itself', () => {
-    expect(rumour('--feedback', '--blind').code).toBe(2)
-    expect(rumour('--counter', '--coin').complaint).toContain('coin')
+  test('refuses what contradicts itself', async () => {
+    expect((await rumour('--feedback', '--blind')).code).toBe(2)
+    expect((await rumour('--counter', '--coin')).complaint).toContain('coin')
   })
 })

@@ -98,9 +98,9 @@ describe('the storm', () => {
     expect(report.broken[0]?.faults).toBeLessThanOrEqual(5)
   })
 
-  test('fails when something never happened', () => {
+  test('fails when something never happened', async () => {
     expect(holds(blow(1, 1))).toBe(false)
-    const { output, code } = dispatch(['storm', '--schedules', '1'], () => '')
+    const { output, code } = await dispatch(['storm', '--schedules', '1'], () => '')
     expect(code).toBe(1)
     expect(JSON.parse(output).missing.length).toBeGreaterThan(5)
   })

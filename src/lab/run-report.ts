@@ -1,0 +1,110 @@
+import { absentNodes } from '../core/absent.ts'
+import { type Pace, roundOf } from '../core/clock.ts'
+import { type Digest, digestHex, EMPTY_DIGEST } from '../core/digest.ts'
+import type { Scenario } from '../core/scenario.ts'
+import type { Chunk } from '../fleet/ledger.ts'
+import { LOCAL_REGISTRY } from '../fleet/registry.ts'
+import { emptyFrame } from '../trace/frame.ts'
+import { readEvents } from '../trace/reader.ts'
+import { createDeathWatch, type Death } from './deaths.ts'
+
+/** Sequences are smaller than this. */
+const TWO_32 = 4294967296
+
+/** What came of a run. Each message sent was delivered, dropped or is still in flight. */
+export interface RunReport {
+  readonly protocol: string
+  readonly nodes: number
+  readonly seed: number
+  readonly rounds: number
+  readonly digest: string
+  /** How many were sent, or came from copying one. */
+  readonly messages: number
+  readonly delivered: number
+  readonly dropped: number
+  readonly inFlight: number
+  readonly killed: readonly DeathReport[]
+  readonly falseAlarms: number
+}
+
+/** A death, by rounds; null is what did not happen within the run or, if it was restarted, before that. */
+export interface DeathReport {
+  readonly node: number
+  readonly reason: string
+  readonly killedRound: number
+  readonly firstSuspicionRound: number | null
+  readonly allSuspicionRound: number | null
+  readonly firstDeadRound: number | null
+  readonly allDeadRound: number | null
+  readonly restartedRound: number | null
+}
+
+/** Reads a trace as it comes, and says what came of so many rounds. */
+export function createReporter(scenario: Scenario) {
+  const { protocol, nodes, seed, params } = scenario
+  const watch = createDeathWatch(emptyFrame(nodes, 0, absentNodes(scenario.actions, LOCAL_REGISTRY.faults)))
+  const counts = { messages: 0, delivered: 0, dropped: 0 }
+  const flying = new Set<number>()
+  let digest: Digest = EMPTY_DIGEST
+  return {
+    read(chunks: readonly Chunk[]): void {
+      for (const chunk of chunks) {
+        count(chunk.words, counts, flying)
+        watch.read(chunk.words)
+        digest = chunk.digest
+      }
+    },
+    report: (rounds: number): RunReport => ({
+      protocol,
+      nodes,
+      seed,
+      rounds,
+      digest: digestHex(digest),
+      ...counts,
+      inFlight: flying.size,
+      killed: watch.deaths.map((death) => reportDeath(death, params)),
+      falseAlarms: watch.falseAlarms,
+    }),
+  }
+}
+
+/** Counts the messages of a round; `flying` holds those that have neither been delivered nor dropped. */
+function count(
+  words: Uint32Array,
+  counts: { messages: number; delivered: number; dropped: number },
+  flying: Set<number>,
+): void {
+  const start = (from: number, seq: number): void => {
+    counts.messages++
+    flying.add(from * TWO_32 + seq)
+  }
+  const end = (from: number, seq: number): void => {
+    flying.delete(from * TWO_32 + seq)
+  }
+  readEvents(words, {
+    send: (_tick, from, seq) => start(from, seq),
+    copied: (_tick, from, seq) => start(from, seq),
+    deliver(_tick, from, seq) {
+      counts.delivered++
+      end(from, seq)
+    },
+    drop(_tick, from, seq) {
+      counts.dropped++
+      end(from, seq)
+    },
+  })
+}
+
+function reportDeath(death: Death, pace: Pace): DeathReport {
+  const round = (tick: number): number | null => (tick < 0 ? null : roundOf(tick, pace))
+  return {
+    node: death.node,
+    reason: death.reason,
+    killedRound: roundOf(death.tick, pace),
+    firstSuspicionRound: round(death.firstSuspicionTick),
+    allSuspicionRound: round(death.allSuspicionTick),
+    firstDeadRound: round(death.firstDeadTick),
+    allDeadRound: round(death.allDeadTick),
+    restartedRound: round(death.restartTick),
+  }
+}

@@ -1,0 +1,64 @@
+/** The page's fleet in the threads of a terminal: the same conductor and shards, and channels between them. */
+import { Worker, workerData } from 'node:worker_threads'
+import type { Scenario } from '../core/scenario.ts'
+import { createConductedRun } from '../fleet/conducted-run.ts'
+import type { Fleet } from '../fleet/fleet.ts'
+import { LOCAL_REGISTRY } from '../fleet/registry.ts'
+import { runShard } from '../fleet/shard-thread.ts'
+import type { ShardWorker } from '../fleet/shard-workers.ts'
+
+/**
+ * A run in so many threads, each of which loads `program`; that has to call `serveShard`.
+ * Its `advance` rejects when nodes were lost whose end the scenario does not hold: what came of it would be another run.
+ */
+export function openThreads(
+  scenario: Scenario,
+  shards: number,
+  program: string,
+): Pick<Fleet, 'advance' | 'dispose'> {
+  const workers: ShardWorker[] = []
+  let loss: Error | null = null
+  const run = createConductedRun({
+    scenario,
+    shards,
+    registry: LOCAL_REGISTRY,
+    launch(name) {
+      const worker = launch(program, name)
+      workers.push(worker)
+      return worker
+    },
+    crashed({ nodes, message, recurs }) {
+      if (!recurs) loss ??= new Error(`n${nodes.join(', n')} ended unplanned: ${message}`)
+    },
+  })
+  return {
+    async advance(round) {
+      const chunks = await run.advance(round)
+      if (loss) throw loss
+      return chunks
+    },
+    dispose() {
+      for (const worker of workers) worker.terminate()
+    },
+  }
+}
+
+/** Makes this thread a shard, if it was started as one. */
+export function serveShard(): void {
+  if (workerData instanceof MessagePort) runShard(workerData, () => LOCAL_REGISTRY)
+}
+
+/** Node's workers do not say which ports came with a message, but its channels do. */
+function launch(program: string, name: string): ShardWorker {
+  const { port1: here, port2: there } = new MessageChannel()
+  // Node's types and those of the web describe the same port, and do not know it.
+  const thread = new Worker(program, { name, workerData: there, transferList: [there as never] })
+  const worker: ShardWorker = {
+    onmessage: null,
+    whenThrown: (hear) => thread.on('error', ({ message }) => hear(message)),
+    postMessage: here.postMessage.bind(here),
+    terminate: () => void thread.terminate(),
+  }
+  here.onmessage = (event) => worker.onmessage?.(event)
+  return worker
+}
