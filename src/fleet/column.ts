@@ -21,6 +21,8 @@ export interface Column {
   readonly calls: Uint16Array<ArrayBuffer>
   /** By call: 1 if it was lost on the way. */
   readonly lost: Uint8Array<ArrayBuffer>
+  /** Who was seen up close when this was read; null when nobody was. */
+  readonly close: number | null
   /** By member, what the node that is seen up close believes of it; null when none is, or when it is down. */
   readonly list: Uint8Array<ArrayBuffer> | null
   /** Who believes what of whom; left out when nobody looks at it, for it takes time. */
@@ -70,6 +72,7 @@ export function readColumn(
     stamps,
     calls: Uint16Array.from(calls),
     lost: Uint8Array.from(lost),
+    close,
     list: listOf(hosts[close ?? -1]),
     live: live / (nodes * nodes),
   }

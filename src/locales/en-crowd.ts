@@ -3,16 +3,17 @@ import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'
 
 export const enCrowd = ({ number, plural, duration }: Format) => ({
-  lead: 'The same nodes, by the thousand. Each small square is a node, drawn as what it believes of one member.',
+  running: (nodes: number, protocol: string): string => `${number(nodes)} nodes run ${protocol}.`,
+  lead: 'Each square is a node, drawn as what it believes of one member.',
   nodes: 'Nodes',
   /** `megabytes` is what the member lists weigh. */
   size: (nodes: number, megabytes: number): string => `${number(nodes)} (${number(megabytes)} MB of memory)`,
   start: 'Start',
   again: 'Start anew',
   speaks: (protocol: string): string =>
-    `New ones run ${protocol}, with the settings of the page but not its scheduled faults.`,
+    `A new crowd runs ${protocol}, with the page’s settings but not its faults.`,
   acquainted:
-    'All of them know each other from the start, so nobody has to join first. When thousands fail at once, they need ten times the memory or more.',
+    'All of them know each other from the start, so nobody has to join first. Faults can take five times the memory, and far more when thousands fail at once.',
   /** How long a member may be silent before it is stale. */
   patience: 'T_fail',
   ample: (rounds: number): string => `${number(rounds)} rounds: enough for so many`,
@@ -47,10 +48,10 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   parted: 'The network is parted: nothing gets from one side to the other.',
   /** Why a network that is whole again does not help at once; then the sides have removed each other. */
   apart: (round: number): string =>
-    `The network is whole again, but nobody calls whom it holds stale. In round ${number(round)} or so the sides forget each other, ask the seeds again and meet.`,
+    `The network is whole again, but no node calls a stale member. The sides meet through the seeds, from round ${number(round)} or so.`,
   meeting: 'The sides have forgotten each other. They ask the seeds again, and meet.',
   apartForGood:
-    'The network is whole again, but nobody calls whom it holds dead: the sides do not find each other.',
+    'The network is whole again, but no node calls a member marked dead: the sides do not find each other.',
   /** `forMs` is how long the dead are still told what is said of them. */
   apartAWhile: (forMs: number): string =>
     `The network is whole again. Whoever was marked dead less than ${duration(forMs)} ago still hears gossip, and can refute it: so the sides may meet. Later nobody calls it any more.`,
@@ -81,6 +82,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   news: 'Follow its newest timestamp',
   kill: (node: number): string => `Kill ${nodeName(node)}`,
   restart: (node: number): string => `Restart ${nodeName(node)}`,
+  thaw: (node: number): string => `Thaw ${nodeName(node)}`,
   partition: 'Partition into halves',
   heal: 'Heal the network',
   field: (nodes: number, node: number): string =>
@@ -99,6 +101,15 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
     const said = `${nodeName(node)} is down. ${number(doubts)} of ${number(others)} others have noticed.`
     return strangers === 0 ? said : `${said} ${number(strangers)} have not heard of it yet.`
   },
+  isFrozen: (node: number, doubts: number, others: number): string =>
+    `${nodeName(node)} is frozen. ${number(doubts)} of ${number(others)} others doubt it.`,
+  hasLeft: (node: number, doubts: number, others: number): string =>
+    `${nodeName(node)} has left. ${number(doubts)} of ${number(others)} others have noticed.`,
+  /** The faults that last: some in words, and how many more there are. */
+  inForce: (faults: readonly string[], more: number): string =>
+    `In force: ${faults.join('; ')}${more > 0 ? `; and ${number(more)} more` : ''}.`,
+  leaveClose: 'Stop looking up close',
+  noList: 'Its list was not kept in this round. Go to the last one to see it.',
   close: 'Up close',
   nobody: 'nobody',
   /** What a node did in the round that is shown: calls and answers alike. */
@@ -114,7 +125,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   unheard: 'has not heard it',
   hearing: 'have heard it',
   /** Under the legend of the squares. */
-  flights: 'What moves is a message. A cross is one that got lost.',
+  flights: 'What moves is a message; a cross is a lost one.',
   /** Over the legend of the squares. */
   squareOf: (node: number): string => `What each square knows of ${nodeName(node)}`,
   squareOfRumour: 'What each square knows',
@@ -156,6 +167,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   curve: 'How many nodes have the news, and how many doubt the member',
   rounds: 'rounds since then',
   having: 'have this news',
+  havingLast: 'have its last sign of life',
   doubting: 'doubt it',
   expected: 'to be expected',
 })

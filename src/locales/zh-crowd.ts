@@ -4,13 +4,15 @@ import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'
 
 export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd> => ({
-  lead: '同样的节点，成千上万。每个小方块是一个节点，画的是它对某个成员的判断。',
+  running: (nodes, protocol) => `${number(nodes)} 个节点正在运行${protocol}。`,
+  lead: '每个小方块是一个节点，画的是它对某个成员的判断。',
   nodes: '节点数',
   size: (nodes, megabytes) => `${number(nodes)}（内存 ${number(megabytes)} MB）`,
   start: '开始',
   again: '重新开始',
-  speaks: (protocol) => `新启动的节点运行${protocol}，参数与页面相同。已安排的故障不包括在内。`,
-  acquainted: '所有节点一开始就互相认识，无需加入。数千个节点同时失效时，所需内存会增至十倍或更多。',
+  speaks: (protocol) => `新启动的大集群将运行${protocol}，参数与页面相同。已安排的故障不包括在内。`,
+  acquainted:
+    '所有节点一开始就互相认识，无需加入。故障可能使所需内存增至五倍；数千个节点同时失效时则远不止于此。',
   tooMuch: '此协议目前还不能运行上千个节点。请在设置中选择时间戳、心跳、SWIM 或谣言协议。',
   patience: 'T_fail',
   ample: (rounds) => `${number(rounds)} 轮：对这么多节点足够`,
@@ -59,6 +61,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   news: '跟踪它最新的时间戳',
   kill: (node) => `终止 ${nodeName(node)}`,
   restart: (node) => `重启 ${nodeName(node)}`,
+  thaw: (node) => `解冻 ${nodeName(node)}`,
   partition: '分成两半',
   heal: '恢复网络',
   field: (nodes, node) => `${number(nodes)} 个节点，以及每个节点对 ${nodeName(node)} 的判断`,
@@ -74,6 +77,13 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
     const said = `${nodeName(node)} 已停止。其余 ${number(others)} 个节点中有 ${number(doubts)} 个已发觉。`
     return strangers === 0 ? said : `${said}还有 ${number(strangers)} 个节点不知道它。`
   },
+  isFrozen: (node, doubts, others) =>
+    `${nodeName(node)} 已冻结。其余 ${number(others)} 个节点中有 ${number(doubts)} 个怀疑它。`,
+  hasLeft: (node, doubts, others) =>
+    `${nodeName(node)} 已离开。其余 ${number(others)} 个节点中有 ${number(doubts)} 个已发觉。`,
+  inForce: (faults, more) => `正在生效：${faults.join('；')}${more > 0 ? `；另有 ${number(more)} 项` : ''}。`,
+  leaveClose: '结束近看',
+  noList: '这一轮没有保存它的列表。请到最后一轮查看。',
   close: '近看',
   nobody: '无',
   called: (names) => `本轮它发出消息给：${names}；`,
@@ -117,6 +127,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   curve: '有此消息的节点数，以及怀疑该成员的节点数',
   rounds: '此后的轮次',
   having: '有此消息',
+  havingLast: '有它最后的存活消息',
   doubting: '怀疑它',
   expected: '理论预期',
 })

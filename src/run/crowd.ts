@@ -80,8 +80,8 @@ export function createCrowd(start: () => CrowdWorker = startCrowdWorker): Crowd 
     play: beat.play,
     step,
     begin(scenario, known) {
-      // The only rumour is that of the first.
-      const member = scenario.protocol === 'rumour' ? 0 : Math.floor(scenario.nodes / 2)
+      // The only rumour is that of the first. Any other member stands clear of the rim, and of what is drawn of two halves.
+      const member = scenario.protocol === 'rumour' ? 0 : Math.floor((7 * scenario.nodes) / 12)
       begin({ scenario, member, close: null, marks: [0] }, known, 0, true)
     },
     open: (view, round, known) => begin(view, known, round, false),

@@ -39,6 +39,8 @@ export function Dialog({ heading, open, children, className, at = null, close }:
       className={classes || undefined}
       aria-labelledby={id}
       onCancel={(event) => {
+        // React also tells of a dialog within this one, and of a choice of files that was given up.
+        if (event.target !== event.currentTarget) return
         event.preventDefault()
         close()
       }}

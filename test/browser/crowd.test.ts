@@ -7,11 +7,11 @@ test('a thousand nodes gossip beside the page, and a death is noticed by all', a
   await call(page, 'load', { protocol: 'timestamps', params: { fanout: 4, tFailMs: 3000 } })
   await page.getByRole('button', { name: 'Crowd' }).click()
   const dialog = page.getByRole('dialog', { name: 'Crowd' })
-  const suggested = dialog.getByRole('img', { name: '4,096 nodes, and what each believes of n2048' })
+  const suggested = dialog.getByRole('img', { name: '4,096 nodes, and what each believes of n2389' })
   await expect(suggested).toBeVisible({ timeout: 60_000 })
   await dialog.getByRole('combobox', { name: 'Nodes' }).selectOption('1024')
   await dialog.getByRole('button', { name: 'Start anew' }).click()
-  await expect(dialog.getByText('n512 is up, and nobody doubts it.')).toBeVisible({ timeout: 60_000 })
+  await expect(dialog.getByText('n597 is up, and nobody doubts it.')).toBeVisible({ timeout: 60_000 })
   await dialog.getByLabel('Member', { exact: true }).fill('17')
   // Nobody would ever miss a member that ends before it has called anybody.
   await expect(dialog.getByText('n17 is up, and nobody doubts it.', { exact: true })).toBeVisible({
@@ -78,6 +78,62 @@ test('a crowd whose worker finds no memory says who was in it, and another can b
   })
   await dialog.getByRole('combobox', { name: 'Nodes' }).selectOption('1024')
   await dialog.getByRole('button', { name: 'Start anew' }).click()
-  await expect(dialog.getByText('n512 is up, and nobody doubts it.')).toBeVisible({ timeout: 60_000 })
+  await expect(dialog.getByText('n597 is up, and nobody doubts it.')).toBeVisible({ timeout: 60_000 })
   await expect(dialog.getByRole('alert')).toBeHidden()
+})
+
+test('a crowd says what it runs and that a member is frozen, and shows no node the list of another', async ({
+  page,
+}) => {
+  test.setTimeout(240_000)
+  await page.setViewportSize({ width: 390, height: 844 })
+  const scenario = {
+    protocol: 'swim',
+    nodes: 100,
+    params: { acquainted: true },
+    actions: [{ at: 1, kind: 'freeze', node: 7 }],
+  }
+  const shared = JSON.stringify({ scenario, member: 7, close: 3, round: 4 })
+  await page.goto(`/#crowd=${Buffer.from(shared).toString('base64url')}`)
+  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  await expect(dialog.getByText('Round 4', { exact: true })).toBeVisible({ timeout: 60_000 })
+  await expect(dialog.getByText('100 nodes run SWIM.')).toBeVisible()
+  await expect(dialog.getByText(/^n7 is frozen/)).toBeVisible()
+  await expect(dialog.getByText('holds it alive')).toBeInViewport()
+
+  await dialog.getByRole('button', { name: 'Break something' }).click()
+  const menu = page.getByRole('dialog', { name: 'Break something' })
+  await expect(menu).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(menu).toBeHidden()
+  await dialog.getByRole('button', { name: 'Thaw n7' }).click()
+  await expect(dialog.getByText(/^n7 is up/)).toBeVisible({ timeout: 60_000 })
+
+  await dialog.getByRole('button', { name: 'Back' }).click()
+  await expect(dialog.getByText(/Its list: /)).toBeVisible()
+  await dialog.getByLabel('Up close', { exact: true }).fill('5')
+  await expect(dialog.getByText(/Its list was not kept/)).toBeVisible()
+  await dialog.getByRole('button', { name: 'Stop looking up close' }).click()
+  await expect(dialog.getByText(/Its list/)).toBeHidden()
+})
+
+test('a crowd that came by a link stays where it is when the window gets narrow and wide again', async ({
+  page,
+}) => {
+  test.setTimeout(240_000)
+  const shared = JSON.stringify({ scenario: { protocol: 'rumour', nodes: 2000 }, round: 1 })
+  await page.goto(`/#crowd=${Buffer.from(shared).toString('base64url')}`)
+  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  const shows = (round: number) =>
+    expect(dialog.getByText(`Round ${round}`, { exact: true })).toBeVisible({ timeout: 60_000 })
+  await shows(1)
+  for (const [width, sizes, round] of [
+    [390, 1, 2],
+    [1440, 3, 3],
+  ] as const) {
+    await page.setViewportSize({ width, height: 900 })
+    await expect(dialog.getByRole('combobox', { name: 'Nodes' }).locator('option')).toHaveCount(sizes)
+    await dialog.getByRole('button', { name: 'Next round' }).click()
+    await shows(round)
+  }
 })

@@ -42,6 +42,7 @@ function openWorkers() {
           stamps: pastOf(scenario, rounds),
           calls: new Uint16Array(0),
           lost: new Uint8Array(0),
+          close: null,
           list: null,
           live: 0,
         }

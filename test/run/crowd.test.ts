@@ -40,6 +40,7 @@ function open(live = 1) {
     stamps: [0],
     live,
     lost: new Uint8Array(0),
+    close: null,
     list: null,
   })
   const tell = async (told: Column | Refusal | null): Promise<void> => {

@@ -6,6 +6,7 @@ import type { Span } from '../../core/span.ts'
 import type { SpreadTheory } from '../../core/theory.ts'
 import { FAULTS } from '../../faults/registry.ts'
 import { type Column, type CrowdState, NEARLY_ALL } from '../../run/crowd.ts'
+import { type Condition, conditionOf } from './condition.ts'
 import { type Counts, countsOf, doubtersIn, newestStamp } from './counts.ts'
 import { type Division, divisionOf } from './division.ts'
 import { patienceOf } from './patience.ts'
@@ -30,6 +31,9 @@ export interface Ending {
 
 export interface Account {
   readonly telling: Telling
+  readonly condition: Condition
+  /** The faults in force that neither the division nor the member's condition tells of. */
+  readonly faults: readonly Span[]
   readonly since: Since
   /** The stamp that counts as news. */
   readonly stamp: number
@@ -61,16 +65,22 @@ export function accountOf(state: CrowdState, now: Column): Account {
   const begun = planOf(scenario, FAULTS).spans.filter(({ from }) => from <= tick)
   const division = divisionOf(begun, tick, now)
   // Arithmetic knows networks that are left alone.
-  const isDisturbed = begun.some(({ fault, until }) => tick < until && OF_MESSAGES.has(fault.question))
+  const sinceTick = since.round * scenario.params.ticksPerRound
+  const isDisturbed = begun.some(({ fault, until }) => sinceTick < until && OF_MESSAGES.has(fault.question))
   const last = columns.findLast(({ round }) => round < oldest.round)
   // Whoever is frozen makes no news, though it has not ended.
   const isNewer = telling !== 'news' || last === undefined || newestStamp(last) < stamp
   const ending = endingIn(columns, now)
   const cut = division?.kind === 'cut' ? roundOf(division.spans[0], scenario) : null
+  const isTold = (span: Span): boolean =>
+    telling !== 'rumour' &&
+    (division?.spans.includes(span) || (span.fault.kind === 'freeze' && span.action.node === now.member))
   const isNew = oldest.round > since.round && isNewer
   const points = seen.map((column) => ({ rounds: column.round - since.round, ...countsOf(column, stamp) }))
   return {
     telling,
+    condition: conditionOf(begun, tick, now),
+    faults: begun.filter((span) => tick < span.until && !isTold(span)),
     since,
     stamp,
     counts,

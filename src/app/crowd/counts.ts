@@ -66,14 +66,14 @@ export function newsIn({ stamps }: Column, stamp: number): number {
 
 /** To whom a node sent messages in the round, and from whom it got some. */
 export function callsOf(
-  { calls }: Column,
+  { calls, lost }: Pick<Column, 'calls' | 'lost'>,
   node: number,
 ): { readonly called: number[]; readonly callers: number[] } {
   const called: number[] = []
   const callers: number[] = []
   for (let i = 0; i < calls.length; i += 2) {
     if (calls[i] === node) called.push(calls[i + 1] as number)
-    if (calls[i + 1] === node) callers.push(calls[i] as number)
+    if (calls[i + 1] === node && lost[i / 2] !== 1) callers.push(calls[i] as number)
   }
   return { called, callers }
 }

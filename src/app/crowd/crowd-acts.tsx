@@ -3,6 +3,7 @@ import { type Column, type CrowdState, crowd } from '../../run/crowd.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
+import type { Condition } from './condition.ts'
 import { CrowdBreak } from './crowd-break.tsx'
 import { NodeInput } from './node-input.tsx'
 import { tellingOf } from './telling.ts'
@@ -10,12 +11,13 @@ import { tellingOf } from './telling.ts'
 interface Props {
   readonly state: CrowdState
   readonly now: Column
+  readonly condition: Condition
   /** Whether the network is parted. */
   readonly isCut: boolean
 }
 
 /** Who is looked at, what is done most, and the way to all that can be done. */
-export function CrowdActs({ state, now, isCut }: Props) {
+export function CrowdActs({ state, now, condition, isCut }: Props) {
   const { crowd: words, breaking } = useLaterWords()
   const [isBreaking, setBreaking] = useState(false)
   const { scenario, member } = state
@@ -35,6 +37,7 @@ export function CrowdActs({ state, now, isCut }: Props) {
           {now.up[member] === 1
             ? button(words.kill(member), { kind: 'kill', node: member })
             : button(words.restart(member), { kind: 'restart', node: member })}
+          {condition === 'frozen' && button(words.thaw(member), { kind: 'thaw', node: member })}
         </>
       )}
       {isCut
@@ -44,7 +47,7 @@ export function CrowdActs({ state, now, isCut }: Props) {
         <Icon name="bolt" /> {breaking.anything}
       </button>
       {telling === 'news' && (
-        <button type="button" className="crowd-follow" onClick={crowd.follow}>
+        <button type="button" onClick={crowd.follow}>
           {words.news}
         </button>
       )}

@@ -18,6 +18,7 @@ const MOST_CORNERS = 250
 export function CrowdChart({ account, scenario, width }: Props) {
   const { crowd, spread, format } = useLaterWords()
   const { points, theory, telling, patience } = account
+  const having = account.condition === 'up' ? crowd.having : crowd.havingLast
   const last = Math.max(
     LEAST_ROUNDS,
     theory ? theory.band.to + 1 : 0,
@@ -49,7 +50,7 @@ export function CrowdChart({ account, scenario, width }: Props) {
       </Chart>
       <figcaption className="crowd-key">
         {telling !== 'beliefs' && (
-          <span className="having">{telling === 'rumour' ? crowd.hearing : crowd.having}</span>
+          <span className="having">{telling === 'rumour' ? crowd.hearing : having}</span>
         )}
         {telling !== 'rumour' && <span className="doubting">{crowd.doubting}</span>}
         {theory && (

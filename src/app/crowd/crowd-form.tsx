@@ -1,4 +1,5 @@
 import { type FormEvent, useState } from 'react'
+import type { Scenario } from '../../core/scenario.ts'
 import { protocolName } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
@@ -10,8 +11,8 @@ import { megabytesOf, sizesFor, suggestedFor } from './sizes.ts'
 
 interface Props {
   readonly run: Run
-  /** How many are in the crowd that is there, and would end; null when there is none. */
-  readonly present: number | null
+  /** The crowd that is there, and would end; null when there is none. */
+  readonly present: Scenario | null
 }
 
 /** How many there will be, how patient they are, and what that takes. */
@@ -25,8 +26,10 @@ export function CrowdForm({ run, present }: Props) {
   const [chosen, setNodes] = useState<number | null>(null)
   const [isPatient, setPatient] = useState(true)
   const sizeIn = (size: number | null) => sizes.find((one) => one === size)
-  const nodes = sizeIn(chosen) ?? sizeIn(present) ?? suggestedFor(protocol, isPhone) ?? scenario.nodes
+  const nodes =
+    sizeIn(chosen) ?? sizeIn(present?.nodes ?? null) ?? suggestedFor(protocol, isPhone) ?? scenario.nodes
   const many = manyOf(scenario, nodes)
+  const nameOf = (one: Scenario): string => protocolName(words.protocolNames, one.protocol)
   const begin = (event: FormEvent): void => {
     event.preventDefault()
     beginMany(many, isPatient)
@@ -34,7 +37,8 @@ export function CrowdForm({ run, present }: Props) {
   return (
     <form className="crowd-form" onSubmit={begin}>
       <p className="hint">
-        {words.crowd.lead} {canRun && words.crowd.speaks(protocolName(words.protocolNames, protocol))}{' '}
+        {present && <b>{words.crowd.running(present.nodes, nameOf(present))}</b>} {words.crowd.lead}{' '}
+        {canRun && words.crowd.speaks(nameOf(scenario))}{' '}
         {canRun && canBeAcquainted(scenario) && words.crowd.acquainted}
       </p>
       <label>

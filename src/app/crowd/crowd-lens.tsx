@@ -1,6 +1,7 @@
 import { BELIEFS } from '../../core/belief.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { type Column, type CrowdState, crowd } from '../../run/crowd.ts'
+import { RoundButton } from '../../ui/round-button.tsx'
 import { useLaterWords } from '../../ui/words.ts'
 import { callsOf } from './counts.ts'
 import { lensScene } from './lens-scene.ts'
@@ -19,7 +20,7 @@ export function CrowdLens({ state, now }: Props) {
   const { called, callers } = callsOf(now, close ?? -1)
   const listed = (nodes: readonly number[]): string =>
     nodes.length === 0 ? words.nobody : format.list([...new Set(nodes)].map(nodeName))
-  const { list } = now
+  const list = now.close === close ? now.list : null
   const entries = BELIEFS.flatMap((belief, index) => {
     const count = list?.reduce((sum, each) => sum + (each === index ? 1 : 0), 0) ?? 0
     return count > 0 ? [`${format.number(count)} ${beliefs[belief]}`] : []
@@ -35,6 +36,9 @@ export function CrowdLens({ state, now }: Props) {
             {words.beliefsOf(close)}
           </button>
         )}
+        {close !== null && (
+          <RoundButton icon="close" label={words.leaveClose} onClick={() => crowd.approach(null)} />
+        )}
       </div>
       {close !== null && now.up[close] === 1 && (
         <>
@@ -46,7 +50,8 @@ export function CrowdLens({ state, now }: Props) {
             />
           )}
           <p>
-            {now.calls.length > 0 && spoke} {list && words.list(format.list(entries))}
+            {now.calls.length > 0 && spoke}{' '}
+            {list ? words.list(format.list(entries)) : state.shown < state.columns.length - 1 && words.noList}
           </p>
         </>
       )}

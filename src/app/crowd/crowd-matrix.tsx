@@ -1,3 +1,4 @@
+import './crowd-matrix.css'
 import { useEffect, useMemo, useState } from 'react'
 import { BELIEFS, LIVE, UNKNOWN } from '../../core/belief.ts'
 import { type Column, crowd, sideOf } from '../../run/crowd.ts'

@@ -25,7 +25,8 @@ export function CrowdPanel({ run }: Props) {
   const isStarting = state !== null && !state.failed && state.fits === null && now === null
   const [linked] = useState(crowdInAddress)
   const { nodes, protocol } = (linked?.ok && linked.value.view.scenario) || { nodes: 0, protocol: '' }
-  const most = sizesFor(protocol, isPhone).at(-1) ?? 0
+  // Asked once: a window that gets narrow and wide again would open the link anew, over all that was done since.
+  const [most] = useState(sizesFor(protocol, isPhone).at(-1) ?? 0)
   const isTooLarge = nodes > most
   useEffect(() => {
     if (linked?.ok && !isTooLarge) openCrowd(linked.value)
@@ -50,7 +51,7 @@ export function CrowdPanel({ run }: Props) {
   const refused = refusal()
   return (
     <div className="crowd">
-      <CrowdForm run={run} present={state?.scenario.nodes ?? null} />
+      <CrowdForm run={run} present={state?.scenario ?? null} />
       {refused !== null && (
         <p className="refused" role="alert">
           {refused}

@@ -71,7 +71,7 @@ export function CrowdStage({ state, now }: Props) {
       <div className="crowd-aside" ref={aside}>
         <CrowdStory state={state} now={now} account={account} />
         <CrowdTransport state={state} now={now} />
-        <CrowdActs state={state} now={now} isCut={!isOpen} />
+        <CrowdActs state={state} now={now} condition={account.condition} isCut={!isOpen} />
         <CrowdLens state={state} now={now} />
         <CrowdBeside protocol={protocol} now={now}>
           <h3>{words.since(since.round)}</h3>

@@ -14,17 +14,19 @@ interface Props {
 /** What has become of the member, and below it why, and what comes next. */
 export function CrowdStory({ state: { scenario }, now, account }: Props) {
   const { crowd: words, faultWords, format } = useLaterWords()
-  const { telling, counts, division, ending } = account
+  const { telling, condition, faults, counts, division, ending } = account
   const { params, nodes } = scenario
   const says = (): string => {
     if (telling === 'rumour') return words.haveHeard(counts.having, nodes)
     const { doubts, others, strangers } = counts
-    const tell = now.up[now.member] === 1 ? words.isUp : words.isDown
+    const tell = { up: words.isUp, frozen: words.isFrozen, down: words.isDown, left: words.hasLeft }[
+      condition
+    ]
     return tell(now.member, doubts, others, strangers)
   }
   const resting = (): string | null => {
     const { having, others, strangers, doubts } = counts
-    const isCalm = division === null && now.up[now.member] === 1 && strangers === 0
+    const isCalm = division === null && condition === 'up' && strangers === 0
     if (!isCalm || telling === 'rumour' || !account.makesNews) return null
     const { newsRound } = account.since
     if (telling === 'news' && having <= others) return words.spreading(having, others + 1, newsRound)
@@ -44,7 +46,9 @@ export function CrowdStory({ state: { scenario }, now, account }: Props) {
   /** Where a suspicion is not the end of it. */
   const marking = (): string | null => {
     const { sure, doubts, others } = counts
-    return telling !== 'beliefs' || ending === null || doubts === 0 ? null : words.holdDead(sure, others)
+    return telling !== 'beliefs' || condition === 'left' || ending === null || doubts === 0
+      ? null
+      : words.holdDead(sure, others)
   }
   const dividing = (): string | null => {
     const [span] = division?.spans ?? []
@@ -60,12 +64,16 @@ export function CrowdStory({ state: { scenario }, now, account }: Props) {
     const removed = span.from / params.ticksPerRound + Number(params.tCleanupMs) / params.roundMs
     return now.round < removed ? words.apart(Math.ceil(removed)) : words.meeting
   }
+  const lasting = (): string | null => {
+    const named = faults.slice(-MOST_NAMED).map(({ action }) => actionInWords(faultWords, action, params))
+    return named.length === 0 ? null : words.inForce(named, faults.length - named.length)
+  }
   return (
     <div className="crowd-story">
       <p className="crowd-says" role="status">
         {says()}
       </p>
-      {[resting(), noticing(), marking(), dividing()].map(
+      {[resting(), noticing(), marking(), dividing(), lasting()].map(
         (line) => line !== null && <p key={line}>{line}</p>,
       )}
     </div>

@@ -13,7 +13,8 @@ export function sinceOf(
 ): Since {
   const { ticksPerRound } = scenario.params
   const mark = marks.findLast((each) => each < shown) ?? 0
-  const act = scenario.actions.findLast(({ at }) => at < shown * ticksPerRound)
+  // Who heals a network wants to see the news that was held up get across.
+  const act = scenario.actions.findLast(({ at, kind }) => kind !== 'heal' && at < shown * ticksPerRound)
   const round = act ? Math.floor(act.at / ticksPerRound) : 0
   if (act === undefined || mark >= round) return { round: mark, newsRound: mark + 1 }
   // Older news may have got over to the other side before a partition. Whoever has ended makes no more, and its last is followed.

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { type Account, accountOf } from '../../../src/app/crowd/account.ts'
+import { spreadTheory } from '../../../src/core/theory.ts'
 import { readColumn } from '../../../src/fleet/column.ts'
 import { createCrowdFleet } from '../../../src/fleet/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
@@ -8,6 +9,7 @@ import { scenarioOf } from '../../support/play.ts'
 
 const NODES = 32
 const MEMBER = 20
+const THEORY = spreadTheory(NODES, 'push', 1)
 const [T_FAIL, T_CLEANUP] = [20, 40]
 
 /** Runs a crowd of timestamps, and tells what its columns say at the end of any round. */
@@ -24,7 +26,7 @@ function tell(rounds: number, said: object, marks: readonly number[] = [0]): (ro
     fleet.run(round * scenario.params.ticksPerRound)
     return readColumn(fleet, MEMBER, round)
   })
-  const state = { scenario, marks, columns, theory: null } as unknown as CrowdState
+  const state = { scenario, marks, columns, theory: THEORY } as unknown as CrowdState
   return (round) => accountOf(state, columns[round] as Column)
 }
 
@@ -100,8 +102,40 @@ test('silence is counted from its beginning, whatever is followed later, and who
 })
 
 test('the curve begins with the doubts that there were, and not with none', () => {
-  const at = run(52, { at: 200, kind: 'partition', members: '0-15' }, { at: 500, kind: 'heal' })
+  const at = run(52, { at: 200, kind: 'partition', members: '0-15' }, { at: 500, kind: 'loss' })
   const [made, ...points] = at(52).points
   expect(made).toMatchObject({ rounds: 0, having: 1, doubts: 16 })
   expect(points.map(({ rounds }) => rounds)).toEqual([1, 2])
+})
+
+test.each([
+  ['freeze', 'frozen'],
+  ['freeze thaw', 'up'],
+  ['leave', 'left'],
+  ['leave kill', 'left'],
+  ['kill leave', 'down'],
+  ['freeze leave kill', 'down'],
+  ['leave restart crash', 'down'],
+])('after “%s” the member is said to be %s', (kinds, condition) => {
+  const at = run(2, ...kinds.split(' ').map((kind, i) => ({ at: 10 + i, kind, node: MEMBER })))
+  expect([at(1).condition, at(2).condition]).toEqual(['up', condition])
+})
+
+test('the faults that last are named, but for those of which more is told', () => {
+  const at = run(
+    3,
+    { at: 1, kind: 'offset', node: MEMBER, forTicks: 25 },
+    { at: 2, kind: 'freeze', node: MEMBER },
+    { at: 3, kind: 'freeze', node: 1 },
+    { at: 4, kind: 'partition', members: '0-15' },
+  )
+  expect([0, 2, 3].map((round) => at(round).faults.map(({ from }) => from))).toEqual([[], [1, 3], [3]])
+})
+
+test('the news that a partition held up is followed on when it is healed, until it has got across', () => {
+  const at = run(40, { at: 150, kind: 'partition', members: '0-15' }, { at: 320, kind: 'heal' })
+  expect(at(33).stamp).toBe(at(32).stamp)
+  expect(at(32).counts.having).toBeLessThanOrEqual(NODES / 2)
+  expect(at(40).counts.having).toBeGreaterThan(NODES / 2)
+  expect(at(40).theory, 'arithmetic knows nothing of what held it up').toBe(null)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { countsOf, newestStamp } from '../../../src/app/crowd/counts.ts'
+import { callsOf, countsOf, newestStamp } from '../../../src/app/crowd/counts.ts'
 import { ABSENT, REMOVED } from '../../../src/core/belief.ts'
 import type { Column } from '../../../src/run/crowd.ts'
 
@@ -9,6 +9,7 @@ test('when all have removed a member, nobody has news of it', () => {
     member: 2,
     live: 0.7,
     stamps: [ABSENT],
+    close: null,
     list: null,
     has: new Uint16Array(4),
     up: Uint8Array.of(1, 1, 0, 1),
@@ -23,4 +24,9 @@ test('when all have removed a member, nobody has news of it', () => {
     sure: 3,
     having: 0,
   })
+})
+
+test('a message that got lost was sent, and nobody got it', () => {
+  const round = { calls: Uint16Array.of(1, 0, 2, 0, 0, 3), lost: Uint8Array.of(0, 1, 1) }
+  expect(callsOf(round, 0)).toEqual({ called: [3], callers: [1] })
 })

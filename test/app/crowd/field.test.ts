@@ -33,6 +33,7 @@ test('a column tells who has the news, who doubts, and who is gone', () => {
     has: Uint16Array.of(1, 2, 0, 1, 0),
     calls: Uint16Array.of(0, 1, 1, 3, 4, 1),
     lost: new Uint8Array(3),
+    close: null,
     list: null,
   }
   expect(newestStamp(column)).toBe(500)

@@ -13,6 +13,7 @@ const columnOf = (
   member: 0,
   live: 1,
   stamps: [ABSENT, 250],
+  close: null,
   list: null,
   up: new Uint8Array(6).fill(1),
   beliefs: new Uint8Array(6).fill(LIVE),

@@ -13,6 +13,7 @@ test('the lens shows a node among those that it spoke with, each as it believes 
     up: new Uint8Array(5).fill(1),
     beliefs: new Uint8Array(5).fill(LIVE),
     calls: Uint16Array.of(2, 4, 1, 2, 0, 3),
+    close: null,
     list: Uint8Array.of(LIVE, STALE, LIVE, LIVE, LIVE),
   }
   const scene = lensScene(column, 2, { width: 400, height: 200 }, 1)
