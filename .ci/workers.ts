@@ -11,7 +11,7 @@ export const workers: UserConfig['worker'] = {
   format: 'es',
   rolldownOptions: {
     output: {
-      // Of a constant an engine has to ask at each use whether it is there yet.
+      // At each use of a `const` an engine checks that it has its value already; a `var` is only read.
       topLevelVar: true,
       postBanner: ({ facadeModuleId }) => (facadeModuleId?.includes('/fleet/shards/') ? ALL_AT_ONCE : ''),
     },

@@ -37,7 +37,7 @@ export interface Conductor {
   lose(nodes: readonly number[]): void
   /** Takes the accounts of all opened nodes. A node that gave none has crashed at the window's start, like one that was lost. */
   settle(window: TickWindow, accounts: readonly Account[]): void
-  /** Merges what was settled into the trace. Only a conductor that `writesLater` has anything left to. */
+  /** Merges what was settled into the trace. Unless the conductor `writesLater`, `settle` has done so already. */
   write(): void
   /** The rounds that were settled since the last call. */
   takeChunks(): Chunk[]

@@ -19,14 +19,18 @@ export function createCrowdFleet(
   overhear?: LeanOptions['overhear'],
 ): LeanFleet {
   let fleet: LeanFleet | null = null
-  const compact =
-    scenario.protocol === timestamps.name
-      ? compactTimestamps(scenario, () => fleet?.bodies() ?? [])
-      : scenario.protocol === swim.name && createCompactSwim(scenario.nodes)
+  const compact = compactOf(scenario, () => fleet?.bodies() ?? [])
   const protocols = compact ? [compact] : registry.protocols
   const options = { scenario, registry: { ...registry, protocols }, overhear }
   fleet = isLean(scenario, registry)
     ? createLeanFleet(options)
     : createLocalFleet({ ...options, records: false })
   return fleet
+}
+
+/** The scenario's protocol with small lists; null where there is none, or where a text would have to read them. */
+function compactOf(scenario: Scenario, underWay: () => Iterable<unknown>) {
+  if (scenario.code !== undefined) return null
+  if (scenario.protocol === timestamps.name) return compactTimestamps(scenario, underWay)
+  return scenario.protocol === swim.name ? createCompactSwim(scenario.nodes) : null
 }

@@ -76,6 +76,7 @@ export function createShardWorkers({ shards, launch, heard, threw }: ShardWorker
       inVain.delete(shard)
     },
     terminate(ending) {
+      // Channels that were dialled reach their peers while both workers still run.
       dials.flush()
       const ended = ending.filter((shard) => workers[shard])
       for (const shard of ended) {

@@ -3,7 +3,7 @@
  * has no close event and a worker that hangs raises none, so somebody has to notice that nothing comes any more.
  */
 export interface Watchdog {
-  /** Something came, so the time starts anew. This is called for every answer, and therefore sets no timer. */
+  /** Something came, so the time starts anew. This is called for every answer, and sets a timer only after a rest. */
   feed(): void
   rest(): void
 }

@@ -3,6 +3,9 @@ import type { Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Fleet } from '../fleet/fleet.ts'
 
+/** Nodes of a run were lost with their thread: nothing that was asked is wrong, and there is no answer. */
+export class LostNodes extends Error {}
+
 /** Starts a run whose nodes live in so many threads. */
 export type OpenThreads = (scenario: Scenario, shards: number) => Pick<Fleet, 'advance' | 'dispose'>
 

@@ -2,7 +2,7 @@
 import { bad, good, type Result } from '../core/problem.ts'
 import { type Answer, answerOf, complain, inWords } from './answer.ts'
 import { explain, readArgs } from './args.ts'
-import type { Command, OpenThreads } from './command.ts'
+import { type Command, LostNodes, type OpenThreads } from './command.ts'
 import { detect } from './detect.ts'
 import { follow } from './follow.ts'
 import { mistake } from './mistake.ts'
@@ -37,9 +37,14 @@ export async function dispatch(
   if (operands.length < wanted) return complain(`${command.operand} is missing; see --help`)
   const text = fetchText(operands[0], readText)
   if (!text.ok) return complain(inWords(text.problem))
-  const result = await command.carryOut(options, text.value, params, openThreads)
-  const failed = result.ok && command.fails?.(result.value) === true
-  return failed ? { ...answerOf(result), code: FAILED } : answerOf(result)
+  try {
+    const result = await command.carryOut(options, text.value, params, openThreads)
+    const failed = result.ok && command.fails?.(result.value) === true
+    return failed ? { ...answerOf(result), code: FAILED } : answerOf(result)
+  } catch (error) {
+    if (error instanceof LostNodes) return { ...complain(error.message), code: FAILED }
+    throw error
+  }
 }
 
 function fetchText(path: string | undefined, readText: (path: string) => string): Result<string> {

@@ -29,8 +29,6 @@ export const run = command({
     const { read, report } = createReporter(scenario.value)
     try {
       for (let round = 1; round <= rounds; round++) read(await fleet.advance(round))
-    } catch (error) {
-      return bad('missing', { name: String(error) })
     } finally {
       fleet.dispose()
     }

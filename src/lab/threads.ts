@@ -6,6 +6,7 @@ import type { Fleet } from '../fleet/fleet.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { runShard } from '../fleet/shard-thread.ts'
 import type { ShardWorker } from '../fleet/shard-workers.ts'
+import { LostNodes } from './command.ts'
 
 /**
  * A run in so many threads, each of which loads `program`; that has to call `serveShard`.
@@ -28,7 +29,7 @@ export function openThreads(
       return worker
     },
     crashed({ nodes, message, recurs }) {
-      if (!recurs) loss ??= new Error(`n${nodes.join(', n')} ended unplanned: ${message}`)
+      if (!recurs) loss ??= new LostNodes(`n${nodes.join(', n')} ended unplanned: ${message}`)
     },
   })
   return {

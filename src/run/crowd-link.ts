@@ -28,6 +28,8 @@ export function readCrowd(fragment: string, registry: Registry): Result<SharedCr
   if (!isRecord(raw)) return bad('not-json')
   const scenario = readScenario(raw.scenario, registry)
   if (!scenario.ok) return scenario
+  // Nodes that live by a text keep whole lists, for which thousands have no room.
+  if (scenario.value.code !== undefined) return bad('unknown-parameter', { name: 'code' })
   const { nodes } = scenario.value
   const close = wholeBelow(nodes, raw.close)
   const given = Array.isArray(raw.marks) ? raw.marks.slice(0, MOST_MARKS) : []

@@ -5,6 +5,7 @@ import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import type { OpenThreads } from '../../src/lab/command.ts'
 import { dispatch } from '../../src/lab/dispatch.ts'
 import { runScenario } from '../../src/lab/run.ts'
+import { openThreads } from '../../src/lab/threads.ts'
 import { measured, PATIENCE_MS } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -49,15 +50,11 @@ test('as many threads are opened as were asked for, and never more than there ar
   expect(opened).toEqual([5])
 })
 
-test('a run that loses a thread says so in place of a report, and ends the others', async () => {
-  let isEnded = false
-  const open: OpenThreads = () => ({
-    advance: () => Promise.reject(new Error('n3, n4 ended unplanned')),
-    dispose() {
-      isEnded = true
-    },
+test('a run that loses its threads names the nodes in place of a report', async () => {
+  const open: OpenThreads = (given, shards) => openThreads(given, shards, './no-such-program.mjs')
+  expect(await dispatch(runIn(2), () => input, open)).toEqual({
+    output: '',
+    complaint: expect.stringContaining('n0, n1, n2 ended unplanned'),
+    code: 1,
   })
-  const answer = await dispatch(runIn(2), () => input, open)
-  expect(answer).toMatchObject({ output: '', complaint: expect.stringContaining('n3, n4') })
-  expect(isEnded).toBe(true)
 })

@@ -1,5 +1,6 @@
 /** Whatever a crowd speaks and whatever befalls it, it sends, judges and tells what the ordinary fleet does. */
-import { describe, expect } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { SWIM } from '../../src/code/texts/swim.ts'
 import { ABSENT, UNKNOWN } from '../../src/core/belief.ts'
 import type { Message } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
@@ -10,6 +11,7 @@ import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
 import { IS_FULL, PATIENCE_MS, share, someOf } from '../support/cases.ts'
 import { law } from '../support/law.ts'
+import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
 
 /** Writes down what is sent, and answers with what was since it was last asked. */
@@ -60,7 +62,6 @@ describe.each(someOf(registry.protocols))('a crowd of $name agrees with the ordi
   law('in a storm', share(500), storm, agreeInBothFleets, 5 * PATIENCE_MS)
 })
 
-// Of more than sixteen, some lists name what has changed while others are written out.
 const exchanging = {
   protocols: ['swim'],
   nodes: { min: 3, max: IS_FULL ? 20 : 6 },
@@ -75,3 +76,16 @@ law(
   ({ scenario, rounds }) => agree(scenario, rounds),
   5 * PATIENCE_MS,
 )
+
+test('and one whose lists are garbled, and change for more members than a row keeps apart', () => {
+  const actions = [
+    { at: 0, kind: 'garble', percent: 30 },
+    ...Array.from({ length: 17 }, (_, node) => ({ at: 1 + node, kind: 'leave', node })),
+  ]
+  agree(scenarioOf({ protocol: 'swim', nodes: 24, params: exchanging.params(), actions }), 8)
+})
+
+test('and one in which a member lives by a text', () => {
+  const code = { text: SWIM, members: '2' }
+  agree(scenarioOf({ protocol: 'swim', nodes: 3, params: { acquainted: true }, code }), 2)
+})

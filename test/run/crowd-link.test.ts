@@ -21,6 +21,9 @@ test('what a stranger wrote into a link to a crowd is checked', () => {
   const read = (raw: unknown) => readCrowd(CROWD_PREFIX + toBase64Url(JSON.stringify(raw)), REGISTRY)
   expect(read(7)).toMatchObject({ ok: false, problem: { code: 'not-json' } })
   expect(read({ scenario: { nodes: 10_001 } }).ok).toBe(false)
+  expect(read({ scenario: { code: { text: 'let a = 1' } } })).toMatchObject({
+    problem: { code: 'unknown-parameter' },
+  })
   const odd = { scenario: { nodes: 20 }, member: 20, close: -1, marks: ['x', 10, 1e9, 9], round: 1e12 }
   expect(read(odd)).toMatchObject({
     value: { view: { member: 0, close: null, marks: [0, 9, 10] }, round: 0 },

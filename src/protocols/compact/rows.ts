@@ -9,6 +9,8 @@ import { createCombinations } from './combinations.ts'
 const MIXED = -1
 /** So many members of a row may have other numbers than the rest, before each has a name of its own written down. */
 const MOST_OTHERS = 16
+/** To look for more members than these one by one takes longer than to go through all. */
+const MOST_NAMED = 256
 
 /** As many rows as members, in all of which each member has these numbers. */
 export function createRows(
@@ -17,13 +19,15 @@ export function createRows(
 ): Rows & {
   /** Gives all members in a row these numbers again. */
   clear(row: number): void
-  /** The few members of a row that were written since it was filled; null when they are many, or it never was. */
+  /** The few members of a row that may differ from what it was filled with; null when they are many, or it never was. */
   othersIn(row: number): readonly number[] | null
 } {
   const { numberOf, likeBut, use } = createCombinations(first)
   const names = new Uint16Array(nodes * nodes)
   /** By row: the name that all members have, but for a few others; MIXED from when they are too many. */
   const common = new Int32Array(nodes)
+  /** By row that is MIXED: the name that all had before. */
+  const former = new Uint16Array(nodes)
   /** By row: how many others there are, who they are, and their names. */
   const counts = new Uint8Array(nodes)
   const others = new Uint16Array(nodes * MOST_OTHERS)
@@ -55,6 +59,9 @@ export function createRows(
     names.fill(common[row] as number, row * nodes, (row + 1) * nodes)
     for (let place = row * MOST_OTHERS; place < (row + 1) * MOST_OTHERS; place++)
       names[row * nodes + (others[place] as number)] = otherNames[place] as number
+    former[row] = common[row] as number
+    // It must go on meaning the same, even when no member has it any more.
+    use(common[row] as number, 1)
     common[row] = MIXED
     counts[row] = 0
   }
@@ -92,8 +99,14 @@ export function createRows(
     },
     clear: (row) => setAll(row, 0),
     othersIn(row) {
-      if (common[row] === MIXED || common[row] === 0) return null
-      return [...others.subarray(row * MOST_OTHERS, row * MOST_OTHERS + (counts[row] as number))]
+      const usual = common[row] === MIXED ? former[row] : common[row]
+      if (usual === 0) return null
+      if (common[row] !== MIXED)
+        return [...others.subarray(row * MOST_OTHERS, row * MOST_OTHERS + (counts[row] as number))]
+      const found: number[] = []
+      for (let member = 0; member < nodes; member++)
+        if (names[row * nodes + member] !== usual) found.push(member)
+      return found.length > MOST_NAMED ? null : found
     },
   }
 }

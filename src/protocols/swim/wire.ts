@@ -167,10 +167,11 @@ export function laden(
 
 /** A copy of a body in which one bit of a member's incarnation is turned over; the same body if it has no news of it. */
 export function garble(body: Body, subject: number, bit: number): Body {
+  if (!hasBit(bit)) return body
   const updates = entriesFor(body)
   const at = updates.findIndex(({ member }) => member === subject)
   const update = updates[at]
-  if (update === undefined || !hasBit(bit)) return body
+  if (update === undefined) return body
   const incarnation = turnBit(update.incarnation, bit)
   const { baseline: _, ...head } = body
   return { ...head, updates: updates.with(at, { ...update, incarnation }) }

@@ -1,5 +1,4 @@
 import { createCrowdFleet } from '../../../fleet/crowd-fleet.ts'
-import { isLean } from '../../../fleet/lean.ts'
 import { LOCAL_REGISTRY } from '../../../fleet/registry.ts'
 import { type Find, LONGEST_ROUNDS } from '../measure.ts'
 
@@ -11,8 +10,6 @@ export const growing: Find = ({ scenario, tick, node }) => {
     messages++
     bytes += message.bytes
   })
-  // Where clocks go wrong, the whole fleet runs, in which nobody overhears what is sent.
-  const isHeard = isLean(scenario, LOCAL_REGISTRY)
   fleet.run(tick)
   messages = 0
   bytes = 0
@@ -23,7 +20,7 @@ export const growing: Find = ({ scenario, tick, node }) => {
     fleet.run(tick + round * scenario.params.ticksPerRound)
     if (round === 1) told = stampOf(node)
     if (fleet.hosts.every((_, observer) => stampOf(observer) >= told))
-      return isHeard ? { allKnow: round, messages, bytes } : { allKnow: round, messages: null, bytes: null }
+      return { allKnow: round, messages, bytes }
   }
   return { allKnow: null, messages: null, bytes: null }
 }

@@ -26,12 +26,13 @@ test('what news costs among many is what arithmetic says: a message a node and r
   expect(meanOf('bytes')).toBeCloseTo(meanOf('allKnow') * NODES * ENTRY_BYTES, 6)
 })
 
-test('where a clock goes wrong nobody counts the messages, and none is told of', () => {
+test('where a clock goes wrong the messages are counted all the same', () => {
   const scenario = { actions: [{ at: 0, kind: 'offset', node: 1, aheadMs: 10 }] }
   const raw = { measure: 'growing', scenario, across: { name: 'nodes', values: [4] }, trials: 1 }
   const plan = readPlan(raw, CROWD_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
   const { allKnow, messages, bytes } = tryOne(plan.value, 0, 0)
   expect(allKnow).toBeGreaterThan(0)
-  expect([messages, bytes]).toEqual([null, null])
+  expect(messages).toBe(allKnow)
+  expect(bytes).toBe(Number(allKnow) * 4 * ENTRY_BYTES)
 })
