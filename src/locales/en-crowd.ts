@@ -20,6 +20,8 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   short: (rounds: number): string => `${number(rounds)} rounds, as on the page: false alarms`,
   tooMuch:
     'This protocol is too slow for a thousand nodes so far. Choose timestamps, heartbeats, SWIM or rumours in the settings.',
+  noBroadcast:
+    'A broadcast by each of a thousand nodes is a million messages a round. Choose gossip in the settings.',
   starting: 'Starting …',
   /** One worker had all of them. */
   failed: (nodes: number): string =>

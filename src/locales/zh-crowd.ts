@@ -17,6 +17,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   patience: 'T_fail',
   ample: (rounds) => `${number(rounds)} 轮：对这么多节点足够`,
   short: (rounds) => `${number(rounds)} 轮，与页面相同：会误报`,
+  noBroadcast: '一千个节点各自广播，每轮就是一百万条消息。请在设置中选择 gossip。',
   starting: '正在启动…',
   failed: (nodes) =>
     `大集群已停止：运行全部 ${number(nodes)} 个节点的 Worker 已丢失，可能是内存不足。请减少节点数。`,

@@ -7,7 +7,7 @@ import { useLaterWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import { beginMany, canBeAcquainted, isImpatient, manyOf } from './many.ts'
 import { amplePatience, patienceOf } from './patience.ts'
-import { megabytesOf, sizesFor, suggestedFor } from './sizes.ts'
+import { isBroadcast, megabytesOf, sizesFor, suggestedFor } from './sizes.ts'
 
 interface Props {
   readonly run: Run
@@ -19,15 +19,14 @@ interface Props {
 export function CrowdForm({ run, present }: Props) {
   const words = useLaterWords()
   const scenario = useRun(run, (state) => state.scenario)
-  const { protocol } = scenario
   const isPhone = useMedia(NARROW)
-  const sizes = sizesFor(protocol, isPhone)
+  const sizes = sizesFor(scenario, isPhone)
   const canRun = sizes.length > 0
   const [chosen, setNodes] = useState<number | null>(null)
   const [isPatient, setPatient] = useState(true)
   const sizeIn = (size: number | null) => sizes.find((one) => one === size)
   const nodes =
-    sizeIn(chosen) ?? sizeIn(present?.nodes ?? null) ?? suggestedFor(protocol, isPhone) ?? scenario.nodes
+    sizeIn(chosen) ?? sizeIn(present?.nodes ?? null) ?? suggestedFor(scenario, isPhone) ?? scenario.nodes
   const many = manyOf(scenario, nodes)
   const nameOf = (one: Scenario): string => protocolName(words.protocolNames, one.protocol)
   const begin = (event: FormEvent): void => {
@@ -46,7 +45,7 @@ export function CrowdForm({ run, present }: Props) {
         <select value={nodes} onChange={({ target }) => setNodes(Number(target.value))}>
           {sizes.map((size) => (
             <option key={size} value={size}>
-              {words.crowd.size(size, megabytesOf(size, protocol))}
+              {words.crowd.size(size, megabytesOf(size, scenario))}
             </option>
           ))}
         </select>
@@ -63,7 +62,9 @@ export function CrowdForm({ run, present }: Props) {
       <button type="submit" disabled={!canRun} className={present === null ? 'prime' : ''}>
         {present === null ? words.crowd.start : words.crowd.again}
       </button>
-      {!canRun && <p className="hint">{words.crowd.tooMuch}</p>}
+      {!canRun && (
+        <p className="hint">{isBroadcast(scenario) ? words.crowd.noBroadcast : words.crowd.tooMuch}</p>
+      )}
     </form>
   )
 }

@@ -10,7 +10,7 @@ import { crowdInAddress, openCrowd } from './crowd-address.ts'
 import { CrowdForm } from './crowd-form.tsx'
 import { CrowdStage } from './crowd-stage.tsx'
 import { beginMany, manyOf } from './many.ts'
-import { sizesFor, suggestedFor } from './sizes.ts'
+import { isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
 
 interface Props {
   readonly run: Run
@@ -24,17 +24,17 @@ export function CrowdPanel({ run }: Props) {
   const now = state && shownOf(state)
   const isStarting = state !== null && !state.failed && state.fits === null && now === null
   const [linked] = useState(crowdInAddress)
-  const { nodes, protocol } = (linked?.ok && linked.value.view.scenario) || { nodes: 0, protocol: '' }
+  const wanted = (linked?.ok && linked.value.view.scenario) || { nodes: 0, protocol: '', params: {} }
   // Asked once: a window that gets narrow and wide again would open the link anew, over all that was done since.
-  const [most] = useState(sizesFor(protocol, isPhone).at(-1) ?? 0)
-  const isTooLarge = nodes > most
+  const [most] = useState(sizesFor(wanted, isPhone).at(-1) ?? 0)
+  const isTooLarge = wanted.nodes > most
   useEffect(() => {
     if (linked?.ok && !isTooLarge) openCrowd(linked.value)
   }, [linked, isTooLarge])
   // Whoever opens it sees a crowd at once, and can choose another then.
   useEffect(() => {
     const { scenario } = run.store.get()
-    const nodes = suggestedFor(scenario.protocol, isPhone)
+    const nodes = suggestedFor(scenario, isPhone)
     if (linked === null && nodes !== null && crowd.get().state === null) beginMany(manyOf(scenario, nodes))
   }, [linked, run, isPhone])
   useEffect(coverPage, [])
@@ -46,6 +46,7 @@ export function CrowdPanel({ run }: Props) {
     if (state !== null || linked === null) return null
     if (!linked.ok) return words.problems[linked.problem.code](linked.problem.values)
     if (!isTooLarge) return null
+    if (isBroadcast(wanted)) return words.crowd.noBroadcast
     return most === 0 ? words.crowd.tooMuch : words.crowd.atMost(most)
   }
   const refused = refusal()

@@ -1,5 +1,12 @@
 /** How large a crowd may be, and what it takes. */
+import type { Params } from '../../core/parameter.ts'
 import { PAGE, pagesFor } from '../../protocols/compact/lists.ts'
+
+/** What a crowd runs. */
+interface Setup {
+  readonly protocol: string
+  readonly params: Params
+}
 
 export const MOST_NODES = 10_000
 const SIZES = [1024, 4096, MOST_NODES] as const
@@ -27,22 +34,43 @@ const MOST_BY_PROTOCOL: Readonly<Record<string, number>> = {
   swim: 10_000,
 }
 
+/** So many of a round's replies are under way at a time: measured with the usual latencies. */
+const REPLIES_UNDER_WAY = 0.8
+
+/** Whether each would tell all others in every round, which among thousands are millions of messages. */
+export function isBroadcast({ params }: Setup): boolean {
+  return params.spread === 'broadcast'
+}
+
 /** The sizes that can be chosen for a protocol; none when a crowd cannot speak it. */
-export function sizesFor(protocol: string, isPhone: boolean): readonly number[] {
-  const most = Math.min(MOST_BY_PROTOCOL[protocol] ?? 0, isPhone ? MOST_ON_PHONES : Number.POSITIVE_INFINITY)
+export function sizesFor(setup: Setup, isPhone: boolean): readonly number[] {
+  if (isBroadcast(setup)) return []
+  const most = Math.min(
+    MOST_BY_PROTOCOL[setup.protocol] ?? 0,
+    isPhone ? MOST_ON_PHONES : Number.POSITIVE_INFINITY,
+  )
   return SIZES.filter((size) => size <= most)
 }
 
 /** How many are there when nobody has chosen yet; null when a crowd cannot speak the protocol. */
-export function suggestedFor(protocol: string, isPhone: boolean): number | null {
-  const most = sizesFor(protocol, isPhone).at(-1)
+export function suggestedFor(setup: Setup, isPhone: boolean): number | null {
+  const most = sizesFor(setup, isPhone).at(-1)
   return most === undefined ? null : Math.min(SUGGESTED, most)
 }
 
 /** What a crowd will weigh, in MB. */
-export function megabytesOf(nodes: number, protocol: string): number {
+export function megabytesOf(nodes: number, { protocol, params }: Setup): number {
   if (protocol === 'swim') return Math.round((SWIM.thread + nodes * SWIM.node) / MEGABYTE)
   const perPair = BYTES_PER_PAIR[protocol]
-  const lists = perPair === undefined ? pagesFor(nodes) * PAGE : nodes * nodes * perPair
+  const lists =
+    perPair === undefined
+      ? (pagesFor(nodes) * PAGE * (1 + listsUnderWay(params))) / 2
+      : nodes * nodes * perPair
   return Math.round((lists + nodes * BYTES_PER_NODE) / MEGABYTE)
+}
+
+/** For each node; `pagesFor` has room for one. What is pushed to several is one list, but each reply is one of its own. */
+function listsUnderWay({ exchange = 'push', fanout = 1 }: Params): number {
+  const replies = exchange === 'push' ? 0 : REPLIES_UNDER_WAY * Number(fanout)
+  return exchange === 'pull' ? Math.max(1, replies) : 1 + replies
 }

@@ -45,8 +45,25 @@ test('a column tells who has the news, who doubts, and who is gone', () => {
 })
 
 test('a phone is offered a thousand nodes at most, and nobody what does not run', () => {
-  expect(sizesFor('timestamps', false)).toEqual([1024, 4096, 10_000])
-  expect(sizesFor('timestamps', true)).toEqual([1024])
-  expect(sizesFor('redis', false)).toEqual([])
-  expect(megabytesOf(10_000, 'timestamps')).toBeLessThan(650)
+  expect(sizesFor({ protocol: 'timestamps', params: {} }, false)).toEqual([1024, 4096, 10_000])
+  expect(sizesFor({ protocol: 'timestamps', params: {} }, true)).toEqual([1024])
+  expect(sizesFor({ protocol: 'redis', params: {} }, false)).toEqual([])
+  expect(megabytesOf(10_000, { protocol: 'timestamps', params: {} })).toBeLessThan(650)
 })
+
+test('thousands are not let broadcast', () => {
+  expect(sizesFor({ protocol: 'timestamps', params: { spread: 'broadcast' } }, false)).toEqual([])
+})
+
+test.each([
+  ['push', 4, 508],
+  ['pull', 1, 513],
+  ['push-pull', 1, 669],
+  ['push-pull', 3, 1008],
+])(
+  'the memory that is said for %s with fanout %i is near the %i MB that were measured',
+  (exchange, fanout, measured) => {
+    const said = megabytesOf(10_000, { protocol: 'timestamps', params: { exchange, fanout } })
+    expect(Math.abs(said / measured - 1)).toBeLessThan(0.1)
+  },
+)

@@ -63,7 +63,7 @@ export async function benchCrowd(repeats: number): Promise<CrowdFigures> {
     ratio: roundMs / Math.min(...Object.values(bareMs)),
     startMs,
     megabytes,
-    saidMegabytes: megabytesOf(NODES, 'timestamps'),
+    saidMegabytes: megabytesOf(NODES, { protocol: 'timestamps', params: {} }),
     rumoursPerSecond: await rumours(),
     swim: ['paper', 'memberlist'].map((dialect) => measureSwimAlone(dialect, repeats)),
   }

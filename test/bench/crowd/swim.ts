@@ -67,7 +67,7 @@ export function measureSwim(nodes: number, dialect: string, repeats: number): Sw
     slowestMs: Math.max(...busy),
     calmMegabytes,
     megabytes,
-    saidMegabytes: megabytesOf(nodes, 'swim'),
+    saidMegabytes: megabytesOf(nodes, { protocol: 'swim', params: {} }),
   }
 }
 

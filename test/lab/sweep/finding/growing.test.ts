@@ -33,6 +33,6 @@ test('where a clock goes wrong the messages are counted all the same', () => {
   if (!plan.ok) throw new Error(plan.problem.code)
   const { allKnow, messages, bytes } = tryOne(plan.value, 0, 0)
   expect(allKnow).toBeGreaterThan(0)
-  expect(messages).toBe(allKnow)
-  expect(bytes).toBe(Number(allKnow) * 4 * ENTRY_BYTES)
+  expect(messages).toBe(Number(allKnow) * 4)
+  expect(bytes).toBe(Number(messages) * 4 * ENTRY_BYTES)
 })
