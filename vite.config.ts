@@ -6,6 +6,7 @@ import type { Plugin } from 'vite'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { offline } from './.ci/offline/plugin.ts'
 import { oneLanguage } from './.ci/one-language.ts'
+import { plainExports } from './.ci/plain-exports.ts'
 import { workers } from './.ci/workers.ts'
 
 // The page sends nothing anywhere and runs no text as a script, and the browser holds it to that.
@@ -94,7 +95,7 @@ export default defineConfig({
   base: './',
   // One page and no routes: an address that is not there is an error, not the page again.
   appType: 'mpa',
-  plugins: [react(), safety(), oneLanguage(), offline()],
+  plugins: [react(), safety(), oneLanguage(), offline(), plainExports()],
   build: {
     target: 'es2022',
     modulePreload: {

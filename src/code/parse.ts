@@ -67,8 +67,10 @@ function codeOf({ message }: SyntaxError): ComplaintCode {
 
 /** The nodes right below one. */
 export function childrenOf(node: AnyNode): AnyNode[] {
-  return Object.values(node)
-    .flat()
+  // Every worker asks this of each node of a text, and `flat` takes several times as long.
+  const none: readonly unknown[] = []
+  return none
+    .concat(...Object.values(node))
     .filter((child): child is AnyNode => typeof child === 'object' && child !== null && 'type' in child)
 }
 

@@ -54,8 +54,10 @@ export function createLedger(
   }
 
   const writeEntry = ({ noted, accounts, until }: Entry): void => {
-    const segments = accounts.flatMap((account) => segmentsOf(account.node, account.words))
-    for (const { tick, words, start, end } of [...noted, ...segments].sort(byTickAndNode)) {
+    const segments = [...noted]
+    for (const { node, words } of accounts)
+      for (const segment of segmentsOf(node, words)) segments.push(segment)
+    for (const { tick, words, start, end } of segments.sort(byTickAndNode)) {
       closeRounds(tick)
       // A tick in which somebody took leave is written in two parts.
       if (tick !== writtenTick) writer.write2(headWord(TICK, 0, 0), tick)

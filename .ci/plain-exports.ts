@@ -1,0 +1,22 @@
+import type { Plugin } from 'vite'
+
+/** The last line makes V8 give the object a fixed shape, as it does for every prototype. */
+const SETTLE = `
+for (const [name, value] of Object.entries(__vite_ssr_exports__))
+  Object.defineProperty(__vite_ssr_exports__, name, { value, writable: true });
+for (const _ in Object.create(__vite_ssr_exports__));
+`
+
+/**
+ * Vitest hands out each export through a getter, which a loop then calls for every constant that it reads. No export of `src`
+ * changes once its file has run, so that in tests they become plain values.
+ */
+export const plainExports = (): Plugin => ({
+  name: 'plain-exports',
+  apply: (_config, { command, mode }) => command === 'serve' && mode === 'test',
+  enforce: 'post',
+  transform: {
+    filter: { id: /\/src\/.*\.tsx?$/ },
+    handler: (code) => ({ code: code + SETTLE, map: null }),
+  },
+})
