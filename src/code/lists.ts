@@ -16,7 +16,9 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
     run([count = null], machine, at) {
       const length = wholeIn(count, 0, Number.MAX_SAFE_INTEGER, at)
       make(machine, length, at)
-      return Array.from({ length }, (_, i) => i)
+      const numbers: number[] = []
+      for (let i = 0; i < length; i++) numbers.push(i)
+      return numbers
     },
   },
   /** A list that holds the same number for each member. */

@@ -74,9 +74,14 @@ export function childrenOf(node: AnyNode): AnyNode[] {
     .filter((child): child is AnyNode => typeof child === 'object' && child !== null && 'type' in child)
 }
 
-/** How many levels of syntax a node has, itself among them. */
+/** How many levels of syntax a node has, itself among them; of more than are allowed, only the first is counted. */
 export function depthOf(node: AnyNode): number {
   let depth = 0
-  for (let level: AnyNode[] = [node]; level.length > 0; level = level.flatMap(childrenOf)) depth++
+  for (
+    let level: AnyNode[] = [node];
+    level.length > 0 && depth <= DEEPEST_TREE;
+    level = level.flatMap(childrenOf)
+  )
+    depth++
   return depth
 }
