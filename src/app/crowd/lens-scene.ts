@@ -13,6 +13,7 @@ import { callsOf } from './counts.ts'
 const RADIUS = 20
 /** What a node takes with its ring. */
 const ROOM = 1.6 * RADIUS
+const HEAD = { length: 9, turn: 0.5 }
 /** Whoever is called by more has no room for all of them. */
 const MOST_OTHERS = 10
 
@@ -32,11 +33,13 @@ export function lensScene(column: Column, close: number, { width, height }: Size
   })
   const muted = { beliefs: new Set<number>(), kinds: new Set<number>(), down: false }
   const input = { frame, places, radius: RADIUS, names: nodes.map(nodeName), textScale, muted }
-  const shapes: Shape[] = others.map((node, i) => {
-    const { x, y } = places[i + 1] as { x: number; y: number }
-    const ends = { x1: middle.x, y1: middle.y, x2: x, y2: y }
-    const line = { shape: 'line', ...ends, ink: 'soft', width: 2, opacity: 1 } as const
-    return called.includes(node) ? line : { ...line, dash: [5, 4] }
+  const shapes: Shape[] = others.flatMap((node, i) => {
+    const place = places[i + 1] as Point
+    return [
+      lineOf(middle, place),
+      ...(called.includes(node) ? headOf(middle, place) : []),
+      ...(callers.includes(node) ? headOf(place, middle) : []),
+    ]
   })
   others.forEach((_, i) => void addBelieved(shapes, input, i + 1, 0))
   shapes.push(
@@ -44,6 +47,21 @@ export function lensScene(column: Column, close: number, { width, height }: Size
     label(middle.x, middle.y, nodeName(close), RADIUS * 1.25, textScale),
   )
   return shapes
+}
+
+function lineOf(from: Point, to: Point): Shape {
+  return { shape: 'line', x1: from.x, y1: from.y, x2: to.x, y2: to.y, ink: 'soft', width: 2, opacity: 1 }
+}
+
+/** The head of an arrow, at the ring of whom it points to. */
+function headOf(from: Point, to: Point): Shape[] {
+  const back = Math.atan2(from.y - to.y, from.x - to.x)
+  const away = ({ x, y }: Point, turn: number, far: number): Point => ({
+    x: x + far * Math.cos(turn),
+    y: y + far * Math.sin(turn),
+  })
+  const tip = away(to, back, 1.35 * RADIUS)
+  return [-HEAD.turn, HEAD.turn].map((turn) => lineOf(tip, away(tip, back + turn, HEAD.length)))
 }
 
 /** A place on an ellipse that fits into the picture, so far around it. */

@@ -19,8 +19,11 @@ test('the lens shows a node among those that it spoke with, each as it believes 
   const scene = lensScene(column, 2, { width: 400, height: 200 }, 1)
   const names = scene.flatMap((shape) => (shape.shape === 'label' ? [shape.text] : []))
   expect(names).toEqual(['n4', 'n1', 'n2'])
-  const lines = scene.flatMap((shape) => (shape.shape === 'line' ? [shape.dash?.length ?? 0] : []))
-  expect(lines).toEqual([0, 2])
+  // n4 stands below the middle and n1 above: each line has a head of two strokes, and both heads point down.
+  const lines = scene.flatMap((shape) =>
+    shape.shape === 'line' ? [[Math.round(shape.y1), Math.sign(shape.y2 - shape.y1)].join(' ')] : [],
+  )
+  expect(lines).toEqual(['100 1', '141 -1', '141 -1', '100 -1', '73 -1', '73 -1'])
   const rings = scene.flatMap((shape) => (shape.shape === 'arc' ? [shape.ink] : []))
   expect(rings).toEqual(['live', 'stale'])
 })
