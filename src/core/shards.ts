@@ -20,9 +20,19 @@ export function shardOf(node: number, nodes: number, shards: number): number {
   return Math.floor((node * shards) / nodes)
 }
 
+/** The nodes of a shard: from the first on, and before the end. */
+export interface NodeRange {
+  readonly first: number
+  readonly end: number
+}
+
+/** Which nodes one of so many shards hosts. */
+export function rangeOf(shard: number, nodes: number, shards: number): NodeRange {
+  return { first: Math.ceil((shard * nodes) / shards), end: Math.ceil(((shard + 1) * nodes) / shards) }
+}
+
 /** A shard as one names it: by its only node, or by the first and the last. */
 export function shardName(shard: number, nodes: number, shards: number): string {
-  const first = Math.ceil((shard * nodes) / shards)
-  const last = Math.ceil(((shard + 1) * nodes) / shards) - 1
-  return first === last ? `n${first}` : `n${first}–n${last}`
+  const { first, end } = rangeOf(shard, nodes, shards)
+  return first === end - 1 ? `n${first}` : `n${first}–n${end - 1}`
 }

@@ -83,6 +83,7 @@ function listIn(row: Float64Array, at: number, length: number): Float64Array {
   return row.length === 1 + HEAD + length ? row.subarray(at) : row.slice(at, at + length)
 }
 
-function rowOf(block: Block): Float64Array {
+/** The numbers of a block. */
+export function rowOf(block: Block): Float64Array {
   return 'row' in block ? block.row : block
 }

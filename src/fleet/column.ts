@@ -17,7 +17,7 @@ export interface Column {
   readonly has: Uint16Array<ArrayBuffer>
   /** The member's stamps that anybody has, in their order; the first is ABSENT. */
   readonly stamps: readonly number[]
-  /** Who sent to whom in this round, in pairs. */
+  /** Who sent to whom in this round, in pairs, sender by sender. */
   readonly calls: Uint16Array<ArrayBuffer>
   /** By call: 1 if it was lost on the way. */
   readonly lost: Uint8Array<ArrayBuffer>
@@ -45,7 +45,7 @@ export function readColumn(
   member: number,
   round: number,
   close: number | null = null,
-  { calls, lost }: Overheard = SILENCE,
+  heard: Overheard = SILENCE,
 ): Column {
   const nodes = hosts.length
   const up = new Uint8Array(nodes)
@@ -70,12 +70,27 @@ export function readColumn(
     beliefs,
     has,
     stamps,
-    calls: Uint16Array.from(calls),
-    lost: Uint8Array.from(lost),
+    ...bySender(heard, nodes),
     close,
     list: listOf(hosts[close ?? -1]),
     live: live / (nodes * nodes),
   }
+}
+
+/** In this order they are the same in any number of shards. There are tens of thousands, and so they are sorted by counting. */
+function bySender(heard: Overheard, nodes: number): Pick<Column, 'calls' | 'lost'> {
+  const [calls, lost] = [new Uint16Array(heard.calls.length), new Uint8Array(heard.lost.length)]
+  const ends = new Uint32Array(nodes)
+  for (let call = 0; call < lost.length; call++) (ends[heard.calls[2 * call] as number] as number)++
+  for (let node = 1; node < nodes; node++) (ends[node] as number) += ends[node - 1] as number
+  for (let call = lost.length - 1; call >= 0; call--) {
+    const from = heard.calls[2 * call] as number
+    const place = --(ends[from] as number)
+    calls[2 * place] = from
+    calls[2 * place + 1] = heard.calls[2 * call + 1] as number
+    lost[place] = heard.lost[call] as number
+  }
+  return { calls, lost }
 }
 
 function listOf(host: LeanFleet['hosts'][number] | undefined): Uint8Array<ArrayBuffer> | null {

@@ -1,28 +1,42 @@
 /** What thousands of nodes run instead of a protocol whose lists would not fit. */
 import { clockAt } from '../core/clock.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { createLists, type ListMemory, type ListWork, pagesFor } from '../protocols/compact/lists.ts'
+import type { NodeRange } from '../core/shards.ts'
+import { createLists, pagesFor } from '../protocols/compact/lists.ts'
 import { createNumbering, type Usual, usualTimes } from '../protocols/compact/numbering.ts'
 import { createCompactTimestamps } from '../protocols/compact/timestamps.ts'
 import { assembly } from './assembly.ts'
 import { createListWork } from './list-work.ts'
+import { createShipping, type Shipping } from './shipping.ts'
 import { phaseOf } from './world.ts'
 
-/** The protocol of one crowd: its nodes' lists are in it. `underWay` tells what messages carry that are not read yet. */
+/** The protocol of a crowd, with its nodes' lists in it, and how these get to other shards. */
+export interface CompactTimestamps {
+  readonly protocol: ReturnType<typeof createCompactTimestamps>
+  /** Left out where all nodes run together. */
+  readonly shipping?: Shipping
+}
+
+/**
+ * For all nodes, or for those of a shard. `underWay` tells what messages carry that are not read yet.
+ * @throws RangeError when there is no memory for the lists.
+ */
 export function compactTimestamps(
   scenario: Scenario,
   underWay: () => Iterable<unknown>,
-  workOn: (memory: ListMemory) => ListWork = createListWork,
-): ReturnType<typeof createCompactTimestamps> {
+  range?: NodeRange,
+): CompactTimestamps {
   const { nodes } = scenario
-  const memory = new assembly.Memory({ initial: pagesFor(nodes) })
+  const memory = new assembly.Memory({ initial: pagesFor(nodes, range && range.end - range.first) })
   const held = new Set<number>()
   const used = function* (): Generator<number> {
     yield* held
     for (const body of underWay()) if (typeof body === 'number') yield body
   }
-  const lists = createLists(nodes, memory, workOn(memory), used)
-  return createCompactTimestamps(lists, createNumbering(nodes, usualOf(scenario), lists.shift), held)
+  const lists = createLists(nodes, memory, createListWork(memory), used, range)
+  const numbering = createNumbering(nodes, usualOf(scenario), lists.shift)
+  const shipping = range && createShipping({ nodes, range, lists, numbering, held })
+  return { protocol: createCompactTimestamps(lists, shipping?.numbering ?? numbering, held), shipping }
 }
 
 /** For how many nodes there is memory, when there is none for these. */

@@ -1,4 +1,5 @@
 import type { Scenario } from '../core/scenario.ts'
+import type { NodeRange } from '../core/shards.ts'
 import { createCompactSwim } from '../protocols/compact/swim.ts'
 import { swim } from '../protocols/swim.ts'
 import { timestamps } from '../protocols/timestamps.ts'
@@ -20,7 +21,7 @@ export function createCrowdFleet(
 ): LeanFleet {
   let fleet: LeanFleet | null = null
   const compact = compactOf(scenario, () => fleet?.bodies() ?? [])
-  const protocols = compact ? [compact] : registry.protocols
+  const protocols = compact ? [compact.protocol] : registry.protocols
   const options = { scenario, registry: { ...registry, protocols }, overhear }
   fleet = isLean(scenario, registry)
     ? createLeanFleet(options)
@@ -29,8 +30,10 @@ export function createCrowdFleet(
 }
 
 /** The scenario's protocol with small lists; null where there is none, or where a text would have to read them. */
-function compactOf(scenario: Scenario, underWay: () => Iterable<unknown>) {
+export function compactOf(scenario: Scenario, underWay: () => Iterable<unknown>, range?: NodeRange) {
   if (scenario.code !== undefined) return null
-  if (scenario.protocol === timestamps.name) return compactTimestamps(scenario, underWay)
-  return scenario.protocol === swim.name ? createCompactSwim(scenario.nodes) : null
+  if (scenario.protocol === timestamps.name) return compactTimestamps(scenario, underWay, range)
+  return scenario.protocol === swim.name
+    ? { protocol: createCompactSwim(scenario.nodes, range), shipping: undefined }
+    : null
 }

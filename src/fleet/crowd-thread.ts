@@ -1,6 +1,6 @@
 /**
- * A crowd: many nodes on one thread beside the page. It is the ordinary fleet, but nothing is recorded, and after each
- * order it tells what all believe of one member.
+ * A thread beside the page that runs a crowd, or a shard of one. Nothing is recorded, and after each order it tells what
+ * its nodes believe of one member.
  */
 import type { Scenario } from '../core/scenario.ts'
 import { type Manner, type SpreadTheory, spreadTheory } from '../core/theory.ts'
@@ -9,6 +9,8 @@ import { WORKER_REGISTRY } from './browser-registry.ts'
 import { type Column, type Overheard, readColumn } from './column.ts'
 import { mostThatFit } from './compact.ts'
 import { createCrowdFleet } from './crowd-fleet.ts'
+import { neighboursBehind, type Ports } from './crowd-mesh.ts'
+import { type CrowdShard, createCrowdShard, type Neighbours } from './crowd-shard.ts'
 import type { LeanFleet, LeanOptions } from './lean.ts'
 import type { Thread } from './wire.ts'
 
@@ -36,11 +38,16 @@ export interface Refusal {
   readonly fits: number
 }
 
-export type CrowdAnswer = Column | SpreadTheory | Refusal
+/** A thread that is given ports first is a shard. */
+export type ToCrowd = CrowdOrder | TheoryOrder | { readonly ports: Ports }
+
+/** Null says that the thread is of no use any more. */
+export type CrowdAnswer = Column | SpreadTheory | Refusal | null
 
 /** Begins to listen to the page. */
-export function runCrowd(thread: Thread<CrowdOrder | TheoryOrder, CrowdAnswer>): void {
-  let fleet: LeanFleet | null = null
+export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {
+  let fleet: LeanFleet | CrowdShard | null = null
+  let neighbours: Neighbours | null = null
   let known = 0
   let reached = 0
   let heard: Overheard = { calls: [], lost: [] }
@@ -48,46 +55,42 @@ export function runCrowd(thread: Thread<CrowdOrder | TheoryOrder, CrowdAnswer>):
     heard.calls.push(from, to)
     heard.lost.push(isLost ? 1 : 0)
   }
-  const run = ({ scenario, rounds, member, close, block }: CrowdOrder): Column => {
-    fleet ??= createCrowdFleet(scenario, WORKER_REGISTRY, overhear)
+  const run = async ({ scenario, rounds, member, close, block }: CrowdOrder): Promise<Column> => {
+    fleet ??= neighbours
+      ? createCrowdShard(scenario, WORKER_REGISTRY, neighbours, overhear)
+      : createCrowdFleet(scenario, WORKER_REGISTRY, overhear)
     if (scenario.actions.length > known) fleet.follow(scenario)
     known = scenario.actions.length
     const { ticksPerRound } = scenario.params
     if (rounds > reached) {
       // Of the rounds on the way there, nobody asked.
-      fleet.run((rounds - 1) * ticksPerRound)
+      await fleet.run((rounds - 1) * ticksPerRound)
       heard = { calls: [], lost: [] }
-      fleet.run(rounds * ticksPerRound)
+      await fleet.run(rounds * ticksPerRound)
       reached = rounds
     }
     const column = readColumn(fleet, member, rounds, close, heard)
     return block ? { ...column, blocks: readBlocks(fleet, block) } : column
   }
-  thread.onmessage = ({ data }) => {
-    if ('manner' in data) {
-      const { nodes, manner } = data
-      thread.postMessage(spreadTheory(nodes, manner.exchange, manner.fanout), [])
-      return
-    }
+  const answer = async (order: CrowdOrder): Promise<void> => {
     try {
-      const column = run(data)
-      const { up, beliefs, has, calls, lost, list, blocks } = column
-      const parts = [
-        up,
-        beliefs,
-        has,
-        calls,
-        lost,
-        ...(list ? [list] : []),
-        ...(blocks ? [blocks.counts, blocks.pairs] : []),
-      ]
-      thread.postMessage(
-        column,
-        parts.map(({ buffer }) => buffer),
-      )
+      const column = await run(order)
+      thread.postMessage(column, buffersOf(column))
     } catch (error) {
-      if (!(error instanceof RangeError) || fleet !== null) throw error
-      thread.postMessage({ fits: mostThatFit(data.scenario.nodes) }, [])
+      const isRefused = error instanceof RangeError && fleet === null
+      thread.postMessage(isRefused ? { fits: mostThatFit(order.scenario.nodes) } : null, [])
     }
   }
+  thread.onmessage = ({ data }) => {
+    if ('ports' in data) neighbours = neighboursBehind(data.ports)
+    else if ('manner' in data)
+      thread.postMessage(spreadTheory(data.nodes, data.manner.exchange, data.manner.fanout), [])
+    else void answer(data)
+  }
+}
+
+function buffersOf({ up, beliefs, has, calls, lost, list, blocks }: Column): ArrayBuffer[] {
+  return [up, beliefs, has, calls, lost, list, blocks?.counts, blocks?.pairs].flatMap(
+    (row) => row?.buffer ?? [],
+  )
 }

@@ -1,4 +1,4 @@
-/** Runs a crowd on this one thread. */
+/** Runs a crowd, or a shard of one. */
 import './bare-thread.ts'
 import { runCrowd } from './crowd-thread.ts'
 

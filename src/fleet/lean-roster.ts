@@ -13,6 +13,8 @@ export interface LeanRoster {
   readonly hosts: readonly (LeanReader | null)[]
   /** When the first has something to do of its own accord, goes on after a pause, or ends by itself. */
   nextTick(): number
+  /** Who ends by itself by a tick. */
+  quitters(tick: number): readonly number[]
   /** Ends those that end by themselves by a tick. */
   endDue(tick: number): void
   /** Ends, pauses or starts a node. */
@@ -98,6 +100,7 @@ export function createLeanRoster(
       for (let node = 0; node < nextTicks.length; node++) next = Math.min(next, nextTicks[node] as number)
       return next
     },
+    quitters: quits.dueAt,
     endDue(tick) {
       for (const node of quits.dueAt(tick)) end(node, tick)
     },

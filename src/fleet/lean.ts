@@ -7,6 +7,7 @@ import { type Incident, incidentsOf } from '../core/incident.ts'
 import { planOf } from '../core/plan.ts'
 import { findProtocol, type Message } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
+import type { NodeRange } from '../core/shards.ts'
 import type { Span } from '../core/span.ts'
 import type { Checkpoint } from './checkpoint.ts'
 import { type Coming, createComing } from './coming.ts'
@@ -27,7 +28,22 @@ export interface LeanFleet {
   follow(scenario: Scenario): void
 }
 
+/** The same tick by tick, for one that has only some of the nodes and keeps step with those that have the others. */
+export interface LeanShard extends LeanFleet {
+  /** When something happens here next, if no message comes. */
+  nextTick(): number
+  settle(tick: number): void
+  /** Takes what a node elsewhere has sent in the tick that was settled last. */
+  receive(message: Message): void
+  /** Who ends by itself when a tick begins. No plan tells that to those elsewhere. */
+  quitters(tick: number): readonly number[]
+  /** A process elsewhere has ended, and so its streams break off. */
+  hangUp(node: number): void
+}
+
 export interface LeanOptions {
+  /** Which nodes run here, and who takes their messages to the others; left out, all run here. */
+  readonly part?: NodeRange & { forward(message: Message): void }
   /** Of what is scheduled, all must be `isLean`. */
   readonly scenario: Scenario
   readonly registry: FleetRegistry
@@ -53,8 +69,11 @@ function isKnown({ fault, action }: Span): boolean {
 }
 
 /** A fleet that is run by calling it. */
-export function createLeanFleet({ scenario, registry, from, recordOf, overhear }: LeanOptions): LeanFleet {
+export function createLeanFleet(options: LeanOptions): LeanShard {
+  const { scenario, registry, from, part, recordOf, overhear } = options
   const { nodes } = scenario
+  const { first, end } = part ?? { first: 0, end: nodes }
+  const isHere = (node: number): boolean => node >= first && node < end
   const plan = planOf(scenario, registry.faults)
   const snapshots = structuredClone(from?.hosts)
   const held = snapshots?.flatMap((host) => host?.inbox ?? [])
@@ -62,11 +81,12 @@ export function createLeanFleet({ scenario, registry, from, recordOf, overhear }
   /** What is sent to a node that is down is lost, even if it comes up meanwhile. */
   const post = (message: Message): void => {
     if (processes[message.to]) flights.put(message)
+    else if (!isHere(message.to)) part?.forward(message)
   }
   const host = createLeanHost({ plan, protocol: findProtocol(scenario, registry), recordOf, post, overhear })
   const processes = Array.from({ length: nodes }, (_, node) => {
     const snapshot = snapshots?.[node]
-    return snapshot === null ? null : host.start(node, snapshot)
+    return snapshot === null || !isHere(node) ? null : host.start(node, snapshot)
   })
   const roster = createLeanRoster(host, processes, flights.hangUp)
   let settled = from?.conductor.now ?? 0
@@ -75,11 +95,13 @@ export function createLeanFleet({ scenario, registry, from, recordOf, overhear }
   const nextTick = (): number => Math.min(incidents.nextTick, flights.nextTick(), roster.nextTick())
   const settle = (tick: number): void => {
     roster.endDue(tick)
-    for (const change of changesAt(incidents, tick)) roster.strike(change, tick)
+    for (const change of changesAt(incidents, tick))
+      if (isHere(change.node)) roster.strike(change, tick)
+      else if (change.does !== 'freeze') flights.hangUp(change.node)
     roster.goOnDue(tick)
     flights.open(tick)
     // Nobody hears of another within a tick. So each does all that it has to do at once, in the order in which they lie in memory.
-    for (let node = 0; node < nodes; node++) {
+    for (let node = first; node < end; node++) {
       for (let message = flights.takeFor(node); message; message = flights.takeFor(node))
         roster.read(message, tick)
       roster.wakeDue(node, tick)
@@ -88,6 +110,11 @@ export function createLeanFleet({ scenario, registry, from, recordOf, overhear }
 
   return {
     hosts: roster.hosts,
+    nextTick,
+    settle,
+    receive: post,
+    quitters: roster.quitters,
+    hangUp: flights.hangUp,
     run(until) {
       for (let tick = nextTick(); tick < until; tick = nextTick()) settle(tick)
       settled = until

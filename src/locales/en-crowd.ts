@@ -4,6 +4,13 @@ import { nodeName } from './node-name.ts'
 
 export const enCrowd = ({ number, plural, duration }: Format) => ({
   running: (nodes: number, protocol: string): string => `${number(nodes)} nodes run ${protocol}.`,
+  /** In how many workers they run, of those that were wanted. */
+  hosted: (nodes: number, shards: number, wanted: number): string => {
+    if (shards > 1)
+      return `${number(shards)} workers, ${nodes % shards === 0 ? '' : 'about '}${number(Math.round(nodes / shards))} nodes each.`
+    return wanted > 1 ? 'One of the faults needs all in one worker.' : 'All are in one worker.'
+  },
+  workers: 'Workers',
   lead: 'Each square is a node, drawn as what it believes of one member.',
   nodes: 'Nodes',
   /** `megabytes` is what the member lists weigh. */
@@ -26,6 +33,8 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   /** One worker had all of them. */
   failed: (nodes: number): string =>
     `The crowd stopped: the worker in which all ${number(nodes)} nodes ran was lost, perhaps for want of memory. Try fewer nodes.`,
+  shardFailed: (worker: number, workers: number, names: string): string =>
+    `The crowd stopped: worker ${number(worker)} of ${number(workers)}, in which ${names} ran, was lost, perhaps for want of memory. Try fewer nodes or fewer workers.`,
   /** For `fits` nodes there is memory. */
   tooLarge: (fits: number): string =>
     `There is not enough memory for so many nodes. ${number(fits)} would fit.`,
@@ -79,6 +88,8 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
       : `${number(sure)} of ${number(others)} have marked it dead.`
   },
   allAtOnce: (round: number): string => `All noticed in round ${number(round)}.`,
+  allByTimestamp: (round: number): string =>
+    `All noticed in round ${number(round)}: each counts from the time in its last timestamp, not from when that arrived.`,
   firstMany: (nodes: number, round: number): string =>
     `The first ${number(nodes)} noticed in round ${number(round)}.`,
   news: 'Follow its newest timestamp',
@@ -127,7 +138,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   unheard: 'has not heard it',
   hearing: 'have heard it',
   /** Under the legend of the squares. */
-  flights: 'What moves is a message; a cross is a lost one.',
+  flights: 'What moves is a message; one that ends in a cross half way is lost.',
   /** Over the legend of the squares. */
   squareOf: (node: number): string => `What each square knows of ${nodeName(node)}`,
   squareOfRumour: 'What each square knows',

@@ -5,6 +5,12 @@ import { nodeName } from './node-name.ts'
 
 export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd> => ({
   running: (nodes, protocol) => `${number(nodes)} 个节点正在运行${protocol}。`,
+  hosted: (nodes, shards, wanted) => {
+    if (shards > 1)
+      return `${number(shards)} 个 Worker，每个${nodes % shards === 0 ? '' : '约'} ${number(Math.round(nodes / shards))} 个节点。`
+    return wanted > 1 ? '其中一种故障要求所有节点都在同一个 Worker 中。' : '所有节点都在同一个 Worker 中。'
+  },
+  workers: 'Worker 数',
   lead: '每个小方块是一个节点，画的是它对某个成员的判断。',
   nodes: '节点数',
   size: (nodes, megabytes) => `${number(nodes)}（内存 ${number(megabytes)} MB）`,
@@ -21,6 +27,8 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   starting: '正在启动…',
   failed: (nodes) =>
     `大集群已停止：运行全部 ${number(nodes)} 个节点的 Worker 已丢失，可能是内存不足。请减少节点数。`,
+  shardFailed: (worker, workers, names) =>
+    `大集群已停止：${number(workers)} 个 Worker 中的第 ${number(worker)} 个（运行 ${names}）已丢失，可能是内存不足。请减少节点数或 Worker 数。`,
   tooLarge: (fits) => `内存不足以运行这么多节点。${number(fits)} 个节点可以运行。`,
   atMost: (most) => `这里的大集群最多有 ${number(most)} 个节点。`,
   round: (round) => `第 ${number(round)} 轮`,
@@ -58,6 +66,8 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
       : `${number(others)} 个节点中已有 ${number(sure)} 个判定它已失效。`
   },
   allAtOnce: (round) => `第 ${number(round)} 轮，所有节点同时发觉。`,
+  allByTimestamp: (round) =>
+    `所有节点都在第 ${number(round)} 轮发觉：大家都从它最后一个时间戳里的时间算起，而不是从收到的时刻算起。`,
   firstMany: (nodes, round) => `第 ${number(round)} 轮，最先有 ${number(nodes)} 个节点发觉。`,
   news: '跟踪它最新的时间戳',
   kill: (node) => `终止 ${nodeName(node)}`,
@@ -96,7 +106,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   heard: '已听到谣言',
   unheard: '还没听到',
   hearing: '已听到',
-  flights: '移动的标记是消息，叉号是丢失的消息。',
+  flights: '移动的标记是消息，半路变成叉号的是丢失的消息。',
   squareOf: (node) => `每个方块对 ${nodeName(node)} 的了解`,
   squareOfRumour: '每个方块知道什么',
   has: (round) => `有它第 ${number(round)} 轮或更新的消息`,

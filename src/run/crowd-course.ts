@@ -1,5 +1,5 @@
 import type { Column } from '../fleet/column.ts'
-import type { CrowdWorker } from '../fleet/crowd.ts'
+import type { CrowdWorkers } from '../fleet/crowd-workers.ts'
 import { type CrowdBeat, createCrowdBeat } from './crowd-beat.ts'
 import { type CrowdPast, createCrowdPast } from './crowd-past.ts'
 import { type CrowdRunner, createCrowdRunner } from './crowd-runner.ts'
@@ -18,7 +18,7 @@ export interface CrowdCourse {
 }
 
 /** Nothing is at work yet. */
-export function createCrowdCourse(store: CrowdStore, start: () => CrowdWorker): CrowdCourse {
+export function createCrowdCourse(store: CrowdStore, start: (shards?: number) => CrowdWorkers): CrowdCourse {
   const theory = createCrowdTheory(store, start)
   const past = createCrowdPast(store, start)
   /** Keeps what was told, if it is of the member that is still looked at, and shows it. */

@@ -43,11 +43,12 @@ export function doneTo(state: CrowdState, { raw, tick, now, reached, isUnderWay 
   const scenario = withAction({ ...state.scenario, actions: kept }, action.value)
   const round = Math.min(seen, Math.floor(at / params.ticksPerRound))
   // What no lean fleet knows is run by another one, and that from the start.
-  const isAnew = round < seen || isLean(state.scenario, FLEET) !== isLean(scenario, FLEET)
+  const isAnew =
+    round < seen || state.lost !== null || isLean(state.scenario, FLEET) !== isLean(scenario, FLEET)
   const columns = state.columns.filter((column) => column.round <= round)
   const marks = state.marks.filter((mark) => mark <= round)
   const shown = Math.min(state.shown, columns.length - 1)
   const awaited = isAnew ? { round: 0, until: round } : null
-  const change = { scenario, columns, shown, left: now, marks, awaited, isNext: false }
+  const change = { scenario, columns, shown, left: now, marks, awaited, isNext: false, lost: null }
   return good({ scenario, round, isAnew, change })
 }

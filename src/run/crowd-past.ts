@@ -1,5 +1,5 @@
 import type { Column } from '../fleet/column.ts'
-import type { CrowdWorker } from '../fleet/crowd.ts'
+import type { CrowdWorkers } from '../fleet/crowd-workers.ts'
 import { type CrowdView, MOST_COLUMNS, type Progress } from './crowd-state.ts'
 import type { CrowdStore } from './crowd-store.ts'
 
@@ -12,8 +12,8 @@ export interface CrowdPast {
 }
 
 /** Nothing is being found out yet. */
-export function createCrowdPast(store: CrowdStore, start: () => CrowdWorker): CrowdPast {
-  let worker: CrowdWorker | null = null
+export function createCrowdPast(store: CrowdStore, start: () => CrowdWorkers): CrowdPast {
+  let worker: CrowdWorkers | null = null
   const end = (): void => {
     worker?.dispose()
     worker = null
@@ -50,7 +50,7 @@ const STRIDE = 10
  * start, while the crowd goes on. Nothing, when there is no memory for both.
  */
 export async function recall(
-  worker: CrowdWorker,
+  worker: CrowdWorkers,
   { scenario, member }: CrowdView,
   { first, until }: { readonly first: number; readonly until: number },
   tell: (progress: Progress) => void,
@@ -58,7 +58,7 @@ export async function recall(
   const columns: Column[] = []
   for (let rounds = first; rounds < until; rounds++) {
     const answer = await worker.run({ scenario, rounds, member, close: null, block: null })
-    if (answer === null || 'fits' in answer) return []
+    if ('shard' in answer || 'fits' in answer) return []
     columns.push(answer)
     if (rounds % STRIDE === 0) tell({ round: rounds, until: until - 1 })
   }

@@ -1,11 +1,11 @@
 import type { Column } from '../fleet/column.ts'
-import type { CrowdWorker } from '../fleet/crowd.ts'
+import type { CrowdWorkers } from '../fleet/crowd-workers.ts'
 import type { CrowdStore } from './crowd-store.ts'
 
 /** Gives the worker of a crowd one order after the other, until it has come to the round that is wanted. */
 export interface CrowdRunner {
-  /** Starts a worker that runs nobody yet, and ends the last. */
-  restart(): void
+  /** Starts so many workers that run nobody yet, and ends the last. */
+  restart(shards: number): void
   /** Says which round a person wants to see, whether the crowd plays or not. */
   want(round: number): void
   /** Runs so many rounds beyond those that were seen; none, to hear of another member. First it runs again what was seen. */
@@ -18,7 +18,7 @@ export interface CrowdRunner {
 
 interface CrowdRunnerOptions {
   readonly store: CrowdStore
-  start(): CrowdWorker
+  start(shards: number): CrowdWorkers
   /** Hears what was told of the next round. */
   take(column: Column): void
   /** Hears it of the round that was seen last, once more. */
@@ -34,7 +34,7 @@ const PATIENCE_MS = 2000
 
 /** A runner without a worker. */
 export function createCrowdRunner({ store, start, ...hands }: CrowdRunnerOptions): CrowdRunner {
-  let worker: CrowdWorker | null = null
+  let worker: CrowdWorkers | null = null
   let isUnderWay = false
   let reached = 0
   let wanted = 0
@@ -56,7 +56,8 @@ export function createCrowdRunner({ store, start, ...hands }: CrowdRunnerOptions
     if (running !== worker) return
     isUnderWay = false
     clearTimeout(patience)
-    if (answer === null) return store.change({ failed: true, playing: false, slowRound: null })
+    if ('shard' in answer)
+      return store.change({ lost: answer, awaited: null, playing: false, slowRound: null })
     if ('fits' in answer) return store.change({ fits: answer.fits, playing: false, slowRound: null })
     reached = rounds
     const until = Math.max(seen, wanted)
@@ -74,9 +75,9 @@ export function createCrowdRunner({ store, start, ...hands }: CrowdRunnerOptions
   }
   return {
     run,
-    restart() {
+    restart(shards) {
       worker?.dispose()
-      worker = start()
+      worker = start(shards)
       isUnderWay = false
       reached = 0
     },

@@ -3,6 +3,7 @@ import type { Scenario } from '../core/scenario.ts'
 import type { SpreadTheory } from '../core/theory.ts'
 import type { BlockPlace } from '../fleet/blocks.ts'
 import type { Column } from '../fleet/column.ts'
+import type { LostShard } from '../fleet/crowd-workers.ts'
 
 /** What is looked at, and where: all that a link says. */
 export interface CrowdView {
@@ -43,8 +44,10 @@ export interface CrowdState extends CrowdView {
   readonly playing: boolean
   /** How many rounds are played in a second, if they can be run so fast. */
   readonly perSecond: number
-  /** Its worker is lost. */
-  readonly failed: boolean
+  /** In how many workers it is to run, where it can. */
+  readonly shards: number
+  /** Which of them is lost, if one is. */
+  readonly lost: LostShard | null
   /** For how many nodes there is memory, if there is none for these. */
   readonly fits: number | null
 }

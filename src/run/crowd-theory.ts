@@ -1,5 +1,5 @@
 import type { Manner } from '../core/theory.ts'
-import type { CrowdWorker } from '../fleet/crowd.ts'
+import type { CrowdWorkers } from '../fleet/crowd-workers.ts'
 import type { CrowdStore } from './crowd-store.ts'
 
 /** Reckons beside a crowd how news should spread in it. */
@@ -11,8 +11,8 @@ export interface CrowdTheory {
 }
 
 /** Nothing is reckoned yet. */
-export function createCrowdTheory(store: CrowdStore, start: () => CrowdWorker): CrowdTheory {
-  let worker: CrowdWorker | null = null
+export function createCrowdTheory(store: CrowdStore, start: () => CrowdWorkers): CrowdTheory {
+  let worker: CrowdWorkers | null = null
   /** Of which the theory is not asked for yet. */
   let manner: Manner | null = null
   return {

@@ -7,9 +7,11 @@ import { good, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Manner } from '../core/theory.ts'
 import type { BlockPlace } from '../fleet/blocks.ts'
-import { type CrowdWorker, startCrowdWorker } from '../fleet/crowd.ts'
+import { startCrowdWorkers } from '../fleet/crowd.ts'
+import type { CrowdWorkers } from '../fleet/crowd-workers.ts'
 import { createCrowdCourse } from './crowd-course.ts'
 import { doneTo } from './crowd-deed.ts'
+import { shardsFor } from './crowd-shards.ts'
 import { type CrowdState, type CrowdView, shownOf, withMark } from './crowd-state.ts'
 import { createCrowdStore } from './crowd-store.ts'
 import type { Watched } from './store.ts'
@@ -20,9 +22,9 @@ export { type CrowdState, NEARLY_ALL, shownOf } from './crowd-state.ts'
 
 export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
   /** Starts another crowd, under a scenario that was checked, and ends the last; `manner` is left out where no theory knows it. */
-  begin(scenario: Scenario, manner: Manner | null): void
+  begin(scenario: Scenario, manner: Manner | null, shards?: number): void
   /** Starts one that is looked at as somebody else did, runs up to the end of a round and stands there. */
-  open(view: CrowdView, round: number, manner: Manner | null): void
+  open(view: CrowdView, round: number, manner: Manner | null, shards?: number): void
   play(): void
   pause(): void
   /** Plays so many rounds a second. */
@@ -50,7 +52,7 @@ export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
 const USUAL_PER_SECOND = 4
 
 /** Nobody runs yet. */
-export function createCrowd(start: () => CrowdWorker = startCrowdWorker): Crowd {
+export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrowdWorkers): Crowd {
   const store = createCrowdStore()
   const { state: current, change } = store
   const { runner, beat, past, theory, step } = createCrowdCourse(store, start)
@@ -61,15 +63,21 @@ export function createCrowd(start: () => CrowdWorker = startCrowdWorker): Crowd 
   /** On the way to which round the crowd is, or else which was seen last. */
   const lastRound = (): number => Math.max(runner.wanted(), current()?.columns.at(-1)?.round ?? 0)
 
-  const begin = (view: CrowdView, known: Manner | null, round: number, playing: boolean): void => {
-    runner.restart()
+  const begin = (
+    view: CrowdView,
+    known: Manner | null,
+    round: number,
+    playing: boolean,
+    shards = 1,
+  ): void => {
+    runner.restart(shardsFor(view.scenario, shards))
     past.end()
     theory.begin(known)
     runner.want(round)
     const { perSecond = USUAL_PER_SECOND, block = null } = current() ?? {}
     const nothing = { columns: [], shown: -1, left: null, isNext: false, awaited: null, past: null }
-    const fine = { theory: null, slowRound: null, failed: false, fits: null }
-    store.renew({ ...view, ...nothing, ...fine, block, playing, perSecond })
+    const fine = { theory: null, slowRound: null, lost: null, fits: null }
+    store.renew({ ...view, ...nothing, ...fine, block, playing, perSecond, shards })
     // All are there before anybody has called another, and that is seen while the first round is run.
     void runner.run(0)
   }
@@ -79,12 +87,12 @@ export function createCrowd(start: () => CrowdWorker = startCrowdWorker): Crowd 
     watch: store.watch,
     play: beat.play,
     step,
-    begin(scenario, known) {
+    begin(scenario, known, shards) {
       // The only rumour is that of the first. Any other member stands clear of the rim, and of what is drawn of two halves.
       const member = scenario.protocol === 'rumour' ? 0 : Math.floor((7 * scenario.nodes) / 12)
-      begin({ scenario, member, close: null, marks: [0] }, known, 0, true)
+      begin({ scenario, member, close: null, marks: [0] }, known, 0, true, shards)
     },
-    open: (view, round, known) => begin(view, known, round, false),
+    open: (view, round, known, shards) => begin(view, known, round, false, shards),
     pause: () => change({ playing: false }),
     setSpeed: (perSecond) => change({ perSecond }),
     show(place) {
@@ -122,7 +130,7 @@ export function createCrowd(start: () => CrowdWorker = startCrowdWorker): Crowd 
       const done = doneTo(state, { raw, tick, now, reached, isUnderWay })
       if (!done.ok) return done
       const { scenario, round, isAnew, change: undone } = done.value
-      if (isAnew) runner.restart()
+      if (isAnew) runner.restart(shardsFor(scenario, state.shards))
       runner.want(round)
       // Then what is being found out of the time before did not happen like that either.
       if (undone.columns.length === 0) past.end()

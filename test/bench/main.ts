@@ -7,6 +7,7 @@
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief     a quarter of the rounds, in a minute
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
  *     npm run bench -- --only crowd-page                                of the crowd what is seen in the page
+ *     npm run bench -- --only crowd-shards --cases 4096 its rounds and its memory in one, two and four workers
  *     npm run bench -- --only texts --repeats 0         how soon a link with a text opens, without the frames
  *     npm run bench -- --only frames --views matrix --repeats 3
  *     npm run bench -- --only soak --rounds 100000      never part of all, because it takes hours
@@ -14,6 +15,7 @@
 import { parseArgs } from 'node:util'
 import { benchCrowd, NODES } from './crowd/crowd.ts'
 import { benchCrowdPage } from './crowd/page.ts'
+import { benchCrowdShards } from './crowd/shards.ts'
 import { measureSwim } from './crowd/swim.ts'
 import { benchFleet } from './fleet.ts'
 import { benchFrames } from './frames.ts'
@@ -33,6 +35,7 @@ const { values } = parseArgs({
     nodes: { type: 'string', default: '12,64,256' },
     rounds: { type: 'string', default: '10000' },
     views: { type: 'string', default: '' },
+    cases: { type: 'string', default: '' },
     brief: { type: 'boolean', default: false },
     engine: { type: 'string', default: '' },
   },
@@ -43,8 +46,13 @@ const parts: Readonly<Record<string, () => unknown>> = {
   size: () => benchSize(`${project}dist`),
   fleet: () =>
     benchFleet(Number(values.repeats), values.nodes.split(',').map(Number), values.brief, values.engine),
-  crowd: async () => ({ ...(await benchCrowd(Number(values.repeats))), page: await benchCrowdPage(url) }),
+  crowd: async () => ({
+    ...(await benchCrowd(Number(values.repeats))),
+    page: await benchCrowdPage(url),
+    shards: await benchCrowdShards(url, values.cases),
+  }),
   'crowd-page': () => benchCrowdPage(url),
+  'crowd-shards': () => benchCrowdShards(url, values.cases),
   'crowd-paper': () => measureSwim(NODES, 'paper', Number(values.repeats)),
   'crowd-memberlist': () => measureSwim(NODES, 'memberlist', Number(values.repeats)),
   frames: () => benchFrames(url, Number(values.repeats), values.views),

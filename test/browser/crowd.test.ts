@@ -1,3 +1,5 @@
+import { CROWDS, expectAsInOneThread } from '../support/crowd-agreement.ts'
+import { hearCrowd } from '../support/crowd-in-page.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 test('a thousand nodes gossip beside the page, and a death is noticed by all', async ({ page }) => {
@@ -136,4 +138,40 @@ test('a crowd that came by a link stays where it is when the window gets narrow 
     await dialog.getByRole('button', { name: 'Next round' }).click()
     await shows(round)
   }
+})
+
+for (const scenario of CROWDS)
+  test(`a crowd of ${scenario.protocol} tells the same in one to four workers as in Node`, async ({
+    page,
+  }) => {
+    test.setTimeout(240_000)
+    await openPage(page)
+    await call(page, 'load', scenario)
+    await expectAsInOneThread((wish) => page.evaluate(hearCrowd, wish))
+    await expect(page.getByText('4 workers, 256 nodes each.')).toBeVisible()
+  })
+
+test('a shard that is refused memory is named with its nodes, and what was seen stays', async ({ page }) => {
+  test.setTimeout(240_000)
+  await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }))
+  // No browser has so much, and the others wait for this one's handover.
+  const greedy = `addEventListener('message', ({ data }) => {
+    if (self.name === 'crowd 2' && data.rounds === 4) MessagePort.prototype.postMessage = () => new ArrayBuffer(2 ** 45)
+  });`
+  await page.context().route(/crowd\.worker/, async (route) => {
+    const response = await route.fetch()
+    await route.fulfill({ response, body: greedy + (await response.text()) })
+  })
+  const scenario = { protocol: 'swim', nodes: 300, params: { acquainted: true } }
+  await page.goto(`/#crowd=${Buffer.from(JSON.stringify({ scenario, round: 3 })).toString('base64url')}`)
+  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  await expect(dialog.getByText('Round 3', { exact: true })).toBeVisible({ timeout: 60_000 })
+  await expect(dialog.getByText('3 workers, 100 nodes each.')).toBeVisible()
+  const shards = () => page.workers().filter((worker) => worker.url().includes('crowd.worker'))
+  expect(shards()).toHaveLength(3)
+  await dialog.getByRole('button', { name: 'Next round' }).click()
+  await expect(dialog.getByRole('alert')).toContainText('worker 2 of 3, in which n100–n199 ran, was lost')
+  await expect.poll(() => shards().length, { timeout: 30_000 }).toBe(0)
+  await dialog.getByRole('button', { name: 'Back' }).click()
+  await expect(dialog.getByText('Round 2', { exact: true })).toBeVisible()
 })

@@ -1,17 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { planOf } from '../../src/core/plan.ts'
-import { type Column, readColumn } from '../../src/fleet/column.ts'
+import type { Scenario } from '../../src/core/scenario.ts'
+import { readColumn } from '../../src/fleet/column.ts'
 import { createCrowdFleet } from '../../src/fleet/crowd-fleet.ts'
-import {
-  type CrowdAnswer,
-  type CrowdOrder,
-  runCrowd,
-  type TheoryOrder,
-} from '../../src/fleet/crowd-thread.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { drawSchedule } from '../../src/lab/storm/draw.ts'
 import { createTrace } from '../../src/trace/trace.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
+import { columnFrom, openCrowdHere } from '../support/crowd.ts'
 import { play, scenarioOf } from '../support/play.ts'
 
 const STORMS = share(500)
@@ -47,19 +43,12 @@ describe('a crowd', () => {
     PATIENCE_MS,
   )
 
-  test('goes on under what is done to it as if the scenario had said so from the start', () => {
+  test('goes on under what is done to it as if the scenario had said so from the start', async () => {
     const calm = scenarioOf({ nodes: 8, seed: 3 })
-    const told: Column[] = []
-    const thread = {
-      onmessage: null as ((event: MessageEvent<CrowdOrder | TheoryOrder>) => void) | null,
-      postMessage: (answer: CrowdAnswer) => told.push(answer as Column),
-    }
-    runCrowd(thread)
-    const order = (scenario: CrowdOrder['scenario'], rounds: number): void =>
-      thread.onmessage?.({ data: { scenario, rounds, member: 2, close: null } } as MessageEvent<CrowdOrder>)
+    const crowd = openCrowdHere(1)
+    const order = (scenario: Scenario, rounds: number) => columnFrom(crowd, { scenario, rounds, member: 2 })
     const killed = scenarioOf({ nodes: 8, seed: 3, actions: [{ at: 100, kind: 'kill', node: 2 }] })
-    order(calm, 10)
-    order(killed, 35)
+    const told = [await order(calm, 10), await order(killed, 35)]
     const fleet = createCrowdFleet(killed, LOCAL_REGISTRY)
     fleet.run(350)
     expect(told.map(({ live }) => live)).toEqual([1, (7 / 8) ** 2])

@@ -1,7 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import type { Scenario } from '../../src/core/scenario.ts'
 import { assembly } from '../../src/fleet/assembly.ts'
-import { type CrowdAnswer, type CrowdOrder, runCrowd } from '../../src/fleet/crowd-thread.ts'
 import { pagesFor } from '../../src/protocols/compact/lists.ts'
+import { columnFrom, openCrowdHere } from '../support/crowd.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const NODES = 1000
@@ -17,32 +18,31 @@ function allow(nodes: number): void {
 
 afterEach(() => void vi.restoreAllMocks())
 
-function open() {
-  const told: CrowdAnswer[] = []
-  const thread: Parameters<typeof runCrowd>[0] = {
-    onmessage: null,
-    postMessage: (answer) => told.push(answer),
-  }
-  runCrowd(thread)
-  const ask = (order: Partial<CrowdOrder>): CrowdAnswer | undefined => {
-    const whole = { scenario: scenarioOf({ nodes: NODES }), rounds: 1, member: 0, close: null, block: null }
-    thread.onmessage?.({ data: { ...whole, ...order } } as never)
-    return told.at(-1)
-  }
-  return { ask, told }
+function ask(scenario: Scenario, shards = 1) {
+  const crowd = openCrowdHere(shards)
+  return crowd.run({ scenario, rounds: 1, member: 0, close: null, block: null }).finally(crowd.dispose)
 }
 
-test('a crowd for which there is no memory says for how many there is, and those then run', () => {
-  allow(NODES / 2)
-  const { ask } = open()
-  const { fits } = ask({}) as { readonly fits: number }
-  expect(pagesFor(fits)).toBeLessThanOrEqual(pagesFor(NODES / 2))
-  expect(fits).toBeGreaterThan(NODES / 3)
-  expect(ask({ scenario: scenarioOf({ nodes: fits }) })).toMatchObject({ round: 1, member: 0 })
+test.each([1, 2])(
+  'a crowd in %i for which there is no memory says for how many there is, and those then run',
+  async (shards) => {
+    allow(NODES / 2)
+    const { fits } = (await ask(scenarioOf({ nodes: NODES }), shards)) as { readonly fits: number }
+    expect(pagesFor(fits)).toBeLessThanOrEqual(pagesFor(NODES / 2))
+    expect(fits).toBeGreaterThan(NODES / 3)
+    expect(await ask(scenarioOf({ nodes: fits }), shards)).toMatchObject({ round: 1, member: 0 })
+  },
+)
+
+test('any other mistake is no lack of memory: it ends the worker', async () => {
+  expect(await ask({ ...scenarioOf({ nodes: 4 }), protocol: 'none' })).toEqual({ shard: 0, shards: 1 })
 })
 
-test('any other mistake is no lack of memory: it ends the worker', () => {
-  const { ask, told } = open()
-  expect(() => ask({ scenario: { ...scenarioOf({ nodes: 4 }), protocol: 'none' } })).toThrow()
-  expect(told).toEqual([])
+test('who asks of the same round again hears of the same calls, sender by sender', async () => {
+  const crowd = openCrowdHere(2)
+  const order = { scenario: scenarioOf({ nodes: 5, params: { stagger: true } }), rounds: 4 }
+  const { calls } = await columnFrom(crowd, order)
+  expect([...calls].filter((_, place) => place % 2 === 0)).toEqual([0, 1, 2, 3, 4])
+  expect((await columnFrom(crowd, order)).calls).toEqual(calls)
+  crowd.dispose()
 })

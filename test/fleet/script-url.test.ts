@@ -1,6 +1,6 @@
 /** The workers beside the page's cluster: where their scripts come from, and what becomes of who waits for one. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { startCrowdWorker } from '../../src/fleet/crowd.ts'
+import { startCrowdWorkers } from '../../src/fleet/crowd.ts'
 import type { CrowdOrder } from '../../src/fleet/crowd-thread.ts'
 import { type Follower, startFollower } from '../../src/fleet/follower.ts'
 import { portable, startWorker, trustedUrl } from '../../src/fleet/script-url.ts'
@@ -128,11 +128,11 @@ test('whoever waits for a trial gets no rounds when its worker is lost', async (
 })
 
 test('whoever waits for a crowd hears that its worker is lost, and the page has no error of it', async () => {
-  const crowd = startCrowdWorker()
+  const crowd = startCrowdWorkers()
   const order: CrowdOrder = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
   const told = crowd.run(order)
-  started().onmessage({ data: 'column' })
-  expect([await told, started().heard]).toEqual(['column', [order]])
+  started().onmessage({ data: { round: 3 } })
+  expect([await told, started().heard]).toEqual([{ round: 3 }, [order]])
   const manner = { exchange: 'push', fanout: 1 } as const
   const reckoned = crowd.reckon(9, manner)
   expect(started().heard.at(-1)).toEqual({ nodes: 9, manner })
@@ -142,4 +142,12 @@ test('whoever waits for a crowd hears that its worker is lost, and the page has 
   expect(preventDefault).toHaveBeenCalledOnce()
   crowd.dispose()
   expect(started().isEnded).toBe(true)
+})
+
+test('a shard that is lost between two orders ends the others, and is named to whoever asks next', async () => {
+  const crowd = startCrowdWorkers(3)
+  for (const lost of [1, 2]) Silent.all[lost]?.onerror({ preventDefault: () => undefined })
+  expect(Silent.all.map(({ isEnded }) => isEnded)).toEqual([true, true, true])
+  const order: CrowdOrder = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
+  expect(await crowd.run(order)).toEqual({ shard: 1, shards: 3 })
 })

@@ -55,7 +55,7 @@ describe('compact lists come to what the whole ones come to', () => {
     const whole = createLocalFleet({ scenario, registry, recordOf: heard.recordOf })
     const heardCompact = listen()
     let compact: LocalFleet | null = null
-    const protocols = [compactTimestamps(scenario, () => compact?.bodies() ?? [])]
+    const protocols = [compactTimestamps(scenario, () => compact?.bodies() ?? []).protocol]
     compact = createLocalFleet({
       scenario,
       registry: { ...registry, protocols },

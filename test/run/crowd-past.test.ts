@@ -145,7 +145,7 @@ test(
         expect(columns.filter(({ member }) => member !== state.member)).toEqual([])
         expect(columns[shown], 'one of them is shown').toBeDefined()
         expect(marks).toEqual([...new Set(marks)].sort((a, b) => a - b))
-        expect([state.awaited, state.past, state.playing, state.failed]).toEqual([null, null, false, false])
+        expect([state.awaited, state.past, state.playing, state.lost]).toEqual([null, null, false, null])
         expect(countAlive(), 'who found out the past is gone').toBe(1)
         // It goes on from here.
         crowd.show(columns.length)
@@ -175,7 +175,7 @@ test('the past of a member is told round by round, with a sign of life now and t
   ])
 })
 
-test.each([[null], [{ fits: 4 }]])(
+test.each([[{ shard: 0, shards: 1 }], [{ fits: 4 }]])(
   'where a worker answers %j there is no past to be told',
   async (refusal) => {
     const view = { scenario: scenarioOf({ nodes: NODES }), member: 2, close: null, marks: [] }

@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { spreadTheory } from '../../src/core/theory.ts'
 import type { Column } from '../../src/fleet/column.ts'
 import type { CrowdOrder, Refusal } from '../../src/fleet/crowd-thread.ts'
+import type { LostShard } from '../../src/fleet/crowd-workers.ts'
 import { createCrowd } from '../../src/run/crowd.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -13,7 +14,7 @@ function open(live = 1) {
   const reckoned: unknown[] = []
   let workers = 0
   let disposed = 0
-  let answer: (answer: Column | Refusal | null) => void = () => undefined
+  let answer: (answer: Column | Refusal | LostShard) => void = () => undefined
   const crowd = createCrowd(() => {
     workers++
     return {
@@ -43,7 +44,7 @@ function open(live = 1) {
     close: null,
     list: null,
   })
-  const tell = async (told: Column | Refusal | null): Promise<void> => {
+  const tell = async (told: Column | Refusal | LostShard): Promise<void> => {
     answer(told)
     for (let turn = 0; turn < 9; turn++) await Promise.resolve()
   }
@@ -221,15 +222,15 @@ test('who sees a node up close while an answer is under way hears of its list af
 test('a crowd whose worker is lost says so', async () => {
   const { crowd, tell, state } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
-  await tell(null)
-  expect(state()).toMatchObject({ failed: true, playing: false })
+  await tell({ shard: 1, shards: 2 })
+  expect(state()).toMatchObject({ lost: { shard: 1, shards: 2 }, playing: false })
 })
 
 test('a crowd for which there is no memory says how many would fit', async () => {
   const { crowd, tell, state } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   await tell({ fits: 4 })
-  expect(state()).toMatchObject({ fits: 4, playing: false, failed: false })
+  expect(state()).toMatchObject({ fits: 4, playing: false, lost: null })
 })
 
 test('who does something in the past of a crowd has it run again up to there, and then on', async () => {

@@ -8,6 +8,7 @@ import { dialogOf } from '../../run/link.ts'
 import { knownManner } from '../../views/spread/premise.ts'
 import { REST_MS } from '../address.ts'
 import { pageAddress } from '../page-address.ts'
+import { usualShards } from './many.ts'
 import { MOST_NODES } from './sizes.ts'
 
 const REGISTRY: Registry = { protocols: DECLARATIONS, faults: FAULTS, maximumNodes: MOST_NODES }
@@ -24,7 +25,7 @@ export function crowdInAddress(): ReturnType<typeof readCrowd> | null {
 
 /** Opens a crowd that a link leads to. */
 export function openCrowd({ view, round }: Parameters<typeof writeCrowd>[0]): void {
-  crowd.open(view, round, knownManner(view.scenario))
+  crowd.open(view, round, knownManner(view.scenario), usualShards(view.scenario))
 }
 
 /** Keeps the page's address at what is shown of the crowd, as long as it is shown. */

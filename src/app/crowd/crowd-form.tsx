@@ -1,22 +1,28 @@
 import { type FormEvent, useState } from 'react'
 import type { Scenario } from '../../core/scenario.ts'
 import { protocolName } from '../../locales/label.ts'
+import { MOST_SHARDS, shardsFor } from '../../run/crowd-shards.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { beginMany, canBeAcquainted, isImpatient, manyOf } from './many.ts'
+import { beginMany, canBeAcquainted, isImpatient, manyOf, usualShards } from './many.ts'
+import { megabytesOf } from './memory.ts'
 import { amplePatience, patienceOf } from './patience.ts'
-import { isBroadcast, megabytesOf, sizesFor, suggestedFor } from './sizes.ts'
+import { isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
 
 interface Props {
   readonly run: Run
   /** The crowd that is there, and would end; null when there is none. */
   readonly present: Scenario | null
+  /** In how many workers that one was to run. */
+  readonly wanted: number
 }
 
+const SHARDS = Array.from({ length: MOST_SHARDS }, (_, fewer) => fewer + 1)
+
 /** How many there will be, how patient they are, and what that takes. */
-export function CrowdForm({ run, present }: Props) {
+export function CrowdForm({ run, present, wanted }: Props) {
   const words = useLaterWords()
   const scenario = useRun(run, (state) => state.scenario)
   const isPhone = useMedia(NARROW)
@@ -24,6 +30,7 @@ export function CrowdForm({ run, present }: Props) {
   const canRun = sizes.length > 0
   const [chosen, setNodes] = useState<number | null>(null)
   const [isPatient, setPatient] = useState(true)
+  const [shards, setShards] = useState(usualShards(scenario))
   const sizeIn = (size: number | null) => sizes.find((one) => one === size)
   const nodes =
     sizeIn(chosen) ?? sizeIn(present?.nodes ?? null) ?? suggestedFor(scenario, isPhone) ?? scenario.nodes
@@ -31,12 +38,13 @@ export function CrowdForm({ run, present }: Props) {
   const nameOf = (one: Scenario): string => protocolName(words.protocolNames, one.protocol)
   const begin = (event: FormEvent): void => {
     event.preventDefault()
-    beginMany(many, isPatient)
+    beginMany(many, isPatient, shards)
   }
   return (
     <form className="crowd-form" onSubmit={begin}>
       <p className="hint">
-        {present && <b>{words.crowd.running(present.nodes, nameOf(present))}</b>} {words.crowd.lead}{' '}
+        {present && <b>{words.crowd.running(present.nodes, nameOf(present))}</b>}{' '}
+        {present && words.crowd.hosted(present.nodes, shardsFor(present, wanted), wanted)} {words.crowd.lead}{' '}
         {canRun && words.crowd.speaks(nameOf(scenario))}{' '}
         {canRun && canBeAcquainted(scenario) && words.crowd.acquainted}
       </p>
@@ -45,11 +53,21 @@ export function CrowdForm({ run, present }: Props) {
         <select value={nodes} onChange={({ target }) => setNodes(Number(target.value))}>
           {sizes.map((size) => (
             <option key={size} value={size}>
-              {words.crowd.size(size, megabytesOf(size, scenario))}
+              {words.crowd.size(size, megabytesOf(size, scenario, shards))}
             </option>
           ))}
         </select>
       </label>
+      {canRun && !isPhone && (
+        <label>
+          {words.crowd.workers}{' '}
+          <select value={shards} onChange={({ target }) => setShards(Number(target.value))}>
+            {SHARDS.map((count) => (
+              <option key={count}>{count}</option>
+            ))}
+          </select>
+        </label>
+      )}
       {canRun && isImpatient(many) && (
         <label>
           {words.crowd.patience}{' '}

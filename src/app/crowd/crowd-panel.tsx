@@ -1,5 +1,6 @@
 import './crowd-panel.css'
 import { useEffect, useState } from 'react'
+import { shardName } from '../../core/shards.ts'
 import { crowd, shownOf } from '../../run/crowd.ts'
 import type { Run } from '../../run/run.ts'
 import { coverPage } from '../../ui/painters.ts'
@@ -22,7 +23,7 @@ export function CrowdPanel({ run }: Props) {
   const isPhone = useMedia(NARROW)
   const state = useStore(crowd, ({ state }) => state)
   const now = state && shownOf(state)
-  const isStarting = state !== null && !state.failed && state.fits === null && now === null
+  const isStarting = state !== null && state.lost === null && state.fits === null && now === null
   const [linked] = useState(crowdInAddress)
   const wanted = (linked?.ok && linked.value.view.scenario) || { nodes: 0, protocol: '', params: {} }
   // Asked once: a window that gets narrow and wide again would open the link anew, over all that was done since.
@@ -41,7 +42,13 @@ export function CrowdPanel({ run }: Props) {
   // Nobody looks at it any more, and the cluster on the page wants the processor.
   useEffect(() => () => crowd.pause(), [])
   const refusal = (): string | null => {
-    if (state?.failed) return words.crowd.failed(state.scenario.nodes)
+    if (state?.lost) {
+      const { shard, shards } = state.lost
+      const { nodes } = state.scenario
+      return shards === 1
+        ? words.crowd.failed(nodes)
+        : words.crowd.shardFailed(shard + 1, shards, shardName(shard, nodes, shards))
+    }
     if (state && state.fits !== null) return words.crowd.tooLarge(state.fits)
     if (state !== null || linked === null) return null
     if (!linked.ok) return words.problems[linked.problem.code](linked.problem.values)
@@ -52,7 +59,7 @@ export function CrowdPanel({ run }: Props) {
   const refused = refusal()
   return (
     <div className="crowd">
-      <CrowdForm run={run} present={state?.scenario ?? null} />
+      <CrowdForm run={run} present={state?.scenario ?? null} wanted={state?.shards ?? 1} />
       {refused !== null && (
         <p className="refused" role="alert">
           {refused}

@@ -38,7 +38,8 @@ export function CrowdStory({ state: { scenario }, now, account }: Props) {
     const { first, round } = ending
     const patience = patienceOf(scenario)
     if (first === null) return patience === null ? null : words.willNotice(patience, round + patience)
-    if (first.nodes.length === counts.others) return words.allAtOnce(first.round)
+    if (first.nodes.length === counts.others)
+      return (scenario.protocol === 'timestamps' ? words.allByTimestamp : words.allAtOnce)(first.round)
     return first.nodes.length > MOST_NAMED
       ? words.firstMany(first.nodes.length, first.round)
       : words.first(format.list(first.nodes.map(nodeName)), first.round)

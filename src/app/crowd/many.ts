@@ -1,6 +1,7 @@
 /** The page's cluster with thousands of nodes. */
 import type { Scenario } from '../../core/scenario.ts'
 import { crowd } from '../../run/crowd.ts'
+import { suggestShards } from '../../run/crowd-shards.ts'
 import { knownManner } from '../../views/spread/premise.ts'
 import { amplePatience, patienceOf, withPatience } from './patience.ts'
 
@@ -24,8 +25,13 @@ export function isImpatient(many: Scenario): boolean {
   return patience !== null && patience < amplePatience(many)
 }
 
+/** In how many workers it runs on this machine when nobody has chosen. */
+export function usualShards(scenario: Scenario): number {
+  return suggestShards(scenario, navigator.hardwareConcurrency)
+}
+
 /** Starts a crowd; a patient one waits long enough for news from all of them. */
-export function beginMany(many: Scenario, isPatient = true): void {
+export function beginMany(many: Scenario, isPatient = true, shards = usualShards(many)): void {
   const scenario = isPatient && isImpatient(many) ? withPatience(many, amplePatience(many)) : many
-  crowd.begin(scenario, knownManner(scenario))
+  crowd.begin(scenario, knownManner(scenario), shards)
 }

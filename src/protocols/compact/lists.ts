@@ -2,6 +2,7 @@
  * Member lists of thousands: each is a row of 16-bit numbers, one a member, in memory that all of them share. Larger is
  * newer, so that a list is merged by maximum; 0 is nothing.
  */
+import type { NodeRange } from '../../core/shards.ts'
 
 /** What is done to whole lists. Each is named by where it begins, in bytes; the length is in bytes, too. */
 export interface ListWork {
@@ -41,20 +42,21 @@ const RECENT = 100
 /** What else is there beside a list for each node and one under way from each. */
 const SPARE = 2 * RECENT
 
-/** How much memory the lists of so many nodes take at first. */
-export function pagesFor(nodes: number): number {
-  return Math.ceil(((2 * nodes + SPARE) * lengthOf(nodes)) / PAGE)
+/** How much memory the lists of so many nodes take at first, or those of so many among them. */
+export function pagesFor(nodes: number, hosted = nodes): number {
+  return Math.ceil(((2 * hosted + SPARE) * lengthOf(nodes)) / PAGE)
 }
 
 /**
- * Lists for so many nodes in memory that has `pagesFor` them. `isUsed` is asked for the lists that are in use beside the
- * nodes' own, when room runs out.
+ * Lists for so many nodes in memory that has `pagesFor` them. `used` is asked for the lists that are in use beside the
+ * nodes' own, when room runs out. A shard has the lists of its range alone.
  */
 export function createLists(
   nodes: number,
   memory: ListMemory,
   work: ListWork,
   used: () => Iterable<number>,
+  { first, end }: NodeRange = { first: 0, end: nodes },
 ): Lists {
   const recent: number[] = []
   const length = lengthOf(nodes)
@@ -63,22 +65,24 @@ export function createLists(
   const padding = width - nodes
   let numbers = new Uint16Array(memory.buffer)
   const free: number[] = []
-  const countLists = (): number => Math.floor(memory.buffer.byteLength / length)
+  const startOf = (list: number): number => (list - first) * length
+  const nextName = (): number => first + Math.floor(memory.buffer.byteLength / length)
   const findRoom = (): void => {
     const taken = new Set([...recent, ...used()])
-    for (let list = countLists() - 1; list >= nodes; list--) if (!taken.has(list)) free.push(list)
+    for (let list = nextName() - 1; list >= end; list--) if (!taken.has(list)) free.push(list)
     if (free.length > SPARE) return
-    const before = countLists()
-    memory.grow(Math.ceil((Math.ceil(nodes / 4 + SPARE) * length) / PAGE))
+    const before = nextName()
+    memory.grow(Math.ceil((Math.ceil((end - first) / 4 + SPARE) * length) / PAGE))
     numbers = new Uint16Array(memory.buffer)
-    for (let list = countLists() - 1; list >= before; list--) free.push(list)
+    for (let list = nextName() - 1; list >= before; list--) free.push(list)
   }
-  const at = (list: number): Uint16Array => numbers.subarray(list * width, list * width + nodes)
+  const at = (list: number): Uint16Array =>
+    numbers.subarray((list - first) * width, (list - first) * width + nodes)
   return {
     at,
-    merge: (mine, theirs, oldest) => work.merge(mine * length, theirs * length, oldest * length, length),
-    copy: (from, to, oldest) => work.copy(from * length, to * length, oldest * length, length) - padding,
-    nth: (list, before) => work.nth(list * length, before),
+    merge: (mine, theirs, oldest) => work.merge(startOf(mine), startOf(theirs), startOf(oldest), length),
+    copy: (from, to, oldest) => work.copy(startOf(from), startOf(to), startOf(oldest), length) - padding,
+    nth: (list, before) => work.nth(startOf(list), before),
     take() {
       if (free.length === 0) findRoom()
       const list = free.pop() as number

@@ -1,3 +1,4 @@
+import type { NodeRange } from '../../core/shards.ts'
 import type { Order } from '../swim/by-member.ts'
 import { placeWith } from '../swim/roll.ts'
 import type { Turn } from './turn.ts'
@@ -10,8 +11,13 @@ const NO_GAPS: readonly number[] = []
  * An order of members for each of them, two bytes a place; it is that of whose turn it is, and there is nobody in it yet. As
  * long as it goes round by a stride, but for a few that were taken out, nothing is written down.
  */
-export function createOrders(nodes: number, turn: Turn): Required<Order> {
-  const places = new Uint16Array(nodes * nodes)
+export function createOrders(
+  nodes: number,
+  turn: Turn,
+  range: NodeRange = { first: 0, end: nodes },
+): Required<Order> {
+  const places = new Uint16Array((range.end - range.first) * nodes)
+  const startOf = (row: number): number => (row - range.first) * nodes
   /** By row: how many there are, who is first, how far it is to the next, 0 when they are written down; and how far back. */
   const table = new Int32Array(4 * nodes)
   const [LENGTH, FIRST, STRIDE, BACK] = [0, 1, 2, 3]
@@ -30,13 +36,13 @@ export function createOrders(nodes: number, turn: Turn): Required<Order> {
       else if (gap < place) before++
     return place - before
   }
-  const room = (): Uint16Array => places.subarray(turn.row * nodes, (turn.row + 1) * nodes)
+  const room = (): Uint16Array => places.subarray(startOf(turn.row), startOf(turn.row + 1))
 
   const at = (place: number): number | undefined => {
     if (place >= read(LENGTH)) return undefined
     const stride = read(STRIDE)
     return stride === 0
-      ? places[turn.row * nodes + place]
+      ? places[startOf(turn.row) + place]
       : (read(FIRST) + placeWith(gapsHere(), place) * stride) % nodes
   }
   /** Writes an order that goes round into a row. */

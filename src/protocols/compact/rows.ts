@@ -3,6 +3,7 @@
  * them at a time, since most members are to most others what they always were. So each combination is written down once,
  * and the rows name them.
  */
+import type { NodeRange } from '../../core/shards.ts'
 import type { Rows } from '../swim/by-member.ts'
 import { createCombinations } from './combinations.ts'
 
@@ -12,10 +13,11 @@ const MOST_OTHERS = 16
 /** To look for more members than these one by one takes longer than to go through all. */
 const MOST_NAMED = 256
 
-/** As many rows as members, in all of which each member has these numbers. */
+/** As many rows as members, in all of which each member has these numbers. A shard uses those of its range alone. */
 export function createRows(
   nodes: number,
   first: readonly number[],
+  range: NodeRange = { first: 0, end: nodes },
 ): Rows & {
   /** Gives all members in a row these numbers again. */
   clear(row: number): void
@@ -23,7 +25,8 @@ export function createRows(
   othersIn(row: number): readonly number[] | null
 } {
   const { numberOf, likeBut, use } = createCombinations(first)
-  const names = new Uint16Array(nodes * nodes)
+  const names = new Uint16Array((range.end - range.first) * nodes)
+  const startOf = (row: number): number => (row - range.first) * nodes
   /** By row: the name that all members have, but for a few others; MIXED from when they are too many. */
   const common = new Int32Array(nodes)
   /** By row that is MIXED: the name that all had before. */
@@ -43,7 +46,7 @@ export function createRows(
   }
   const nameOf = (row: number, member: number): number => {
     const name = common[row] as number
-    if (name === MIXED) return names[row * nodes + member] as number
+    if (name === MIXED) return names[startOf(row) + member] as number
     const place = counts[row] === 0 ? -1 : placeOf(row, member)
     return place < 0 ? name : (otherNames[place] as number)
   }
@@ -56,9 +59,9 @@ export function createRows(
     counts[row] = 0
   }
   const writeDown = (row: number): void => {
-    names.fill(common[row] as number, row * nodes, (row + 1) * nodes)
+    names.fill(common[row] as number, startOf(row), startOf(row + 1))
     for (let place = row * MOST_OTHERS; place < (row + 1) * MOST_OTHERS; place++)
-      names[row * nodes + (others[place] as number)] = otherNames[place] as number
+      names[startOf(row) + (others[place] as number)] = otherNames[place] as number
     former[row] = common[row] as number
     // It must go on meaning the same, even when no member has it any more.
     use(common[row] as number, 1)
@@ -73,7 +76,7 @@ export function createRows(
     }
     if (common[row] !== MIXED && counts[row] === MOST_OTHERS) writeDown(row)
     if (common[row] === MIXED) {
-      names[row * nodes + member] = name
+      names[startOf(row) + member] = name
       return
     }
     const next = row * MOST_OTHERS + (counts[row] as number)
@@ -105,7 +108,7 @@ export function createRows(
         return [...others.subarray(row * MOST_OTHERS, row * MOST_OTHERS + (counts[row] as number))]
       const found: number[] = []
       for (let member = 0; member < nodes; member++)
-        if (names[row * nodes + member] !== usual) found.push(member)
+        if (names[startOf(row) + member] !== usual) found.push(member)
       return found.length > MOST_NAMED ? null : found
     },
   }

@@ -1,6 +1,7 @@
 /** SWIM for thousands of nodes: the rules are those of `swim.ts`, and only the lists are kept in less room. */
 import { ABSENT, type Members, UNKNOWN } from '../../core/belief.ts'
 import { type Env, glanceIn, type NodeState, type Outgoing, type Protocol } from '../../core/protocol.ts'
+import type { NodeRange } from '../../core/shards.ts'
 import { at, type ByMember, type Kept } from '../swim/by-member.ts'
 import { patienceAmong } from '../swim/limits.ts'
 import { membersOf } from '../swim/namesakes.ts'
@@ -15,13 +16,16 @@ import { createTurned, type Turn } from './turn.ts'
 /** What a list holds of whoever was never heard of: status, incarnation, … in the order of the fields below. */
 const STRANGER = [NOT_LISTED, 0, ABSENT, 0, 0, ABSENT, UNKNOWN, 0, 0, 0, 0, 0]
 
-/** The protocol for so many nodes, whose lists are in it. */
-export function createCompactSwim(nodes: number): Protocol<NodeState, typeof SWIM_PARAMETERS> {
+/** The protocol for so many nodes, whose lists are in it: those of all, or of a shard's range. */
+export function createCompactSwim(
+  nodes: number,
+  range?: NodeRange,
+): Protocol<NodeState, typeof SWIM_PARAMETERS> {
   const turn: Turn = { row: 0 }
   const turnTo = ({ place }: Pick<Env, 'place'>): void => {
     turn.row = place
   }
-  const rows = createRows(nodes, STRANGER)
+  const rows = createRows(nodes, STRANGER, range)
   const field = (number: number): Kept => ({
     rows,
     get row() {
@@ -39,7 +43,7 @@ export function createCompactSwim(nodes: number): Protocol<NodeState, typeof SWI
     beliefs: field(6),
     dismissed: field(7),
     notes: [field(8), field(9), field(10)] as const,
-    order: createOrders(nodes, turn),
+    order: createOrders(nodes, turn, range),
     suspicions: createSuspicions(nodes, turn, field(11)),
     changed: () => rows.othersIn(turn.row),
   }

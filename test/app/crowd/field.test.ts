@@ -2,7 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { countsOf, newestStamp } from '../../../src/app/crowd/counts.ts'
 import { looksOf, nodeAt, placesOf } from '../../../src/app/crowd/field.ts'
-import { megabytesOf, sizesFor } from '../../../src/app/crowd/sizes.ts'
+import { megabytesOf } from '../../../src/app/crowd/memory.ts'
+import { sizesFor } from '../../../src/app/crowd/sizes.ts'
 import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../src/core/belief.ts'
 
 test('whoever is pointed at is the one who stands there, and all stand in the picture', () => {
@@ -65,5 +66,21 @@ test.each([
   (exchange, fanout, measured) => {
     const said = megabytesOf(10_000, { protocol: 'timestamps', params: { exchange, fanout } })
     expect(Math.abs(said / measured - 1)).toBeLessThan(0.1)
+  },
+)
+
+test.each([
+  ['timestamps', 1024, [48, 78, 143]],
+  ['timestamps', 10_000, [523, 819, 932]],
+  ['heartbeats', 4096, [562, 696, 801]],
+  ['swim', 4096, [125, 190, 274]],
+  ['swim', 10_000, [228, 300, 418]],
+])(
+  'and so is that for %s among %i in one, two and four workers of Chromium: %j',
+  (protocol, nodes, measured) => {
+    for (const [place, megabytes] of measured.entries())
+      expect(Math.abs(megabytes / megabytesOf(nodes, { protocol, params: {} }, 2 ** place) - 1)).toBeLessThan(
+        0.2,
+      )
   },
 )

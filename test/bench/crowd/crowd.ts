@@ -1,5 +1,5 @@
 /** A crowd of ten thousand against the bare loop over the same arrays, in one process and in turns. */
-import { megabytesOf } from '../../../src/app/crowd/sizes.ts'
+import { megabytesOf } from '../../../src/app/crowd/memory.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'
 import { startBareCrowd } from './bare.ts'

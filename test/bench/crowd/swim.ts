@@ -1,8 +1,5 @@
-/** SWIM among ten thousand that know each other: rounds in which nothing happens, a death, and what all of it weighs. */
+/** SWIM among ten thousand that know each other: rounds in which nothing happens, and a death. What it weighs is in `shards.ts`. */
 import { execFileSync } from 'node:child_process'
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
-import { megabytesOf } from '../../../src/app/crowd/sizes.ts'
 import { median } from '../statistics.ts'
 import { verdict } from '../table.ts'
 import { openCrowd } from './open.ts'
@@ -14,8 +11,6 @@ const TICKS_PER_ROUND = 20
 /** Among 10,000, memberlist exchanges whole lists in these rounds: each member once. */
 const PUSH_PULL_ROUNDS = { from: 300, count: 30 }
 const PER_SECOND = 5
-const MEMORY_BAR = 0.2
-const MEGABYTE = 1_000_000
 
 export interface SwimFigures {
   readonly dialect: string
@@ -25,9 +20,6 @@ export interface SwimFigures {
   readonly perSecondAfterDeath: number
   readonly perSecondLater: number
   readonly slowestMs: number
-  readonly calmMegabytes: number
-  readonly megabytes: number
-  readonly saidMegabytes: number
 }
 
 /**
@@ -43,8 +35,6 @@ export function measureSwimAlone(dialect: string, repeats: number): SwimFigures 
 
 /** Measures one dialect. */
 export function measureSwim(nodes: number, dialect: string, repeats: number): SwimFigures {
-  collectGarbage()
-  const before = process.memoryUsage.rss()
   const calmRounds = WARM_ROUNDS + 2 * repeats
   const death = { at: calmRounds * TICKS_PER_ROUND, kind: 'kill', node: 1 }
   const params = { dialect, acquainted: true, ticksPerRound: TICKS_PER_ROUND }
@@ -53,9 +43,7 @@ export function measureSwim(nodes: number, dialect: string, repeats: number): Sw
   crowd.next()
   const startMs = performance.now() - beganMs
   const calm = Array.from({ length: calmRounds - 1 }, () => timed(crowd.next)).slice(WARM_ROUNDS)
-  const calmMegabytes = megabytesSince(before)
   const busy = Array.from({ length: ROUNDS_OF_DEATH }, () => timed(crowd.next))
-  const megabytes = megabytesSince(before)
   for (let round = calmRounds + ROUNDS_OF_DEATH; round < PUSH_PULL_ROUNDS.from; round++) crowd.next()
   const later = Array.from({ length: PUSH_PULL_ROUNDS.count }, () => timed(crowd.next))
   return {
@@ -65,17 +53,12 @@ export function measureSwim(nodes: number, dialect: string, repeats: number): Sw
     perSecondAfterDeath: 1000 / median(busy),
     perSecondLater: 1000 / median(later),
     slowestMs: Math.max(...busy),
-    calmMegabytes,
-    megabytes,
-    saidMegabytes: megabytesOf(nodes, { protocol: 'swim', params: {} }),
   }
 }
 
 /** Its rows in the table. */
 export function rowsOf({ dialect, perSecondLater, ...figures }: SwimFigures): string[][] {
-  const { startMs, perSecond, perSecondAfterDeath, slowestMs, calmMegabytes, megabytes, saidMegabytes } =
-    figures
-  const isAsSaid = (taken: number): boolean => Math.abs(taken - saidMegabytes) <= MEMORY_BAR * saidMegabytes
+  const { startMs, perSecond, perSecondAfterDeath, slowestMs } = figures
   return [
     [`SWIM, ${dialect}: until the first round is over, ms`, startMs.toFixed(0), ''],
     ['rounds a second', perSecond.toFixed(1), verdict(perSecond >= PER_SECOND)],
@@ -86,8 +69,6 @@ export function rowsOf({ dialect, perSecondLater, ...figures }: SwimFigures): st
       verdict(perSecondLater >= PER_SECOND),
     ],
     ['the slowest round after a death, ms', slowestMs.toFixed(0), ''],
-    [`memory, MB (${saidMegabytes} said)`, calmMegabytes.toFixed(0), verdict(isAsSaid(calmMegabytes))],
-    ['memory after a death, MB', megabytes.toFixed(0), verdict(isAsSaid(megabytes))],
   ]
 }
 
@@ -95,15 +76,4 @@ function timed(work: () => void): number {
   const beganMs = performance.now()
   work()
   return performance.now() - beganMs
-}
-
-function megabytesSince(bytes: number): number {
-  collectGarbage()
-  return (process.memoryUsage.rss() - bytes) / MEGABYTE
-}
-
-/** What the last crowd has left behind would be counted, too. */
-function collectGarbage(): void {
-  setFlagsFromString('--expose-gc')
-  runInNewContext('gc')()
 }

@@ -6,6 +6,8 @@ import { buildIfNeeded } from '../../../.ci/build.mjs'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { drawSchedule } from '../../../src/lab/storm/draw.ts'
 import { sweep } from '../../../src/lab/sweep/command.ts'
+import { CROWDS, expectAsInOneThread } from '../../support/crowd-agreement.ts'
+import { hearCrowd } from '../../support/crowd-in-page.ts'
 import { drawScenario } from '../../support/drawn.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
 import type { Browser } from './browser.ts'
@@ -306,5 +308,14 @@ for (const { name, program, start, documents } of ENGINES) {
       await browser.run(() => window.playground.step(4))
       expect(await digest()).toBe(expected(KILLED, ROUNDS + 4))
     })
+
+    test.each(CROWDS)(
+      'a crowd of $protocol tells the same in one to four workers as in Node',
+      async (scenario) => {
+        await openPage()
+        await load(scenario, 1)
+        await expectAsInOneThread((wish) => browser.run(hearCrowd, wish))
+      },
+    )
   })
 }

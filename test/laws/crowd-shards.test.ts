@@ -1,0 +1,60 @@
+/** In however many shards a crowd runs, it tells the same: who sent to whom, what was lost, and who believes what. */
+import { describe, expect, test } from 'vitest'
+import type { Scenario } from '../../src/core/scenario.ts'
+import { isLean } from '../../src/fleet/lean.ts'
+import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
+import { measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { columnFrom, openCrowdHere } from '../support/crowd.ts'
+import { law } from '../support/law.ts'
+import { scenarioOf } from '../support/play.ts'
+import type { Case } from '../support/scenarios.ts'
+
+/** The shards hear of each action only in its round, as they do when a person acts. */
+async function agree(scenario: Scenario, rounds: number, shards: number): Promise<void> {
+  const { nodes, params } = scenario
+  const [one, several] = [openCrowdHere(1), openCrowdHere(Math.min(shards, nodes))]
+  try {
+    for (let round = 1; round <= rounds; round++) {
+      const actions = scenario.actions.filter(({ at }) => at < round * params.ticksPerRound)
+      const looks = {
+        member: round % nodes,
+        close: (7 * round) % nodes,
+        block: { row: round % 2, column: 0 },
+      }
+      const order = { ...looks, scenario: { ...scenario, actions }, rounds: round }
+      expect(await columnFrom(several, order)).toEqual(await columnFrom(one, order))
+    }
+  } finally {
+    one.dispose()
+    several.dispose()
+  }
+}
+
+function agreeInStorm({ scenario, rounds }: Case): Promise<void> {
+  const actions = scenario.actions.filter((action) => isLean({ ...scenario, actions: [action] }, registry))
+  return agree({ ...scenario, actions }, rounds, 2 + (scenario.seed % 3))
+}
+
+describe.each(someOf(registry.protocols))('a crowd of $name is the same in shards', ({ name }) => {
+  law('in a storm', share(100), { protocols: [name], actions: 16 }, agreeInStorm, 5 * PATIENCE_MS)
+})
+
+measured.each([
+  ['timestamps', { exchange: 'push-pull', fanout: 3 }],
+  ['timestamps', { exchange: 'pull', snapshot: true }],
+  ['swim', { acquainted: true, roundMs: 1000, pushPullMs: 1000 }],
+] as const)(
+  'and among hundreds that speak %s with %o, whose lists fill many crates',
+  async (protocol, params) => {
+    const actions = [
+      { at: 33, kind: 'restart', node: 8 },
+      { at: 41, kind: 'freeze', node: 9 },
+      { at: 52, kind: 'partition', members: '100-120' },
+    ]
+    for (const shards of [2, 3, 4])
+      await agree(scenarioOf({ protocol, nodes: 400, params, actions }), 12, shards)
+  },
+)
+
+test('a timestamp that is out of step has the same number in every shard', () =>
+  agree(scenarioOf({ nodes: 4, actions: [{ at: 13, kind: 'restart', node: 3 }] }), 8, 2))

@@ -1,0 +1,29 @@
+/** Holds a browser's crowd, in any number of workers, to that of one thread here. */
+import { deepStrictEqual } from 'node:assert'
+import { joinColumns } from '../../src/fleet/whole-column.ts'
+import { columnFrom, openCrowdHere } from './crowd.ts'
+import type { CrowdHeard, CrowdWish } from './crowd-in-page.ts'
+
+/** The one ships lists in crates, the other objects. */
+export const CROWDS = [
+  { protocol: 'timestamps', params: { exchange: 'push-pull', fanout: 2 } },
+  { protocol: 'swim', params: { dialect: 'memberlist', roundMs: 1000, pushPullMs: 1000 } },
+]
+
+const ROUNDS = 7
+const ROWS = new Set(['up', 'beliefs', 'has', 'calls', 'lost'])
+const revive = (key: string, value: number[]) => (ROWS.has(key) ? Uint16Array.from(value) : value)
+
+export async function expectAsInOneThread(hear: (wish: CrowdWish) => Promise<CrowdHeard>): Promise<void> {
+  const here = openCrowdHere(1)
+  try {
+    for (const shards of [1, 2, 3, 4]) {
+      const { scenario, member, told } = await hear({ nodes: 1024, shards, rounds: ROUNDS })
+      const theirs = joinColumns(told.map((text) => JSON.parse(text, revive)))
+      const ours = await columnFrom(here, { scenario, member, rounds: ROUNDS })
+      deepStrictEqual([told.length, JSON.stringify(theirs)], [shards, JSON.stringify(ours)])
+    }
+  } finally {
+    here.dispose()
+  }
+}

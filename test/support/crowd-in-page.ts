@@ -1,0 +1,51 @@
+import type { Scenario } from '../../src/core/scenario.ts'
+
+export interface CrowdWish {
+  readonly nodes: number
+  readonly shards: number
+  readonly rounds: number
+}
+
+export interface CrowdHeard {
+  readonly scenario: Scenario
+  readonly member: number
+  /** What each worker told of the last round, as JSON with arrays for rows. */
+  readonly told: readonly string[]
+}
+
+/** Runs in the page, and knows nothing of this file: starts a crowd as a person does, and listens to its workers. */
+export async function hearCrowd({ nodes, shards, rounds }: CrowdWish): Promise<CrowdHeard> {
+  const turn = () => new Promise((resolve) => setTimeout(resolve, 20))
+  while (!document.querySelector('.crowd-form')) {
+    if (!document.querySelector('dialog[open]'))
+      [...document.querySelectorAll('button')]
+        .find((one) => (one.ariaLabel ?? one.textContent)?.trim() === 'Crowd')
+        ?.click()
+    await turn()
+  }
+  for (const [place, value] of [nodes, shards].entries()) {
+    const select = document.querySelectorAll('.crowd-form select')[place] as HTMLSelectElement
+    select.value = String(value)
+    select.dispatchEvent(new Event('change', { bubbles: true }))
+    await turn()
+  }
+  const post = Worker.prototype.postMessage
+  const answers: Promise<string>[] = []
+  const plain = (_: string, value: unknown) => (ArrayBuffer.isView(value) ? Object.values(value) : value)
+  const order = await new Promise<Omit<CrowdHeard, 'told'>>((resolve) => {
+    Worker.prototype.postMessage = function postMessage(message, ...rest: unknown[]) {
+      if (message.rounds === rounds && 'member' in message) {
+        answers.push(
+          new Promise((tell) =>
+            this.addEventListener('message', ({ data }) => tell(JSON.stringify(data, plain)), { once: true }),
+          ),
+        )
+        resolve(message)
+      }
+      Reflect.apply(post, this, [message, ...rest])
+    }
+    document.querySelector<HTMLElement>('.crowd-form button')?.click()
+  })
+  Worker.prototype.postMessage = post
+  return { ...order, told: await Promise.all(answers) }
+}

@@ -1,0 +1,33 @@
+/** The workers of a crowd, all on this thread, with real channels between them. */
+import type { Column } from '../../src/fleet/column.ts'
+import { type CrowdOrder, runCrowd, type ToCrowd } from '../../src/fleet/crowd-thread.ts'
+import { type CrowdWorker, type CrowdWorkers, createCrowdWorkers } from '../../src/fleet/crowd-workers.ts'
+
+export function openCrowdHere(shards: number): CrowdWorkers {
+  return createCrowdWorkers(shards, () => {
+    const { port1: here, port2: there } = new MessageChannel()
+    const ports = [here]
+    there.addEventListener('message', ({ data }: MessageEvent<ToCrowd>) => {
+      if ('ports' in data) ports.push(...data.ports.filter((port) => port !== null))
+    })
+    runCrowd(there)
+    return workerBehind(here, () => {
+      for (const port of ports) port.close()
+    })
+  })
+}
+
+/** A port as a worker. */
+export function workerBehind(port: MessagePort, terminate: () => void): CrowdWorker {
+  return Object.assign(port, { onerror: null, terminate })
+}
+
+/** @throws when the crowd is lost or refuses. */
+export async function columnFrom(
+  crowd: CrowdWorkers,
+  order: Pick<CrowdOrder, 'scenario' | 'rounds'> & Partial<CrowdOrder>,
+): Promise<Column> {
+  const told = await crowd.run({ member: 0, close: null, block: null, ...order })
+  if ('round' in told) return told
+  throw new Error(`the crowd has stopped: ${JSON.stringify(told)}`)
+}
