@@ -43,13 +43,14 @@ describe('a program that means harm', () => {
 
 /**
  * How long a processor works to make a program of a text, if it is one, and to run it until it is stopped: on a busy machine
- * the clock on the wall would tell of others.
+ * the clock on the wall would tell of others, and the process's own time tells of its other threads. Neither is ever too short.
  */
 function timeOf(text: string): number {
   const began = process.cpuUsage()
+  const beganMs = performance.now()
   complaintsOf(text)
   const { user, system } = process.cpuUsage(began)
-  return (user + system) / 1000
+  return Math.min((user + system) / 1000, performance.now() - beganMs)
 }
 
 test('a node that lives by its protocol ends in a sentence too, when a text has told it nonsense', () => {
