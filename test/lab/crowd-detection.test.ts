@@ -37,7 +37,7 @@ test('in a crowd each death of a trial is found out', () => {
   expect(quiet.messages).toEqual({ sent: 2, received: 2 })
 })
 
-test('whoever took a member for dead before finds out nothing when it dies', () => {
+measured('whoever took a member for dead before finds out nothing when it dies', () => {
   const halves = crowdOf(16, 'paper', [{ at: 0, kind: 'partition', members: '0-7' }])
   const { found } = detectInCrowd(halves, { trials: 2, rounds: 60, quietRounds: 1 })
   for (const { firstSuspicion, firstDead } of found) expect(firstSuspicion).toBeLessThan(firstDead ?? 0)

@@ -116,7 +116,7 @@ describe('a text that is held to the laws', () => {
     expect(new Set(MENDS.map(([name]) => name))).toEqual(new Set(TASKS.map(({ name }) => name)))
   })
 
-  test.each(someOf(MENDS, 3))(
+  test.each(someOf(MENDS))(
     'the plain mend of the task “%s” is taken: in place of “%s”, “%s”',
     (name, from, to) => {
       const task = TASKS.find((one) => one.name === name)

@@ -22,7 +22,7 @@ const TELLING = [
   ['oversleeper', 'beliefs[id] = LIVE'],
 ] as const
 
-test.each(someOf(TELLING, 3))(
+test.each(someOf(TELLING))(
   'the run that shows the mistake of the task “%s” leads to the line “%s”',
   (name, expected) => {
     const text = withMistake(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])

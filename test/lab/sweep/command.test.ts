@@ -30,7 +30,7 @@ const alone = async () => {
   return output
 }
 
-test('shards come together to the table of one machine, and each of them is needed once', async () => {
+measured('shards come together to the table of one machine, and each of them is needed once', async () => {
   const wanted = await alone()
   expect(JSON.parse(wanted)).toMatchObject({ plan: PLAN, rows: { length: 10 } })
   const shards: string[] = []
