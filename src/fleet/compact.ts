@@ -27,7 +27,7 @@ export function compactTimestamps(
   range?: NodeRange,
 ): CompactTimestamps {
   const { nodes } = scenario
-  const memory = new assembly.Memory({ initial: pagesFor(nodes, range && range.end - range.first) })
+  const memory = new assembly.Memory({ initial: pagesFor(nodes, range) })
   const held = new Set<number>()
   const used = function* (): Generator<number> {
     yield* held

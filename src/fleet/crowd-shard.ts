@@ -33,7 +33,7 @@ export interface CrowdShard extends Pick<LeanFleet, 'hosts' | 'follow'> {
   run(tick: number): Promise<void>
 }
 
-/** All that the scenario schedules must be `isLean`. Nodes of other shards look as if they were down. */
+/** All that the scenario schedules must be `isLean`, and garble no timestamp. Nodes of other shards look as if they were down. */
 export function createCrowdShard(
   scenario: Scenario,
   registry: FleetRegistry,

@@ -12,6 +12,7 @@ import { createCrowdFleet } from './crowd-fleet.ts'
 import { neighboursBehind, type Ports } from './crowd-mesh.ts'
 import { type CrowdShard, createCrowdShard, type Neighbours } from './crowd-shard.ts'
 import type { LeanFleet, LeanOptions } from './lean.ts'
+import { createListLimit, MOST_ENTRIES } from './list-limit.ts'
 import type { Thread } from './wire.ts'
 
 /** To run to the end of so many rounds; a crowd never goes back. */
@@ -41,8 +42,8 @@ export interface Refusal {
 /** A thread that is given ports first is a shard. */
 export type ToCrowd = CrowdOrder | TheoryOrder | { readonly ports: Ports }
 
-/** Null says that the thread is of no use any more. */
-export type CrowdAnswer = Column | SpreadTheory | Refusal | null
+/** After what it has thrown, the thread is of no use any more. */
+export type CrowdAnswer = Column | SpreadTheory | Refusal | { readonly thrown: string }
 
 /** Begins to listen to the page. */
 export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {
@@ -51,14 +52,22 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {
   let known = 0
   let reached = 0
   let heard: Overheard = { calls: [], lost: [] }
-  const overhear: LeanOptions['overhear'] = ({ from, to }, isLost) => {
-    heard.calls.push(from, to)
-    heard.lost.push(isLost ? 1 : 0)
-  }
-  const run = async ({ scenario, rounds, member, close, block }: CrowdOrder): Promise<Column> => {
-    fleet ??= neighbours
+  const begin = (scenario: Scenario): LeanFleet | CrowdShard => {
+    const limit = createListLimit(
+      scenario.params.ticksPerRound,
+      MOST_ENTRIES / (neighbours?.swaps.length ?? 1),
+    )
+    const overhear: LeanOptions['overhear'] = (message, isLost) => {
+      limit(message)
+      heard.calls.push(message.from, message.to)
+      heard.lost.push(isLost ? 1 : 0)
+    }
+    return neighbours
       ? createCrowdShard(scenario, WORKER_REGISTRY, neighbours, overhear)
       : createCrowdFleet(scenario, WORKER_REGISTRY, overhear)
+  }
+  const run = async ({ scenario, rounds, member, close, block }: CrowdOrder): Promise<Column> => {
+    fleet ??= begin(scenario)
     if (scenario.actions.length > known) fleet.follow(scenario)
     known = scenario.actions.length
     const { ticksPerRound } = scenario.params
@@ -78,7 +87,10 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {
       thread.postMessage(column, buffersOf(column))
     } catch (error) {
       const isRefused = error instanceof RangeError && fleet === null
-      thread.postMessage(isRefused ? { fits: mostThatFit(order.scenario.nodes) } : null, [])
+      thread.postMessage(
+        isRefused ? { fits: mostThatFit(order.scenario.nodes) } : { thrown: String(error) },
+        [],
+      )
     }
   }
   thread.onmessage = ({ data }) => {

@@ -9,6 +9,8 @@ import type { Thread } from './wire.ts'
 export interface LostShard {
   readonly shard: number
   readonly shards: number
+  /** What it said, if anything. */
+  readonly thrown?: string
 }
 
 /** The workers of a crowd, asked as one. One order is given at a time. */
@@ -43,7 +45,7 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
     const worker = launch(shard)
     worker.onerror = (event) => {
       event.preventDefault()
-      giveUp({ shard, shards })
+      giveUp({ shard, shards, thrown: event.message })
     }
     if (shards > 1)
       worker.postMessage(
@@ -60,7 +62,8 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
       let silent = shards
       for (const [shard, worker] of workers.entries()) {
         worker.onmessage = ({ data }) => {
-          if (data === null || 'fits' in data) return giveUp(data ?? { shard, shards })
+          if ('fits' in data) return giveUp(data)
+          if ('thrown' in data) return giveUp({ shard, shards, ...data })
           answers[shard] = data as Answer
           if (--silent === 0) resolve(answers)
         }

@@ -63,7 +63,8 @@ export function isLean(scenario: Scenario, { faults }: Pick<FleetRegistry, 'faul
   return scenario.code === undefined && planOf(scenario, faults).spans.every(isKnown)
 }
 
-function isKnown({ fault, action }: Span): boolean {
+/** The same of one thing that is scheduled. */
+export function isKnown({ fault, action }: Span): boolean {
   if (fault.question === 'life') return ['kill', 'freeze', 'restart'].includes(fault.change(action).does)
   return !['pace', 'clock', 'flight'].includes(fault.question)
 }

@@ -4,12 +4,12 @@ import { nodeName } from './node-name.ts'
 
 export const enCrowd = ({ number, plural, duration }: Format) => ({
   running: (nodes: number, protocol: string): string => `${number(nodes)} nodes run ${protocol}.`,
-  /** In how many workers they run, of those that were wanted. */
-  hosted: (nodes: number, shards: number, wanted: number): string => {
-    if (shards > 1)
-      return `${number(shards)} workers, ${nodes % shards === 0 ? '' : 'about '}${number(Math.round(nodes / shards))} nodes each.`
-    return wanted > 1 ? 'One of the faults needs all in one worker.' : 'All are in one worker.'
-  },
+  hosted: (nodes: number, shards: number): string =>
+    shards === 1
+      ? 'All are in one worker.'
+      : `${number(shards)} workers, ${nodes % shards === 0 ? '' : 'about '}${number(Math.round(nodes / shards))} nodes each. The run is the same in any number.`,
+  gathered: (fault: string): string =>
+    `All have moved into one worker, since “${fault}” cannot be run in several.`,
   workers: 'Workers',
   lead: 'Each square is a node, drawn as what it believes of one member.',
   nodes: 'Nodes',
@@ -90,6 +90,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   allAtOnce: (round: number): string => `All noticed in round ${number(round)}.`,
   allByTimestamp: (round: number): string =>
     `All noticed in round ${number(round)}: each counts from the time in its last timestamp, not from when that arrived.`,
+  doubtedBefore: (nodes: number): string => `${number(nodes)} had doubted it before.`,
   firstMany: (nodes: number, round: number): string =>
     `The first ${number(nodes)} noticed in round ${number(round)}.`,
   news: 'Follow its newest timestamp',
@@ -128,6 +129,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   /** What a node did in the round that is shown: calls and answers alike. */
   called: (names: string): string => `In this round it sent messages to ${names}`,
   callers: (names: string): string => `and got messages from ${names}.`,
+  missed: (names: string): string => `What it sent to ${names} was lost.`,
   /** `entries` is how many members stand in it, by what is believed of them. */
   list: (entries: string): string => `Its list: ${entries}.`,
   closeHint: 'Click a square to see who it talks with.',

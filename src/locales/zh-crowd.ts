@@ -5,11 +5,11 @@ import { nodeName } from './node-name.ts'
 
 export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd> => ({
   running: (nodes, protocol) => `${number(nodes)} 个节点正在运行${protocol}。`,
-  hosted: (nodes, shards, wanted) => {
-    if (shards > 1)
-      return `${number(shards)} 个 Worker，每个${nodes % shards === 0 ? '' : '约'} ${number(Math.round(nodes / shards))} 个节点。`
-    return wanted > 1 ? '其中一种故障要求所有节点都在同一个 Worker 中。' : '所有节点都在同一个 Worker 中。'
-  },
+  hosted: (nodes, shards) =>
+    shards === 1
+      ? '所有节点都在同一个 Worker 中。'
+      : `${number(shards)} 个 Worker，每个${nodes % shards === 0 ? '' : '约'} ${number(Math.round(nodes / shards))} 个节点。结果与 Worker 数无关。`,
+  gathered: (fault) => `“${fault}”无法分在多个 Worker 中运行，所有节点已移入同一个。`,
   workers: 'Worker 数',
   lead: '每个小方块是一个节点，画的是它对某个成员的判断。',
   nodes: '节点数',
@@ -68,6 +68,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   allAtOnce: (round) => `第 ${number(round)} 轮，所有节点同时发觉。`,
   allByTimestamp: (round) =>
     `所有节点都在第 ${number(round)} 轮发觉：大家都从它最后一个时间戳里的时间算起，而不是从收到的时刻算起。`,
+  doubtedBefore: (nodes) => `此前已有 ${number(nodes)} 个节点怀疑它。`,
   firstMany: (nodes, round) => `第 ${number(round)} 轮，最先有 ${number(nodes)} 个节点发觉。`,
   news: '跟踪它最新的时间戳',
   kill: (node) => `终止 ${nodeName(node)}`,
@@ -98,6 +99,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   close: '近看',
   nobody: '无',
   called: (names) => `本轮它发出消息给：${names}；`,
+  missed: (names) => `发给 ${names} 的消息丢失了。`,
   callers: (names) => `收到的消息来自：${names}。`,
   list: (entries) => `它的列表：${entries}。`,
   closeHint: '点击方块，看它与谁通信。',

@@ -4,7 +4,8 @@ import { readAction, type Scenario, withAction } from '../core/scenario.ts'
 import { FAULTS } from '../faults/registry.ts'
 import type { Column } from '../fleet/column.ts'
 import { isLean } from '../fleet/lean.ts'
-import type { CrowdState } from './crowd-state.ts'
+import { shardsFor } from './crowd-shards.ts'
+import { type CrowdState, hasStopped } from './crowd-state.ts'
 
 /** What a person wants to do, and when. */
 export interface Deed {
@@ -44,11 +45,24 @@ export function doneTo(state: CrowdState, { raw, tick, now, reached, isUnderWay 
   const round = Math.min(seen, Math.floor(at / params.ticksPerRound))
   // What no lean fleet knows is run by another one, and that from the start.
   const isAnew =
-    round < seen || state.lost !== null || isLean(state.scenario, FLEET) !== isLean(scenario, FLEET)
+    round < seen ||
+    hasStopped(state) ||
+    shardsFor(state.scenario, state.shards) !== shardsFor(scenario, state.shards) ||
+    isLean(state.scenario, FLEET) !== isLean(scenario, FLEET)
   const columns = state.columns.filter((column) => column.round <= round)
   const marks = state.marks.filter((mark) => mark <= round)
   const shown = Math.min(state.shown, columns.length - 1)
   const awaited = isAnew ? { round: 0, until: round } : null
-  const change = { scenario, columns, shown, left: now, marks, awaited, isNext: false, lost: null }
+  const change = {
+    scenario,
+    columns,
+    shown,
+    left: now,
+    marks,
+    awaited,
+    isNext: false,
+    lost: null,
+    fits: null,
+  }
   return good({ scenario, round, isAnew, change })
 }

@@ -58,7 +58,8 @@ export function createCrowdRunner({ store, start, ...hands }: CrowdRunnerOptions
     clearTimeout(patience)
     if ('shard' in answer)
       return store.change({ lost: answer, awaited: null, playing: false, slowRound: null })
-    if ('fits' in answer) return store.change({ fits: answer.fits, playing: false, slowRound: null })
+    if ('fits' in answer)
+      return store.change({ fits: answer.fits, awaited: null, playing: false, slowRound: null })
     reached = rounds
     const until = Math.max(seen, wanted)
     store.change({ awaited: reached < until ? { round: reached, until } : null, slowRound: null })

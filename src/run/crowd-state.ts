@@ -57,6 +57,11 @@ export function shownOf({ columns, shown, left }: CrowdState): Column | null {
   return columns[shown] ?? left
 }
 
+/** Whether its workers have ended, so that it goes on only in new ones. */
+export function hasStopped({ lost, fits }: CrowdState): boolean {
+  return lost !== null || fits !== null
+}
+
 /** Marks a round, in the order of time: who comes by a link or acts in the past may have marked later ones. */
 export function withMark(marks: readonly number[], round: number): readonly number[] {
   return [...new Set([...marks, round])].sort((a, b) => a - b)

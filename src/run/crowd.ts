@@ -12,7 +12,7 @@ import type { CrowdWorkers } from '../fleet/crowd-workers.ts'
 import { createCrowdCourse } from './crowd-course.ts'
 import { doneTo } from './crowd-deed.ts'
 import { shardsFor } from './crowd-shards.ts'
-import { type CrowdState, type CrowdView, shownOf, withMark } from './crowd-state.ts'
+import { type CrowdState, type CrowdView, hasStopped, shownOf, withMark } from './crowd-state.ts'
 import { createCrowdStore } from './crowd-store.ts'
 import type { Watched } from './store.ts'
 
@@ -104,9 +104,10 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       if (state === null) return
       past.end()
       // Who looks at another while the past is run again still wants to see what was there.
-      runner.want(lastRound())
+      runner.want(hasStopped(state) ? (state.columns.at(-1)?.round ?? 0) : lastRound())
+      if (hasStopped(state)) runner.restart(shardsFor(state.scenario, state.shards))
       const marks = withMark(state.marks, Math.max(runner.wanted(), runner.reached()))
-      change({ member, columns: [], shown: -1, left: shownOf(state), marks })
+      change({ member, columns: [], shown: -1, left: shownOf(state), marks, lost: null, fits: null })
       void runner.run(0)
     },
     approach(close) {

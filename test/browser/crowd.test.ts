@@ -149,6 +149,9 @@ for (const scenario of CROWDS)
     await call(page, 'load', scenario)
     await expectAsInOneThread((wish) => page.evaluate(hearCrowd, wish))
     await expect(page.getByText('4 workers, 256 nodes each.')).toBeVisible()
+    await page.getByRole('dialog', { name: 'Crowd' }).getByRole('button', { name: 'Close' }).click()
+    await page.getByRole('button', { name: 'Crowd' }).click()
+    await expect(page.getByRole('combobox', { name: 'Workers' })).toHaveValue('4')
   })
 
 test('a shard that is refused memory is named with its nodes, and what was seen stays', async ({ page }) => {
@@ -174,4 +177,15 @@ test('a shard that is refused memory is named with its nodes, and what was seen 
   await expect.poll(() => shards().length, { timeout: 30_000 }).toBe(0)
   await dialog.getByRole('button', { name: 'Back' }).click()
   await expect(dialog.getByText('Round 2', { exact: true })).toBeVisible()
+})
+
+test('ten thousand that join at once are stopped before their lists end the tab', async ({ page }) => {
+  test.setTimeout(240_000)
+  const scenario = { protocol: 'swim', nodes: 10_000, params: { dialect: 'memberlist' } }
+  await page.goto(`/#crowd=${Buffer.from(JSON.stringify({ scenario, round: 3 })).toString('base64url')}`)
+  await expect(page.getByRole('dialog', { name: 'Crowd' }).getByRole('alert')).toContainText(
+    'for want of memory',
+    { timeout: 200_000 },
+  )
+  expect((await call(page, 'state')).nodes).toHaveLength(12)
 })

@@ -4,6 +4,7 @@ import type { NodeState, Protocol } from '../../src/core/protocol.ts'
 import { connect, neighboursBehind } from '../../src/fleet/crowd-mesh.ts'
 import { createCrowdShard } from '../../src/fleet/crowd-shard.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { createRows } from '../../src/protocols/compact/rows.ts'
 import { rumour } from '../../src/protocols/rumour.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -57,3 +58,11 @@ test.each([{}, { kind: 'freeze' }, { quitTick: 90 }])(
     expect(await readAfter(end)).toEqual(['datagram', 'stream'])
   },
 )
+
+test('the rows of a later shard say which members have changed, also when they are written down', () => {
+  const rows = createRows(40, [0], { first: 20, end: 40 })
+  const changed = Array.from({ length: 20 }, (_, i) => 2 * i)
+  rows.fill(21, 0, 1)
+  for (const member of changed) rows.write(21, 0, member, 2)
+  expect(rows.othersIn(21)).toEqual(changed)
+})

@@ -35,7 +35,11 @@ test.each([1, 2])(
 )
 
 test('any other mistake is no lack of memory: it ends the worker', async () => {
-  expect(await ask({ ...scenarioOf({ nodes: 4 }), protocol: 'none' })).toEqual({ shard: 0, shards: 1 })
+  expect(await ask({ ...scenarioOf({ nodes: 4 }), protocol: 'none' })).toEqual({
+    shard: 0,
+    shards: 1,
+    thrown: expect.stringContaining('none'),
+  })
 })
 
 test('who asks of the same round again hears of the same calls, sender by sender', async () => {

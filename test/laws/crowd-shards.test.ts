@@ -1,8 +1,8 @@
 /** In however many shards a crowd runs, it tells the same: who sent to whom, what was lost, and who believes what. */
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { isLean } from '../../src/fleet/lean.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
+import { shardsFor, unsharded } from '../../src/run/crowd-shards.ts'
 import { measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
 import { columnFrom, openCrowdHere } from '../support/crowd.ts'
 import { law } from '../support/law.ts'
@@ -12,7 +12,7 @@ import type { Case } from '../support/scenarios.ts'
 /** The shards hear of each action only in its round, as they do when a person acts. */
 async function agree(scenario: Scenario, rounds: number, shards: number): Promise<void> {
   const { nodes, params } = scenario
-  const [one, several] = [openCrowdHere(1), openCrowdHere(Math.min(shards, nodes))]
+  const [one, several] = [openCrowdHere(1), openCrowdHere(shardsFor(scenario, shards))]
   try {
     for (let round = 1; round <= rounds; round++) {
       const actions = scenario.actions.filter(({ at }) => at < round * params.ticksPerRound)
@@ -31,7 +31,7 @@ async function agree(scenario: Scenario, rounds: number, shards: number): Promis
 }
 
 function agreeInStorm({ scenario, rounds }: Case): Promise<void> {
-  const actions = scenario.actions.filter((action) => isLean({ ...scenario, actions: [action] }, registry))
+  const actions = scenario.actions.filter((action) => unsharded({ ...scenario, actions: [action] }) === null)
   return agree({ ...scenario, actions }, rounds, 2 + (scenario.seed % 3))
 }
 
@@ -58,3 +58,19 @@ measured.each([
 
 test('a timestamp that is out of step has the same number in every shard', () =>
   agree(scenarioOf({ nodes: 4, actions: [{ at: 13, kind: 'restart', node: 3 }] }), 8, 2))
+
+measured('a list that waits to be shipped is not written over when room runs out', () => {
+  const params = { exchange: 'push-pull', fanout: 2, latencyMinTicks: 3, latencyMaxTicks: 3 }
+  return agree(scenarioOf({ nodes: 1024, params }), 3, 2)
+})
+
+// In a storm such a fault strikes few messages, and seldom one that matters.
+const OF_SOME_MESSAGES = registry.faults.filter(({ fields }) => fields.some(({ name }) => name === 'percent'))
+describe.each(['timestamps', 'heartbeats', 'swim', 'rumour'])(
+  'a crowd of %s is the same in shards',
+  (protocol) => {
+    measured.each(OF_SOME_MESSAGES)('when $kind strikes every second message', ({ kind }) =>
+      agree(scenarioOf({ protocol, nodes: 8, actions: [{ at: 0, kind, percent: 50 }] }), 20, 2),
+    )
+  },
+)

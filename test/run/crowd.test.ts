@@ -446,3 +446,19 @@ test('a crowd begins as fast as time goes in the cluster itself: four rounds a s
   vi.advanceTimersByTime(1)
   expect(orders).toHaveLength(2)
 })
+
+test.each([{ shard: 0, shards: 2 }, { fits: 4 }])(
+  'after %j, whoever acts or looks at another member gets new workers',
+  async (end) => {
+    for (const acts of [true, false]) {
+      const { crowd, tell, answers, state, countWorkers } = await openStill()
+      crowd.step()
+      await tell(end)
+      if (acts) crowd.strike({ kind: 'kill', node: 1 })
+      else crowd.look(1)
+      await answers()
+      expect([countWorkers(), state()?.lost, state()?.fits]).toEqual([2, null, null])
+      expect(state()?.columns.at(-1)).toMatchObject(acts ? { round: 1 } : { round: 0, member: 1 })
+    }
+  },
+)

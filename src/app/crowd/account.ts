@@ -25,6 +25,8 @@ export const MOST_NAMED = 3
 export interface Ending {
   /** The last round at whose end it was up. */
   readonly round: number
+  /** How many doubted it even then. */
+  readonly doubts: number
   /** Who noticed first, and in which round; null while nobody has. */
   readonly first: { readonly round: number; readonly nodes: readonly number[] } | null
 }
@@ -118,7 +120,8 @@ function endingIn(columns: readonly Column[], now: Column): Ending | null {
   const doubted = new Set(doubtersIn(last))
   for (const column of past.slice(lastUp + 1)) {
     const nodes = doubtersIn(column).filter((node) => !doubted.has(node))
-    if (nodes.length > 0) return { round: last.round, first: { round: column.round, nodes } }
+    if (nodes.length > 0)
+      return { round: last.round, doubts: doubted.size, first: { round: column.round, nodes } }
   }
-  return { round: last.round, first: null }
+  return { round: last.round, doubts: doubted.size, first: null }
 }

@@ -64,18 +64,20 @@ export function newsIn({ stamps }: Column, stamp: number): number {
   return place < 0 ? stamps.length : place
 }
 
-/** To whom a node sent messages in the round, and from whom it got some. */
+/** To whom a node sent messages in the round, whom of these none reached, and from whom it got some. */
 export function callsOf(
   { calls, lost }: Pick<Column, 'calls' | 'lost'>,
   node: number,
-): { readonly called: number[]; readonly callers: number[] } {
+): { readonly called: number[]; readonly missed: number[]; readonly callers: number[] } {
   const called: number[] = []
   const callers: number[] = []
+  const reached = new Set<number | undefined>()
   for (let i = 0; i < calls.length; i += 2) {
     if (calls[i] === node) called.push(calls[i + 1] as number)
+    if (calls[i] === node && lost[i / 2] !== 1) reached.add(calls[i + 1])
     if (calls[i + 1] === node && lost[i / 2] !== 1) callers.push(calls[i] as number)
   }
-  return { called, callers }
+  return { called, missed: called.filter((other) => !reached.has(other)), callers }
 }
 
 /** The newest stamp that anybody has of the member. */

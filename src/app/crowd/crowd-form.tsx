@@ -1,7 +1,7 @@
 import { type FormEvent, useState } from 'react'
 import type { Scenario } from '../../core/scenario.ts'
-import { protocolName } from '../../locales/label.ts'
-import { MOST_SHARDS, shardsFor } from '../../run/crowd-shards.ts'
+import { actionInWords, protocolName } from '../../locales/label.ts'
+import { MOST_SHARDS, shardsFor, unsharded } from '../../run/crowd-shards.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useLaterWords } from '../../ui/words.ts'
@@ -30,7 +30,9 @@ export function CrowdForm({ run, present, wanted }: Props) {
   const canRun = sizes.length > 0
   const [chosen, setNodes] = useState<number | null>(null)
   const [isPatient, setPatient] = useState(true)
-  const [shards, setShards] = useState(usualShards(scenario))
+  const [chosenShards, setShards] = useState<number | null>(null)
+  const shards = chosenShards ?? (present?.protocol === scenario.protocol ? wanted : usualShards(scenario))
+  const obstacle = present && wanted > 1 ? unsharded(present) : null
   const sizeIn = (size: number | null) => sizes.find((one) => one === size)
   const nodes =
     sizeIn(chosen) ?? sizeIn(present?.nodes ?? null) ?? suggestedFor(scenario, isPhone) ?? scenario.nodes
@@ -44,8 +46,11 @@ export function CrowdForm({ run, present, wanted }: Props) {
     <form className="crowd-form" onSubmit={begin}>
       <p className="hint">
         {present && <b>{words.crowd.running(present.nodes, nameOf(present))}</b>}{' '}
-        {present && words.crowd.hosted(present.nodes, shardsFor(present, wanted), wanted)} {words.crowd.lead}{' '}
-        {canRun && words.crowd.speaks(nameOf(scenario))}{' '}
+        {present &&
+          (obstacle
+            ? words.crowd.gathered(actionInWords(words.faultWords, obstacle, present.params))
+            : words.crowd.hosted(present.nodes, shardsFor(present, wanted)))}{' '}
+        {words.crowd.lead} {canRun && words.crowd.speaks(nameOf(scenario))}{' '}
         {canRun && canBeAcquainted(scenario) && words.crowd.acquainted}
       </p>
       <label>
@@ -58,7 +63,7 @@ export function CrowdForm({ run, present, wanted }: Props) {
           ))}
         </select>
       </label>
-      {canRun && !isPhone && (
+      {canRun && (
         <label>
           {words.crowd.workers}{' '}
           <select value={shards} onChange={({ target }) => setShards(Number(target.value))}>

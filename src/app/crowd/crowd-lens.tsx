@@ -17,7 +17,7 @@ interface Props {
 export function CrowdLens({ state, now }: Props) {
   const { crowd: words, beliefs, format } = useLaterWords()
   const { close, scenario } = state
-  const { called, callers } = callsOf(now, close ?? -1)
+  const { called, missed, callers } = callsOf(now, close ?? -1)
   const listed = (nodes: readonly number[]): string =>
     nodes.length === 0 ? words.nobody : format.list([...new Set(nodes)].map(nodeName))
   const list = now.close === close ? now.list : null
@@ -50,7 +50,7 @@ export function CrowdLens({ state, now }: Props) {
             />
           )}
           <p>
-            {now.calls.length > 0 && spoke}{' '}
+            {now.calls.length > 0 && spoke} {missed.length > 0 && words.missed(listed(missed))}{' '}
             {list ? words.list(format.list(entries)) : state.shown < state.columns.length - 1 && words.noList}
           </p>
         </>

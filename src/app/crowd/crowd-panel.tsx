@@ -62,7 +62,7 @@ export function CrowdPanel({ run }: Props) {
       <CrowdForm run={run} present={state?.scenario ?? null} wanted={state?.shards ?? 1} />
       {refused !== null && (
         <p className="refused" role="alert">
-          {refused}
+          {refused} {state?.lost?.thrown && <code>{state.lost.thrown}</code>}
         </p>
       )}
       {isStarting && (

@@ -74,9 +74,14 @@ export function CrowdStory({ state: { scenario }, now, account }: Props) {
       <p className="crowd-says" role="status">
         {says()}
       </p>
-      {[resting(), noticing(), marking(), dividing(), lasting()].map(
-        (line) => line !== null && <p key={line}>{line}</p>,
-      )}
+      {[
+        resting(),
+        ending?.doubts ? words.doubtedBefore(ending.doubts) : null,
+        noticing(),
+        marking(),
+        dividing(),
+        lasting(),
+      ].map((line) => line !== null && <p key={line}>{line}</p>)}
     </div>
   )
 }

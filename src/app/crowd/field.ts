@@ -8,6 +8,7 @@ import type { Size } from '../../draw/size.ts'
 import type { Column } from '../../run/crowd.ts'
 import { styleOf, styleShapes } from '../../views/matrix/cell-style.ts'
 import { callsOf, newsIn } from './counts.ts'
+import { lostLine } from './lost-line.ts'
 
 /** Where the nodes stand, in whole pixels of the device. */
 export interface Places {
@@ -71,7 +72,7 @@ export function middleOf(
 /** Lines from a node that is seen up close to whom it called, and to it from who called it, which are dashed. */
 export function callShapes(column: Column, node: number, places: Places, scale: number): Scene {
   const from = middleOf(node, places)
-  const { called, callers } = callsOf(column, node)
+  const { called, missed, callers } = callsOf(column, node)
   const lineTo = (other: number, dash: readonly number[]): Scene => {
     const to = middleOf(other, places)
     const line = { shape: 'line', x1: from.x, y1: from.y, x2: to.x, y2: to.y, opacity: 1 } as const
@@ -89,7 +90,9 @@ export function callShapes(column: Column, node: number, places: Places, scale: 
   const dots = [5 * scale, 4 * scale]
   return [
     ...callers.flatMap((other) => lineTo(other, dots)),
-    ...called.flatMap((other) => lineTo(other, [])),
+    ...called.flatMap((other) =>
+      missed.includes(other) ? lostLine(from, middleOf(other, places), scale) : lineTo(other, []),
+    ),
     { shape: 'circle', ...from, r: 7 * scale, fill: 'ink', ink: 'paper', width: 2 * scale, dash: [] },
   ]
 }

@@ -9,6 +9,7 @@ import { emptyFrame } from '../../trace/frame.ts'
 import { addBelieved } from '../../views/graph/believed-scene.ts'
 import { label } from '../../views/graph/node-parts.ts'
 import { callsOf } from './counts.ts'
+import { lostLine } from './lost-line.ts'
 
 const RADIUS = 20
 /** What a node takes with its ring. */
@@ -19,7 +20,7 @@ const MOST_OTHERS = 10
 
 /** The node in the middle, and around it whom it called and who called it, each as it believes them to be. */
 export function lensScene(column: Column, close: number, { width, height }: Size, textScale: number): Scene {
-  const { called, callers } = callsOf(column, close)
+  const { called, missed, callers } = callsOf(column, close)
   const others = [...new Set([...called, ...callers])].filter((node) => node !== close).slice(0, MOST_OTHERS)
   const nodes = [close, ...others]
   const middle = { x: width / 2, y: height / 2 }
@@ -35,11 +36,9 @@ export function lensScene(column: Column, close: number, { width, height }: Size
   const input = { frame, places, radius: RADIUS, names: nodes.map(nodeName), textScale, muted }
   const shapes: Shape[] = others.flatMap((node, i) => {
     const place = places[i + 1] as Point
-    return [
-      lineOf(middle, place),
-      ...(called.includes(node) ? headOf(middle, place) : []),
-      ...(callers.includes(node) ? headOf(place, middle) : []),
-    ]
+    const came = callers.includes(node) ? [lineOf(middle, place), ...headOf(place, middle)] : []
+    if (missed.includes(node)) return [...lostLine(middle, place, 1), ...came]
+    return called.includes(node) ? [lineOf(middle, place), ...headOf(middle, place), ...came] : came
   })
   others.forEach((_, i) => void addBelieved(shapes, input, i + 1, 0))
   shapes.push(

@@ -2,6 +2,7 @@
 import type { Scenario } from '../../core/scenario.ts'
 import { crowd } from '../../run/crowd.ts'
 import { suggestShards } from '../../run/crowd-shards.ts'
+import { NARROW } from '../../ui/use-media.ts'
 import { knownManner } from '../../views/spread/premise.ts'
 import { amplePatience, patienceOf, withPatience } from './patience.ts'
 
@@ -25,9 +26,9 @@ export function isImpatient(many: Scenario): boolean {
   return patience !== null && patience < amplePatience(many)
 }
 
-/** In how many workers it runs on this machine when nobody has chosen. */
+/** In how many workers it runs on this machine when nobody has chosen; a phone has no memory to spare. */
 export function usualShards(scenario: Scenario): number {
-  return suggestShards(scenario, navigator.hardwareConcurrency)
+  return matchMedia(NARROW).matches ? 1 : suggestShards(scenario, navigator.hardwareConcurrency)
 }
 
 /** Starts a crowd; a patient one waits long enough for news from all of them. */

@@ -28,9 +28,9 @@ export function paintStill(context: CanvasRenderingContext2D, still: Still): voi
   clearCanvas(context)
   paintField(context, looksOf(column, stamp), places, palette)
   if (parts) paintScene(context, groupShapes(parts, places, scale), palette, 1)
+  if (close !== null) paintScene(context, callShapes(column, close, places, scale), palette, 1)
   const letters = { scale, textScale: palette.textScale }
   paintScene(context, firstShapes(first, places, letters), palette, 1)
   paintScene(context, ringShapes(column, places, scale), palette, 1)
   paintScene(context, tagShapes(column.member, column.up[column.member] === 0, places, letters), palette, 1)
-  if (close !== null) paintScene(context, callShapes(column, close, places, scale), palette, 1)
 }

@@ -42,9 +42,10 @@ const RECENT = 100
 /** What else is there beside a list for each node and one under way from each. */
 const SPARE = 2 * RECENT
 
-/** How much memory the lists of so many nodes take at first, or those of so many among them. */
-export function pagesFor(nodes: number, hosted = nodes): number {
-  return Math.ceil(((2 * hosted + SPARE) * lengthOf(nodes)) / PAGE)
+/** How much memory the lists of so many nodes take at first, or those of a shard. All begin by calling the seeds, which the first has. */
+export function pagesFor(nodes: number, { first, end }: NodeRange = { first: 0, end: nodes }): number {
+  const underWay = first === 0 ? nodes : end - first
+  return Math.ceil(((end - first + underWay + SPARE) * lengthOf(nodes)) / PAGE)
 }
 
 /**

@@ -33,7 +33,7 @@ function tell(rounds: number, said: object, marks: readonly number[] = [0]): (ro
 test('of a member that has ended it says since when, and who noticed first', () => {
   const at = run(60, { at: 200, kind: 'kill', node: MEMBER }, { at: 550, kind: 'heal' })
   expect(at(20).ending).toBe(null)
-  expect(at(21).ending).toEqual({ round: 20, first: null })
+  expect(at(21).ending).toEqual({ round: 20, doubts: 0, first: null })
   const { first } = at(50).ending ?? {}
   expect(first?.round).toBeGreaterThanOrEqual(20 + T_FAIL)
   expect(first?.nodes.length).toBeGreaterThan(0)
@@ -85,7 +85,7 @@ test('whoever is only suspected is still called, and the sides of a partition ar
 test('whoever had doubted a member before it ended has not noticed its end', () => {
   const at = run(75, { at: 200, kind: 'partition', members: '0-15' }, { at: 450, kind: 'kill', node: MEMBER })
   expect(at(44).counts.doubts, 'the other side').toBe(16)
-  expect(at(50).ending).toEqual({ round: 45, first: null })
+  expect(at(50).ending).toEqual({ round: 45, doubts: NODES / 2, first: null })
   const { first } = at(75).ending ?? {}
   expect(first?.round).toBeGreaterThanOrEqual(45 + T_FAIL)
   expect(first?.nodes.filter((node) => node < 16)).toEqual([])

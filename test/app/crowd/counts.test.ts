@@ -28,5 +28,6 @@ test('when all have removed a member, nobody has news of it', () => {
 
 test('a message that got lost was sent, and nobody got it', () => {
   const round = { calls: Uint16Array.of(1, 0, 2, 0, 0, 3), lost: Uint8Array.of(0, 1, 1) }
-  expect(callsOf(round, 0)).toEqual({ called: [3], callers: [1] })
+  expect(callsOf(round, 0)).toEqual({ called: [3], missed: [3], callers: [1] })
+  expect(callsOf(round, 1).missed).toEqual([])
 })

@@ -26,4 +26,9 @@ test('the lens shows a node among those that it spoke with, each as it believes 
   expect(lines).toEqual(['100 1', '141 -1', '141 -1', '100 -1', '73 -1', '73 -1'])
   const rings = scene.flatMap((shape) => (shape.shape === 'arc' ? [shape.ink] : []))
   expect(rings).toEqual(['live', 'stale'])
+  const lost = lensScene({ ...column, lost: Uint8Array.of(1, 0, 0) }, 2, { width: 400, height: 200 }, 1)
+  const ends = lost.flatMap((shape) =>
+    shape.shape === 'line' && shape.ink !== 'paper' ? [Math.round(shape.y2)] : [],
+  )
+  expect(ends.slice(0, 3), 'what is lost ends half way, in a cross').toEqual([134, 141, 127])
 })
