@@ -9,7 +9,10 @@ import { scenarioOf } from '../../support/play.ts'
 test.each(someOf(['push', 'push-pull']))(
   'among hundreds that %s their lists, nobody is doubted with ample patience',
   (exchange) => {
-    const short = scenarioOf({ nodes: IS_FULL ? 256 : 128, params: { exchange, tFailMs: 2000 } })
+    const short = scenarioOf({
+      nodes: IS_FULL || exchange === 'push-pull' ? 256 : 128,
+      params: { exchange, tFailMs: 2000 },
+    })
     const rounds = 30
     const [doubted, trusted] = [short, withPatience(short, amplePatience(short))].map((scenario) => {
       const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
