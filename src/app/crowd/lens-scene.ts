@@ -24,8 +24,10 @@ export function lensScene(column: Column, close: number, { width, height }: Size
   const others = [...new Set([...called, ...callers])].filter((node) => node !== close).slice(0, MOST_OTHERS)
   const nodes = [close, ...others]
   const middle = { x: width / 2, y: height / 2 }
+  // Nobody stands right above or below the middle, where an arrow has no room.
+  const shift = others.length % 4 === 2 ? 1 : 0.5
   const places = nodes.map((_, i) =>
-    i === 0 ? middle : around(middle, (i - 0.5) / others.length, { width, height }),
+    i === 0 ? middle : around(middle, (i - shift) / others.length, { width, height }),
   )
   const frame = emptyFrame(nodes.length)
   nodes.forEach((node, i) => {
@@ -59,7 +61,7 @@ function headOf(from: Point, to: Point): Shape[] {
     x: x + far * Math.cos(turn),
     y: y + far * Math.sin(turn),
   })
-  const tip = away(to, back, 1.35 * RADIUS)
+  const tip = away(to, back, ROOM)
   return [-HEAD.turn, HEAD.turn].map((turn) => lineOf(tip, away(tip, back + turn, HEAD.length)))
 }
 

@@ -19,16 +19,16 @@ test('the lens shows a node among those that it spoke with, each as it believes 
   const scene = lensScene(column, 2, { width: 400, height: 200 }, 1)
   const names = scene.flatMap((shape) => (shape.shape === 'label' ? [shape.text] : []))
   expect(names).toEqual(['n4', 'n1', 'n2'])
-  // n4 stands below the middle and n1 above: each line has a head of two strokes, and both heads point down.
+  // n4 stands right of the middle and n1 left: each line has a head of two strokes, and both heads point right.
   const lines = scene.flatMap((shape) =>
-    shape.shape === 'line' ? [[Math.round(shape.y1), Math.sign(shape.y2 - shape.y1)].join(' ')] : [],
+    shape.shape === 'line' ? [[Math.round(shape.x1), Math.sign(shape.x2 - shape.x1)].join(' ')] : [],
   )
-  expect(lines).toEqual(['100 1', '141 -1', '141 -1', '100 -1', '73 -1', '73 -1'])
+  expect(lines).toEqual(['200 1', '336 -1', '336 -1', '200 -1', '168 -1', '168 -1'])
   const rings = scene.flatMap((shape) => (shape.shape === 'arc' ? [shape.ink] : []))
   expect(rings).toEqual(['live', 'stale'])
   const lost = lensScene({ ...column, lost: Uint8Array.of(1, 0, 0) }, 2, { width: 400, height: 200 }, 1)
   const ends = lost.flatMap((shape) =>
-    shape.shape === 'line' && shape.ink !== 'paper' ? [Math.round(shape.y2)] : [],
+    shape.shape === 'line' && shape.ink !== 'paper' ? [Math.round(shape.x2)] : [],
   )
-  expect(ends.slice(0, 3), 'what is lost ends half way, in a cross').toEqual([134, 141, 127])
+  expect(ends.slice(0, 3), 'what is lost ends half way, in a cross').toEqual([284, 291, 291])
 })
