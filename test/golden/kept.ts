@@ -25,6 +25,17 @@ export function expectKept(name: string, text: string): void {
   expect(folded).toBe(readFileSync(path, 'utf8'))
 }
 
+/** The same for a table whose rows are tried one by one, each by its name. */
+export function keptRows(name: string, rows: ReadonlyMap<string, () => string>): (row: string) => void {
+  const path = join(folder, `${name}.golden.txt`)
+  const lineOf = (row: string): string => `${row}: ${rows.get(row)?.()}`
+  if (writes) writeFileSync(path, fold(`${[...rows.keys()].map(lineOf).join('\n')}\n`))
+  return (row) => {
+    const lines = unfold(readFileSync(path, 'utf8')).split('\n')
+    expect(lineOf(row)).toBe(lines.find((line) => line.startsWith(`${row}: `)))
+  }
+}
+
 /** The text with its long lines broken where they have seams, so that a difference shows what moved. Nothing is lost. */
 export function fold(text: string): string {
   if (text.includes(CONTINUED)) throw new Error('a line of this text looks like one that was broken off')

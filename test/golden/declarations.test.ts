@@ -1,0 +1,56 @@
+/** Links leave defaults out, and forms, legends and checks follow from the rest: none of it changes unnoticed. */
+import { test } from 'vitest'
+import { parametersOf } from '../../src/core/cluster-parameters.ts'
+import { type Params, readParams } from '../../src/core/parameter.ts'
+import { type Declaration, kindsInUse } from '../../src/core/protocol.ts'
+import { DECLARATIONS } from '../../src/protocols/registry.ts'
+import { expectKept } from './kept.ts'
+
+const inWords = (value: unknown): string =>
+  JSON.stringify(value ?? null, (_, part) => (typeof part === 'function' ? 'computed' : part))
+    .replaceAll('"', '')
+    .replaceAll(':', ' ')
+    .replaceAll(',', ', ')
+
+/** All that follows from some settings, fact by fact. */
+function factsUnder(declaration: Declaration, given: Params): string[] {
+  const read = readParams(parametersOf(declaration), given)
+  if (!read.ok) return [inWords(read.problem)]
+  const params = read.value
+  const checked = declaration.check(params)
+  const asked = ['answers', 'streams', 'removes', 'names', 'premise', 'mistake'] as const
+  return [
+    ...declaration.parameters.map(({ name, applies, first }) => {
+      const once = first ? ` (once ${first(params)})` : ''
+      return `${name} ${params[name]}${once}${applies && !applies(params) ? ' (idle)' : ''}`
+    }),
+    `sends ${kindsInUse(declaration, params).map(({ name }) => name)}`,
+    ...asked.map((what) => `${what} ${inWords(declaration[what]?.(params))}`),
+    checked.ok ? 'allowed' : `refused ${inWords(checked.problem)}`,
+  ]
+}
+
+/** Each choice, also with rounds that nothing divides and with the shortest; each switch; each number at its least. */
+function settingsOf({ parameters, presets = [] }: Declaration): Params[] {
+  const turned = parameters.flatMap((one): Params[] => {
+    if (one.kind === 'number') return [{ [one.name]: one.minimum }]
+    if (one.kind !== 'choice') return [{ [one.name]: one.default !== true }]
+    return one.choices.flatMap((choice) => [1003, 10].map((roundMs) => ({ [one.name]: choice, roundMs })))
+  })
+  return [...presets.map(({ params }) => params), ...turned, { latencyMinTicks: 9 }]
+}
+
+test.each(DECLARATIONS)('$name declares what it has always declared', (declaration) => {
+  const { parameters, ...rest } = declaration
+  const usual = factsUnder(declaration, {})
+  const changes = (given: Params) => factsUnder(declaration, given).filter((fact) => !usual.includes(fact))
+  const lines = [
+    ...Object.entries(rest).map(([name, value]) => `${name} ${inWords(value)}`),
+    ...parameters.map((parameter) => inWords(parameter)),
+    `by default: ${usual.join('; ')}`,
+    ...settingsOf(declaration).map(
+      (given) => `under ${inWords(given)} ${changes(given).join('; ') || 'the same'}`,
+    ),
+  ]
+  expectKept(`declared-${declaration.name}`, `${lines.join('\n')}\n`)
+})

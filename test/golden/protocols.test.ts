@@ -1,0 +1,29 @@
+/** A published link shows the same run for ever. These say only that a rule has changed; test/protocols says which. */
+import { createHash } from 'node:crypto'
+import { describe } from 'vitest'
+import type { Message } from '../../src/core/protocol.ts'
+import type { Scenario } from '../../src/core/scenario.ts'
+import { createLocalFleet } from '../../src/fleet/local.ts'
+import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
+import { measured } from '../support/cases.ts'
+import { ORDEAL_TICKS, ordealsOf, VARIANTS } from '../support/ordeals.ts'
+import { digestOf } from '../support/play.ts'
+import { keptRows } from './kept.ts'
+
+function summaryOf(scenario: Scenario): string {
+  const sent: Message[] = []
+  const overhear = (message: Message): void => void sent.push(message)
+  const digest = digestOf(createLocalFleet({ scenario, registry, overhear }).run(ORDEAL_TICKS))
+  sent.sort((a, b) => a.from - b.from || a.seq - b.seq)
+  const bodies = sent.map(({ body }) => (body instanceof Float64Array ? body.join() : body))
+  const said = createHash('sha1').update(JSON.stringify(bodies)).digest('hex').slice(0, 8)
+  const bytes = sent.reduce((sum, message) => sum + message.bytes, 0)
+  return `${sent.length} messages of ${bytes} bytes say ${said}, and the digest is ${digest}`
+}
+
+for (const protocol of Object.keys(VARIANTS) as (keyof typeof VARIANTS)[])
+  describe(`${protocol} does what it has always done`, () => {
+    const rows = new Map(ordealsOf(protocol).map(({ name, scenario }) => [name, () => summaryOf(scenario())]))
+    const expectRow = keptRows(`ordeals-${protocol}`, rows)
+    for (const row of rows.keys()) measured(row, () => expectRow(row))
+  })
