@@ -75,3 +75,23 @@ describe('memberlist', () => {
     expect([about('older'), about('same'), about('newer')]).toEqual(['ignore', 'dispute', 'refute'])
   })
 })
+
+test.each([
+  ['paper', 'alive', 'ignore ignore ignore'],
+  ['paper', 'suspect', 'ignore ignore ignore'],
+  ['paper', 'dead', 'bury bury bury'],
+  ['memberlist', 'alive', 'ignore ignore ignore'],
+  ['memberlist', 'suspect', 'ignore refute refute'],
+  ['memberlist', 'dead', 'ignore bury bury'],
+] as const)(
+  'in the %s dialect a member that is leaving makes of %s about itself: %s',
+  (dialect, word, verdicts) => {
+    const found = Object.keys(AGES).map((age) => verdictOn({ dialect }, word, 'leaving', age as Age))
+    expect(found.join(' ')).toBe(verdicts)
+  },
+)
+
+test('in the paper nobody minds being called alive', () => {
+  for (const age of ['older', 'same', 'newer', 'elsewhere'] as const)
+    expect(verdictOn({ dialect: 'paper' }, 'alive', 'self', age)).toBe('ignore')
+})

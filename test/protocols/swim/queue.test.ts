@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { openDice } from '../../../src/core/dice.ts'
 import { emptyQueue, enqueue, type Queue, take } from '../../../src/protocols/swim/queue.ts'
+import { someOf } from '../../support/cases.ts'
 
 const roomy = { transmits: 3, count: Number.POSITIVE_INFINITY, bytes: 1400, overhead: 2 }
 
@@ -58,3 +60,29 @@ describe('what is to be passed on', () => {
     expect(take(queue, roomy)).toEqual(['newer'])
   })
 })
+
+test.each(someOf([...Array(12).keys()]))(
+  'a queue gives what a list would that is sorted each time (seed %i)',
+  (seed) => {
+    const { below } = openDice(seed, 0, 0, 'queue')
+    const queue = emptyQueue<number>()
+    let list: { id: number; subject: number; bytes: number; gone: number }[] = []
+    for (let id = 0; id < 250; id++) {
+      const piece = { id, subject: below(2 + 2 * seed), bytes: below(6), gone: below(5) === 0 ? 1 : 0 }
+      enqueue(queue, piece.subject, id, piece.bytes, piece.gone)
+      list = [...list.filter(({ subject }) => subject !== piece.subject), piece]
+      if (below(2) === 0) continue
+      const allowance = { transmits: 2 + (seed % 4), count: below(8), bytes: below(24), overhead: below(3) }
+      const expected: number[] = []
+      let free = allowance.bytes
+      for (const one of list.sort((a, b) => a.gone - b.gone || b.bytes - a.bytes || b.id - a.id)) {
+        if (expected.length === allowance.count || one.bytes + allowance.overhead > free) continue
+        free -= one.bytes + allowance.overhead
+        one.gone++
+        expected.push(one.id)
+      }
+      list = list.filter(({ gone }) => gone < allowance.transmits)
+      expect(take(queue, allowance).join()).toBe(expected.join())
+    }
+  },
+)

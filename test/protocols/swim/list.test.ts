@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest'
+import { createOrders } from '../../../src/protocols/compact/order.ts'
+import { entriesFor, listOf } from '../../../src/protocols/swim/list.ts'
+import { settle } from '../../../src/protocols/swim/namesakes.ts'
+import { note } from '../../../src/protocols/swim/roll.ts'
+import { BURIED, GONE, SUSPECTED, type SwimState } from '../../../src/protocols/swim/state.ts'
+import { listTo, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
+import { memberOf } from '../../support/member.ts'
+
+/** One of seven, of whom three have changed and one was forgotten, with a state that knows which and one that does not. */
+function changedMember() {
+  const { state, env, settings } = memberOf({ nodes: 7, params: { dialect: 'serf', acquainted: true } })
+  state.order.splice(0, 7, 5, 4, 3, 2, 1, 0)
+  note(state, 1, SUSPECTED, 2, env)
+  note(state, 2, BURIED, 3, env)
+  note(state, 4, GONE, 4, env)
+  state.dismissed[4] = 1
+  const order = createOrders(7, { row: 0 })
+  order.splice(0, 0, ...state.order)
+  const knowing: SwimState = { ...state, order, changed: () => [2, 6, 1, 4] }
+  return { state, knowing, env, settings, whole: listOf(state, 1, env), short: listOf(knowing, 1, env) }
+}
+
+test('only what has changed is written out, in the order of the list, and then who has left', () => {
+  const entries = changedMember().short.updates.map(({ word, member, from }) => `${from}: ${member} ${word}`)
+  expect(entries).toEqual(['4: 4 dead', '0: 2 dead', '0: 1 suspect', '4: 4 left'])
+})
+
+test('such a list says and weighs what the whole one does', () => {
+  const { state, settings, whole, short } = changedMember()
+  expect([entriesFor(short), entriesFor(short, state)]).toEqual([whole.updates, whole.updates])
+  expect([short, whole].map((list) => listTo(state, 3, PUSH_PULL, {}, list, settings).bytes)).toEqual([
+    485, 485,
+  ])
+})
+
+test('a reader needs only what has changed for the writer or for itself', () => {
+  const { state, short } = changedMember()
+  const entries = entriesFor(short, { ...state, changed: () => [3, 1, 6] })
+  expect(entries.map(({ member }) => member)).toEqual([4, 3, 2, 1, 4])
+})
+
+test('all is written out where the order is an array, or a name has changed hands', () => {
+  const { state, knowing, env, whole } = changedMember()
+  expect(listOf({ ...knowing, order: state.order }, 1, env)).toEqual(whole)
+  settle(knowing, 3, 6, env)
+  expect(listOf(knowing, 1, env).updates).toHaveLength(7)
+})

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest'
+import { placeOf } from '../../../src/protocols/swim/namesakes.ts'
+import { hear, heldOf } from '../../../src/protocols/swim/news.ts'
+import { recall } from '../../../src/protocols/swim/recall.ts'
+import type { Settings } from '../../../src/protocols/swim/settings.ts'
+import { ALIVE, BURIED, CONFIRMATIONS, CONFLICTS, freshState } from '../../../src/protocols/swim/state.ts'
+import { accusationOf, aliveOf, type Update } from '../../../src/protocols/swim/update.ts'
+import { memberOf } from '../../support/member.ts'
+
+function hearer(params: Partial<Settings>) {
+  const { state, settings, env } = memberOf({ nodes: 6, params })
+  const hears = (update: Update, tick = 0): void => hear(state, update, settings, { ...env, tick })
+  return { state, settings, env, hears }
+}
+
+test('a member refutes what is said in its own words only where they differ', () => {
+  const { state, hears } = hearer({ dialect: 'memberlist' })
+  hears(aliveOf(0, 1, 0, 0))
+  expect([state.incarnations[0], state.queue.news]).toEqual([1, []])
+  hears(aliveOf(0, 1, 0, 9))
+  expect([state.incarnations[0], state.metas[0]]).toEqual([2, 0])
+  hears(aliveOf(0, 5, 0, 9))
+  expect(state.incarnations[0]).toBe(6)
+})
+
+test('a stranger in incarnation 0 is listed by memberlist as dead, with all that it says', () => {
+  const { state, hears } = hearer({ dialect: 'memberlist' })
+  hears(aliveOf(1, 0, 7, 8, 2))
+  const lists = [state.statuses, state.incarnations, state.addresses, state.metas]
+  expect([...lists.map((list) => list[1]), placeOf(state, 1)]).toEqual([BURIED, 0, 7, 8, 2])
+})
+
+test('what a member said last of itself is kept, also by a process that remembers', () => {
+  const { state, settings, env, hears } = hearer({ dialect: 'memberlist' })
+  for (const number of [1, 2]) hears(aliveOf(1, number, 7, number, 3))
+  const next = freshState(env)
+  recall(next, state, settings, env)
+  expect([next.metas[1], next.addresses[1], placeOf(next, 1)]).toEqual([2, 7, 3])
+})
+
+test.each([
+  [0, 99, false],
+  [1, 1, false],
+  [1, 2, true],
+])('with %i ms to wait, the name of one dead for %i ms is free: %s', (deadReclaimMs, tick, isFree) => {
+  const { state, hears } = hearer({ dialect: 'memberlist', deadReclaimMs })
+  hears(aliveOf(1, 1, 0, 0))
+  hears(accusationOf('dead', 1, 1, 3))
+  hears(aliveOf(1, 1, 0, 0, 2), tick)
+  expect([state.statuses[1], placeOf(state, 1), state.notes[CONFLICTS][1]]).toEqual(
+    isFree ? [ALIVE, 2, 0] : [BURIED, 1, 1],
+  )
+})
+
+test('in the paper a death in an old incarnation is passed on in the one believed, and any other as it came', () => {
+  const { state, hears } = hearer({})
+  for (const member of [1, 2, 3]) {
+    hears(aliveOf(member, 2, 0, 0))
+    hears(accusationOf('dead', member, member, 4))
+  }
+  expect(state.queue.news.map(({ incarnation }) => incarnation)).toEqual([2, 2, 3])
+})
+
+test('in the paper a suspicion of a newer incarnation begins without confirmations', () => {
+  const { state, hears } = hearer({ acquainted: true, dynamicSuspicion: true })
+  for (const from of [2, 3]) hears(accusationOf('suspect', 1, 0, from))
+  expect(state.notes[CONFIRMATIONS][1]).toBe(1)
+  hears(accusationOf('suspect', 1, 1, 2))
+  expect(state.notes[CONFIRMATIONS][1]).toBe(0)
+})
+
+test('a member that leaves is gone when it has heard its own farewell', () => {
+  const { state, env, hears } = hearer({})
+  state.isLeaving = true
+  expect(heldOf(state, 0, env)).toBe('leaving')
+  hears(accusationOf('dead', 0, 0, 0))
+  expect(heldOf(state, 0, env)).toBe('gone')
+})

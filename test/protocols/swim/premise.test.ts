@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { bad } from '../../../src/core/problem.ts'
+import { nackMs, probePremise } from '../../../src/protocols/swim/premise.ts'
+import type { Settings } from '../../../src/protocols/swim/settings.ts'
+import { memberOf } from '../../support/member.ts'
+
+/** A message takes 10 ms at most. */
+const settingsOf = (params: Partial<Settings>) =>
+  memberOf({ nodes: 1, params: { latencyMaxTicks: 10, ...params } }).settings
+
+test('an answer needs the time of two ways', () => {
+  expect(probePremise(settingsOf({ probeTimeoutMs: 20 }))).toBeNull()
+  expect(probePremise(settingsOf({ probeTimeoutMs: 19 }))).toEqual(
+    bad('answer-too-late', { name: 'probeTimeoutMs', neededMs: 20 }).problem,
+  )
+})
+
+test.each([
+  [{ indirectChecks: 0, awareness: true }, 100],
+  [{ indirectChecks: 1 }, 140],
+  [{ indirectChecks: 1, awareness: true }, 200],
+  [{ dialect: 'memberlist' }, 220],
+] as const)('with a time-out of 100 ms and %j a period needs %i ms', (params, neededMs) => {
+  const under = (roundMs: number) => probePremise(settingsOf({ ...params, probeTimeoutMs: 100, roundMs }))
+  expect(under(neededMs)).toBeNull()
+  expect(under(neededMs - 1)).toEqual(bad('help-too-late', { name: 'roundMs', neededMs }).problem)
+})
+
+test('a nack comes rather too soon than too late', () => {
+  expect(nackMs(settingsOf({ probeTimeoutMs: 101 }))).toBe(80)
+})
