@@ -3,7 +3,7 @@ import { openDice } from '../../../src/core/dice.ts'
 import { createCombinations } from '../../../src/protocols/compact/combinations.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
 import { createRows } from '../../../src/protocols/compact/rows.ts'
-import { share } from '../../support/cases.ts'
+import { measured, share, someOf } from '../../support/cases.ts'
 
 const MEMBERS = 24
 /** All that can be done to so little is done in some hundred steps. */
@@ -118,4 +118,78 @@ test('an order that goes round does so without whoever was taken out', () => {
     expect(order.indexOf(member as number)).toBe(-1)
     expect(array.map((other) => order.indexOf(other))).toEqual([...array.keys()])
   }
+})
+
+test.each(someOf([1, 2, 3, 4]))(
+  'rows in which more and more members differ leave each other alone (seed %i)',
+  (seed) => {
+    const { below } = openDice(seed, 0, 0, 'rows')
+    const rows = createRows(MEMBERS, [0, 0])
+    const arrays = new Map([0, 1, 2, MEMBERS - 1].map((row) => [row, new Array<number>(MEMBERS).fill(0)]))
+    for (let step = 0; step < 90; step++) {
+      for (const [row, array] of arrays) {
+        const [member, value] = [below(MEMBERS), below(9)]
+        if (step % 45 === 0) rows.clear(row)
+        if (step % 45 === 0 || step === 40) {
+          rows.fill(row, 1, value)
+          array.fill(value)
+        }
+        rows.write(row, 1, member, value)
+        array[member] = value
+      }
+      const held = [...arrays].map(([row, array]) => array.map((_, member) => rows.read(row, 1, member)))
+      expect(held.join('\n')).toBe([...arrays.values()].join('\n'))
+    }
+  },
+)
+
+describe('those that differ from what a row was filled with', () => {
+  test.each([0, 1, 16, 17, 256, 257])('are named as long as they are no more than 256: %i', (count) => {
+    const rows = createRows(300, FIRST)
+    const members = Array.from({ length: count }, (_, nth) => nth)
+    rows.fill(2, 0, 5)
+    for (const value of [6, 7]) for (const member of members) rows.write(2, 2, member, value)
+    rows.write(2, 0, 299, 5)
+    expect(rows.othersIn(2)).toEqual(count > 256 ? null : members)
+  })
+
+  test.each([1, 20])('are not known of a row that was not filled since it was cleared: %i', (count) => {
+    const rows = createRows(MEMBERS, FIRST)
+    rows.fill(2, 0, 5)
+    rows.clear(2)
+    for (let member = 0; member < count; member++) rows.write(2, 0, member, 6)
+    expect(rows.othersIn(2)).toBeNull()
+  })
+})
+
+measured('what rows hold keeps its name when names run out, and all else gives its name back', () => {
+  const rows = createRows(300, [0])
+  const writeAll = (row: number, count: number, value: number): void => {
+    for (let member = 0; member < count; member++) rows.write(row, 0, member, value)
+  }
+  // Five names stay taken: the first, and those of −1 to −4. Row 1 remembers what it was filled with.
+  for (const value of [-5, -1]) rows.fill(0, 0, value)
+  rows.fill(1, 0, -2)
+  writeAll(1, 300, -3)
+  for (const value of [-6, -4]) writeAll(2, 1, value)
+  rows.fill(3, 0, -7)
+  writeAll(3, 2, -8)
+  writeAll(4, 20, -9)
+  for (const row of [3, 4]) rows.clear(row)
+  let written = 0
+  expect(() => {
+    for (; written < 70_000; written++)
+      rows.write(5 + Math.floor(written / 300), 0, written % 300, written + 1)
+  }).toThrow(RangeError)
+  expect(written).toBe(65_536 - 5)
+  expect([0, 1, 2, 3, 4].map((row) => rows.read(row, 0, 0))).toEqual([-1, -3, -4, 0, 0])
+})
+
+test('a row in which some differ is filled up to its end, and no further', () => {
+  const rows = createRows(MEMBERS, [0])
+  for (const row of [1, 0]) {
+    rows.write(row, 0, 3, 9)
+    rows.fill(row, 0, 5 + row)
+  }
+  expect([rows.read(0, 0, MEMBERS - 1), rows.read(1, 0, 0)]).toEqual([5, 6])
 })

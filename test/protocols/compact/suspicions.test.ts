@@ -1,6 +1,15 @@
 import { expect, test } from 'vitest'
+import { NEVER } from '../../../src/core/clock.ts'
+import { openDice } from '../../../src/core/dice.ts'
 import { createSuspicions } from '../../../src/protocols/compact/suspicions.ts'
-import type { Suspicion } from '../../../src/protocols/swim/suspicion.ts'
+import {
+  dueAt,
+  firstDeadline,
+  isNews,
+  type Suspicion,
+  type Suspicions,
+} from '../../../src/protocols/swim/suspicion.ts'
+import { someOf } from '../../support/cases.ts'
 
 const PATIENCE = { confirmations: 2, leastMs: 1000, mostMs: 6000 }
 
@@ -29,4 +38,46 @@ test('suspicions stay what they are when others are over and more come', () => {
   expect(suspicions.firstDeadline()).toBe(77)
   expect(suspicions.dueAt(85)).toEqual([3, 5, 6, 7, 8, 9])
   expect([suspicions.hears(3, 7), suspicions.hears(3, 8)]).toEqual([false, true])
+})
+
+const MEMBERS = [...Array(9).keys()]
+
+const answersOf = (suspicions: Suspicions, tick: number): string =>
+  JSON.stringify([
+    [suspicions.size, firstDeadline(suspicions)],
+    [...suspicions.keys()],
+    dueAt(suspicions, tick),
+    MEMBERS.map((member) => suspicions.get(member)),
+  ])
+
+test.each(someOf([...Array(12).keys()]))('suspicions in columns answer as a map does (seed %i)', (seed) => {
+  const { below } = openDice(seed, 0, 0, 'suspicions')
+  const most = 3 - (seed % 3)
+  const kinds = [most - 1, most >> 1, 0].map((confirmations) => ({ ...PATIENCE, confirmations }))
+  const packed = createSuspicions(2, { row: 1 }, new Uint8Array(MEMBERS.length))
+  const map = new Map<number, Suspicion>()
+  packed.clear(most)
+  for (let step = 0; step < 200; step++) {
+    const [member, accuser, deadlineTick] = [below(MEMBERS.length), below(4), below(12)]
+    const old = map.get(member)
+    if (old) expect(packed.hears(member, accuser)).toBe(isNews(old, accuser))
+    // They come and go in waves, so that at times nobody is suspected.
+    if (below(8) < (step % 70 < 45 ? 2 : 8)) expect(packed.delete(member)).toBe(map.delete(member))
+    else if (old === undefined || isNews(old, accuser)) {
+      const { patience = kinds[below(3)] ?? PATIENCE, startTick = step, accusers = [] } = old ?? {}
+      const next = { member, patience, startTick, deadlineTick, accusers: [...accusers, accuser] }
+      for (const one of [packed, map]) one.set(member, next)
+    }
+    if (below(3) === 0) expect(answersOf(packed, deadlineTick)).toBe(answersOf(map, deadlineTick))
+  }
+})
+
+test('whoever starts anew suspects nobody, and the others go on as they did', () => {
+  const turn = { row: 0 }
+  const suspicions = createSuspicions(2, turn, new Uint8Array(4))
+  for (turn.row of [0, 1]) suspicions.set(3, suspicionOf(3, 1))
+  suspicions.clear(1)
+  expect([suspicions.size, suspicions.firstDeadline(), suspicions.get(3)]).toEqual([0, NEVER, undefined])
+  turn.row = 0
+  expect([suspicions.firstDeadline(), suspicions.get(3)]).toEqual([87, suspicionOf(3, 1)])
 })

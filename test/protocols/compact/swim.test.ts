@@ -1,7 +1,17 @@
 import { expect, test } from 'vitest'
+import { glanceIn, type NodeState, type Protocol } from '../../../src/core/protocol.ts'
 import { createCrowdFleet } from '../../../src/fleet/crowd-fleet.ts'
 import { createLocalFleet } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/fleet/registry.ts'
+import { createCompactSwim } from '../../../src/protocols/compact/swim.ts'
+import type { SWIM_PARAMETERS } from '../../../src/protocols/swim/settings.ts'
+import { aliveOf, type Update } from '../../../src/protocols/swim/update.ts'
+import { GOSSIP, letterTo, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
+import { swim } from '../../../src/protocols/swim.ts'
+import { expectAlike } from '../../support/alike.ts'
+import { measured } from '../../support/cases.ts'
+import { memberOf } from '../../support/member.ts'
+import { ordealsOf } from '../../support/ordeals.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 // The laws compare both in storms, of which a quick run tries too few for this.
@@ -36,4 +46,37 @@ test('whoever starts twice at one tick remembers what the process before both kn
   })
   expect(expected?.[0]).toBe('1,1,1,1')
   expect(found).toEqual(expected)
+})
+
+for (const { name, scenario } of ordealsOf('swim'))
+  measured(`members in rows do what others do: ${name}`, () => expectAlike(scenario()))
+
+/** What is seen of a member of Serf that hears of others, starts again, and loses its name, while a neighbour has turns too. */
+function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_PARAMETERS>): unknown[] {
+  const {
+    env,
+    state: writer,
+    settings,
+  } = memberOf({ nodes: 5, params: { dialect: 'serf', gossipIntervalMs: 10 } })
+  let state = protocol.start(env)
+  const seen: unknown[] = []
+  const look = (sent: unknown): void => {
+    protocol.start({ ...env, self: 4, place: 4, postedAt: 4 })
+    const glance = protocol.glance?.(state, 3, env) ?? glanceIn(protocol.members(state, env), 3)
+    seen.push([sent, glance, state.wakeTick, state.sendTick, state.quitTick])
+  }
+  const hear = (kind: number, ...updates: Update[]): void => {
+    const flight = { from: 1, seq: 0, sentTick: 0, dueTick: 0 }
+    look(protocol.onMessage(state, { ...letterTo(writer, 0, kind, {}, updates, settings), ...flight }, env))
+  }
+  hear(GOSSIP, aliveOf(1, 2, 7, 8), aliveOf(2, 3, 5, 6, 3))
+  state = protocol.resume?.(state, env) ?? state
+  hear(PUSH_PULL, aliveOf(0, 1, 0, 0, 4))
+  look(protocol.onTick(state, { ...env, tick: 160 }))
+  expect(state.quitTick).toBe(161)
+  return seen
+}
+
+test('a member in rows keeps names, addresses and plans as any other does', () => {
+  expect(lifeIn(createCompactSwim(5))).toEqual(lifeIn(swim))
 })

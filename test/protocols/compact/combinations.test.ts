@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { openDice } from '../../../src/core/dice.ts'
+import { createCombinations } from '../../../src/protocols/compact/combinations.ts'
+import { measured } from '../../support/cases.ts'
+
+test('a combination has one name, by whichever changes it is reached', () => {
+  const { below } = openDice(1, 0, 0, 'combinations')
+  const numbers = [0, 1, 2]
+  const { likeBut, numberOf } = createCombinations(numbers)
+  const names = new Set<number>()
+  for (let step = 0, name = 0; step < 300; step++) {
+    const [field, value] = [below(3), below(3)]
+    numbers[field] = value
+    name = likeBut(name, field, value)
+    names.add(name)
+    expect(numbers.map((_, i) => numberOf(name, i)).join()).toBe(numbers.join())
+  }
+  expect(names.size).toBe(27)
+})
+
+test('a change of one number leaves the others, even where the first combination has that number in all', () => {
+  const { likeBut, numberOf } = createCombinations([0, 0])
+  const both = likeBut(likeBut(0, 1, 7), 0, 5)
+  expect([numberOf(likeBut(both, 1, 0), 0), numberOf(likeBut(both, 0, 0), 1)]).toEqual([5, 7])
+})
+
+measured('a name that is given anew changes no other, and the first is never given anew', () => {
+  const { likeBut, numberOf, use } = createCombinations([0])
+  for (let value = 1; value < 65_536; value++) use(likeBut(0, 0, value), value === 5 ? 0 : 1)
+  use(likeBut(0, 0, -1), 1)
+  expect([0, 4, 5, 6].map((name) => numberOf(name, 0))).toEqual([0, 4, -1, 6])
+  expect(() => likeBut(0, 0, -2)).toThrow(RangeError)
+})

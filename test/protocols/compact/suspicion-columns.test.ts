@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import {
+  accusersAt,
+  type Columns,
+  movedTogether,
+  NOBODY,
+  placeOf,
+  strikeOut,
+} from '../../../src/protocols/compact/suspicion-columns.ts'
+
+function columnsOf(...members: number[]): Columns {
+  const columns = movedTogether(undefined, 2)
+  columns.members.set(members)
+  columns.numbers.set(members.flatMap((member) => [member, member, member]))
+  columns.accusers.set(members.flatMap((member) => [member, member]))
+  return { ...columns, end: members.length, count: members.length }
+}
+
+test('who is not suspected has no place, not even in the room that is left', () => {
+  const columns = columnsOf(5, 7)
+  expect([7, 7, 5, 6, 0].map((member) => placeOf(columns, member))).toEqual([1, 1, 0, -1, -1])
+  expect(placeOf(undefined, 5)).toBe(-1)
+})
+
+test('what is in use begins with the first that is still suspected', () => {
+  const columns = columnsOf(5, 6, 7, 8)
+  const begins = [1, 0, 3, 2].map((place) => {
+    strikeOut(columns, place)
+    return columns.begin
+  })
+  expect(begins).toEqual([0, 2, 2, 4])
+})
+
+test('moved together they have no gaps, and empty room for half as many more and four', () => {
+  const columns = columnsOf(5, 6, 7, 8)
+  for (const place of [1, 3]) strikeOut(columns, place)
+  const { members, numbers, accusers, begin, end, count } = movedTogether(columns, 2)
+  expect([begin, end, count]).toEqual([0, 2, 2])
+  expect([members, accusers, numbers].map((column) => column.join(''))).toEqual([
+    '5700000',
+    '55770000000000',
+    '555777000000000000000',
+  ])
+})
+
+test('the accusers of one end where those of the next begin', () => {
+  const accusers = Uint16Array.of(1, 2, 3, NOBODY, 5, 6)
+  expect([0, 2, 4].map((first) => accusersAt(accusers, first, 2))).toEqual([[1, 2], [3], [5, 6]])
+})

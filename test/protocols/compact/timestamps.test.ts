@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest'
+import { LIVE, REMOVED, UNKNOWN } from '../../../src/core/belief.ts'
+import { assembly } from '../../../src/fleet/assembly.ts'
+import { createLists, createPlainWork, pagesFor } from '../../../src/protocols/compact/lists.ts'
+import { createNumbering, usualTimes } from '../../../src/protocols/compact/numbering.ts'
+import { createCompactTimestamps } from '../../../src/protocols/compact/timestamps.ts'
+import { REQUEST } from '../../../src/protocols/timestamps.ts'
+import { expectAlike } from '../../support/alike.ts'
+import { alone } from '../../support/alone.ts'
+import { measured } from '../../support/cases.ts'
+import { ordealsOf } from '../../support/ordeals.ts'
+
+for (const { name, scenario } of ordealsOf('timestamps'))
+  measured(`numbered timestamps do what others do: ${name}`, () => expectAlike(scenario()))
+
+function nodeOf(params: Record<string, unknown>) {
+  const memory = new assembly.Memory({ initial: pagesFor(3) })
+  const held = new Set<number>()
+  const lists = createLists(3, memory, createPlainWork(memory), () => held)
+  const numbering = createNumbering(3, () => usualTimes((place) => 10 * place), lists.shift)
+  const protocol = createCompactTimestamps(lists, numbering, held)
+  const node = alone(protocol, { nodes: 3, params: { exchange: 'pull', ...params } })
+  const meet = (member: number, stampMs: number) => node.hear(member, REQUEST, { member, stampMs })
+  const glance = (member: number) => protocol.glance?.(node.state, member, node.env)
+  return { protocol, node, held, meet, glance }
+}
+
+test('the live are counted when a round begins, and nothing is sent before the next', () => {
+  const { node, meet, glance } = nodeOf({})
+  meet(1, 0)
+  expect(glance(1)?.live).toBe(1)
+  node.at(10, 10)
+  node.tick()
+  expect([glance(1)?.live, node.state.sendTick]).toEqual([2, 20])
+})
+
+test('a timestamp may be as far ahead as is allowed, and no further', () => {
+  const { meet, glance } = nodeOf({ maxFutureMs: 1 })
+  for (const member of [1, 2]) meet(member, member)
+  expect([glance(1)?.belief, glance(2)?.belief]).toEqual([LIVE, UNKNOWN])
+})
+
+test('a process that starts after the first tick knows nothing of the last', () => {
+  const { protocol, node, meet, glance } = nodeOf({})
+  meet(1, 0)
+  protocol.start({ ...node.env, tick: 1 })
+  expect(glance(1)?.belief).toBe(UNKNOWN)
+})
+
+test('when the clock is set back the removed stay so, until they call', () => {
+  const { node, meet, glance } = nodeOf({ tFailMs: 10 })
+  for (const member of [1, 2]) meet(member, 5)
+  node.at(100)
+  node.tick()
+  node.at(10)
+  meet(1, 3)
+  expect([glance(1)?.stamp, glance(2)?.belief]).toEqual([3, REMOVED])
+})
+
+test('beside 32 bounds and a list to work in, only the last snapshot of a process is held', () => {
+  const { protocol, node, held, meet } = nodeOf({ snapshot: true })
+  for (const ms of [10, 20]) {
+    node.at(ms)
+    node.tick()
+  }
+  expect([...held].slice(33)).toEqual([meet(1, 20)[0]?.body])
+  protocol.start(node.env)
+  expect(held.size).toBe(33)
+})
+
+test('an introduction is garbled only in what it says of its sender', () => {
+  const { protocol } = nodeOf({})
+  const garbled = [1, 2].map((subject) => protocol.garble?.({ member: 1, stampMs: 8 }, subject, 0))
+  expect(garbled).toEqual([9, 8].map((stampMs) => ({ member: 1, stampMs })))
+})

@@ -1,0 +1,45 @@
+/** Holds a protocol whose lists are kept in little room against the ordinary one. */
+import { expect } from 'vitest'
+import type { Message } from '../../src/core/protocol.ts'
+import type { Scenario } from '../../src/core/scenario.ts'
+import { compactTimestamps } from '../../src/fleet/compact.ts'
+import { createLocalFleet, type LocalFleet } from '../../src/fleet/local.ts'
+import { type FleetRegistry, LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { createCompactSwim } from '../../src/protocols/compact/swim.ts'
+import { ORDEAL_TICKS } from './ordeals.ts'
+
+/** No round is a multiple of it, so that each tick of a round is looked at some time. */
+const STRIDE = 7
+
+function watched(scenario: Scenario, protocols: FleetRegistry['protocols']) {
+  const sent: string[] = []
+  const overhear = ({ sentTick, from, seq, to, kind, bytes }: Message): void =>
+    void sent.push(`at ${sentTick} ${from} sends ${seq} to ${to}: kind ${kind}, ${bytes} bytes`)
+  const registry = { ...LOCAL_REGISTRY, protocols }
+  const fleet: LocalFleet = createLocalFleet({ scenario, registry, records: false, overhear })
+  const upTo = (tick: number): string => {
+    fleet.run(tick)
+    const lists = fleet.hosts.map((host) => {
+      if (host === null) return 'down'
+      const { beliefs, stamps, notes = [] } = host.members()
+      const { belief, stamp, live } = host.glance(tick % scenario.nodes)
+      // Compact timestamps count the live only when a round begins.
+      return [beliefs, stamps, ...notes, belief, stamp, scenario.protocol === 'swim' && live].join(' ')
+    })
+    return [`tick ${tick}`, ...lists, ...sent.splice(0).sort()].join('\n')
+  }
+  return { fleet, upTo }
+}
+
+/** Expects both to send, believe and note the same. */
+export function expectAlike(scenario: Scenario, ticks = ORDEAL_TICKS): void {
+  const whole = watched(scenario, LOCAL_REGISTRY.protocols)
+  let fleet: LocalFleet | null = null
+  const compact = watched(scenario, [
+    scenario.protocol === 'swim'
+      ? createCompactSwim(scenario.nodes)
+      : compactTimestamps(scenario, () => fleet?.bodies() ?? []),
+  ])
+  fleet = compact.fleet
+  for (let tick = 1; tick < ticks; tick += STRIDE) expect(compact.upTo(tick)).toBe(whole.upTo(tick))
+}
