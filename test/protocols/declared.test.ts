@@ -78,3 +78,13 @@ test.each(DECLARATIONS)(
     expect(new Set(settings).size).toBe(presets.length)
   },
 )
+
+test.each([
+  ['timestamps', 'tFailMs', 'tCleanupMs'],
+  ['heartbeats', 'tFailMs', 'tCleanupMs'],
+  ['swim', 'probeTimeoutMs', 'roundMs'],
+])('in %s %s may be as long as %s, and no longer', (protocol, low, high) => {
+  const read = (ms: number) => () => scenarioOf({ protocol, params: { [low]: ms, [high]: 900 } })
+  expect(read(900)).not.toThrow()
+  expect(read(901)).toThrow('out-of-order')
+})

@@ -280,3 +280,17 @@ test('the longer there are some who are gone, the likelier a round also goes to 
   }
   expect(Math.abs(called - 500)).toBeLessThan(80)
 })
+
+test('Cassandra needs intervals of a round to be recorded, and answers even where lists are only pushed', () => {
+  const under = (maxIntervalMs: number) =>
+    alone(phi, { nodes: 1, params: { form: 'cassandra', exchange: 'push', maxIntervalMs } }).env.params
+  expect([249, 250].map((ms) => phi.premise?.(under(ms))?.code)).toEqual(['intervals-too-long', undefined])
+  expect(phi.answers(under(250))).toBe(true)
+})
+
+test('the farewell of a former process says nothing of the next', () => {
+  const node = alone(phi, { nodes: 2 })
+  node.hear(1, LIST, Float64Array.of(ABSENT, 9))
+  node.hear(1, FAREWELL, Float64Array.of(ABSENT, 8))
+  expect(node.state.beliefs[1]).toBe(LIVE)
+})

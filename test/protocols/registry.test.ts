@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import * as redisWire from '../../src/protocols/redis/wire.ts'
 import { DECLARATIONS, PROTOCOLS } from '../../src/protocols/registry.ts'
 import * as swimWire from '../../src/protocols/swim/wire.ts'
+import { alone } from '../support/alone.ts'
 
 const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name)
 
@@ -27,3 +28,14 @@ test('the number of a message is its place among those of its protocol', () => {
       expect((wire as Readonly<Record<string, unknown>>)[constant], name).toBe(at)
     }
 })
+
+test.each(PROTOCOLS)(
+  'a node of $name that knows nobody says that it sends when it wakes next',
+  (protocol) => {
+    const node = alone(protocol, { nodes: 2 })
+    expect(node.state.sendTick).toBe(node.state.wakeTick)
+    node.at(1, 10)
+    node.tick()
+    expect(node.state.sendTick).toBe(node.state.wakeTick)
+  },
+)

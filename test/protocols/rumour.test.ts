@@ -169,3 +169,13 @@ test('the projection shows the rumour at its origin, and what the node notes of 
   expect([...after.stamps]).toEqual([1, ABSENT, ABSENT, ABSENT, ABSENT])
   expect(after.notes?.map((values) => values[1])).toEqual([INFECTIVE, 0, 1])
 })
+
+test('it takes two to ask for a rumour', () => {
+  const sent = [1, 2].map((nodes) => alone(rumour, { nodes, params: { exchange: 'pull' } }).tick().length)
+  expect(sent).toEqual([0, 1])
+})
+
+test('at a glance the rumour is the stamp of its origin, and of nobody else', () => {
+  const { state, env } = alone(rumour, { nodes: 2 })
+  expect([0, 1].map((member) => rumour.glance?.(state, member, env).stamp)).toEqual([1, ABSENT])
+})

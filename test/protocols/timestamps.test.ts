@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../src/core/belief.ts'
 import { timestamps } from '../../src/protocols/timestamps.ts'
+import { alone } from '../support/alone.ts'
 import { letter, type Observer, type ObserverOptions, observer } from '../support/observer.ts'
 
 const [PUSH, REQUEST, REPLY] = ['push', 'request', 'reply'].map((name) =>
@@ -231,4 +232,21 @@ describe('a clock that was set back', () => {
     tick(one)
     expect(one.state.stamps[0]).toBe(100_000)
   })
+})
+
+test('a node counts those that it believes live, as they come and grow stale', () => {
+  const node = alone(timestamps, { nodes: 3, params: { tFailMs: 10 } })
+  node.hear(1, PUSH, Float64Array.of(ABSENT, 0, 5))
+  expect(node.state.live).toBe(3)
+  node.at(11)
+  node.tick()
+  expect(node.state.live).toBe(2)
+})
+
+test('a node tells of itself however old its own stamp is', () => {
+  const node = alone(timestamps, { nodes: 3, params: { tFailMs: 10, exchange: 'pull' } })
+  node.at(99)
+  expect(node.hear(1, REQUEST, Float64Array.of(ABSENT, 99, ABSENT))[0]?.body).toEqual(
+    Float64Array.of(0, 99, ABSENT),
+  )
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { heartbeats } from '../../../src/protocols/heartbeats.ts'
-import { resumeBeating } from '../../../src/protocols/parts/counters.ts'
+import { hear, resumeBeating } from '../../../src/protocols/parts/counters.ts'
 import { alone } from '../../support/alone.ts'
 
 test('for whoever goes on from what it remembers, the time between its two lives is nobody’s silence', () => {
@@ -12,4 +12,9 @@ test('for whoever goes on from what it remembers, the time between its two lives
   resumeBeating(state, node.env, 1)
   expect([...state.heardMs]).toEqual([1100, 1070, 1040])
   expect(state.deadlineMs).toBe(1500)
+})
+
+test('a count is news if it has grown, and is no further ahead than is allowed', () => {
+  const { state, env } = alone(heartbeats, { nodes: 2, params: { generation: true, maxFutureMs: 5 } })
+  expect([6, 5, 5].map((count) => hear(state, 1, count, env.params, env))).toEqual([false, true, false])
 })

@@ -1,8 +1,10 @@
 /** What the nodes of a Redis Cluster say to each other, as cluster.c of redis-server 7.0 has it. */
 import { describe, expect, test } from 'vitest'
-import { DEAD, SUSPECT } from '../../../src/core/belief.ts'
-import { type Body, FAIL, heartbeat, PING, verdict } from '../../../src/protocols/redis/wire.ts'
-import { type Master, masterOf } from '../../support/master.ts'
+import { DEAD, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
+import { type Body, FAIL, heartbeat, MEET, PING, PONG, verdict } from '../../../src/protocols/redis/wire.ts'
+import { redis } from '../../../src/protocols/redis.ts'
+import { alone } from '../../support/alone.ts'
+import { answer, lookAt, type Master, masterOf, saying } from '../../support/master.ts'
 
 const entriesOf = (one: Master) => (heartbeat(one.state, 1, PING, one.env).body as Body).entries
 
@@ -51,4 +53,19 @@ test('a verdict goes to everyone in the list, and says no more than that the mem
   )
   for (const { body } of outgoing)
     expect(body).toMatchObject({ sender: 0, epoch: 1, entries: [{ member: 2 }] })
+})
+
+test('a verdict on a stranger does not put it into the list', () => {
+  const one = alone(redis, { nodes: 3, seeds: [1] })
+  answer(one, 1)
+  one.hear(1, FAIL, saying(1, 2, true))
+  expect(one.state.beliefs[2]).toBe(UNKNOWN)
+})
+
+test('a node introduces itself to a seed that has called it, and not to one that has answered', () => {
+  const one = alone(redis, { nodes: 3, seeds: [1, 2] })
+  one.state.roundTick = 99
+  one.hear(1, MEET, saying(1, 0, false))
+  one.hear(2, PONG, saying(2, 0, false))
+  expect(lookAt(one, 1).map(({ kind }) => kind === MEET)).toEqual([true, false])
 })

@@ -2,9 +2,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Outgoing } from '../../../src/core/protocol.ts'
 import { sendNacks } from '../../../src/protocols/swim/relay.ts'
-import { ALIVE, BURIED, SUSPECTED } from '../../../src/protocols/swim/state.ts'
+import { ALIVE, BURIED, HEALTH, SUSPECTED } from '../../../src/protocols/swim/state.ts'
 import { accusationOf, aliveOf } from '../../../src/protocols/swim/update.ts'
 import { ACK, ANYWHERE, type Body, GOSSIP, NACK, PING, PING_REQ } from '../../../src/protocols/swim/wire.ts'
+import { swim } from '../../../src/protocols/swim.ts'
 import { knows, type Member, memberOf } from '../../support/member.ts'
 
 const MEMBERLIST = { dialect: 'memberlist' }
@@ -205,4 +206,28 @@ test('a helper says that there was no answer when its time is over, and not befo
   const nacksAt = (tick: number) =>
     sendNacks(one.state, one.settings, { ...one.env, tick }).map(({ to }) => to)
   expect([499, 500].map(nacksAt)).toEqual([[], [2]])
+})
+
+describe('in the paper', () => {
+  test('nobody is pinged by a stream, whatever the settings say', () => {
+    const member = memberOf({ nodes: 3, params: { acquainted: true, tcpPing: true } })
+    member.beginPeriod()
+    expect(member.advance(500).map(({ kind }) => kind)).toEqual([PING_REQ])
+  })
+
+  test('a member that was stopped for all of its probe asks nobody, and misses no nack', () => {
+    const member = memberOf({ nodes: 3, params: { acquainted: true, awareness: true } })
+    member.beginPeriod()
+    expect(swim.onTick(member.state, { ...member.env, tick: 1000 })).toEqual([])
+    expect(member.state.notes[HEALTH][0]).toBe(1)
+  })
+
+  test('a new process is not blamed for the ping that the last one left unanswered', () => {
+    const member = memberOf({ nodes: 2 })
+    knows(member, 1, 5)
+    member.beginPeriod()
+    knows(member, 1, 0)
+    member.advance(1000)
+    expect(member.state.statuses[1]).toBe(ALIVE)
+  })
 })

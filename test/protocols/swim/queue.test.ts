@@ -86,3 +86,9 @@ test.each(someOf([...Array(12).keys()]))(
     }
   },
 )
+
+test('nothing is dropped of 1024 pieces', () => {
+  expect(queueOf(...Array.from({ length: 1024 }, (_, subject) => [subject, 10] as const)).news).toHaveLength(
+    1024,
+  )
+})

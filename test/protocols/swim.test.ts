@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { hear } from '../../src/protocols/swim/news.ts'
+import { aliveOf } from '../../src/protocols/swim/update.ts'
+import { GOSSIP, PUSH_PULL } from '../../src/protocols/swim/wire.ts'
+import { memberOf } from '../support/member.ts'
+
+test.each([
+  [32, 12],
+  [33, 6],
+])('among %i, lists that are due each millisecond are exchanged %i times in twelve', (nodes, times) => {
+  const member = memberOf({ nodes, params: { acquainted: true, pushPullMs: 1 } })
+  member.beginPeriod()
+  expect(member.advance(12).filter(({ kind }) => kind === PUSH_PULL)).toHaveLength(times)
+})
+
+test('a member with news wakes for gossip, be the interval ever so short', () => {
+  const member = memberOf({ nodes: 4, params: { acquainted: true, gossipIntervalMs: 1, gossipNodes: 1 } })
+  member.state.gossipTick = 1
+  hear(member.state, aliveOf(1, 1, 0, 0), member.settings, member.env)
+  member.beginPeriod()
+  expect(member.advance(2).map(({ kind }) => kind)).toEqual([GOSSIP, GOSSIP])
+})

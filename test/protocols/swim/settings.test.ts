@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import type { Parameter } from '../../../src/core/parameter.ts'
+import { type Settings, SWIM_PARAMETERS } from '../../../src/protocols/swim/settings.ts'
+import { memberOf } from '../../support/member.ts'
+
+function applies(name: string, params: Partial<Settings>): boolean | undefined {
+  const parameter: Parameter | undefined = SWIM_PARAMETERS.find((one) => one.name === name)
+  return parameter?.applies?.(memberOf({ nodes: 1, params }).settings)
+}
+
+test('how long a suspicion lasts at most means nothing where nobody is suspected', () => {
+  const found = [true, false].map((suspicion) =>
+    applies('suspicionMaxMult', { dialect: 'memberlist', suspicion }),
+  )
+  expect(found).toEqual([true, false])
+})
+
+test('to how many gossip goes means something whenever there is gossip', () => {
+  expect([0, 1].map((gossipIntervalMs) => applies('gossipNodes', { gossipIntervalMs }))).toEqual([
+    false,
+    true,
+  ])
+})

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { createSuspicions } from '../../../src/protocols/compact/suspicions.ts'
+import { hearAccuser, type Suspicion, suspicionOf, timeoutMs } from '../../../src/protocols/swim/suspicion.ts'
+import { memberOf } from '../../support/member.ts'
+
+const PATIENCE = { confirmations: 1, leastMs: 100, mostMs: 600 }
+
+test('where one confirmation is waited for, it takes all the patience away', () => {
+  expect([0, 1].map((confirmed) => timeoutMs(PATIENCE, confirmed))).toEqual([600, 100])
+})
+
+test('only another accuser of a suspect counts, and no more than are waited for, however suspicions are kept', () => {
+  const { env } = memberOf({ nodes: 5 })
+  const packed = createSuspicions(1, { row: 0 }, new Uint8Array(5))
+  packed.clear(2)
+  for (const suspicions of [new Map<number, Suspicion>(), packed]) {
+    expect(hearAccuser(suspicions, 1, 2, env)).toBeNull()
+    suspicions.set(1, suspicionOf(1, 2, PATIENCE, env))
+    expect([2, 3, 4].map((accuser) => hearAccuser(suspicions, 1, accuser, env))).toEqual([null, 1, null])
+  }
+})
