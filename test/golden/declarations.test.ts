@@ -4,6 +4,7 @@ import { parametersOf } from '../../src/core/cluster-parameters.ts'
 import { type Params, readParams } from '../../src/core/parameter.ts'
 import { type Declaration, kindsInUse } from '../../src/core/protocol.ts'
 import { DECLARATIONS } from '../../src/protocols/registry.ts'
+import { someOf } from '../support/cases.ts'
 import { expectKept } from './kept.ts'
 
 const inWords = (value: unknown): string =>
@@ -40,7 +41,7 @@ function settingsOf({ parameters, presets = [] }: Declaration): Params[] {
   return [...presets.map(({ params }) => params), ...turned, { latencyMinTicks: 9 }]
 }
 
-test.each(DECLARATIONS)('$name declares what it has always declared', (declaration) => {
+test.each(someOf(DECLARATIONS))('$name declares what it has always declared', (declaration) => {
   const { parameters, ...rest } = declaration
   const usual = factsUnder(declaration, {})
   const changes = (given: Params) => factsUnder(declaration, given).filter((fact) => !usual.includes(fact))

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { openDice } from '../../../src/core/dice.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
 import type { Order } from '../../../src/protocols/swim/by-member.ts'
-import { someOf } from '../../support/cases.ts'
+import { measured, someOf } from '../../support/cases.ts'
 
 const upTo = (count: number): number[] => [...Array(count).keys()]
 const round = (nodes: number, first: number, stride: number): number[] =>
@@ -31,7 +31,7 @@ test.each(someOf([13, 1, 2, 3, 8, 21, 34]))(
   },
 )
 
-test.each(someOf(upTo(8)))('the orders of neighbours are arrays of their own (seed %i)', (seed) => {
+measured.each(upTo(8))('the orders of neighbours are arrays of their own (seed %i)', (seed) => {
   const nodes = 7
   const { below } = openDice(seed, 0, 0, 'orders')
   const turn = { row: 0 }

@@ -120,7 +120,7 @@ test('an order that goes round does so without whoever was taken out', () => {
   }
 })
 
-test.each(someOf([1, 2, 3, 4]))(
+measured.each([1, 2, 3, 4])(
   'rows in which more and more members differ leave each other alone (seed %i)',
   (seed) => {
     const { below } = openDice(seed, 0, 0, 'rows')
@@ -144,14 +144,17 @@ test.each(someOf([1, 2, 3, 4]))(
 )
 
 describe('those that differ from what a row was filled with', () => {
-  test.each([0, 1, 16, 17, 256, 257])('are named as long as they are no more than 256: %i', (count) => {
-    const rows = createRows(300, FIRST)
-    const members = Array.from({ length: count }, (_, nth) => nth)
-    rows.fill(2, 0, 5)
-    for (const value of [6, 7]) for (const member of members) rows.write(2, 2, member, value)
-    rows.write(2, 0, 299, 5)
-    expect(rows.othersIn(2)).toEqual(count > 256 ? null : members)
-  })
+  test.each(someOf([17, 0, 1, 16, 256, 257]))(
+    'are named as long as they are no more than 256: %i',
+    (count) => {
+      const rows = createRows(300, FIRST)
+      const members = Array.from({ length: count }, (_, nth) => nth)
+      rows.fill(2, 0, 5)
+      for (const value of [6, 7]) for (const member of members) rows.write(2, 2, member, value)
+      rows.write(2, 0, 299, 5)
+      expect(rows.othersIn(2)).toEqual(count > 256 ? null : members)
+    },
+  )
 
   test.each([1, 20])('are not known of a row that was not filled since it was cleared: %i', (count) => {
     const rows = createRows(MEMBERS, FIRST)

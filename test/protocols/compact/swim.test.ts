@@ -77,6 +77,6 @@ function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_P
   return seen
 }
 
-test('a member in rows keeps names, addresses and plans as any other does', () => {
+measured('a member in rows keeps names, addresses and plans as any other does', () => {
   expect(lifeIn(createCompactSwim(5))).toEqual(lifeIn(swim))
 })
