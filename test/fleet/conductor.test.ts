@@ -4,6 +4,7 @@ import { headWord, TICK, WAKE } from '../../src/core/event.ts'
 import { type Account, createConductor } from '../../src/fleet/conductor.ts'
 import { packPosting } from '../../src/fleet/posting.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { measured } from '../support/cases.ts'
 import { hear, scenarioOf } from '../support/play.ts'
 
 const { faults } = LOCAL_REGISTRY
@@ -228,4 +229,97 @@ test('a checkpoint is taken between two rounds, and never within one', () => {
   if (window) conductor.settle(window, [account(0, 10), account(1, 10), account(2, 10)])
   expect(conductor.now).toBe(3)
   expect(() => conductor.snapshot()).toThrow('between two rounds')
+})
+
+describe('a window in which n0 is slow', () => {
+  /** The windows up to tick 30 and whom they open; n1 posts in the first one, and nobody does anything later. */
+  const windowsOf = (
+    actions: readonly object[],
+    wakeTick: number,
+    posted: readonly number[],
+    answers: boolean,
+  ) => {
+    const conductor = conduct(
+      { ...three, actions: [{ at: 0, kind: 'slow', node: 0, every: 10 }, ...actions] },
+      answers,
+    )
+    const said: string[] = []
+    for (let window = conductor.plan(30); window && said.length < 9; window = conductor.plan(30)) {
+      const { from, until, opens } = window
+      said.push([`${from}–${until}`, ...opens.map(({ node }) => `n${node}`)].join(' '))
+      const first = [account(0, wakeTick), account(1, NEVER, posted), account(2, NEVER)]
+      conductor.settle(window, from === 0 ? first : opens.map(({ node }) => account(node, NEVER)))
+    }
+    return said.slice(1).join(', ')
+  }
+  const kill = (at: number) => ({ at, kind: 'kill', node: 2 })
+
+  measured.each([
+    [
+      'does not open it for what it does as the window ends',
+      [kill(10)],
+      4,
+      [0, 5],
+      false,
+      '3–10, 10–13 n0, 13–30',
+    ],
+    [
+      'opens it for what waits when it can read',
+      [kill(6), kill(10)],
+      NEVER,
+      [0, 5, 1, 7],
+      false,
+      '3–6, 6–10 n1, 10–30 n0',
+    ],
+    ['ends before its answer to what waits can arrive', [], NEVER, [0, 5], true, '3–8, 8–13 n0, 13–30'],
+    [
+      'ends before what it says after a pause can arrive',
+      [{ at: 3, kind: 'freeze', node: 0, forTicks: 2 }],
+      NEVER,
+      [],
+      false,
+      '3–5, 5–8 n0, 8–30',
+    ],
+    [
+      'opens it at once when a message to it is dropped',
+      [{ at: 3, kind: 'drop', from: 1, seq: 0 }],
+      NEVER,
+      [0, 5],
+      false,
+      '3–30 n0',
+    ],
+    [
+      'opens it as it starts, though it uses no tick so soon',
+      [{ at: 3, kind: 'restart', node: 0 }, kill(4)],
+      NEVER,
+      [],
+      false,
+      '3–4 n0, 4–30',
+    ],
+  ])('%s', (_, actions, wakeTick, posted, answers, windows) => {
+    expect(windowsOf(actions, wakeTick, posted, answers)).toBe(windows)
+  })
+})
+
+measured('who is lost has crashed once, unless it was down, and its next process lives', () => {
+  const conductor = conduct({
+    ...three,
+    actions: [
+      { at: 0, kind: 'kill', node: 2 },
+      { at: 5, kind: 'restart', node: 1 },
+    ],
+  })
+  conductor.lose([1])
+  conductor.lose([2])
+  for (let window = conductor.plan(10); window; window = conductor.plan(10))
+    conductor.settle(
+      window,
+      window.opens.map(({ node }) => account(node, NEVER)),
+    )
+  const downs: number[] = []
+  hear(conductor.takeChunks(), { down: (_, node) => downs.push(node) })
+  expect([downs, [0, 1, 2].map(conductor.isUp)]).toEqual([
+    [2, 1],
+    [true, true, false],
+  ])
 })

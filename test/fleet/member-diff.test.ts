@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../src/core/belief.ts'
 import { detailOf, EVENT_WORDS, fromWords, JUDGE, kindOf, LEARN, NOTE, nodeOf } from '../../src/core/event.ts'
 import { createMemberDiff } from '../../src/fleet/member-diff.ts'
+import { measured } from '../support/cases.ts'
+import { wordsBy } from '../support/written.ts'
 
 function watched(nodes: number) {
   const diff = createMemberDiff(nodes)
@@ -78,3 +80,19 @@ describe('the diff', () => {
     expect(compare([5], [LIVE])).toEqual(['learn 0 5', `judge 0 ${REMOVED} ${LIVE}`])
   })
 })
+
+measured.each([0, 2])(
+  'a list of %i notes in which all has changed fills just the words that it asks for',
+  (count) => {
+    const notes = Array.from({ length: count }, () => Int32Array.of(7))
+    const members = { stamps: Float64Array.of(5), beliefs: Uint8Array.of(LIVE), ...(count > 0 && { notes }) }
+    const diff = createMemberDiff(1)
+    const words = new Uint32Array(diff.mostWords(members))
+    diff.compare(members, words, 0)
+    expect(words).toEqual(
+      wordsBy((pen) =>
+        notes.reduce((next, _, note) => next.note(0, note, 7), pen.learn(0, 5).judge(0, UNKNOWN, LIVE)),
+      ),
+    )
+  },
+)

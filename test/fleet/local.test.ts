@@ -1,0 +1,134 @@
+import { describe, expect, vi } from 'vitest'
+import { packComplaint, unpackComplaint } from '../../src/core/complaint.ts'
+import { answersIn } from '../../src/fleet/behaviour.ts'
+import { createLocalFleet } from '../../src/fleet/local.ts'
+import { measured } from '../support/cases.ts'
+import { act, at, type Scene, stage } from '../support/diary.ts'
+
+const complaint = { code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} } as const
+const OWN = packComplaint({ ...complaint, line: 7 })
+
+/** Some members live by a text, and n0 throws at a tick, when it has started or woken. */
+function failing(scene: Scene, tick: number, message: string, members = '') {
+  const { scenario, registry, protocol } = stage(scene)
+  const list = protocol.members
+  protocol.members = (state, env) => {
+    if (env.place === 0 && env.tick === tick) throw new Error(message)
+    return list(state, env)
+  }
+  const tell = vi.fn(() => protocol as never)
+  const options = { scenario: { ...scenario, code: { text: '', members } }, registry: { ...registry, tell } }
+  return { ...options, tell, plain: scenario, fleet: createLocalFleet(options) }
+}
+
+describe('where nodes live by a text', () => {
+  measured('a mistake ends a node at the start of its window, with what it knew before', () => {
+    const { fleet, tell } = failing({ wakes: [1, 25] }, 25, OWN)
+    fleet.run(40)
+    expect(fleet.crashes).toEqual([{ nodes: [0], tick: 20, message: `Error: ${OWN}`, recurs: true }])
+    expect([fleet.hosts[0], fleet.memories]).toMatchObject([null, [{ woke: 1 }, null, null]])
+    expect(tell, 'the text is read once for all').toHaveBeenCalledTimes(1)
+  })
+
+  measured('who fails as it starts leaves what was left before, and may start again', () => {
+    const { fleet } = failing(
+      { wakes: [1], actions: [at(5, 'restart'), at(12, 'restart', { memory: true })] },
+      5,
+      OWN,
+    )
+    fleet.run(20)
+    expect([fleet.crashes, fleet.hosts[0]?.memory()]).toMatchObject([[{ tick: 5 }], { woke: 2 }])
+  })
+
+  measured('who fails at its first start leaves nothing', () => {
+    const { fleet } = failing({}, 0, OWN)
+    fleet.run(10)
+    expect(fleet.memories).toEqual([null, null, null])
+  })
+
+  measured.each([
+    ['what makes no sense to it', 'oops', 0],
+    ['a complaint', OWN, 7],
+  ])('a node without a text is ended by %s', (_, message, line) => {
+    const { fleet } = failing({ wakes: [15] }, 15, message, '1')
+    fleet.run(20)
+    expect(fleet.crashes.map((crash) => [crash.tick, unpackComplaint(crash.message)])).toEqual([
+      [10, { ...complaint, line }],
+    ])
+  })
+
+  measured('what no text is to blame for is thrown', () => {
+    expect(() => failing({}, 0, 'oops').fleet.run(1)).toThrow('oops')
+    const { plain, registry } = failing({}, 0, OWN)
+    expect(() => createLocalFleet({ scenario: plain, registry }).run(1)).toThrow(OWN)
+  })
+
+  measured('any message may be answered, and the language has to be known', () => {
+    const { scenario, plain } = failing({}, 0, OWN)
+    const { registry } = stage({})
+    expect([scenario, plain].map((one) => answersIn(one, registry))).toEqual([true, false])
+    expect(() => createLocalFleet({ scenario, registry: { ...registry, tell: undefined } }).run(1)).toThrow(
+      'knows the language',
+    )
+  })
+})
+
+measured.each([0, 10])('a fleet follows another scenario from tick %i', (tick) => {
+  const scene = { wakes: [14] }
+  const next = stage({
+    ...scene,
+    actions: [at(0, 'freeze', { forTicks: 11 }), at(12, 'offset', { forTicks: 6 }), at(15, 'restart')],
+  })
+  const fleet = createLocalFleet(stage({ ...scene, actions: [at(0, 'freeze')] }))
+  fleet.run(tick)
+  fleet.follow(next.scenario)
+  expect(fleet.run(20)).toEqual(
+    createLocalFleet(next)
+      .run(20)
+      .slice(tick / 10),
+  )
+})
+
+measured('who has left has no host, and a checkpoint keeps what it left behind', () => {
+  const { fleet, scenario, registry } = act({ wakes: [1], actions: [at(5, 'leave')] })
+  const { hosts, memories } = createLocalFleet({ scenario, registry, from: fleet.checkpoint() })
+  expect([hosts.map(Boolean), memories]).toMatchObject([
+    [false, true, true],
+    [{ woke: 1 }, null, null],
+  ])
+})
+
+measured('a fleet knows what a message carries from when it is posted until it is read', () => {
+  const held: number[] = []
+  const count = (): number => held.push([...fleet.bodies()].length)
+  const fleet = createLocalFleet({
+    ...stage({ says: [2], sends: [2], actions: [at(3, 'kill', { node: 2 })] }),
+    overhear: count,
+  })
+  for (const tick of [3, 4, 5]) {
+    fleet.run(tick)
+    count()
+  }
+  expect(held).toEqual([1, 2, 2, 1, 0])
+})
+
+measured.each([0, 100])('a copy that a link makes is garbled like its message, at %i percent', (percent) => {
+  const garble = percent > 0 ? [{ at: 0, kind: 'garble', percent }] : []
+  const params = { latencyMinTicks: 1, latencyMaxTicks: 1 }
+  const { fates, deeds } = act({
+    sends: [2],
+    params,
+    actions: [{ at: 0, kind: 'duplicates', percent: 100 }, ...garble],
+  })
+  expect(deeds().match(/reads/g)).toHaveLength(2)
+  expect(fates.match(/garbled/g) ?? []).toHaveLength(2 * garble.length)
+})
+
+measured.each([
+  [true, 3],
+  [false, 1],
+])('a process that starts again with memory %s has woken %i times', (memory, woke) => {
+  expect(
+    act({ wakes: [1, 9], actions: [at(5, 'restart', { memory })] }).fleet.hosts[0]?.memory(),
+  ).toMatchObject({ woke })
+})

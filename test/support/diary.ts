@@ -1,0 +1,105 @@
+/** Nodes that do what a test says at the ticks that it names, and write down each call that they get. */
+import { NEVER } from '../../src/core/clock.ts'
+import { REASONS } from '../../src/core/event.ts'
+import type { Declaration, Env, NodeState, Outgoing, Protocol } from '../../src/core/protocol.ts'
+import { createLocalFleet } from '../../src/fleet/local.ts'
+import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { timestampsDeclaration } from '../../src/protocols/timestamps.ts'
+import { hear, scenarioOf } from './play.ts'
+
+export interface Diarist extends NodeState {
+  /** How often it woke, as far as it remembers. */
+  woke: number
+}
+
+/** What happens among three nodes whose messages take two ticks. */
+export interface Scene {
+  /** When n0 has timers. */
+  readonly wakes?: readonly number[]
+  /** When n1 sends to n0, and when n0 sends to n2. */
+  readonly sends?: readonly number[]
+  readonly says?: readonly number[]
+  readonly transport?: Outgoing['transport']
+  /** So many ticks after it first woke n0 ends by itself. */
+  readonly quits?: number
+  /** Whether the scenario says that they do all this by a text. */
+  readonly hasText?: boolean
+  readonly actions?: readonly object[]
+  readonly params?: object
+  readonly protocol?: Partial<Protocol<Diarist>>
+}
+
+/** An action that strikes n0. */
+export const at = (tick: number, kind: string, more: object = {}) => ({ at: tick, kind, node: 0, ...more })
+
+/** What a fleet needs to run a scene, and the calls that n0 gets in it. */
+export function stage(scene: Scene) {
+  const { wakes = [], sends = [], says = [], transport, quits, actions = [], params } = scene
+  const calls: (Env & { readonly does: string })[] = []
+  const timers = [[...wakes, ...says], sends]
+  const note = (does: string, env: Env): readonly Outgoing[] => {
+    if (env.place === 0) calls.push({ ...env, does })
+    return []
+  }
+  const planFrom = (first: number, { place }: Env): NodeState => {
+    const wakeTick = Math.min(NEVER, ...(timers[place] ?? []).filter((tick) => tick >= first))
+    return { wakeTick, sendTick: wakeTick }
+  }
+  const protocol: Protocol<Diarist> = {
+    ...(timestampsDeclaration as Declaration),
+    answers: () => false,
+    start(env) {
+      note('starts', env)
+      return { ...planFrom(env.tick, env), woke: 0 }
+    },
+    onTick(state, env) {
+      const { place, tick } = env
+      note('wakes', env)
+      Object.assign(state, planFrom(tick + 1, env), { woke: state.woke + 1 })
+      if (place === 0 && quits) state.quitTick ??= tick + quits
+      const message = { to: place === 0 ? 2 : 0, kind: 0, body: [0, 0, 0], bytes: 8, transport }
+      return [says, sends][place]?.includes(tick) ? [message] : []
+    },
+    onMessage: (_, { seq }, env) => note(`reads #${seq}`, env),
+    elapse: (_, env) => note('rests', env),
+    onLeave: (_, env) => note('leaves', env),
+    onJoin: (_, through, env) => note(`joins n${through}`, env),
+    onRemove: (_, member, env) => note(`removes n${member}`, env),
+    members: (_, { self, tick }) => ({ stamps: Float64Array.of(self, tick, 0), beliefs: new Uint8Array(3) }),
+    ...scene.protocol,
+  }
+  const later = () => calls.filter(({ tick, does }) => tick > 0 || does !== 'starts')
+  const said = (some: typeof calls): string => some.map(({ tick, does }) => `${tick} ${does}`).join(', ')
+  return {
+    scenario: scenarioOf({
+      nodes: 3,
+      ...(scene.hasText && { code: { text: 'function start() {}' } }),
+      actions,
+      params: { latencyMinTicks: 2, latencyMaxTicks: 2, ...params },
+    }),
+    registry: { ...LOCAL_REGISTRY, protocols: [protocol], tell: () => protocol as never },
+    protocol,
+    calls,
+    /** All calls but the start at tick 0, and those in which it did something. */
+    diary: () => said(later()),
+    deeds: () => said(later().filter(({ does }) => does !== 'rests')),
+  }
+}
+
+/** Runs thirty ticks of a scene; `fates` is what the trace says befell processes and messages after the start. */
+export function act(scene: Scene) {
+  const staged = stage(scene)
+  const fleet = createLocalFleet(staged)
+  const fates: string[] = []
+  hear(fleet.run(30), {
+    up: (tick, node) => tick > 0 && fates.push(`${tick} n${node} up`),
+    down: (tick, node, reason) => fates.push(`${tick} n${node} ${REASONS[reason]}`),
+    froze: (tick, node) => fates.push(`${tick} n${node} stops`),
+    goesOn: (tick, node) => fates.push(`${tick} n${node} goes on`),
+    drop: (tick, _, seq) => fates.push(`${tick} #${seq} lost`),
+    moved: (tick, _, seq) => fates.push(`${tick} #${seq} moved`),
+    garbled: (tick, _, seq) => fates.push(`${tick} #${seq} garbled`),
+    copied: (tick) => fates.push(`${tick} copied`),
+  })
+  return { ...staged, fleet, fates: fates.join(', ') }
+}
