@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createGate } from '../../src/fleet/gate.ts'
+import { measured } from '../support/cases.ts'
 
 type Letters = ReturnType<typeof createGate<string>>
 
@@ -57,4 +58,12 @@ describe('the gate', () => {
     gate.arrive(51, 'new')
     expect([held(), left()]).toEqual(['new', undefined])
   })
+})
+
+measured('a gate that begins anew does not open for who waited before', () => {
+  const gate = createGate<string>()
+  const held = heldBy(gate, 1, 5)
+  gate.reset(3)
+  gate.arrive(3, 'a')
+  expect(held()).toBeUndefined()
 })

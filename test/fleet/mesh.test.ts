@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { NEVER } from '../../src/core/clock.ts'
+import type { HostSnapshot } from '../../src/fleet/host.ts'
 import { launcherOf } from '../../src/fleet/launch.ts'
 import type { Loss } from '../../src/fleet/losses.ts'
 import { createMesh } from '../../src/fleet/mesh.ts'
@@ -7,6 +8,8 @@ import { packReports } from '../../src/fleet/parcel.ts'
 import { createRoom } from '../../src/fleet/room.ts'
 import type { TickWindow } from '../../src/fleet/tick-window.ts'
 import type { FromShard, ToShard } from '../../src/fleet/wire.ts'
+import { unpackWork } from '../../src/fleet/work-order.ts'
+import { measured } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
 /** What a shard can be told; a plain order of work is a row of numbers. */
@@ -198,5 +201,77 @@ describe('a mesh', () => {
     expect(asked('hangup')).toBe(0)
     await kill(4)
     expect(asked('hangup')).toBe(1)
+  })
+})
+
+describe('a mesh of two workers', () => {
+  const memory = { wakeTick: 1, sendTick: 2 }
+  const host = {} as HostSnapshot
+  /** After a window in which the second posted a block to the first. */
+  const begun = async () => {
+    const opened = open(2)
+    const settled = opened.mesh.settle(windowOf(0, all, all), false)
+    says(0)
+    dummies[1]?.says(packReports([], [{ shard: 0, isFirst: false }], createRoom<Uint32Array>(Uint32Array)))
+    await settled
+    return opened
+  }
+  const lastTo = (worker: number) => dummies[worker]?.told.at(-1)
+
+  measured('hands a process what the last one left only if it is to remember', () => {
+    const { mesh } = open(2)
+    for (const node of [0, 1]) mesh.remember(node, memory)
+    const starts = [0, 1, 2].map((node) => ({ node, tick: 0, firstSeq: 0, memory: node > 0 }))
+    void mesh.settle({ ...windowOf(0, []), starts }, false)
+    expect(lastTo(0)).toMatchObject({ opens: [], starts: [{ memory: null }, { memory }, { memory: null }] })
+  })
+
+  measured(
+    'tells those that run of another scenario, and begins a new worker with it and with no block',
+    async () => {
+      const { mesh } = await begun()
+      const scenario = scenarioOf({ nodes: NODES, seed: 99 })
+      mesh.follow(scenario)
+      expect([0, 1].map(lastTo)).toEqual(Array(2).fill({ type: 'follow', scenario }))
+      dummies[0]?.throws('lost')
+      void mesh.settle(windowOf(3, [0], [0]), false)
+      expect(dummies[2]?.told).toMatchObject([{ type: 'begin', scenario }, { expect: 0 }])
+    },
+  )
+
+  measured('ends who has left when its window is over', async () => {
+    const { mesh } = await begun()
+    void mesh.settle({ ...windowOf(3, []), opens: [{ node: 0 }, { node: 1, leaves: true }] }, false)
+    says(0)
+    await vi.advanceTimersByTimeAsync(0)
+    expect(lastTo(0)).toMatchObject({ type: 'end', nodes: [1] })
+  })
+
+  measured(
+    'is copied and put back in windows of their own, and keeps only what the checkpoint has',
+    async () => {
+      const { mesh, losses } = await begun()
+      const { window } = lastTo(0) as { window: number }
+      void mesh.snapshots()
+      expect(lastTo(0)).toEqual({ type: 'snapshot', window: window + 1, expect: 1 })
+      for (const shard of [0, 1]) says(shard)
+      void mesh.restore({ hosts: [null, host], memories: [memory] })
+      expect(dummies[0]?.told.slice(-2)).toEqual([
+        { type: 'hangup', peer: 1 },
+        { type: 'restore', window: window + 2, hosts: new Map([[1, host]]) },
+      ])
+      says(0)
+      void mesh.settle(windowOf(0, [1]), false)
+      expect(unpackWork(lastTo(0) as never)).toMatchObject({ window: window + 3, expect: 0 })
+      dummies[0]?.throws('lost')
+      expect([mesh.memories, losses]).toEqual([[memory], [[{ nodes: [1], message: 'lost' }]]])
+    },
+  )
+
+  measured('keeps the exception of a shard from rising to the page, where it would end the run', async () => {
+    await begun()
+    const preventDefault = vi.fn()
+    dummies[0]?.onerror?.({ message: 'lost', preventDefault })
+    expect(preventDefault).toHaveBeenCalled()
   })
 })

@@ -11,7 +11,7 @@ import { packReports, unpackReports } from '../../src/fleet/parcel.ts'
 import { createRoom } from '../../src/fleet/room.ts'
 import { packWork, unpackWork } from '../../src/fleet/work-order.ts'
 import { createWorld } from '../../src/fleet/world.ts'
-import { CASES } from '../support/cases.ts'
+import { CASES, measured } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
 test('reports read back from their parcel as they were packed, over whatever was packed before', () => {
@@ -102,4 +102,41 @@ test('a node begins its rounds on a phase of its own, and not before the tick th
   expect(new Set(phases).size).toBeGreaterThan(3)
   expect(Math.min(...phases)).toBeGreaterThanOrEqual(0)
   expect(Math.max(...phases)).toBeLessThan(10)
+})
+
+measured('lists travel as one bare row, out of which a list is copied unless it is alone there', () => {
+  const message = {
+    from: 0,
+    to: 1,
+    seq: 2,
+    kind: 0,
+    body: Float64Array.of(7, 8),
+    bytes: 1,
+    sentTick: 3,
+    dueTick: 4,
+  }
+  const heldBy = (count: number) => {
+    const block = packBlock(1, Array(count).fill(message), createRoom<Float64Array>(Float64Array))
+    expect(block).toHaveLength(1 + 11 * count)
+    return unpackBlock(block).map(({ body }) => (body as Float64Array).buffer.byteLength / 8)
+  }
+  expect([1, 2].map(heldBy)).toEqual([[12], [2, 2]])
+})
+
+measured('parcels of about the same length are written into the same row', () => {
+  const room = createRoom<Uint32Array>(Uint32Array)
+  const [one, other, long] = [0, 247, 248].map((length) =>
+    packReports(
+      [{ node: 0, posted: [], wakeTick: 0, sendTick: 0, quitTick: 0, words: new Uint32Array(length) }],
+      [],
+      room,
+    ),
+  )
+  expect([one === other, one?.length, long?.length]).toEqual([true, 256, 512])
+})
+
+measured('chance garbles the stamp that it falls on, up to bit 41, and only in a list', () => {
+  const highest = { next: () => 0, below: (sides: number) => sides - 1 }
+  expect(garbleAny({}, [0, 0, 0], 3, highest)).toEqual([0, 0, 2 ** 41])
+  expect(garbleAny({}, null, 3, highest)).toBeNull()
 })

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { createErrands } from '../../src/fleet/errands.ts'
 import { createWatchdog, keepBeating } from '../../src/fleet/watchdog.ts'
+import { measured } from '../support/cases.ts'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -120,4 +121,14 @@ test('who keeps beating says so at once, and every five seconds', () => {
   expect(say).toHaveBeenCalledTimes(1)
   vi.advanceTimersByTime(10_001)
   expect(say).toHaveBeenCalledTimes(4)
+})
+
+measured('the watchdog spares who answers in the last second, as after the sleep of a machine', () => {
+  const bite = vi.fn()
+  const dog = createWatchdog(10_000, bite)
+  for (const ms of [20_500, 10_000]) {
+    dog.feed()
+    vi.advanceTimersByTime(ms)
+  }
+  expect(bite).not.toHaveBeenCalled()
 })

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { FromConductor, ToConductor } from '../../src/fleet/wire.ts'
 import { createWorkerFleet } from '../../src/fleet/workers.ts'
+import { measured } from '../support/cases.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { play, scenarioOf } from '../support/play.ts'
 import { stubPage } from '../support/threads.ts'
@@ -99,5 +100,54 @@ describe('a conductor', () => {
     const { failures, conductor } = open()
     leave()
     expect({ failures, isEnded: conductor.isEnded }).toEqual({ failures: [], isEnded: true })
+  })
+})
+
+describe('a fleet in workers', () => {
+  const open = () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const listener = { crashed: vi.fn(), failed: vi.fn() }
+    const fleet = createWorkerFleet(scenario, listener)
+    const conductor = dummies[0] as Dummy
+    return { ...listener, fleet, conductor, say: (data: FromConductor) => conductor.onmessage?.({ data }) }
+  }
+  afterEach(() => {
+    vi.useRealTimers()
+  })
+
+  measured('gives each call its own answer, and passes a crash on', async () => {
+    const { fleet, conductor, say, crashed } = open()
+    const answers = Promise.all([fleet.advance(1), fleet.fork(scenario, 50)])
+    expect(conductor.told.slice(1)).toMatchObject([
+      { call: 0, calmly: false },
+      { call: 1, tick: 50 },
+    ])
+    const crash = { nodes: [1], tick: 3, message: 'why' }
+    say({ type: 'answer', call: 1, answer: 5 })
+    say({ type: 'crashed', crash })
+    say({ type: 'answer', call: 0, answer: [] })
+    expect([await answers, crashed.mock.calls]).toEqual([[[], 5], [[crash]]])
+  })
+
+  measured(
+    'is lost after 61 silent seconds, and answers with nothing from then on without asking',
+    async () => {
+      const { fleet, conductor, failed } = open()
+      vi.advanceTimersByTime(60_999)
+      expect(failed).not.toHaveBeenCalled()
+      vi.advanceTimersByTime(1)
+      const answers = Promise.all([fleet.recall(0, 1), fleet.fork(scenario, 50)])
+      expect(conductor.told).toHaveLength(1)
+      expect(await answers).toEqual([[], 0])
+    },
+  )
+
+  measured('that is given back leaves no timer and no listener', () => {
+    const { fleet, conductor } = open()
+    const ended = vi.spyOn(conductor, 'terminate')
+    fleet.dispose()
+    expect(vi.getTimerCount()).toBe(0)
+    leave()
+    expect(ended).toHaveBeenCalledTimes(1)
   })
 })
