@@ -1,11 +1,12 @@
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
-import { digestHex } from '../../src/core/digest.ts'
+import { describe, expect, test, vi } from 'vitest'
+import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/core/digest.ts'
 import { cloneFrame, emptyFrame, type Frame, foldFrame } from '../../src/trace/frame.ts'
 import type { Trace } from '../../src/trace/trace.ts'
-import { CASES } from '../support/cases.ts'
+import { CASES, measured } from '../support/cases.ts'
 import { law } from '../support/law.ts'
 import { digestOf, endTick, play, scenarioOf, traceOf } from '../support/play.ts'
+import { traceBy, wordsBy } from '../support/written.ts'
 
 const killed = scenarioOf({
   nodes: 6,
@@ -123,4 +124,91 @@ test('a trace weighs what its rounds and keyframes weigh, and is not cut where i
   expect([trace.rounds, cuts]).toEqual([40, []])
   trace.cut(39)
   expect([trace.rounds, cuts]).toEqual([39, [39]])
+})
+
+measured.each([3, 16, 17])(
+  'a trace that is cut at round %i keeps no frame and no weight of the future that was left',
+  (round) => {
+    const goOn = (trace: Trace, node: number): Trace => {
+      while (trace.rounds < 36) {
+        const words = wordsBy((pen) => trace.rounds === round && pen.tick(10 * round).down(node))
+        trace.append({ round: trace.rounds, words, digest: EMPTY_DIGEST })
+      }
+      return trace
+    }
+    const trace = goOn(traceBy(), 0)
+    const upAt = (tick: number) => {
+      const frame = trace.firstFrame()
+      for (const to of [360, tick]) trace.seek(frame, to)
+      return [...frame.up]
+    }
+    expect(upAt(195)).toEqual([0, 1, 1])
+    trace.cut(round)
+    expect(goOn(trace, 1).bytes).toBe(goOn(traceBy(), 1).bytes)
+    expect([195, 335].map(upAt)).toEqual([
+      [1, 0, 1],
+      [1, 0, 1],
+    ])
+  },
+)
+
+describe('a trace of forty rounds', () => {
+  /** `readFor` answers with the rounds whose events are read to bring a frame from one tick to another. */
+  const open = (budgetBytes?: number) => {
+    const read = new Set<number>()
+    const trace = traceOf(killed, [], budgetBytes)
+    let digest = EMPTY_DIGEST
+    const chunks = Array.from({ length: 40 }, (_, round) => {
+      const words = wordsBy((pen) =>
+        pen
+          .tick(10 * round)
+          .wake(0)
+          .learn(1, round),
+      )
+      const { length } = words
+      Object.defineProperty(words, 'length', { get: () => read.add(round) && length })
+      digest = foldDigest(digest, words)
+      return { round, words, digest }
+    })
+    for (const chunk of chunks) trace.append(chunk)
+    const readIn = (work: () => void) => {
+      read.clear()
+      work()
+      return [...read]
+    }
+    const readFor = (from: number, to: number) => {
+      const frame = trace.firstFrame()
+      trace.seek(frame, from)
+      return readIn(() => trace.seek(frame, to))
+    }
+    return { trace, chunks, readIn, readFor }
+  }
+
+  measured('goes on from where a frame is, or from a keyframe that is nearer', () => {
+    const { readFor } = open()
+    expect([readFor(185, 195), readFor(5, 175), readFor(185, 185)]).toEqual([[18, 19], [16, 17], []])
+  })
+
+  measured('goes back by a keyframe, and further back in that round by the round alone', () => {
+    const { trace, readFor, readIn } = open()
+    expect([readFor(300, 187), readFor(187, 183)]).toEqual([[16, 17, 18], [18]])
+    expect(readIn(() => trace.cut(34))).toEqual([32, 33])
+    expect(readFor(183, 181), 'also when later rounds were cut off').toEqual([18])
+  })
+
+  measured('has the digest of nothing at its start, and of the first round right after its events', () => {
+    const { trace } = open()
+    expect([0, 1].map(trace.digestAt).map(digestHex)).toEqual(
+      [EMPTY_DIGEST, foldDigest(EMPTY_DIGEST, trace.wordsOf(0))].map(digestHex),
+    )
+  })
+
+  measured('cannot show a round that it let go, and tells when that is back', () => {
+    const { trace, chunks, readFor } = open(100)
+    expect(() => readFor(0, 5)).toThrow('round 0 has been let go')
+    const recall = vi.fn()
+    trace.listen({ recall })
+    trace.recall(chunks.slice(0, 2), { from: 0, to: 2 })
+    expect(recall.mock.calls).toEqual([[0], [1]])
+  })
 })

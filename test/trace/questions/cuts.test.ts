@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { LIVE, UNKNOWN } from '../../../src/core/belief.ts'
+import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
 import { planOf } from '../../../src/core/plan.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'
 import { timestampsDeclaration } from '../../../src/protocols/timestamps.ts'
@@ -7,8 +8,9 @@ import { cutSidesIn } from '../../../src/trace/questions/cut-then.ts'
 import { createCuts } from '../../../src/trace/questions/cuts.ts'
 import { NO_SIDE } from '../../../src/trace/questions/sides.ts'
 import { newsTeller } from '../../../src/trace/questions/told-news.ts'
+import { measured } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
-import { traceBy } from '../../support/written.ts'
+import { traceBy, wordsBy } from '../../support/written.ts'
 
 const planUnder = (...actions: readonly object[]) => planOf(scenarioOf({ nodes: 3, actions }), FAULTS)
 
@@ -63,4 +65,62 @@ test('a cluster that is cut is told to have converged when the cut ends, if it i
     )
   expect(toldUnder(12)).toEqual(['12 agreed', '17 down', '25 down'])
   expect(toldUnder(17), 'by then somebody had died').toEqual(['17 down', '25 down'])
+})
+
+measured('nothing is cut by what only delays, or strikes streams alone', () => {
+  const cuts = createCuts(
+    planUnder({ at: 0, kind: 'latency' }, { at: 0, kind: 'cut', from: 0, to: 1, transport: 'streams' }),
+  )
+  expect([cuts.any(5), cuts.linksAt(5)]).toEqual([false, []])
+})
+
+describe('that a cluster has converged at tick 5', () => {
+  const agreeing = () =>
+    traceBy((pen) => {
+      pen.tick(0).up(0).up(1).up(2).tick(5)
+      for (const node of [0, 1, 2]) for (const other of [0, 1, 2]) pen.wake(node).judge(other, UNKNOWN, LIVE)
+    })
+  const cut = (from: number, until: number) => ({
+    at: from,
+    kind: 'partition',
+    members: '0',
+    forTicks: until - from,
+  })
+  const loss = { at: 0, kind: 'loss', percent: 50, forTicks: 7 }
+
+  measured.each([
+    ['once when a cut ends just then', [cut(0, 5)], [5]],
+    ['again after a cut of a single tick', [cut(7, 8)], [5, 8]],
+    ['not again when losses end that parted nobody', [loss], [5]],
+    ['when the last cut ends', [loss, cut(0, 9)], [9]],
+    ['not before the end of the cut is settled', [cut(0, 10)], []],
+  ])('is told %s', (_, actions, ticks) => {
+    const news = newsTeller(agreeing(), timestampsDeclaration)(planUnder(...actions))
+    expect(news.map(({ tick }) => tick)).toEqual(ticks)
+  })
+
+  measured('is found out again only for another round or plan, and never where nobody can doubt', () => {
+    const trace = agreeing()
+    const tell = newsTeller(trace, timestampsDeclaration)
+    const plan = planUnder(cut(0, 10))
+    expect(tell(plan)).toBe(tell(plan))
+    trace.append({ round: 1, words: wordsBy((pen) => pen.tick(15).down(2)), digest: EMPTY_DIGEST })
+    expect([plan, planUnder()].map((one) => tell(one).at(-2)?.tick)).toEqual([10, 5])
+    expect(newsTeller(trace, { beliefs: [LIVE] })(plan)).toMatchObject([{ kind: 'down' }])
+  })
+})
+
+measured('during a cut all other news is told, and a cut may end with the first tick', () => {
+  const trace = traceBy((pen) => {
+    pen.tick(0)
+    for (const node of [0, 1, 2])
+      [0, 1, 2].reduce((next, other) => next.judge(other, UNKNOWN, LIVE), pen.up(node))
+    pen.tick(7).down(2)
+  })
+  const cut = { kind: 'partition', members: '0' }
+  const plan = planUnder({ ...cut, at: 0, forTicks: 1 }, { ...cut, at: 5 })
+  expect(newsTeller(trace, timestampsDeclaration)(plan)).toMatchObject([
+    { kind: 'agreed', tick: 1 },
+    { kind: 'down' },
+  ])
 })

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { withValue } from '../../../src/core/change.ts'
+import { EMPTY_DIGEST, foldDigest } from '../../../src/core/digest.ts'
 import { leanScenario, type Scenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { partingOf } from '../../../src/trace/questions/parting.ts'
-import { share } from '../../support/cases.ts'
+import { measured, share } from '../../support/cases.ts'
 import { drawScenario } from '../../support/drawn.ts'
 import { digestOf, endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
+import { type Pen, traceBy, wordsBy } from '../../support/written.ts'
 
 test('runs that part are alike up to the tick that is told, and not a tick longer', () => {
   let parted = 0
@@ -65,3 +67,60 @@ describe('where no event can be named', () => {
     expect(partingOf(tight, traceIn(first, 40), 400)).toEqual({ tick: 30, alike: null, ...nobody })
   })
 })
+
+describe('two runs that began with three events', () => {
+  type Write = (pen: Pen) => unknown
+  const written = (...rounds: readonly Write[]) => {
+    const trace = traceBy()
+    let digest = EMPTY_DIGEST
+    for (const words of [(pen: Pen) => pen.tick(0).up(0).up(1).up(2), ...rounds].map(wordsBy)) {
+      digest = foldDigest(digest, words)
+      trace.append({ round: trace.rounds, words, digest })
+    }
+    return trace
+  }
+  const ends =
+    (tick: number, ...nodes: readonly number[]) =>
+    (pen: Pen) =>
+      nodes.reduce((next, node) => next.down(node), pen.tick(tick))
+  const idle: Write = (pen) => pen.tick(11).wake(0)
+  const quiet: Write = () => undefined
+
+  measured.each<[string, Write[], Write[], number, number, number | null, number]>([
+    ['each has an event of its own', [ends(12, 0, 1)], [ends(12, 0, 2)], 12, 1, 2, 4],
+    ['one has an event more at the end', [ends(12, 0, 1)], [ends(12, 0)], 12, 1, null, 4],
+    ['one has an event more before a common one', [ends(12, 0, 1)], [ends(12, 1)], 12, 0, null, 3],
+    ['one has an event sooner', [ends(12, 0)], [ends(13, 0)], 12, 0, null, 3],
+    [
+      'more differs than a turn in which nothing was done',
+      [idle, ends(22, 0)],
+      [quiet, quiet],
+      22,
+      0,
+      null,
+      3,
+    ],
+  ])('part where %s', (_, here, there, tick, node, itsNode, alike) => {
+    const [one, other] = [written(...here), written(...there)]
+    const [own, its] = [{ node }, itsNode === null ? null : { node: itsNode }]
+    expect(partingOf(one, other, tick + 1)).toMatchObject({ tick, first: own, second: its, alike })
+    expect(partingOf(other, one, 99)).toMatchObject({ tick, first: its, second: own, alike })
+    expect(partingOf(one, other, tick)).toBeNull()
+  })
+
+  measured('do not part in a round that only one of them has', () => {
+    for (const second of [idle, quiet])
+      expect(partingOf(written(second, ends(22, 0)), written(quiet), 99)).toBeNull()
+  })
+})
+
+measured.each([0, 1, 2, 3, 38])(
+  'runs that part in round %i say so, but not after how many events, once the first are let go',
+  (round) => {
+    const [one, other] = [[], [{ at: 10 * round, kind: 'kill', node: 1 }]].map((actions) => {
+      const scenario = scenarioOf({ nodes: 3, actions })
+      return traceOf(scenario, play(scenario, 40), 5000)
+    })
+    expect(one && other && partingOf(one, other, 400)).toMatchObject({ tick: 10 * round, alike: null })
+  },
+)
