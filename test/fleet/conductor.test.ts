@@ -5,6 +5,7 @@ import { type Account, createConductor } from '../../src/fleet/conductor.ts'
 import { packPosting } from '../../src/fleet/posting.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { measured } from '../support/cases.ts'
+import { act } from '../support/diary.ts'
 import { hear, scenarioOf } from '../support/play.ts'
 
 const { faults } = LOCAL_REGISTRY
@@ -322,4 +323,10 @@ measured('who is lost has crashed once, unless it was down, and its next process
     [2, 1],
     [true, true, false],
   ])
+})
+
+measured('the streams of who runs on do not break when another leaves', () => {
+  expect(act({ sends: [2], transport: 'stream', actions: [{ at: 3, kind: 'leave', node: 2 }] }).deeds()).toBe(
+    '6 reads #0',
+  )
 })

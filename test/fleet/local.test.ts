@@ -4,6 +4,7 @@ import { answersIn } from '../../src/fleet/behaviour.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { measured } from '../support/cases.ts'
 import { act, at, type Scene, stage } from '../support/diary.ts'
+import { wordsBy } from '../support/written.ts'
 
 const complaint = { code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} } as const
 const OWN = packComplaint({ ...complaint, line: 7 })
@@ -132,3 +133,15 @@ measured.each([
     act({ wakes: [1, 9], actions: [at(5, 'restart', { memory })] }).fleet.hosts[0]?.memory(),
   ).toMatchObject({ woke })
 })
+
+measured(
+  'the trace of a cluster that nobody is in at first begins with who joins, if only for no time',
+  () => {
+    const actions = [0, 1, 2].flatMap((node) => [
+      at(1, 'join', { node, through: (node + 1) % 3 }),
+      at(1, 'kill', { node }),
+    ])
+    const [chunk] = createLocalFleet(stage({ actions })).run(10)
+    expect(chunk?.words).toEqual(wordsBy((pen) => pen.tick(1).up(0).down(0).up(1).down(1).up(2).down(2)))
+  },
+)

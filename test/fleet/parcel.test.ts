@@ -140,3 +140,15 @@ measured('chance garbles the stamp that it falls on, up to bit 41, and only in a
   expect(garbleAny({}, [0, 0, 0], 3, highest)).toEqual([0, 0, 2 ** 41])
   expect(garbleAny({}, null, 3, highest)).toBeNull()
 })
+
+measured('an order is no row of numbers when there is more to say of any one node', () => {
+  const work = {
+    window: 1,
+    expect: 0,
+    from: 0,
+    until: 5,
+    starts: [],
+    opens: [{ node: 0 }, { node: 1, thawed: true }],
+  }
+  expect(packWork(work)).toEqual({ type: 'open', ...work })
+})

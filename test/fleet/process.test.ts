@@ -185,3 +185,7 @@ measured('what a process sends as it wakes for a command comes in time', () => {
   ]
   expect(act({ actions: [{ ...remove, by: 1 }], protocol: { onTick: greeting } }).deeds()).toBe('11 reads #0')
 })
+
+measured('a process that is frozen for its first tick wakes at the second', () => {
+  expect(act({ wakes: [0], actions: [at(0, 'freeze', { forTicks: 1 })] }).deeds()).toBe('1 wakes')
+})

@@ -63,7 +63,9 @@ measured('a message that is garbled comes with that one bit turned over', () => 
 })
 
 measured('what is done to a message holds, though somebody leaves in the same tick', () => {
-  expect(act({ sends: [2], actions: [touch('drop'), at(3, 'leave', { node: 2 })] }).deeds()).toBe('')
+  expect(act({ wakes: [5], sends: [2], actions: [touch('drop'), at(3, 'leave', { node: 2 })] }).deeds()).toBe(
+    '5 wakes',
+  )
 })
 
 measured('a new process is told nothing of what befell messages to the last one', () => {

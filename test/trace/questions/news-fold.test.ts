@@ -5,6 +5,7 @@ import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
 import { newsOf } from '../../../src/trace/questions/news-fold.ts'
 import type { Trace } from '../../../src/trace/trace.ts'
 import { measured } from '../../support/cases.ts'
+import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { type Pen, traceBy, wordsBy } from '../../support/written.ts'
 
 function comeUp(pen: Pen, node: number): Pen {
@@ -170,4 +171,9 @@ measured('what was told in a future that was cut off is told again in the next',
   trace.append({ round: 1, words: wordsBy(doubt), digest: EMPTY_DIGEST })
   expect(said(trace)).toBe(first)
   expect(newsOf(trace).at(-1)).toMatchObject({ kind: 'declared', stages: 0b10 })
+})
+
+measured('there is no news of a trace that let its first round go before anybody asked', () => {
+  const scenario = scenarioOf({ nodes: 3, actions: [{ at: 390, kind: 'kill', node: 1 }] })
+  expect(newsOf(traceOf(scenario, play(scenario, 40), 5000))).toEqual([])
 })
