@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Call, nextCall } from '../../../src/trace/questions/calls.ts'
+import { CRASHED } from '../../../src/core/event.ts'
+import { type Call, callBefore, findCall, lastCall, nextCall } from '../../../src/trace/questions/calls.ts'
+import { measured } from '../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
+import { type Pen, traceBy } from '../../support/written.ts'
 
 test('a node is called when it comes up, wakes and hears, and last where it crashed; who is killed is not asked', () => {
   const scenario = scenarioOf({
@@ -25,4 +28,41 @@ test('a node is called when it comes up, wakes and hears, and last where it cras
   const heard = calls.filter(({ kind }) => kind === 'deliver')
   expect(heard.length).toBeGreaterThan(5)
   for (const { from, seq } of heard) expect([from >= 0, seq >= 0]).toEqual([true, true])
+})
+
+measured('calls share their tick evenly, and each is found by its position and by all of its name', () => {
+  const trace = traceBy(
+    (pen) => pen.tick(0).up(0).up(1),
+    (pen) => pen.tick(12).down(1, CRASHED).deliver(1, 4, 0).wake(0).wake(0),
+  )
+  const read = { kind: 'deliver', node: 0, tick: 12, from: 1, seq: 4, position: 12.5 } as const
+  expect([0.4, 0.5, 12, 99].map((position) => lastCall(trace, position, null)?.position)).toEqual([
+    undefined,
+    0.5,
+    1,
+    13,
+  ])
+  expect([findCall(trace, read), callBefore(trace, read, null)?.position]).toEqual([read, 12.25])
+  expect(findCall(trace, { ...read, kind: 'wake', from: -1, seq: -1 })?.position).toBe(12.75)
+  for (const other of [
+    { kind: 'wake' as const },
+    { node: 1 },
+    { tick: 13 },
+    { tick: 22 },
+    { from: 2 },
+    { seq: 5 },
+  ])
+    expect(findCall(trace, { ...read, ...other })).toBeNull()
+})
+
+measured('a call is looked for some three hundred rounds back or ahead, and no further', () => {
+  const trace = traceBy(
+    ...Array.from(
+      { length: 603 },
+      (_, round) => (pen: Pen) => [301, 302].includes(round) && pen.tick(10 * round).wake(round - 301),
+    ),
+  )
+  expect([15, 25].map((position) => nextCall(trace, position, 0)?.tick)).toEqual([undefined, 3010])
+  expect([6015, 6025].map((position) => lastCall(trace, position, 0)?.tick)).toEqual([3010, undefined])
+  expect(lastCall(trace, 9999, 1)?.tick, 'behind the end, from the last round').toBe(3020)
 })
