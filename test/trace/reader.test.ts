@@ -1,6 +1,7 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { BY_STREAM } from '../../src/core/event.ts'
 import { type EventListener, readEvents } from '../../src/trace/reader.ts'
+import { measured } from '../support/cases.ts'
 import { WRITTEN_BYTES, wordsBy } from '../support/written.ts'
 
 /** What a listener hears, each event as its name and values; `at` comes last and is left out. */
@@ -77,4 +78,13 @@ describe('the reader of a round', () => {
     expect(heardIn(words, ['up', 'moved', 'deliver'], { tick })).toEqual(['up 20 1', 'moved 22 1 5 2 29'])
     expect(ticks).toEqual([20, 22, 29])
   })
+})
+
+measured('a message of the first kind can be a stream, too', () => {
+  const send = vi.fn()
+  readEvents(
+    wordsBy((pen) => pen.tick(0).wake(0).send(1, 0, 4, BY_STREAM)),
+    { send },
+  )
+  expect(send).toHaveBeenCalledWith(0, 0, 0, 1, 4, 0, 8, true, 3)
 })

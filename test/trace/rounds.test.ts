@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Digest } from '../../src/core/digest.ts'
 import { createRounds, type Rounds } from '../../src/trace/rounds.ts'
+import { measured } from '../support/cases.ts'
 
 const WORDS = 10
 const WEIGHT = 4 * WORDS
@@ -100,4 +101,30 @@ describe('rounds within a budget', () => {
     expect(rounds.wordsOf(11)).toBeNull()
     expect(rounds.digestOf(10)).toEqual(digestOf(99))
   })
+})
+
+measured('a round is not the same when either half of its digest differs, or when it was cut off', () => {
+  const { rounds } = fortyRounds()
+  rounds.cut(30)
+  const others = [
+    { ...chunkOf(3), digest: { high: 4, low: -3 } },
+    { ...chunkOf(3), digest: { high: 3, low: -4 } },
+    chunkOf(30),
+  ]
+  for (const chunk of others)
+    expect(rounds.recall([chunk], { from: 0, to: 31 })).toEqual({ back: [], same: false })
+})
+
+measured('the round right behind the wanted ones has to go for them', () => {
+  const { rounds } = fortyRounds()
+  recall(rounds, 5, 6)
+  recall(rounds, 0, 5)
+  expect(rounds.missing({ from: 0, to: 6 })).toEqual({ from: 5, to: 6 })
+})
+
+measured('after a cut among those that were let go, the oldest new round is the first to go', () => {
+  const { rounds } = fortyRounds()
+  rounds.cut(5)
+  for (let round = 5; round < 26; round++) rounds.append(wordsOf(round), digestOf(round))
+  expect(rounds.letGo(0)).toBe(6)
 })

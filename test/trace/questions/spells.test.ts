@@ -1,0 +1,76 @@
+import { expect } from 'vitest'
+import { LIVE, REMOVED } from '../../../src/core/belief.ts'
+import { NEVER } from '../../../src/core/clock.ts'
+import type { Begun } from '../../../src/trace/fold.ts'
+import { type Spells, spellRules } from '../../../src/trace/questions/spells.ts'
+import { measured } from '../../support/cases.ts'
+import { type Pen, traceBy } from '../../support/written.ts'
+
+/** n1 tells n2 its stamp; n2 removes it, is told again, passes it on and ends. Each has a round, and quiet ones follow. */
+function open(quietBefore = 0) {
+  const steps: ((pen: Pen) => unknown)[] = [
+    (pen) => pen.wake(1).learn(1, 7).send(2, 0, 10).send(2, 1, 30),
+    (pen) => pen.deliver(1, 0, 2).learn(1, 7),
+    (pen) => pen.wake(2).judge(1, LIVE, REMOVED),
+    (pen) => pen.deliver(1, 1, 2).learn(1, 7).send(0, 0, 40),
+    (pen) => pen.deliver(2, 0, 0).learn(1, 7).down(2),
+  ]
+  const trace = traceBy(
+    ...Array.from(
+      { length: 50 },
+      (_, round) => (pen: Pen) => steps[round - quietBefore]?.(pen.tick(10 * round)),
+    ),
+  )
+  const rules = spellRules(trace, 1, 7)
+  const readTo = (end: number): Spells => {
+    const { state } = rules.start(0, 0) as Begun<Spells>
+    for (let round = 0; round < end; round++) rules.round(state, trace.wordsOf(round), round)
+    return state
+  }
+  return { rules, readTo }
+}
+
+measured('a node has a stamp until it removes the member or ends, and passes on what it got last', () => {
+  expect(open().readTo(5).byNode).toMatchObject([
+    [{ infection: { hops: 2, parent: { tick: 30 } } }],
+    [{ untilTick: NEVER }],
+    [{ untilTick: 20 }, { untilTick: 40 }],
+  ])
+})
+
+measured.each([0, 1, 2, 3, 4])('spells that are taken back to round %i are what they were then', (round) => {
+  const { rules, readTo } = open()
+  const state = readTo(5)
+  rules.back(state, round)
+  expect(state).toEqual(readTo(round))
+})
+
+measured.each([
+  [15, 50, 0],
+  [16, 50, 16],
+  [40, 32, 16],
+  [40, 33, 32],
+])('a stamp of round %i that is asked for before round %i is read from round %i on', (made, last, round) => {
+  expect(open(made).rules.start(0, last)).toMatchObject({ round, late: false })
+})
+
+measured(
+  'of who had a stamp before the first round at hand it is not known how, but for the member itself',
+  () => {
+    const unknown = {
+      tick: -1,
+      from: -1,
+      seq: -1,
+      kind: -1,
+      sentTick: -1,
+      parent: null,
+      place: { round: 15, at: 0 },
+    }
+    const byNode = [[{ infection: { ...unknown, hops: null } }], [{ infection: { ...unknown, hops: 0 } }], []]
+    expect(open().rules.start(16, 50)).toMatchObject({
+      round: 16,
+      late: true,
+      state: { byNode, whole: false },
+    })
+  },
+)
