@@ -1,5 +1,5 @@
 /** Figures of a run, round by round. */
-import { isDoubt, LIVE, UNKNOWN } from '../../core/belief.ts'
+import { isDoubt, LIVE } from '../../core/belief.ts'
 import { frameAt, perTrace } from '../derived.ts'
 import { createFold } from '../fold.ts'
 import { isRunning } from '../frame.ts'
@@ -49,8 +49,8 @@ const histories = perTrace((trace) =>
   }),
 )
 
-/** What each node is and believes. */
-interface Census extends Minds {
+/** What each node is, and how many it trusts. */
+interface Census extends Pick<Minds, 'up' | 'frozen'> {
   /** By observer: how many members it believes live. */
   readonly live: Int32Array
 }
@@ -61,11 +61,11 @@ function censusOf({ nodes, up, frozen, beliefs }: Minds): Census {
     const observer = Math.floor(pair / nodes)
     if (belief === LIVE) live[observer] = (live[observer] as number) + 1
   })
-  return { nodes, up: up.slice(), frozen: frozen.slice(), beliefs: beliefs.slice(), live }
+  return { up: up.slice(), frozen: frozen.slice(), live }
 }
 
 function readRound({ rounds, census }: State, words: Uint32Array, round: number): void {
-  const { nodes, up, frozen, beliefs, live } = census
+  const { up, frozen, live } = census
   let messages = 0
   let bytes = 0
   let doubts = 0
@@ -73,7 +73,6 @@ function readRound({ rounds, census }: State, words: Uint32Array, round: number)
     down(_tick, node) {
       up[node] = 0
       frozen[node] = 0
-      beliefs.fill(UNKNOWN, node * nodes, (node + 1) * nodes)
       live[node] = 0
     },
     up(_tick, node) {
@@ -87,7 +86,6 @@ function readRound({ rounds, census }: State, words: Uint32Array, round: number)
     },
     judge(_tick, observer, subject, from, to) {
       if (from === LIVE && isDoubt(to) && isRunning(census, subject)) doubts++
-      beliefs[observer * nodes + subject] = to
       live[observer] = (live[observer] as number) + Number(to === LIVE) - Number(from === LIVE)
     },
     send(_tick, _from, _seq, _to, _due, _kind, size) {
