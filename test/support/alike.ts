@@ -38,7 +38,7 @@ export function expectAlike(scenario: Scenario, ticks = ORDEAL_TICKS): void {
   const compact = watched(scenario, [
     scenario.protocol === 'swim'
       ? createCompactSwim(scenario.nodes)
-      : compactTimestamps(scenario, () => fleet?.bodies() ?? []),
+      : compactTimestamps(scenario, () => fleet?.bodies() ?? []).protocol,
   ])
   fleet = compact.fleet
   for (let tick = 1; tick < ticks; tick += STRIDE) expect(compact.upTo(tick)).toBe(whole.upTo(tick))

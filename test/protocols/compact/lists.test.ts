@@ -14,7 +14,7 @@ function listsOf(nodes: number, ...contents: number[][]) {
 }
 
 test('at first there is memory for two lists a node and two hundred more', () => {
-  expect([1, 1000, 10_000, 32_768].map(pagesFor)).toEqual([1, 68, 6165, 65_736])
+  expect([1, 1000, 10_000, 32_768].map((nodes) => pagesFor(nodes))).toEqual([1, 68, 6165, 65_736])
 })
 
 test('a merge takes what is newer and not too old', () => {
