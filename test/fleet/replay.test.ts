@@ -40,25 +40,28 @@ describe('a run that is run once more', () => {
   const protocol = codeProtocol(programOf(TIMESTAMPS, told), told)
   const replay = createReplay({ ...scenario, code: { text: TIMESTAMPS, members: '' } }, LOCAL_REGISTRY)
 
-  test('comes to every call of the trace, in whatever order they are asked for, with the node as it was', () => {
-    const calls = allCalls()
-    expect(calls.length).toBeGreaterThan(400)
-    const asked = pickSome(calls, Math.max(5, share(250)), openDice(7, 0, 0, 'calls'))
-    for (const call of asked) {
-      const frame = trace.firstFrame()
-      const before = callBefore(trace, call, call.node)
-      trace.seek(frame, before?.position ?? 0)
-      const met = replay.meet(call, (made, state, env) => {
-        const from = made.does === 'message' ? made.message.from : -1
-        expect([env.self, env.tick, from]).toEqual([call.node, call.tick, call.from])
-        if (state === null || call.kind === 'up') return
-        const { stamps } = protocol.members(state, env)
-        expect([...stamps]).toEqual([...frame.stamps.subarray(call.node * 5, call.node * 5 + 5)])
-      })
-      // Who goes on from all that it remembers is called only when it wakes.
-      expect(met, JSON.stringify(call)).toBe(!(call.kind === 'up' && call.tick === 118))
-    }
-  })
+  measured(
+    'comes to every call of the trace, in whatever order they are asked for, with the node as it was',
+    () => {
+      const calls = allCalls()
+      expect(calls.length).toBeGreaterThan(400)
+      const asked = pickSome(calls, Math.max(5, share(250)), openDice(7, 0, 0, 'calls'))
+      for (const call of asked) {
+        const frame = trace.firstFrame()
+        const before = callBefore(trace, call, call.node)
+        trace.seek(frame, before?.position ?? 0)
+        const met = replay.meet(call, (made, state, env) => {
+          const from = made.does === 'message' ? made.message.from : -1
+          expect([env.self, env.tick, from]).toEqual([call.node, call.tick, call.from])
+          if (state === null || call.kind === 'up') return
+          const { stamps } = protocol.members(state, env)
+          expect([...stamps]).toEqual([...frame.stamps.subarray(call.node * 5, call.node * 5 + 5)])
+        })
+        // Who goes on from all that it remembers is called only when it wakes.
+        expect(met, JSON.stringify(call)).toBe(!(call.kind === 'up' && call.tick === 118))
+      }
+    },
+  )
 
   test('says so when the scenario never comes to a call, and goes on', () => {
     const never: CallName = { kind: 'deliver', node: 1, tick: 50, from: 2, seq: 9999 }
@@ -66,7 +69,7 @@ describe('a run that is run once more', () => {
     expect(replay.meet(allCalls()[70] as Call, () => undefined)).toBe(true)
   })
 
-  test('finds the next call in which a line runs, and none where it does not soon', () => {
+  measured('finds the next call in which a line runs, and none where it does not soon', () => {
     const lineOf = (piece: string): number =>
       TIMESTAMPS.split('\n').findIndex((text) => text.includes(piece)) + 1
     const run = followRun(scenario, TIMESTAMPS, LOCAL_REGISTRY)

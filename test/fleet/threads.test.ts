@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type Scenario, withAction } from '../../src/core/scenario.ts'
 import type { Fleet } from '../../src/fleet/fleet.ts'
 import { createWorkerFleet } from '../../src/fleet/workers.ts'
-import { someOf } from '../support/cases.ts'
+import { measured, someOf } from '../support/cases.ts'
 import { digestOf, play, scenarioOf } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'
 
@@ -58,24 +58,27 @@ describe('a fleet in threads', () => {
     expect(heard).toEqual([])
   })
 
-  test('goes on under another scenario from where it is, from the past, and from before a checkpoint', async () => {
-    const fleet = open(eventful)
-    await fleet.advance(70)
-    const later = withAction(eventful, { at: 705, kind: 'kill', node: 0 })
-    expect(await fleet.fork(later, 700)).toBe(70)
-    expect(digestOf(await fleet.advance(72))).toBe(digestOf(play(later, 72)))
-    // What is done much later changes nothing of where it is.
-    const muchLater = withAction(later, { at: 1300, kind: 'kill', node: 1 })
-    expect(await fleet.fork(muchLater, 1300)).toBe(72)
-    const sooner = withAction(eventful, { at: 668, kind: 'restart', node: 0, memory: true })
-    expect(await fleet.fork(sooner, 668)).toBe(66)
-    const after = await fleet.advance(70)
-    expect(after.map(({ round }) => round)).toEqual([66, 67, 68, 69])
-    expect(digestOf(after)).toBe(digestOf(play(sooner, 70)))
-    const early = withAction(eventful, { at: 85, kind: 'kill', node: 0 })
-    expect(await fleet.fork(early, 85)).toBe(8)
-    expect(digestOf(await fleet.advance(30))).toBe(digestOf(play(early, 30)))
-  })
+  measured(
+    'goes on under another scenario from where it is, from the past, and from before a checkpoint',
+    async () => {
+      const fleet = open(eventful)
+      await fleet.advance(70)
+      const later = withAction(eventful, { at: 705, kind: 'kill', node: 0 })
+      expect(await fleet.fork(later, 700)).toBe(70)
+      expect(digestOf(await fleet.advance(72))).toBe(digestOf(play(later, 72)))
+      // What is done much later changes nothing of where it is.
+      const muchLater = withAction(later, { at: 1300, kind: 'kill', node: 1 })
+      expect(await fleet.fork(muchLater, 1300)).toBe(72)
+      const sooner = withAction(eventful, { at: 668, kind: 'restart', node: 0, memory: true })
+      expect(await fleet.fork(sooner, 668)).toBe(66)
+      const after = await fleet.advance(70)
+      expect(after.map(({ round }) => round)).toEqual([66, 67, 68, 69])
+      expect(digestOf(after)).toBe(digestOf(play(sooner, 70)))
+      const early = withAction(eventful, { at: 85, kind: 'kill', node: 0 })
+      expect(await fleet.fork(early, 85)).toBe(8)
+      expect(digestOf(await fleet.advance(30))).toBe(digestOf(play(early, 30)))
+    },
+  )
 
   test('computes settled rounds again', async () => {
     const fleet = open(eventful)

@@ -78,7 +78,7 @@ describe('after a cut that lasted longer than the dead are kept', () => {
     },
   )
 
-  test('who of eight was alone for 120 periods sees nobody, as in ten of ten real clusters', () => {
+  measured('who of eight was alone for 120 periods sees nobody, as in ten of ten real clusters', () => {
     const seen = watch(clusterOf(8, {}, [cut(1200, '0', 120)]), 260).at(260).beliefs
     expect([...seen].filter((belief) => belief === LIVE)).toHaveLength(1 + 7 * 7)
   })

@@ -2,14 +2,14 @@
  * The page says what is so: at every round of random runs of every protocol, with any fault, each figure and sentence is
  * held against a witness that reads the trace by itself. And lies, planted one by one, are caught.
  */
-import { describe, expect, test } from 'vitest'
+import { describe, expect } from 'vitest'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { enLater } from '../../src/locales/en-later.ts'
 import type { LaterMessages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { cloneFrame, type Frame } from '../../src/trace/frame.ts'
-import { IS_FULL, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { IS_FULL, measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
 import { law } from '../support/law.ts'
 import { momentsOf } from '../support/moments.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -129,7 +129,7 @@ const EVENTFUL = {
   rounds: 24,
 }
 
-test('a lie is caught, and who tells none is not', { timeout: 5 * PATIENCE_MS }, async () => {
+measured('a lie is caught, and who tells none is not', { timeout: 5 * PATIENCE_MS }, async () => {
   const free = new Set(someOf(Object.keys(LIES), 5))
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../src/lessons/challenge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
-import { IS_FULL, someOf } from '../support/cases.ts'
+import { IS_FULL, measured, someOf } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 /** A solution: what is done, and what else is another scenario. */
@@ -136,7 +136,7 @@ for (const challenge of someOf(CHALLENGES, 2)) {
     () => {
       test('is not won by waiting', () => expect(reached(challenge, { actions: [] }, 60)).toBeNull())
 
-      test('is won at par by what solves it', () => {
+      measured('is won at par by what solves it', () => {
         expect(right.actions).toHaveLength(challenge.par)
         expect(reached(challenge, right, rounds)).toBeGreaterThan(0)
       })

@@ -3,7 +3,7 @@ import type { ParameterValue } from '../../src/core/parameter.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { type Difference, differenceOf, msPerTick, NO_DIFFERENCE, twinOf } from '../../src/run/difference.ts'
-import { CASES } from '../support/cases.ts'
+import { CASES, measured } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -40,7 +40,7 @@ test('a twin that is no scenario is refused', () => {
   expect(() => changed({}, 'preset', 'none such')).toThrow('not-a-choice')
 })
 
-test('what is different between any two scenarios makes the one of the other', () => {
+measured('what is different between any two scenarios makes the one of the other', () => {
   for (let number = 0; number < CASES.plain; number++) {
     const [{ scenario }, other] = [drawScenario(number), drawScenario(number + 1)]
     const near = scenarioOf({ ...scenario, params: { ...scenario.params, fanout: 4 }, seed: 5 })

@@ -3,6 +3,7 @@ import { togglePlay } from '../../src/app/commands.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import { FURTHEST_TICK } from '../../src/run/link.ts'
+import { measured } from '../support/cases.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { endTick, scenarioOf } from '../support/play.ts'
 import { digestFromStart, openSmallRun, scenario } from '../support/small-run.ts'
@@ -77,7 +78,7 @@ test('where no message is, one stays, or is at the start', async () => {
 })
 
 describe('the furthest way that a link can lead', () => {
-  test('shows that it is computed, a little at a time, and is broken off by what pauses', async () => {
+  measured('shows that it is computed, a little at a time, and is broken off by what pauses', async () => {
     const { run } = openSmallRun()
     let settled = 0
     let most = 0
@@ -97,44 +98,47 @@ describe('the furthest way that a link can lead', () => {
   })
 })
 
-test('whoever presses Play while a run is on its long way to where its link leads is heard, and it plays from there', async () => {
-  const scenario = scenarioOf({ nodes: 5 })
-  let goOn = (): void => undefined
-  const slowly = new Promise<void>((resolve) => {
-    goOn = resolve
-  })
-  const run = openLocalRun(scenario, {
-    shared: { scenario, tick: 2150, looks: {}, digest: null },
-    startFleet(next) {
-      const fleet = createLocalRun(next, WORKER_REGISTRY)
-      return {
-        ...fleet,
-        async advance(round) {
-          if (round > 1) await slowly
-          return fleet.advance(round)
-        },
-      }
-    },
-  })
-  const { player } = run
-  // So long that the page says that it computes.
-  await new Promise((resolve) => setTimeout(resolve, 250))
-  player.draw(16, true)
-  expect(player.store.get()).toMatchObject({ cursorTick: 0, computing: true, destinationTick: 2150 })
-  togglePlay(run)
-  player.draw(16, true)
-  expect(player.store.get()).toMatchObject({ cursorTick: 0, playing: true })
-  goOn()
-  await expect.poll(() => player.store.get().destinationTick).toBeNull()
-  expect(player.store.get()).toMatchObject({ cursorTick: 2150, playing: true })
-  await expect
-    .poll(() => {
-      player.draw(50, true)
-      return player.store.get().cursorTick
+measured(
+  'whoever presses Play while a run is on its long way to where its link leads is heard, and it plays from there',
+  async () => {
+    const scenario = scenarioOf({ nodes: 5 })
+    let goOn = (): void => undefined
+    const slowly = new Promise<void>((resolve) => {
+      goOn = resolve
     })
-    .toBeGreaterThan(2150)
-  player.pause()
-})
+    const run = openLocalRun(scenario, {
+      shared: { scenario, tick: 2150, looks: {}, digest: null },
+      startFleet(next) {
+        const fleet = createLocalRun(next, WORKER_REGISTRY)
+        return {
+          ...fleet,
+          async advance(round) {
+            if (round > 1) await slowly
+            return fleet.advance(round)
+          },
+        }
+      },
+    })
+    const { player } = run
+    // So long that the page says that it computes.
+    await new Promise((resolve) => setTimeout(resolve, 250))
+    player.draw(16, true)
+    expect(player.store.get()).toMatchObject({ cursorTick: 0, computing: true, destinationTick: 2150 })
+    togglePlay(run)
+    player.draw(16, true)
+    expect(player.store.get()).toMatchObject({ cursorTick: 0, playing: true })
+    goOn()
+    await expect.poll(() => player.store.get().destinationTick).toBeNull()
+    expect(player.store.get()).toMatchObject({ cursorTick: 2150, playing: true })
+    await expect
+      .poll(() => {
+        player.draw(50, true)
+        return player.store.get().cursorTick
+      })
+      .toBeGreaterThan(2150)
+    player.pause()
+  },
+)
 
 describe('playing', () => {
   test('changes nothing that is run or looked at, so whoever shows only these is not drawn again', async () => {
@@ -150,7 +154,7 @@ describe('playing', () => {
     expect(told).toBe(0)
   })
 
-  test('moves the cursor with the time that is told, and settles ahead of it', async () => {
+  measured('moves the cursor with the time that is told, and settles ahead of it', async () => {
     const { run } = openSmallRun()
     await run.player.step(1)
     run.player.play()

@@ -56,7 +56,7 @@ test('lists cost what they hold, whoever asks for them', () => {
   }
 })
 
-test('no more false alarms come than theory allows, and not much fewer where there are some', () => {
+measured('no more false alarms come than theory allows, and not much fewer where there are some', () => {
   const across = { name: 'tFailMs', values: [1500, 2000, 2500] }
   const params = { latencyMinTicks: 1, latencyMaxTicks: 1, tCleanupMs: 60_000 }
   const rates = held(

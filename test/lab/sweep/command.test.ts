@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect } from 'vitest'
 import { root } from '../../../.ci/project.mjs'
 import { merge, sweep } from '../../../src/lab/sweep/command.ts'
 import { measured } from '../../support/cases.ts'
@@ -110,7 +110,7 @@ measured(
   60_000,
 )
 
-test('whoever was interrupted amid a line goes on, and gets the same file', async () => {
+measured('whoever was interrupted amid a line goes on, and gets the same file', async () => {
   await alone()
   const whole = read('plan.jsonl')
   rmSync(path('plan.jsonl'))
@@ -119,7 +119,7 @@ test('whoever was interrupted amid a line goes on, and gets the same file', asyn
   expect(read('plan.jsonl')).toBe(whole)
 })
 
-test('what another plan has found is not written over', async () => {
+measured('what another plan has found is not written over', async () => {
   await alone()
   const before = read('plan.jsonl')
   writeFileSync(path('plan.json'), JSON.stringify({ ...PLAN, seed: 2 }))

@@ -40,7 +40,7 @@ test('rows hold what arrays would', () => {
   }
 })
 
-test('a row that is cleared uses none of its names any more', () => {
+measured('a row that is cleared uses none of its names any more', () => {
   const rows = createRows(2, FIRST)
   for (let value = 0; value < 70_000; value++) {
     rows.write(0, 0, 1, value)
