@@ -1,10 +1,11 @@
 import type { Params } from '../../../src/core/parameter.ts'
 import { type Action, readScenario } from '../../../src/core/scenario.ts'
+import { type Overheard, readColumn } from '../../../src/fleet/column.ts'
 import { createCrowdFleet } from '../../../src/fleet/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 
 export interface Crowd {
-  /** Runs a round. */
+  /** Runs a round, and reads of it what the page is told. */
   next(): void
 }
 
@@ -18,7 +19,17 @@ export function openCrowd(
   const raw = { protocol, nodes, params, actions }
   const read = readScenario(raw, { ...LOCAL_REGISTRY, maximumNodes: nodes })
   if (!read.ok) throw new Error(read.problem.code)
-  const fleet = createCrowdFleet(read.value, LOCAL_REGISTRY)
+  let heard: Overheard
+  const fleet = createCrowdFleet(read.value, LOCAL_REGISTRY, ({ from, to }, isLost) => {
+    heard.calls.push(from, to)
+    heard.lost.push(Number(isLost))
+  })
   let round = 0
-  return { next: () => void fleet.run(++round * read.value.params.ticksPerRound) }
+  return {
+    next() {
+      heard = { calls: [], lost: [] }
+      fleet.run(++round * read.value.params.ticksPerRound)
+      readColumn(fleet, 1, round, null, heard)
+    },
+  }
 }
