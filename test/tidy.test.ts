@@ -5,7 +5,7 @@ import { importsResolve, importTable, noDeadFiles, tableIsThere } from './tidy/i
 import { differences, type Messages } from './tidy/messages.ts'
 import { laterWordsComeLater } from './tidy/opening.ts'
 import { chineseOnlyInLocales, namesComeFromLocales, wordsComeFromLocales } from './tidy/page.ts'
-import { fewTurns, measuresComeFromScale, sheetsAreLayered } from './tidy/sheets.ts'
+import { fewTurns, hasNamesItsSubject, measuresComeFromScale, sheetsAreLayered } from './tidy/sheets.ts'
 import { readHouse, sourcesOf } from './tidy/source.ts'
 import {
   anySaysWhy,
@@ -37,6 +37,7 @@ const rules = [
   nothingSpreadForLooks,
   measuresComeFromScale,
   fewTurns,
+  hasNamesItsSubject,
   sheetsAreLayered,
   wordsComeFromLocales,
   namesComeFromLocales,

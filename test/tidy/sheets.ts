@@ -189,3 +189,22 @@ export const sheetsAreLayered: Rule = {
     { 'src/app/a.css': '/* a { } */\n@layer parts { a:hover { content: "{" } }' },
   ],
 }
+
+/** With one such rule, Chromium works out the style of the whole page again whenever an element comes or goes anywhere. */
+export const hasNamesItsSubject: Rule = {
+  sentence: 'what is styled below a :has() is named by its class or its tag',
+  complaints: (sources) =>
+    sources
+      .filter(within('src'))
+      .filter(isSheet)
+      .flatMap((source) =>
+        [...source.text.matchAll(/:has\(.* (?:\*|:not\(|:[a-z]+-child)/g)].map(({ index }) =>
+          at(source, index, 'styles any element below a :has()'),
+        ),
+      ),
+  guilty: [
+    { 'src/app/a.css': '.a:has(.b) .c > * { top: 0 }' },
+    { 'src/app/a.css': '.a:has(.b) > :not(.c) { top: 0 }' },
+  ],
+  innocent: [{ 'src/app/a.css': '.a:has(.b) > button:not(.c) { top: 0 }' }],
+}
