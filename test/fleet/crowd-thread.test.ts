@@ -1,6 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
+import { spreadTheory } from '../../src/core/theory.ts'
 import { assembly } from '../../src/fleet/assembly.ts'
+import { compactOf, fitsCrowd } from '../../src/fleet/crowd-fleet.ts'
 import { pagesFor } from '../../src/protocols/compact/lists.ts'
 import { columnFrom, openCrowdHere } from '../support/crowd.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -49,4 +51,24 @@ test('who asks of the same round again hears of the same calls, sender by sender
   expect([...calls].filter((_, place) => place % 2 === 0)).toEqual([0, 1, 2, 3, 4])
   expect((await columnFrom(crowd, order)).calls).toEqual(calls)
   crowd.dispose()
+})
+
+test('a worker reckons how news should spread', async () => {
+  const crowd = openCrowdHere(1)
+  expect(await crowd.reckon(9, { exchange: 'pull', fanout: 2 })).toEqual(spreadTheory(9, 'pull', 2))
+  crowd.dispose()
+})
+
+test('a later shard asks for the memory of its own nodes, and the first for a list from everybody as well', () => {
+  const lists = (first: number) =>
+    Math.round(((pagesFor(8000, { first, end: first + 2000 }) / pagesFor(8000)) * 16_200) / 100)
+  expect([0, 2000, 6000].map(lists), 'in hundreds').toEqual([102, 42, 42])
+})
+
+test.each([
+  ['timestamps', true],
+  ['swim', true],
+  ['ring', false],
+])('whether a crowd of %s has small lists: %s', (protocol, has) => {
+  expect([fitsCrowd(protocol), compactOf(scenarioOf({ protocol }), () => []) !== null]).toEqual([has, has])
 })

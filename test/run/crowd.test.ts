@@ -462,3 +462,16 @@ test.each([{ shard: 0, shards: 2 }, { fits: 4 }])(
     }
   },
 )
+
+test('what is told again of the last round takes its place, unless it is of another member', async () => {
+  const { crowd, tell, state } = await openStill()
+  const seen = state()?.columns[0] as Column
+  for (const [close, member] of [
+    [2, seen.member],
+    [3, seen.member + 1],
+  ] as const) {
+    crowd.approach(close)
+    await tell({ ...seen, close, member })
+    expect(state()?.columns.map((column) => column.close)).toEqual([2])
+  }
+})
