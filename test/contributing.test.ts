@@ -51,4 +51,10 @@ test('its protocol notices who does not answer, and its fault silences a node th
   const faults = [...LOCAL_REGISTRY.faults, mute]
   expect(beliefsAfter('kill', drums, faults)).toEqual([STALE, undefined])
   expect(beliefsAfter('mute', drums, faults)).toEqual([STALE, LIVE])
+  const registry = { ...LOCAL_REGISTRY, protocols: [drums] }
+  const alone = readScenario({ protocol: drums.name, nodes: 1 }, registry)
+  expect(
+    alone.ok && createLocalFleet({ scenario: alone.value, registry }).run(20),
+    'a node alone',
+  ).toHaveLength(2)
 })

@@ -147,6 +147,8 @@ export function createLeanHost({
       const outgoing = protocol.onTick(process.state, env)
       record?.woke(tick, protocol.members(process.state, env))
       send(process, outgoing, tick)
+      if (process.state.wakeTick <= tick)
+        throw new Error(`node ${process.node} does not let tick ${tick} end`)
     },
     members(process) {
       turnTo(process, process.tick)

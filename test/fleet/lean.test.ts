@@ -80,3 +80,9 @@ test('the lean fleet knows no clocks that are set, nobody who joins or leaves, a
     expect(isLean(scenarioOf({ nodes: 5, actions: [action] }), registry), action.kind).toBe(false)
   expect(isLean({ ...scenario, code: { text: '', members: '' } }, registry)).toBe(false)
 })
+
+test('a protocol that does not let a tick end is stopped, and does not run for ever', () => {
+  const protocols = registry.protocols.map((protocol) => ({ ...protocol, onTick: () => [] }))
+  const fleet = createLeanFleet({ scenario: scenarioOf({ nodes: 1 }), registry: { ...registry, protocols } })
+  expect(() => fleet.run(20)).toThrow('node 0 does not let tick 0 end')
+})

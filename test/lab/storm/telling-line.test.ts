@@ -28,8 +28,12 @@ test.each(someOf(TELLING))(
     const text = withMistake(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])
     const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
     if (!read.ok) throw new Error(JSON.stringify(read.problem))
-    const verdict = [...tryText({ scenario: read.value, runs: 10, hasTrueClocks: true })].at(-1)
-    const found = verdict?.broken.find(({ law }) => law === 'same')
+    const foundIn = (runs: number) =>
+      [...tryText({ scenario: read.value, runs, hasTrueClocks: true })]
+        .at(-1)
+        ?.broken.find(({ law }) => law === 'same')
+    // Which run shows it depends on what faults there are to draw from; a task is judged by a hundred.
+    const found = foundIn(10) ?? foundIn(100)
     if (!found?.line) throw new Error('no line is found')
     const { scenario, line } = found
     const call = lastCall(traceOf(scenario, play(scenario, 40)), line.position, line.node)
