@@ -41,7 +41,21 @@ function settingsOf({ parameters, presets = [] }: Declaration): Params[] {
   return [...presets.map(({ params }) => params), ...turned, { latencyMinTicks: 9 }]
 }
 
-test.each(someOf(DECLARATIONS))('$name declares what it has always declared', (declaration) => {
+/** Those to which links may lead. A new protocol is free to change until it is named here. */
+const PUBLISHED = [
+  'timestamps',
+  'heartbeats',
+  'swim',
+  'phi',
+  'redis',
+  'rumour',
+  'all-to-all',
+  'ring',
+  'central',
+]
+const published = DECLARATIONS.filter(({ name }) => PUBLISHED.includes(name))
+
+test.each(someOf(published))('$name declares what it has always declared', (declaration) => {
   const { parameters, ...rest } = declaration
   const usual = factsUnder(declaration, {})
   const changes = (given: Params) => factsUnder(declaration, given).filter((fact) => !usual.includes(fact))
