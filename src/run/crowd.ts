@@ -18,7 +18,7 @@ import type { Watched } from './store.ts'
 
 export { type BlockPlace, type Blocks, KINDS, SILENT, sideOf } from '../fleet/blocks.ts'
 export type { Column } from '../fleet/column.ts'
-export { type CrowdState, NEARLY_ALL, shownOf } from './crowd-state.ts'
+export { type CrowdState, hasStopped, NEARLY_ALL, shownOf } from './crowd-state.ts'
 
 export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
   /** Starts another crowd, under a scenario that was checked, and ends the last; `manner` is left out where no theory knows it. */

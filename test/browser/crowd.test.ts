@@ -174,6 +174,8 @@ test('a shard that is refused memory is named with its nodes, and what was seen 
   expect(shards()).toHaveLength(3)
   await dialog.getByRole('button', { name: 'Next round' }).click()
   await expect(dialog.getByRole('alert')).toContainText('worker 2 of 3, in which n100–n199 ran, was lost')
+  await expect(dialog.getByRole('alert')).not.toContainText('RangeError')
+  await expect(dialog.getByRole('alert')).toHaveAttribute('data-thrown', /RangeError/)
   await expect.poll(() => shards().length, { timeout: 30_000 }).toBe(0)
   await dialog.getByRole('button', { name: 'Back' }).click()
   await expect(dialog.getByText('Round 2', { exact: true })).toBeVisible()

@@ -1,7 +1,7 @@
 /** The workers of a crowd, all on this thread, with real channels between them. */
 import type { Column } from '../../src/fleet/column.ts'
 import { type CrowdOrder, runCrowd, type ToCrowd } from '../../src/fleet/crowd-thread.ts'
-import { type CrowdWorker, type CrowdWorkers, createCrowdWorkers } from '../../src/fleet/crowd-workers.ts'
+import { type CrowdWorkers, createCrowdWorkers } from '../../src/fleet/crowd-workers.ts'
 
 export function openCrowdHere(shards: number): CrowdWorkers {
   return createCrowdWorkers(shards, () => {
@@ -11,15 +11,11 @@ export function openCrowdHere(shards: number): CrowdWorkers {
       if ('ports' in data) ports.push(...data.ports.filter((port) => port !== null))
     })
     runCrowd(there)
-    return workerBehind(here, () => {
+    const terminate = (): void => {
       for (const port of ports) port.close()
-    })
+    }
+    return Object.assign(here, { onerror: null, terminate })
   })
-}
-
-/** A port as a worker. */
-export function workerBehind(port: MessagePort, terminate: () => void): CrowdWorker {
-  return Object.assign(port, { onerror: null, terminate })
 }
 
 /** @throws when the crowd is lost or refuses. */

@@ -1,7 +1,7 @@
 import './crowd-panel.css'
 import { useEffect, useState } from 'react'
 import { shardName } from '../../core/shards.ts'
-import { crowd, shownOf } from '../../run/crowd.ts'
+import { crowd, hasStopped, shownOf } from '../../run/crowd.ts'
 import type { Run } from '../../run/run.ts'
 import { coverPage } from '../../ui/painters.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
@@ -23,7 +23,7 @@ export function CrowdPanel({ run }: Props) {
   const isPhone = useMedia(NARROW)
   const state = useStore(crowd, ({ state }) => state)
   const now = state && shownOf(state)
-  const isStarting = state !== null && state.lost === null && state.fits === null && now === null
+  const isStarting = state !== null && !hasStopped(state) && now === null
   const [linked] = useState(crowdInAddress)
   const wanted = (linked?.ok && linked.value.view.scenario) || { nodes: 0, protocol: '', params: {} }
   // Asked once: a window that gets narrow and wide again would open the link anew, over all that was done since.
@@ -61,8 +61,8 @@ export function CrowdPanel({ run }: Props) {
     <div className="crowd">
       <CrowdForm run={run} present={state?.scenario ?? null} wanted={state?.shards ?? 1} />
       {refused !== null && (
-        <p className="refused" role="alert">
-          {refused} {state?.lost?.thrown && <code>{state.lost.thrown}</code>}
+        <p className="refused" role="alert" data-thrown={state?.lost?.thrown}>
+          {refused}
         </p>
       )}
       {isStarting && (

@@ -27,8 +27,8 @@ test('the lens shows a node among those that it spoke with, each as it believes 
   const rings = scene.flatMap((shape) => (shape.shape === 'arc' ? [shape.ink] : []))
   expect(rings).toEqual(['live', 'stale'])
   const lost = lensScene({ ...column, lost: Uint8Array.of(1, 0, 0) }, 2, { width: 400, height: 200 }, 1)
-  const ends = lost.flatMap((shape) =>
-    shape.shape === 'line' && shape.ink !== 'paper' ? [Math.round(shape.x2)] : [],
-  )
-  expect(ends.slice(0, 3), 'what is lost ends half way, in a cross').toEqual([284, 291, 291])
+  expect(lost.slice(2, 4), 'what is lost ends half way, in a cross').toMatchObject([
+    { shape: 'line', x1: 200, x2: 284 },
+    { shape: 'cross', x: 284, size: 7 },
+  ])
 })
