@@ -20,7 +20,8 @@ const MOST_NODE_ROUNDS = 12_000
 const MORE_ROUNDS = 10
 
 test.describe.configure({ timeout: 120_000 + EVENTS * 400 })
-test.use({ hasTouch: true })
+// A control that never comes is told of at once, and not when the time of the whole visit is over.
+test.use({ hasTouch: true, actionTimeout: 60_000 })
 
 /** Leaves whatever is open, and lets the run stand still. */
 async function calm(page: Page): Promise<void> {

@@ -90,10 +90,15 @@ export function createMonkey(page: Page, touch: CDPSession, seed: number): Monke
   /** Whoever is struck is chosen first, once nothing is open that would lie above it. */
   const strike = async (dice: Dice): Promise<void> => {
     for (let i = 0; i < 3; i++) await page.keyboard.press('Escape')
-    const nodes = page.locator('.graph-node')
-    const node = dice.below(Math.max(1, await nodes.count()))
-    const box = (await nodes.count()) > node ? await nodes.nth(node).boundingBox() : null
-    if (box !== null) await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2)
+    // All are read at one moment: a cluster that is being replaced may have fewer nodes at the next.
+    const middles = await page.locator('.graph-node').evaluateAll((nodes) =>
+      nodes
+        .map((node) => node.getBoundingClientRect())
+        .filter(({ width }) => width > 0)
+        .map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 })),
+    )
+    const middle = middles[dice.below(Math.max(1, middles.length))]
+    if (middle) await page.mouse.click(middle.x, middle.y)
     await page.keyboard.press('Delete')
   }
   const touchAt = async (at: Point, ms: number): Promise<void> => {
