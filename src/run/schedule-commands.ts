@@ -21,7 +21,7 @@ export interface ScheduleCommands {
 }
 
 /** What an index means that names no action. */
-const NO_ACTION: Action = { at: -1, kind: '' }
+export const NO_ACTION: Action = { at: -1, kind: '' }
 
 /** The commands on the schedule of a run. */
 export function createScheduleCommands(parts: RunParts): ScheduleCommands {

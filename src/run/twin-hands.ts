@@ -5,7 +5,7 @@ import { type Comparison, placeOf, readComparison } from './comparison.ts'
 import { deedsApart, msPerTick, translated } from './difference.ts'
 import { type ActionEdit, withEdits } from './edit.ts'
 import type { Run } from './run.ts'
-import type { ScheduleCommands } from './schedule-commands.ts'
+import { NO_ACTION, type ScheduleCommands } from './schedule-commands.ts'
 
 /** The twin as its picture needs it: what is done to it becomes a part of the comparison, or is done to the first run. */
 export function withHands(first: Run, twin: Run): Run {
@@ -64,7 +64,7 @@ export function withHands(first: Run, twin: Run): Run {
       return result
     },
     edit: (index, raw) => {
-      const old = twin.store.get().scenario.actions[index] ?? null
+      const old = twin.store.get().scenario.actions[index] ?? NO_ACTION
       return revised([{ old, next: raw }])
     },
     revise: revised,

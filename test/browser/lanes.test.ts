@@ -148,6 +148,73 @@ test('many things in one place are counted, and shown when asked for', async ({ 
   await expect(many).toBeVisible()
 })
 
+test('a bar that was dragged still opens by Enter, and by the other button', async ({ page }) => {
+  await openPlan(page)
+  const dialog = page.getByRole('dialog', { name: 'Scheduled' })
+  for (const open of [() => kill(page).press('Enter'), () => kill(page).click({ button: 'right' })]) {
+    await drag(page, kill(page), -(await roundPx(page)))
+    await expect(page.locator('.lane-tip')).toHaveCount(0)
+    await open()
+    await expect(dialog).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(dialog).toBeHidden()
+  }
+})
+
+test('one bar is dragged after another, which still has the focus', async ({ page }) => {
+  await openPlan(page)
+  const px = await roundPx(page)
+  await drag(page, partition(page), 2 * px)
+  await expect(branches(page)).toContainText('Branch 3 of 3')
+  await drag(page, kill(page), -2 * px)
+  await expect(branches(page)).toContainText('Branch 4 of 4')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4')
+})
+
+test.describe('a bar that was let go before the run could follow', () => {
+  /** Moves the kill to round 8, and does something more while what changes a run is still on its way. */
+  async function hurry(page: Page, more: () => Promise<void>): Promise<void> {
+    let arrive = (): void => undefined
+    const arrived = new Promise<void>((resolve) => (arrive = resolve))
+    await page.route(/assets\/later-commands-.*\.js/, async (route) => {
+      const response = await route.fetch()
+      if ((await response.text()).includes('createActing')) await arrived
+      await route.fulfill({ response })
+    })
+    await openPlan(page)
+    await drag(page, kill(page), 2 * (await roundPx(page)))
+    await more()
+    await expect(branches(page), 'the run has not followed yet').toContainText('Branch 2 of 2')
+    arrive()
+  }
+
+  test('is opened as what it has become', async ({ page }) => {
+    await hurry(page, () => kill(page).click())
+    await expect(page.getByRole('spinbutton', { name: 'Round' })).toHaveValue('8')
+    await page.getByRole('button', { name: 'Remove', exact: true }).click()
+    await expect(kill(page)).toHaveCount(0)
+  })
+
+  test('is taken out', async ({ page }) => {
+    await hurry(page, () => page.keyboard.press('Delete'))
+    await expect(kill(page)).toHaveCount(0)
+  })
+
+  test('is moved further', async ({ page }) => {
+    await hurry(page, async () => drag(page, kill(page), -4 * (await roundPx(page))))
+    await expect(branches(page)).toContainText('Branch 4 of 4')
+    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4')
+  })
+
+  test('is moved once, though the focus leaves it', async ({ page }) => {
+    await hurry(page, () => partition(page).focus())
+    await expect(branches(page)).toContainText('Branch 3 of 3')
+    await call(page, 'step', 0)
+    await page.keyboard.press('Control+z')
+    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6')
+  })
+})
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 

@@ -223,6 +223,9 @@ test('an act in the picture of a twin that stands is seen in both, at the same t
   expect(await twin.become(twinNow(run))).toBe(true)
   expect(await hands.edit(0, { at: 140, kind: 'kill', node: 3 })).toMatchObject({ ok: true })
   expect(run.store.get().scenario.actions).toEqual([{ at: 70, kind: 'kill', node: 3 }])
+  expect(await hands.edit(-1, { at: 140, kind: 'kill', node: 2 })).toMatchObject({
+    problem: { code: 'no-such-action' },
+  })
   expect(await hands.strike({ kind: 'kill', node: 9 })).toMatchObject({ ok: false })
   expect(run.player.store.get().cursorTick).toBe(31)
   twin.end()

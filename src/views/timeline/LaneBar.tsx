@@ -5,11 +5,11 @@ import { actionInWords } from '../../locales/label.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
 import { faultIcon } from '../fault-icon.ts'
-import { middleOf, usePointing } from '../pointing.ts'
+import { middleOf } from '../pointing.ts'
 import type { PlacedBar } from './lane-layout.ts'
 import { type Grip, isOpen, lasts } from './reschedule.ts'
 import { spanInWords, timesInWords } from './span-words.ts'
-import type { Reschedule } from './use-reschedule.ts'
+import type { Hold, Reschedule } from './use-reschedule.ts'
 
 interface Props {
   /** What is shown: as it is scheduled, or as it would be if it were let go now. */
@@ -20,6 +20,8 @@ interface Props {
   readonly pace: Pace
   readonly hint: string
   readonly reschedule: Reschedule
+  /** Opens it at a place in the window, in pixels. */
+  open(at: { readonly x: number; readonly y: number }): void
   remove(): void
   becomeCurrent(): void
 }
@@ -34,12 +36,12 @@ const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 
 export function LaneBar(props: Props) {
   const { span, bar, isMoving, isCurrent, pace, hint, reschedule } = props
   const words = useLaterWords()
-  const point = usePointing()
+  const hold = (grip: Grip): Hold => ({ key: bar.key, span, grip })
   const stretches = lasts(span)
   const hear = (event: KeyboardEvent): void => {
     const rounds = ROUNDS[event.key]
     if (rounds !== undefined && !event.ctrlKey && !event.metaKey) {
-      reschedule.nudge(span, gripOf(event), rounds)
+      reschedule.nudge(hold(gripOf(event)), rounds)
     } else if (event.key === 'Delete' || event.key === 'Backspace') props.remove()
     else if (event.key === 'Enter' && isMoving) reschedule.commit()
     else return
@@ -48,11 +50,9 @@ export function LaneBar(props: Props) {
   }
   const openMenu = (event: MouseEvent<HTMLElement>): void => {
     event.preventDefault()
-    if (reschedule.wasDrag()) return
-    // Enter comes without a place.
-    const { x, y } =
-      event.detail === 0 ? middleOf(event.currentTarget) : { x: event.clientX, y: event.clientY }
-    point({ target: { kind: 'action', action: span.action }, x, y })
+    // Enter comes without a place, and is never the end of a drag.
+    if (event.detail === 0) props.open(middleOf(event.currentTarget))
+    else if (!reschedule.wasDrag()) props.open({ x: event.clientX, y: event.clientY })
   }
   const grip = (end: 'start' | 'end') => (
     <span
@@ -60,7 +60,7 @@ export function LaneBar(props: Props) {
       aria-hidden="true"
       onPointerDown={(event) => {
         event.stopPropagation()
-        reschedule.grab(event, span, end)
+        reschedule.grab(event, hold(end))
       }}
       onPointerMove={reschedule.drag}
       onPointerUp={reschedule.letGo}
@@ -93,7 +93,7 @@ export function LaneBar(props: Props) {
         onKeyDown={hear}
         onClick={openMenu}
         onContextMenu={openMenu}
-        onPointerDown={(event) => reschedule.grab(event, span, 'whole')}
+        onPointerDown={(event) => reschedule.grab(event, hold('whole'))}
         onPointerMove={reschedule.drag}
         onPointerUp={reschedule.letGo}
         onPointerCancel={reschedule.cancel}

@@ -6,8 +6,10 @@ import { actionInWords } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
+import { usePointing } from '../pointing.ts'
 import { usePlan } from '../use-run.ts'
 import { LaneBar } from './LaneBar.tsx'
+import { createLaneEdits } from './lane-edits.ts'
 import { createLaneKeys } from './lane-keys.ts'
 import { type LaneItem, type PlacedBar, type PlacedGroup, placeLanes } from './lane-layout.ts'
 import { lasts } from './reschedule.ts'
@@ -32,13 +34,15 @@ export function Lanes({ run, spanRounds, width }: Props) {
   const list = useRef<HTMLDivElement>(null)
   const { spans, faults, scenario } = usePlan(run)
   const [keys] = useState(createLaneKeys)
+  const edits = useMemo(() => createLaneEdits(run, keys), [run, keys])
+  const point = usePointing()
   const [all, setAll] = useState(false)
   const [current, setCurrent] = useState<number | null>(null)
   const { ticksPerRound } = run.trace
   const lastTick = spanRounds * ticksPerRound
   const pxPerTick = width / lastTick
   const least = width >= WIDE_PX ? BAR_PX : THUMB_PX
-  const reschedule = useReschedule(run, keys, { pxPerTick, ticksPerRound, lastTick })
+  const reschedule = useReschedule(edits, { pxPerTick, ticksPerRound, lastTick })
   const { draft } = reschedule
 
   const byKey = useMemo(() => new Map(spans.map((span) => [keys.of(span.action), span])), [spans, keys])
@@ -53,24 +57,27 @@ export function Lanes({ run, spanRounds, width }: Props) {
 
   if (width === 0 || spans.length === 0) return null
   /** What is being moved is drawn where it would be; all else stays where it is. */
-  const shown = (key: number): { readonly span: Span; readonly isMoving: boolean } => {
+  const shown = (key: number): Span => {
     const span = byKey.get(key) as Span
-    if (draft?.old !== span.action) return { span, isMoving: false }
-    const after = scenario.actions.map((action) => (action === draft.old ? draft.next : action))
-    const drafted = spansOf(after, faults).find(({ action }) => action === draft.next)
-    return { span: drafted ?? span, isMoving: true }
+    if (draft?.key !== key) return span
+    const after = scenario.actions.map((action) => (action === span.action ? draft.next : action))
+    return spansOf(after, faults).find(({ action }) => action === draft.next) ?? span
   }
-  const drawn = (bar: PlacedBar, span: Span, isMoving: boolean): PlacedBar => {
-    if (!isMoving) return bar
+  const drawn = (bar: PlacedBar, span: Span): PlacedBar => {
+    if (draft?.key !== bar.key) return bar
     const { x, width: wide } = extentOf(span, pxPerTick, width)
     const long = Math.max(wide, least)
     return { ...bar, x: lasts(span) ? x : x - least / 2, width: long, room: Math.max(bar.room, long) }
   }
+  const open = async (key: number, { x, y }: { readonly x: number; readonly y: number }): Promise<void> => {
+    reschedule.commit()
+    const action = await edits.actionOf(key)
+    if (action) point({ target: { kind: 'action', action }, x, y })
+  }
   const remove = (key: number): void => {
-    const { action } = byKey.get(key) as Span
     reschedule.cancel()
     focusNear(list.current, 1)
-    void run.edit(scenario.actions.indexOf(action), null)
+    void edits.edit(key, null)
   }
   const move = (event: KeyboardEvent): void => {
     const way = WAYS[event.key]
@@ -94,17 +101,18 @@ export function Lanes({ run, spanRounds, width }: Props) {
     >
       <div className="lane-rows" style={{ height: `calc(${lanes.rows} * var(--lane))` }}>
         {inTime.map((bar) => {
-          const { span, isMoving } = shown(bar.key)
+          const span = shown(bar.key)
           return (
             <LaneBar
               key={bar.key}
               span={span}
-              bar={drawn(bar, span, isMoving)}
-              isMoving={isMoving}
+              bar={drawn(bar, span)}
+              isMoving={draft?.key === bar.key && draft.isMoving}
               isCurrent={bar.key === tabbed}
               pace={scenario.params}
               hint={hint}
               reschedule={reschedule}
+              open={(at) => void open(bar.key, at)}
               remove={() => remove(bar.key)}
               becomeCurrent={() => setCurrent(bar.key)}
             />

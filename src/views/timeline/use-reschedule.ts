@@ -1,14 +1,22 @@
-import { type PointerEvent, useEffect, useRef, useState } from 'react'
+import { type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
 import type { Action } from '../../core/scenario.ts'
 import type { Span } from '../../core/span.ts'
-import type { Run } from '../../run/run.ts'
-import type { LaneKeys } from './lane-keys.ts'
+import type { LaneEdits } from './lane-edits.ts'
 import { type Grip, moved } from './reschedule.ts'
 
-/** Something that is being moved, and has not been let go. */
+/** Where a bar is on the screen, and not yet in the run. */
 export interface Draft {
-  readonly old: Action
+  readonly key: number
   readonly next: Action
+  /** False when it was let go, and only waits for the run. */
+  readonly isMoving: boolean
+}
+
+/** A bar as it is shown, and where it is taken hold of. */
+export interface Hold {
+  readonly key: number
+  readonly span: Span
+  readonly grip: Grip
 }
 
 export interface Scale {
@@ -20,13 +28,13 @@ export interface Scale {
 export interface Reschedule {
   readonly draft: Draft | null
   /** Takes hold of something with the pointer. */
-  grab(event: PointerEvent<HTMLElement>, span: Span, grip: Grip): void
+  grab(event: PointerEvent<HTMLElement>, hold: Hold): void
   drag(event: PointerEvent<HTMLElement>): void
   letGo(): void
   /** Whether the pointer that was let go has moved something, and so has not only clicked. */
   wasDrag(): boolean
   /** Moves something by the keyboard; it is let go after a while, or when the focus leaves it. */
-  nudge(span: Span, grip: Grip, rounds: number): void
+  nudge(hold: Hold, rounds: number): void
   /** Does what was prepared. */
   commit(): void
   /** Leaves all as it was. */
@@ -39,88 +47,74 @@ const SLACK_PX = 5
 const PAUSE_MS = 700
 
 /** Moves what is scheduled, by hand or key: at first only on the screen, and in the run when it is let go. */
-export function useReschedule(run: Run, keys: LaneKeys, scale: Scale): Reschedule {
+export function useReschedule(edits: LaneEdits, scale: Scale): Reschedule {
   const [draft, setDraft] = useState<Draft | null>(null)
-  const held = useRef<{ readonly x: number; readonly span: Span; readonly grip: Grip } | null>(null)
+  const held = useRef<(Hold & { readonly x: number }) | null>(null)
   const dragged = useRef(false)
   const timer = useRef(0)
-  const edits = useRef(Promise.resolve())
+  // The last move of a pointer may not have been rendered when it lets go.
+  const moving = useRef<Draft | null>(null)
 
-  const cancel = (): void => {
+  const move = ({ key, span, grip }: Hold, ticks: number): void => {
+    moving.current = { key, next: moved(span, grip, ticks, scale.lastTick), isMoving: true }
+    setDraft(moving.current)
+  }
+  const cancel = useCallback((): void => {
     clearTimeout(timer.current)
     held.current = null
-    setDraft(null)
-  }
-  /** An edit waits for the one before it, which may have put another action in the place of the one that is meant. */
-  const perform = async ({ old, next }: Draft): Promise<void> => {
-    const key = keys.of(old)
-    const find = (): Action | undefined =>
-      run.store.get().scenario.actions.find((action) => keys.of(action) === key)
-    const found = find()
-    if (found !== undefined) {
-      keys.handOver(found, next)
-      await run.edit(run.store.get().scenario.actions.indexOf(found), next)
-    }
-    const edited = find()
-    // Somebody may have moved it further meanwhile, or taken hold of the next thing.
-    setDraft((now) => {
-      if (now === null || now.next === next) return null
-      return edited && keys.of(now.old) === key ? { old: edited, next: now.next } : now
-    })
-  }
+    if (moving.current !== null) setDraft(null)
+    moving.current = null
+  }, [])
   const commit = (): void => {
-    clearTimeout(timer.current)
-    held.current = null
-    if (draft) edits.current = edits.current.then(() => perform(draft))
+    if (moving.current === null) return
+    const left = { ...moving.current, isMoving: false }
+    cancel()
+    setDraft(left)
+    // Somebody may have moved it further meanwhile, or taken hold of the next thing.
+    void edits.edit(left.key, left.next).finally(() => setDraft((now) => (now === left ? null : now)))
   }
-  const latest = useRef(commit)
-  latest.current = commit
 
-  const drags = draft !== null
+  const drags = draft?.isMoving === true
   useEffect(() => {
     if (!drags) return
     const hear = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return
       event.preventDefault()
       event.stopPropagation()
-      clearTimeout(timer.current)
-      held.current = null
-      setDraft(null)
+      cancel()
     }
     window.addEventListener('keydown', hear, { capture: true })
     return () => window.removeEventListener('keydown', hear, { capture: true })
-  }, [drags])
+  }, [drags, cancel])
   useEffect(() => () => clearTimeout(timer.current), [])
 
   return {
     draft,
-    grab(event, span, grip) {
-      if (event.button !== 0) return
-      event.currentTarget.setPointerCapture(event.pointerId)
-      held.current = { x: event.clientX, span, grip }
+    grab(event, hold) {
       dragged.current = false
+      if (event.button !== 0) return
+      commit()
+      event.currentTarget.setPointerCapture(event.pointerId)
+      held.current = { ...hold, x: event.clientX }
     },
     drag(event) {
       if (held.current === null) return
-      const { x, span, grip } = held.current
-      const px = event.clientX - x
+      const px = event.clientX - held.current.x
       if (Math.abs(px) > SLACK_PX) dragged.current = true
       if (!dragged.current) return
       // Whole rounds are what a class counts; with Alt the hand is as free as the run.
       const unit = event.altKey ? 1 : scale.ticksPerRound
-      const ticks = Math.round(px / scale.pxPerTick / unit) * unit
-      setDraft({ old: span.action, next: moved(span, grip, ticks, scale.lastTick) })
+      move(held.current, Math.round(px / scale.pxPerTick / unit) * unit)
     },
     letGo() {
       if (held.current && dragged.current) commit()
       held.current = null
     },
     wasDrag: () => dragged.current,
-    nudge(span, grip, rounds) {
-      const old = draft?.old ?? span.action
-      setDraft({ old, next: moved(span, grip, rounds * scale.ticksPerRound, scale.lastTick) })
+    nudge(hold, rounds) {
+      move(hold, rounds * scale.ticksPerRound)
       clearTimeout(timer.current)
-      timer.current = window.setTimeout(() => latest.current(), PAUSE_MS)
+      timer.current = window.setTimeout(commit, PAUSE_MS)
     },
     commit,
     cancel,
