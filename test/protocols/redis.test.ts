@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../src/core/belief.ts'
 import { NEVER } from '../../src/core/clock.ts'
+import { forget } from '../../src/protocols/redis/forget.ts'
 import { acquit } from '../../src/protocols/redis/vote.ts'
 import { FAIL, MEET, PING, PONG } from '../../src/protocols/redis/wire.ts'
 import { redis } from '../../src/protocols/redis.ts'
@@ -185,6 +186,18 @@ test('a verdict that was read from nodes.conf stands as long as a new one', () =
     return state.beliefs[1]
   }
   expect([2 * TIMEOUT_MS, 2 * TIMEOUT_MS + 1].map(beliefAt)).toEqual([DEAD, LIVE])
+})
+
+test('a verdict is forgotten with its member: who comes back as failed is acquitted by its answers', () => {
+  const one = masterOf(5, 60_000)
+  one.hear(2, FAIL, saying(2, 1, true))
+  forget(one.state, 1, one.env)
+  one.at(61_000)
+  one.hear(2, PING, { sender: 2, epoch: 3, entries: [{ member: 1, belief: DEAD, answeredMs: 0 }] })
+  one.hear(1, PING, { sender: 1, epoch: 2, entries: [] })
+  expect(one.state.beliefs[1]).toBe(DEAD)
+  answer(one, 1)
+  expect(one.state.beliefs[1]).toBe(LIVE)
 })
 
 test('who looks after its links more than two looks late reads first, and looks in the next tick', () => {

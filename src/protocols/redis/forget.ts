@@ -14,6 +14,7 @@ export function forget(state: RedisState, member: number, { clockMs }: RedisEnv)
   state.forgottenMs[member] = clockMs
   for (const times of [state.stamps, state.linkedMs, state.pingedMs, state.answeredMs, state.heardMs])
     times[member] = ABSENT
+  state.failedMs[member] = ABSENT
   state.met[member] = 0
   state.beliefs[member] = REMOVED
   state.reports.forEach((reports, subject) => {
