@@ -1,5 +1,6 @@
 // Real members of real clusters: the machine's own, or that of Debian's package, unpacked and not installed, so that no
-// service is started and nothing of the machine changes. Alertmanager does not run from another place than its own.
+// service is started and nothing of the machine changes. Alertmanager does not run from another place than its own,
+// so it is installed, and only where that starts nothing.
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
@@ -9,6 +10,10 @@ import { inProject } from './project.mjs'
  * `isSafe` says that its package starts no service, so that it may be installed with all that it needs.
  * @typedef {{ package: string | null, isSafe?: boolean, names: string[], asks: string, says: RegExp }} Agent
  */
+
+const isRoot = process.getuid?.() === 0
+/** Debian's packages ask this program before they start a service; in a container it answers 101, "forbidden". */
+const startsNothing = spawnSync('/usr/sbin/policy-rc.d', ['prometheus-alertmanager', 'start']).status === 101
 
 /** @type {Record<'serf' | 'alertmanager' | 'redis', Agent>} */
 const agents = {
@@ -22,7 +27,8 @@ const agents = {
     says: /Redis server v=7/,
   },
   alertmanager: {
-    package: null,
+    package: isRoot && startsNothing ? 'prometheus-alertmanager' : null,
+    isSafe: true,
     names: ['prometheus-alertmanager', 'alertmanager'],
     asks: '--version',
     says: /alertmanager, version/,
@@ -30,7 +36,6 @@ const agents = {
 }
 
 const folder = '.cache/agents'
-const isRoot = process.getuid?.() === 0
 
 /**
  * A program of that name may be another, so it has to say what it is.
