@@ -10,6 +10,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
       : `${number(shards)} workers, ${nodes % shards === 0 ? '' : 'about '}${number(Math.round(nodes / shards))} nodes each. The run is the same in any number.`,
   gathered: (fault: string): string =>
     `All have moved into one worker, since “${fault}” cannot be run in several.`,
+  protocol: 'Protocol',
   workers: 'Workers',
   lead: 'Each square is a node, drawn as what it believes of one member.',
   nodes: 'Nodes',
@@ -19,6 +20,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   again: 'Start anew',
   speaks: (protocol: string): string =>
     `A new crowd runs ${protocol}, with the page’s settings but not its faults.`,
+  speaksAsUsual: (protocol: string): string => `A new crowd runs ${protocol}, with its usual settings.`,
   acquainted:
     'All of them know each other from the start, so nobody has to join first. Faults can take five times the memory, and far more when thousands fail at once.',
   /** How long a member may be silent before it is stale. */
@@ -26,7 +28,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   ample: (rounds: number): string => `${number(rounds)} rounds: enough for so many`,
   short: (rounds: number): string => `${number(rounds)} rounds, as on the page: false alarms`,
   tooMuch:
-    'This protocol is too slow for a thousand nodes so far. Choose timestamps, heartbeats, SWIM or rumours in the settings.',
+    'This protocol is too slow for a thousand nodes so far. Choose timestamps, heartbeats, SWIM or rumours.',
   noBroadcast:
     'A broadcast by each of a thousand nodes is a million messages a round. Choose gossip in the settings.',
   starting: 'Starting …',
@@ -60,6 +62,8 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   /** Why a network that is whole again does not help at once; then the sides have removed each other. */
   apart: (round: number): string =>
     `The network is whole again, but no node calls a stale member. The sides meet through the seeds, from round ${number(round)} or so.`,
+  healedUnseen: (member: number): string =>
+    `The partition is over, but ${nodeName(member)} no longer runs. To see whether the sides meet again, choose a member that is up.`,
   meeting: 'The sides have forgotten each other. They ask the seeds again, and meet.',
   apartForGood:
     'The network is whole again, but no node calls a member marked dead: the sides do not find each other.',

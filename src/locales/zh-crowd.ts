@@ -10,6 +10,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
       ? '所有节点都在同一个 Worker 中。'
       : `${number(shards)} 个 Worker，每个${nodes % shards === 0 ? '' : '约'} ${number(Math.round(nodes / shards))} 个节点。结果与 Worker 数无关。`,
   gathered: (fault) => `“${fault}”无法分在多个 Worker 中运行，所有节点已移入同一个。`,
+  protocol: '协议',
   workers: 'Worker 数',
   lead: '每个小方块是一个节点，画的是它对某个成员的判断。',
   nodes: '节点数',
@@ -17,9 +18,10 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   start: '开始',
   again: '重新开始',
   speaks: (protocol) => `新启动的大集群将运行${protocol}，参数与页面相同。已安排的故障不包括在内。`,
+  speaksAsUsual: (protocol) => `新启动的大集群将运行${protocol}，使用其默认参数。`,
   acquainted:
     '所有节点一开始就互相认识，无需加入。故障可能使所需内存增至五倍；数千个节点同时失效时则远不止于此。',
-  tooMuch: '此协议目前还不能运行上千个节点。请在设置中选择时间戳、心跳、SWIM 或谣言协议。',
+  tooMuch: '此协议目前还不能运行上千个节点。请选择时间戳、心跳、SWIM 或谣言协议。',
   patience: 'T_fail',
   ample: (rounds) => `${number(rounds)} 轮：对这么多节点足够`,
   short: (rounds) => `${number(rounds)} 轮，与页面相同：会误报`,
@@ -47,6 +49,8 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   parted: '网络已分裂：两边之间消息不通。',
   apart: (round) =>
     `网络已恢复，但节点不会呼叫它认为过期的成员。大约到第 ${number(round)} 轮，双方会移除对方，重新联系种子节点，然后重逢。`,
+  healedUnseen: (member) =>
+    `分区已结束，但 ${nodeName(member)} 已不在运行。要看两边是否重逢，请选择一个仍在运行的成员。`,
   meeting: '双方已移除对方，正在重新联系种子节点，即将重逢。',
   apartForGood: '网络已恢复，但节点不会呼叫它认为失效的成员：两边找不到彼此。',
   apartAWhile: (forMs) =>

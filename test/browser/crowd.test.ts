@@ -27,6 +27,42 @@ test('a thousand nodes gossip beside the page, and a death is noticed by all', a
   expect((await call(page, 'state')).nodes).toHaveLength(12)
 })
 
+test('a crowd speaks a protocol that is chosen for it, and the page keeps its own', async ({ page }) => {
+  test.setTimeout(240_000)
+  await openPage(page)
+  await call(page, 'load', { protocol: 'redis' })
+  const before = await call(page, 'link')
+  await page.getByRole('button', { name: 'Crowd' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  const start = dialog.getByRole('button', { name: /^Start/ })
+  await expect(start).toBeDisabled({ timeout: 30_000 })
+  await dialog.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
+  await expect(dialog.getByText(/runs SWIM, with its usual settings/)).toBeVisible()
+  await dialog.getByRole('combobox', { name: 'Nodes' }).selectOption('1024')
+  await start.click()
+  await expect(dialog.getByText('n597 is up, and nobody doubts it.')).toBeVisible({ timeout: 60_000 })
+  await expect(dialog.locator('.crowd-form b')).toHaveText(/1,024.*SWIM/)
+  await dialog.getByRole('button', { name: 'Close' }).click()
+  expect(await call(page, 'link')).toBe(before)
+  await page.getByRole('button', { name: 'Crowd' }).click()
+  await expect(dialog.getByRole('combobox', { name: 'Protocol' })).toHaveValue('swim')
+})
+
+test('a healing that cannot be seen, since the member is down, is told of', async ({ page }) => {
+  const actions = [
+    { at: 100, kind: 'kill', node: 7 },
+    { at: 110, kind: 'partition', members: '0-149', forTicks: 20 },
+  ]
+  await page.goto(
+    `/#crowd=${Buffer.from(JSON.stringify({ scenario: { nodes: 300, actions }, member: 7, round: 15 })).toString('base64url')}`,
+  )
+  const story = page.locator('.crowd-story')
+  await expect(story).toContainText('The partition is over, but n7 no longer runs.', { timeout: 30_000 })
+  await page.getByLabel('Member', { exact: true }).fill('8')
+  await expect(story).toContainText('n8 is up', { timeout: 30_000 })
+  await expect(story).not.toContainText('no longer runs')
+})
+
 test('a link to a crowd opens on a phone, with what was done to it and the member that was looked at', async ({
   page,
 }) => {

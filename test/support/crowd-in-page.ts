@@ -23,8 +23,8 @@ export async function hearCrowd({ nodes, shards, rounds }: CrowdWish): Promise<C
         ?.click()
     await turn()
   }
-  for (const [place, value] of [nodes, shards].entries()) {
-    const select = document.querySelectorAll('.crowd-form select')[place] as HTMLSelectElement
+  for (const [name, value] of Object.entries({ nodes, shards })) {
+    const select = document.querySelector(`.crowd-form [name=${name}]`) as HTMLSelectElement
     select.value = String(value)
     select.dispatchEvent(new Event('change', { bubbles: true }))
     await turn()

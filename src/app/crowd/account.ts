@@ -44,6 +44,8 @@ export interface Account {
   /** How the news should spread; null where arithmetic does not know it. */
   readonly theory: SpreadTheory | null
   readonly division: Division | null
+  /** Whether a partition has ended since the last thing that was done, and none is left. */
+  readonly isHealed: boolean
   /** Null of a member that is up, and of one that was down before all that is known. */
   readonly ending: Ending | null
   /** So many rounds after the last thing that was done the silence of the member is noticed; null when it was before, or never is. */
@@ -87,6 +89,8 @@ export function accountOf(state: CrowdState, now: Column): Account {
     stamp,
     counts,
     division,
+    isHealed:
+      cut === null && begun.some(({ fault, until }) => fault.kind === 'partition' && sinceTick <= until),
     // A stamp that is new was known to its maker alone when it was made.
     points: isNew
       ? [{ ...(last ? countsOf(last, stamp) : counts), rounds: 0, having: 1 }, ...points]

@@ -6,10 +6,10 @@ import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { beginMany, canBeAcquainted, isImpatient, manyOf, usualShards } from './many.ts'
+import { beginMany, canBeAcquainted, isImpatient, manyOf, speaking, usualShards } from './many.ts'
 import { megabytesOf } from './memory.ts'
 import { amplePatience, patienceOf } from './patience.ts'
-import { isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
+import { CROWD_PROTOCOLS, isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
 
 interface Props {
   readonly run: Run
@@ -21,10 +21,13 @@ interface Props {
 
 const SHARDS = Array.from({ length: MOST_SHARDS }, (_, fewer) => fewer + 1)
 
-/** How many there will be, how patient they are, and what that takes. */
+/** What they will speak, how many there will be, how patient they are, and what that takes. */
 export function CrowdForm({ run, present, wanted }: Props) {
   const words = useLaterWords()
-  const scenario = useRun(run, (state) => state.scenario)
+  const onPage = useRun(run, (state) => state.scenario)
+  const [protocol, setProtocol] = useState<string | null>(null)
+  const scenario = speaking(protocol ?? present?.protocol ?? onPage.protocol, onPage, run.registry)
+  const speaks = scenario === onPage ? words.crowd.speaks : words.crowd.speaksAsUsual
   const isPhone = useMedia(NARROW)
   const sizes = sizesFor(scenario, isPhone)
   const canRun = sizes.length > 0
@@ -50,23 +53,39 @@ export function CrowdForm({ run, present, wanted }: Props) {
           (obstacle
             ? words.crowd.gathered(actionInWords(words.faultWords, obstacle, present.params))
             : words.crowd.hosted(present.nodes, shardsFor(present, wanted)))}{' '}
-        {words.crowd.lead} {canRun && words.crowd.speaks(nameOf(scenario))}{' '}
+        {words.crowd.lead} {canRun && speaks(nameOf(scenario))}{' '}
         {canRun && canBeAcquainted(scenario) && words.crowd.acquainted}
       </p>
       <label>
-        {words.crowd.nodes}{' '}
-        <select value={nodes} onChange={({ target }) => setNodes(Number(target.value))}>
-          {sizes.map((size) => (
-            <option key={size} value={size}>
-              {words.crowd.size(size, megabytesOf(size, scenario, shards))}
+        {words.crowd.protocol}{' '}
+        <select
+          name="protocol"
+          value={scenario.protocol}
+          onChange={({ target }) => setProtocol(target.value)}
+        >
+          {[...new Set([...CROWD_PROTOCOLS, onPage.protocol])].map((name) => (
+            <option key={name} value={name}>
+              {protocolName(words.protocolNames, name)}
             </option>
           ))}
         </select>
       </label>
       {canRun && (
         <label>
+          {words.crowd.nodes}{' '}
+          <select name="nodes" value={nodes} onChange={({ target }) => setNodes(Number(target.value))}>
+            {sizes.map((size) => (
+              <option key={size} value={size}>
+                {words.crowd.size(size, megabytesOf(size, scenario, shards))}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {canRun && (
+        <label>
           {words.crowd.workers}{' '}
-          <select value={shards} onChange={({ target }) => setShards(Number(target.value))}>
+          <select name="shards" value={shards} onChange={({ target }) => setShards(Number(target.value))}>
             {SHARDS.map((count) => (
               <option key={count}>{count}</option>
             ))}

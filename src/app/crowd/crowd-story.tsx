@@ -65,6 +65,11 @@ export function CrowdStory({ state: { scenario }, now, account }: Props) {
     const removed = span.from / params.ticksPerRound + Number(params.tCleanupMs) / params.roundMs
     return now.round < removed ? words.apart(Math.ceil(removed)) : words.meeting
   }
+  /** Nobody hears of a member that has ended, so the picture does not change when the sides meet. */
+  const healing = (): string | null =>
+    account.isHealed && telling !== 'rumour' && now.up[now.member] === 0
+      ? words.healedUnseen(now.member)
+      : null
   const lasting = (): string | null => {
     const named = faults.slice(-MOST_NAMED).map(({ action }) => actionInWords(faultWords, action, params))
     return named.length === 0 ? null : words.inForce(named, faults.length - named.length)
@@ -80,6 +85,7 @@ export function CrowdStory({ state: { scenario }, now, account }: Props) {
         noticing(),
         marking(),
         dividing(),
+        healing(),
         lasting(),
       ].map((line) => line !== null && <p key={line}>{line}</p>)}
     </div>

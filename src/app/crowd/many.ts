@@ -1,5 +1,5 @@
 /** The page's cluster with thousands of nodes. */
-import type { Scenario } from '../../core/scenario.ts'
+import { type Registry, readScenario, type Scenario } from '../../core/scenario.ts'
 import { crowd } from '../../run/crowd.ts'
 import { suggestShards } from '../../run/crowd-shards.ts'
 import { NARROW } from '../../ui/use-media.ts'
@@ -9,6 +9,13 @@ import { amplePatience, patienceOf, withPatience } from './patience.ts'
 /** Whether its protocol can begin with lists in which all are. */
 export function canBeAcquainted({ params }: Scenario): boolean {
   return 'acquainted' in params
+}
+
+/** The cluster itself if it speaks the protocol, or if there is no such; else one of its seed, with that protocol's usual settings. */
+export function speaking(protocol: string, scenario: Scenario, registry: Registry): Scenario {
+  if (protocol === scenario.protocol) return scenario
+  const usual = readScenario({ protocol, seed: scenario.seed }, registry)
+  return usual.ok ? usual.value : scenario
 }
 
 /** The same cluster with so many nodes, and without the faults that are scheduled. */

@@ -22,6 +22,9 @@ const MOST_BY_PROTOCOL: Readonly<Record<string, number>> = {
   swim: 10_000,
 }
 
+/** The protocols that a crowd can speak. */
+export const CROWD_PROTOCOLS: readonly string[] = Object.keys(MOST_BY_PROTOCOL)
+
 /** Whether each would tell all others in every round, which among thousands are millions of messages. */
 export function isBroadcast({ params }: Setup): boolean {
   return params.spread === 'broadcast'

@@ -59,6 +59,16 @@ test('the sides of a partition are apart until they have met again, though nothi
   ])
 })
 
+test('a partition counts as healed from its end until something else is done', () => {
+  const at = run(
+    8,
+    { at: 20, kind: 'partition', members: '0-15' },
+    { at: 40, kind: 'heal' },
+    { at: 60, kind: 'kill', node: 1 },
+  )
+  expect([1, 3, 5, 7].map((round) => at(round).isHealed)).toEqual([false, false, true, false])
+})
+
 test('whoever is restarted long after a partition is doubted by all alike, and the sides are not apart', () => {
   const at = run(
     200,

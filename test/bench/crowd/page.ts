@@ -29,7 +29,7 @@ export async function benchCrowdPage(url: string): Promise<CrowdPageFigures> {
     await openPage(first, url)
     await first.waitForTimeout(OPENING_MS)
     await first.getByRole('button', { name: 'Crowd' }).click()
-    await first.locator('.crowd-form select').first().selectOption(String(NODES))
+    await first.locator('.crowd-form [name=nodes]').selectOption(String(NODES))
     const startMs = await first.evaluate(timeStart)
     const { intervals } = await first.evaluate(watchFrames, PLAYED_MS)
     await first.close()
