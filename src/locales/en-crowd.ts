@@ -26,7 +26,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   /** How long a member may be silent before it is stale. */
   patience: 'T_fail',
   ample: (rounds: number): string => `${number(rounds)} rounds: enough for so many`,
-  short: (rounds: number): string => `${number(rounds)} rounds, as on the page: false alarms`,
+  short: (rounds: number): string => `${number(rounds)} rounds, unchanged: false alarms`,
   tooMuch:
     'This protocol is too slow for a thousand nodes so far. Choose timestamps, heartbeats, SWIM or rumours.',
   noBroadcast:

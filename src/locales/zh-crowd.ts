@@ -24,7 +24,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   tooMuch: '此协议目前还不能运行上千个节点。请选择时间戳、心跳、SWIM 或谣言协议。',
   patience: 'T_fail',
   ample: (rounds) => `${number(rounds)} 轮：对这么多节点足够`,
-  short: (rounds) => `${number(rounds)} 轮，与页面相同：会误报`,
+  short: (rounds) => `${number(rounds)} 轮，保持不变：会误报`,
   noBroadcast: '一千个节点各自广播，每轮就是一百万条消息。请在设置中选择 gossip。',
   starting: '正在启动…',
   failed: (nodes) =>

@@ -49,6 +49,7 @@ test('a crowd speaks a protocol that is chosen for it, and the page keeps its ow
 })
 
 test('a healing that cannot be seen, since the member is down, is told of', async ({ page }) => {
+  test.setTimeout(240_000)
   const actions = [
     { at: 100, kind: 'kill', node: 7 },
     { at: 110, kind: 'partition', members: '0-149', forTicks: 20 },

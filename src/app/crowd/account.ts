@@ -44,7 +44,7 @@ export interface Account {
   /** How the news should spread; null where arithmetic does not know it. */
   readonly theory: SpreadTheory | null
   readonly division: Division | null
-  /** Whether a partition has ended since the last thing that was done, and none is left. */
+  /** Whether a partition has ended in the round of the last thing that was done or later, and none is left. */
   readonly isHealed: boolean
   /** Null of a member that is up, and of one that was down before all that is known. */
   readonly ending: Ending | null
