@@ -14,6 +14,8 @@ export interface ScheduleCommands {
   edit(index: number, raw: unknown | null): Promise<Result<Scenario>>
   /** Makes several changes to what is scheduled, as one step. */
   revise(edits: readonly ActionEdit[]): Promise<Result<Scenario>>
+  /** The same, for changes that are known only when all that was asked before is done. */
+  reviseBy(editsOf: (scenario: Scenario) => readonly ActionEdit[]): Promise<Result<Scenario>>
   /** Compares the run with another, as a comparison says, or with none any more. */
   compare(twin: object | null): Promise<void>
   /** Takes back what was done last: an act, a comparison, or that another branch came to the page. */
@@ -51,6 +53,7 @@ export function createScheduleCommands(parts: RunParts): ScheduleCommands {
       return inTurn(() => revise([{ old, next: raw }]))
     },
     revise: (edits) => inTurn(() => revise(edits)),
+    reviseBy: (editsOf) => inTurn(() => revise(editsOf(store.get().scenario))),
     compare: (twin) => inTurn(async () => (await fetchActing()).compare(twin)),
     undo() {
       cursor.breakOff()

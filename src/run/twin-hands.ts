@@ -68,6 +68,7 @@ export function withHands(first: Run, twin: Run): Run {
       return revised([{ old, next: raw }])
     },
     revise: revised,
+    reviseBy: (editsOf) => revised(editsOf(twin.store.get().scenario)),
     compare: first.compare,
     undo: first.undo,
   }

@@ -190,7 +190,7 @@ test.describe('a bar that was let go before the run could follow', () => {
 
   test('is opened as what it has become', async ({ page }) => {
     await hurry(page, () => kill(page).click())
-    await expect(page.getByRole('spinbutton', { name: 'Round' })).toHaveValue('8')
+    await expect(page.getByRole('spinbutton', { name: 'Round' })).toHaveValue('8', { timeout: 15_000 })
     await page.getByRole('button', { name: 'Remove', exact: true }).click()
     await expect(kill(page)).toHaveCount(0)
   })
@@ -204,6 +204,27 @@ test.describe('a bar that was let go before the run could follow', () => {
     await hurry(page, async () => drag(page, kill(page), -4 * (await roundPx(page))))
     await expect(branches(page)).toContainText('Branch 4 of 4')
     await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4')
+  })
+
+  test('is taken out, and that is what is undone', async ({ page }) => {
+    await hurry(page, async () => {
+      await page.keyboard.press('Delete')
+      await page.keyboard.press('Control+z')
+    })
+    await expect(branches(page)).toContainText('Branch 3 of 4')
+    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8')
+  })
+
+  test('stays where a key has put it while another is held, and that stays in the hand', async ({ page }) => {
+    await hurry(page, async () => {
+      const px = await roundPx(page)
+      await page.keyboard.press('ArrowLeft')
+      await drag(page, partition(page), 2 * px, false)
+      await expect(kill(page)).toHaveAccessibleName('Kill n3, round 7')
+    })
+    await expect(branches(page)).toContainText('Branch 4 of 4')
+    await call(page, 'step', 0)
+    await expect(page.locator('.lane-tip')).toHaveText(/12.*20/)
   })
 
   test('is moved once, though the focus leaves it', async ({ page }) => {

@@ -50,9 +50,9 @@ export function LaneBar(props: Props) {
   }
   const openMenu = (event: MouseEvent<HTMLElement>): void => {
     event.preventDefault()
-    // Enter comes without a place, and is never the end of a drag.
+    // Enter comes without a place. Neither it nor the other button ends a drag.
     if (event.detail === 0) props.open(middleOf(event.currentTarget))
-    else if (!reschedule.wasDrag()) props.open({ x: event.clientX, y: event.clientY })
+    else if (event.button !== 0 || !reschedule.wasDrag()) props.open({ x: event.clientX, y: event.clientY })
   }
   const grip = (end: 'start' | 'end') => (
     <span

@@ -43,7 +43,7 @@ export function Lanes({ run, spanRounds, width }: Props) {
   const pxPerTick = width / lastTick
   const least = width >= WIDE_PX ? BAR_PX : THUMB_PX
   const reschedule = useReschedule(edits, { pxPerTick, ticksPerRound, lastTick })
-  const { draft } = reschedule
+  const { draft, nextOf } = reschedule
 
   const byKey = useMemo(() => new Map(spans.map((span) => [keys.of(span.action), span])), [spans, keys])
   const lanes = useMemo(() => {
@@ -59,12 +59,13 @@ export function Lanes({ run, spanRounds, width }: Props) {
   /** What is being moved is drawn where it would be; all else stays where it is. */
   const shown = (key: number): Span => {
     const span = byKey.get(key) as Span
-    if (draft?.key !== key) return span
-    const after = scenario.actions.map((action) => (action === span.action ? draft.next : action))
-    return spansOf(after, faults).find(({ action }) => action === draft.next) ?? span
+    const next = nextOf(key)
+    if (next === undefined) return span
+    const after = scenario.actions.map((action) => (action === span.action ? next : action))
+    return spansOf(after, faults).find(({ action }) => action === next) ?? span
   }
   const drawn = (bar: PlacedBar, span: Span): PlacedBar => {
-    if (draft?.key !== bar.key) return bar
+    if (nextOf(bar.key) === undefined) return bar
     const { x, width: wide } = extentOf(span, pxPerTick, width)
     const long = Math.max(wide, least)
     return { ...bar, x: lasts(span) ? x : x - least / 2, width: long, room: Math.max(bar.room, long) }
@@ -107,7 +108,7 @@ export function Lanes({ run, spanRounds, width }: Props) {
               key={bar.key}
               span={span}
               bar={drawn(bar, span)}
-              isMoving={draft?.key === bar.key && draft.isMoving}
+              isMoving={draft?.key === bar.key}
               isCurrent={bar.key === tabbed}
               pace={scenario.params}
               hint={hint}

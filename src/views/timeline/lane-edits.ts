@@ -1,6 +1,5 @@
-import type { Action } from '../../core/scenario.ts'
+import type { Action, Scenario } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
-import { createTurns } from '../../run/turns.ts'
 import type { LaneKeys } from './lane-keys.ts'
 
 /**
@@ -16,17 +15,22 @@ export interface LaneEdits {
 
 /** Edits what a run has scheduled. The run itself shows what it refuses. */
 export function createLaneEdits(run: Run, keys: LaneKeys): LaneEdits {
-  const inTurn = createTurns()
-  const find = (key: number): Action | undefined =>
-    run.store.get().scenario.actions.find((action) => keys.of(action) === key)
+  let last: Promise<unknown> = Promise.resolve()
+  const find = ({ actions }: Scenario, key: number): Action | undefined =>
+    actions.find((action) => keys.of(action) === key)
   return {
-    actionOf: (key) => inTurn(async () => find(key)),
-    edit: (key, next) =>
-      inTurn(async () => {
-        const old = find(key)
-        if (old === undefined) return
+    async actionOf(key) {
+      await Promise.allSettled([last])
+      return find(run.store.get().scenario, key)
+    },
+    async edit(key, next) {
+      last = run.reviseBy((scenario) => {
+        const old = find(scenario, key)
+        if (old === undefined) return []
         if (next !== null) keys.handOver(old, next)
-        await run.revise([{ old, next }])
-      }),
+        return [{ old, next }]
+      })
+      await last
+    },
   }
 }

@@ -8,8 +8,6 @@ import { type Grip, moved } from './reschedule.ts'
 export interface Draft {
   readonly key: number
   readonly next: Action
-  /** False when it was let go, and only waits for the run. */
-  readonly isMoving: boolean
 }
 
 /** A bar as it is shown, and where it is taken hold of. */
@@ -26,7 +24,10 @@ export interface Scale {
 }
 
 export interface Reschedule {
+  /** What is being moved. */
   readonly draft: Draft | null
+  /** What a bar is to become, be it in the hand or let go and waiting for the run. */
+  nextOf(key: number): Action | undefined
   /** Takes hold of something with the pointer. */
   grab(event: PointerEvent<HTMLElement>, hold: Hold): void
   drag(event: PointerEvent<HTMLElement>): void
@@ -49,6 +50,7 @@ const PAUSE_MS = 700
 /** Moves what is scheduled, by hand or key: at first only on the screen, and in the run when it is let go. */
 export function useReschedule(edits: LaneEdits, scale: Scale): Reschedule {
   const [draft, setDraft] = useState<Draft | null>(null)
+  const [waiting, setWaiting] = useState<readonly Draft[]>([])
   const held = useRef<(Hold & { readonly x: number }) | null>(null)
   const dragged = useRef(false)
   const timer = useRef(0)
@@ -56,25 +58,24 @@ export function useReschedule(edits: LaneEdits, scale: Scale): Reschedule {
   const moving = useRef<Draft | null>(null)
 
   const move = ({ key, span, grip }: Hold, ticks: number): void => {
-    moving.current = { key, next: moved(span, grip, ticks, scale.lastTick), isMoving: true }
+    moving.current = { key, next: moved(span, grip, ticks, scale.lastTick) }
     setDraft(moving.current)
   }
   const cancel = useCallback((): void => {
     clearTimeout(timer.current)
     held.current = null
-    if (moving.current !== null) setDraft(null)
+    setDraft(null)
     moving.current = null
   }, [])
   const commit = (): void => {
-    if (moving.current === null) return
-    const left = { ...moving.current, isMoving: false }
+    const left = moving.current
+    if (left === null) return
     cancel()
-    setDraft(left)
-    // Somebody may have moved it further meanwhile, or taken hold of the next thing.
-    void edits.edit(left.key, left.next).finally(() => setDraft((now) => (now === left ? null : now)))
+    setWaiting((all) => [...all, left])
+    void edits.edit(left.key, left.next).finally(() => setWaiting((all) => all.filter((one) => one !== left)))
   }
 
-  const drags = draft?.isMoving === true
+  const drags = draft !== null
   useEffect(() => {
     if (!drags) return
     const hear = (event: KeyboardEvent): void => {
@@ -90,9 +91,10 @@ export function useReschedule(edits: LaneEdits, scale: Scale): Reschedule {
 
   return {
     draft,
+    nextOf: (key) => [...waiting, draft].findLast((one) => one?.key === key)?.next,
     grab(event, hold) {
-      dragged.current = false
       if (event.button !== 0) return
+      dragged.current = false
       commit()
       event.currentTarget.setPointerCapture(event.pointerId)
       held.current = { ...hold, x: event.clientX }
