@@ -13,7 +13,8 @@ export const workers: UserConfig['worker'] = {
     output: {
       // At each use of a `const` an engine checks that it has its value already; a `var` is only read.
       topLevelVar: true,
-      postBanner: ({ facadeModuleId }) => (facadeModuleId?.includes('/fleet/shards/') ? ALL_AT_ONCE : ''),
+      postBanner: ({ facadeModuleId }) =>
+        facadeModuleId?.includes('/fleet/shard/scripts/') ? ALL_AT_ONCE : '',
     },
   },
 }

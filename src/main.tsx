@@ -1,6 +1,6 @@
 import { startPage } from './app/start.tsx'
 import { PAGE_REGISTRY } from './fleet/browser-registry.ts'
-import { trustedUrl } from './fleet/script-url.ts'
+import { trustedUrl } from './fleet/thread/script-url.ts'
 import { createWorkerFleet } from './fleet/workers.ts'
 
 // Where public/start.js has found that the page cannot run, what it says stays.

@@ -1,19 +1,19 @@
 import './page.css'
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import { dialogOf } from '../run/link.ts'
 import type { Run } from '../run/run.ts'
+import { dialogOf } from '../run/share/link.ts'
 import { later } from '../ui/later.tsx'
 import { useWords } from '../ui/words.ts'
 import { type Cutting, CuttingContext } from '../views/cutting.ts'
 import { Legend } from '../views/legend/legend.tsx'
 import { type Pointed, PointingContext } from '../views/pointing.ts'
 import { TasksContext } from '../views/tasks-context.ts'
-import { keepEarlyKeys } from './early-keys.ts'
-import { Header } from './header.tsx'
+import { Header } from './header/header.tsx'
+import { keepEarlyKeys } from './keys/early-keys.ts'
 import type { Open } from './overlays.tsx'
 import { SidePanel } from './side-panel.tsx'
-import { Stage } from './stage.tsx'
-import { StageHead } from './stage-head.tsx'
+import { Stage } from './stage/stage.tsx'
+import { StageHead } from './stage/stage-head.tsx'
 import { ProgressBar } from './transport/progress-bar.tsx'
 import { Transport } from './transport/transport.tsx'
 
@@ -48,7 +48,7 @@ export function App({ run }: Props) {
   useEffect(() => {
     const openers = { openHelp: () => setOpen('help'), openBreaking }
     const pressAgain = keepEarlyKeys()
-    const listening = import('./keyboard.ts').then(({ listenToKeys }) => {
+    const listening = import('./keys/keyboard.ts').then(({ listenToKeys }) => {
       const end = listenToKeys(run, openers)
       pressAgain()
       return end

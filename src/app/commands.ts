@@ -1,6 +1,6 @@
 /** What the buttons of the opening page do to a run. The door for scripts calls the same run. */
 import { showBeside } from '../run/look-commands.ts'
-import { TOP_SPEED } from '../run/player-state.ts'
+import { TOP_SPEED } from '../run/player/player-state.ts'
 import type { Run } from '../run/run.ts'
 import { besideOf, FIRST_VIEW, viewAfter, viewOf } from '../views/registry.ts'
 

@@ -1,6 +1,6 @@
-import { dialogOf } from '../run/link.ts'
 import { showView } from '../run/look-commands.ts'
 import type { Run } from '../run/run.ts'
+import { dialogOf } from '../run/share/link.ts'
 import { Dialog } from '../ui/dialog.tsx'
 import { later } from '../ui/later.tsx'
 import { Meanwhile } from '../ui/meanwhile.tsx'
@@ -13,7 +13,7 @@ import { Notices } from './notices/notices.tsx'
 
 const Settings = later(async () => (await import('./settings/settings-form.tsx')).SettingsForm, Meanwhile)
 const Share = later(async () => (await import('./share/share-panel.tsx')).SharePanel, Meanwhile)
-const Help = later(async () => (await import('./help-text.tsx')).HelpText, Meanwhile)
+const Help = later(async () => (await import('./keys/help-text.tsx')).HelpText, Meanwhile)
 const Lessons = later(async () => (await import('./lessons/lesson-list.tsx')).LessonList, Meanwhile)
 const Tasks = later(async () => (await import('./lessons/task-list.tsx')).TaskList, Meanwhile)
 const Measure = later(async () => (await import('./measure/measure-panel.tsx')).MeasurePanel, Meanwhile)

@@ -11,14 +11,14 @@ import { openRun } from '../run/open.ts'
 import { fetchParts } from '../ui/later.tsx'
 import { FIRST_VIEW } from '../views/registry.ts'
 import { readAddressOptions } from './address-options.ts'
+import { openDoor } from './door/early-door.ts'
 import { startDrawing } from './drawing-loop.ts'
-import { openDoor } from './early-door.ts'
 import { firstPicture } from './first-picture.ts'
-import { readLeft } from './left.ts'
 import { openPageLanguage } from './page-language.ts'
 import { openPreferences } from './preferences.ts'
 import { followHidden } from './presentation.ts'
 import { Shell } from './shell.tsx'
+import { readLeft } from './surroundings/left.ts'
 
 /** What runs the nodes, and what a scenario may speak of: the page is made of parts that know neither by name. */
 export interface Cluster extends Pick<RunOptions, 'registry' | 'startFleet'> {
@@ -45,7 +45,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Cluster)
   startDrawing(run)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
   await pictured
-  const { mindSurroundings } = await import('./surroundings.ts')
+  const { mindSurroundings } = await import('./surroundings/surroundings.ts')
   mindSurroundings(run, { trusted, fetchWords })
   // Nobody shall have to wait for what the first picture did without.
   await import('../run/later-commands.ts')

@@ -1,6 +1,6 @@
 import type { NodeState } from '../core/protocol.ts'
-import type { ConductorSnapshot } from './conductor.ts'
-import type { HostSnapshot } from './host.ts'
+import type { ConductorSnapshot } from './conductor/conductor.ts'
+import type { HostSnapshot } from './node/host.ts'
 
 /** A whole fleet between two rounds, as plain data. */
 export interface Checkpoint {

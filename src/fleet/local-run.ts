@@ -1,8 +1,8 @@
 /** The fleet on one thread, behind the interface that the page's workers have. */
 import type { Scenario } from '../core/scenario.ts'
 import { CHECKPOINT_ROUNDS, createCheckpoints } from './checkpoint.ts'
+import type { Chunk } from './conductor/ledger.ts'
 import type { Fleet } from './fleet.ts'
-import type { Chunk } from './ledger.ts'
 import { createLocalFleet } from './local.ts'
 import { recallRounds } from './recall.ts'
 import type { FleetRegistry } from './registry.ts'

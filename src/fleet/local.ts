@@ -4,13 +4,13 @@ import type { NodeState } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
 import { answersIn } from './behaviour.ts'
 import { type Checkpoint, hostsOf } from './checkpoint.ts'
-import { type Conductor, type ConductorSnapshot, createConductor } from './conductor.ts'
+import { type Conductor, type ConductorSnapshot, createConductor } from './conductor/conductor.ts'
+import type { Chunk } from './conductor/ledger.ts'
 import type { Crash } from './fleet.ts'
-import type { Host, Report } from './host.ts'
-import type { Chunk } from './ledger.ts'
-import type { NodeRecord } from './node-record.ts'
+import type { Host, Report } from './node/host.ts'
+import type { NodeRecord } from './node/node-record.ts'
 import type { FleetRegistry } from './registry.ts'
-import { createShard, type ShardOptions } from './shard.ts'
+import { createShard, type ShardOptions } from './shard/shard.ts'
 
 export interface LocalFleet {
   /** Settles all ticks before `tick`, and answers with the rounds that became whole. */

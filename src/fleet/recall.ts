@@ -1,7 +1,7 @@
 import type { NodeState } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Checkpoint } from './checkpoint.ts'
-import type { Chunk } from './ledger.ts'
+import type { Chunk } from './conductor/ledger.ts'
 import { createLocalFleet } from './local.ts'
 import type { FleetRegistry } from './registry.ts'
 

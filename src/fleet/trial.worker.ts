@@ -1,9 +1,9 @@
 /** Runs whole scenarios on this one thread, one after the other, for whoever wants to see many of them. */
-import './bare-thread.ts'
+import './thread/bare-thread.ts'
 import { WORKER_REGISTRY } from './browser-registry.ts'
 import { withLanguage } from './language.ts'
 import { createLocalFleet } from './local.ts'
-import type { Trial } from './wire.ts'
+import type { Trial } from './thread/wire.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 

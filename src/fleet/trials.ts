@@ -1,8 +1,8 @@
 /** Runs beside the one on the page: each is whole at once, and neither the page nor its cluster waits for it. */
-import type { Chunk } from './ledger.ts'
-import { startWorker } from './script-url.ts'
+import type { Chunk } from './conductor/ledger.ts'
+import { startWorker } from './thread/script-url.ts'
+import type { Trial } from './thread/wire.ts'
 import trialScript from './trial.worker.ts?worker&url'
-import type { Trial } from './wire.ts'
 
 export interface Trials {
   /** The rounds of one run; none when the worker is lost. One is asked for at a time. */

@@ -1,12 +1,12 @@
 /** The fleet in workers, as the page sees it. The page's thread only passes calls on; the conductor does the work. */
 import type { Scenario } from '../core/scenario.ts'
-import conductorScript from './conductor.worker.ts?worker&url'
+import type { Chunk } from './conductor/ledger.ts'
 import type { Fleet, FleetListener } from './fleet.ts'
-import type { Chunk } from './ledger.ts'
-import { portable, startWorker } from './script-url.ts'
-import { shardScriptOf } from './shard-scripts.ts'
-import { createWatchdog } from './watchdog.ts'
-import type { Answer, FromConductor, ToConductor } from './wire.ts'
+import conductorScript from './mesh/conductor.worker.ts?worker&url'
+import { shardScriptOf } from './shard/shard-scripts.ts'
+import { portable, startWorker } from './thread/script-url.ts'
+import { createWatchdog } from './thread/watchdog.ts'
+import type { Answer, FromConductor, ToConductor } from './thread/wire.ts'
 
 /** A conductor that has said nothing for so long, not even that it is there, has not started or is lost. */
 const PATIENCE_MS = 30_000

@@ -5,7 +5,7 @@ import { choice, type NumberParameter, number, type Params } from '../core/param
 import { bad, good, type Result } from '../core/problem.ts'
 import { detectsFailures, findProtocol, type NodeState, type Protocol } from '../core/protocol.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
-import { fitsCrowd } from '../fleet/crowd-fleet.ts'
+import { fitsCrowd } from '../fleet/crowd/crowd-fleet.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { readWord } from './args.ts'
 import { CROWD_OPTION, MOST_COPIED, SEED_OPTION } from './cluster.ts'

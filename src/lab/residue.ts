@@ -1,6 +1,6 @@
 /** One rumour, from the first who tells it until nobody does any more. */
 import type { Scenario } from '../core/scenario.ts'
-import type { LeanFleet } from '../fleet/lean.ts'
+import type { LeanFleet } from '../fleet/lean/lean.ts'
 import { INFECTIVE, type RumourState, SUSCEPTIBLE } from '../protocols/rumour.ts'
 import { openCluster } from './cluster.ts'
 

@@ -2,7 +2,7 @@
 import { number } from '../core/parameter.ts'
 import { good, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { createCrowdFleet } from '../fleet/crowd-fleet.ts'
+import { createCrowdFleet } from '../fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import {
   CROWD_OPTION,

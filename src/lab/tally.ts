@@ -1,5 +1,5 @@
 import { isDoubt, isGivenUp, LIVE, type Members, UNKNOWN } from '../core/belief.ts'
-import type { NodeRecord } from '../fleet/node-record.ts'
+import type { NodeRecord } from '../fleet/node/node-record.ts'
 
 /** What was counted over a whole cluster. */
 export interface Tally {

@@ -1,11 +1,11 @@
 /** The page's fleet in the threads of a terminal: the same conductor and shards, and channels between them. */
 import { Worker, workerData } from 'node:worker_threads'
 import type { Scenario } from '../core/scenario.ts'
-import { createConductedRun } from '../fleet/conducted-run.ts'
 import type { Fleet } from '../fleet/fleet.ts'
+import { createConductedRun } from '../fleet/mesh/conducted-run.ts'
+import type { ShardWorker } from '../fleet/mesh/shard-workers.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { runShard } from '../fleet/shard-thread.ts'
-import type { ShardWorker } from '../fleet/shard-workers.ts'
+import { runShard } from '../fleet/shard/shard-thread.ts'
 import { LostNodes } from './command.ts'
 
 /**

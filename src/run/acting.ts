@@ -2,10 +2,10 @@
 import { good, type Result } from '../core/problem.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
 import { type Branch, roomFor, rootBranch } from './branches.ts'
-import { afterDeed, type Comparison, comparisonOf, readComparison } from './comparison.ts'
 import { firstDifference } from './divergence.ts'
 import { type ActionEdit, withEdits } from './edit.ts'
 import type { RunParts } from './parts.ts'
+import { afterDeed, type Comparison, comparisonOf, readComparison } from './twin/comparison.ts'
 import { type ScheduleChange, withoutLast } from './undo.ts'
 
 /** What can be done to the schedule of a run, once its turn has come. */

@@ -4,4 +4,4 @@
  */
 export { createActing } from './acting.ts'
 export { writeExport } from './exports/write-export.ts'
-export { backToNews, goToNews, nextMessage } from './search.ts'
+export { backToNews, goToNews, nextMessage } from './player/search.ts'

@@ -1,8 +1,8 @@
 /** Opens the page's run: what the address says, or the scenario a newcomer meets. */
 import { type Registry, readScenario, type Scenario } from '../core/scenario.ts'
 import { createRun, type RunOptions } from './create-run.ts'
-import { isRunFragment, readFragment } from './link.ts'
 import type { Run } from './run.ts'
+import { isRunFragment, readFragment } from './share/link.ts'
 
 /** Opens the run that a fragment describes; without one, or with one that is wrong, the opening one. */
 export function openRun(fragment: string, options: Omit<RunOptions, 'scenario' | 'shared' | 'problem'>): Run {

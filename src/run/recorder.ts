@@ -1,8 +1,8 @@
 /** Writes the recording that is on the page: begins one, or writes it anew from where the scenario changed. */
 import { type Registry, type Scenario, withAction } from '../core/scenario.ts'
 import type { Crash } from '../fleet/fleet.ts'
-import { type Cursor, createCursor } from './cursor.ts'
 import type { LooksStore } from './looks.ts'
+import { type Cursor, createCursor } from './player/cursor.ts'
 import { createRecording, type Recording, type StartFleet } from './recording.ts'
 import type { RunState } from './state.ts'
 import type { Store } from './store.ts'

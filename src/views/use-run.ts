@@ -1,7 +1,7 @@
 /** A part of what a run's three owners hold. A component is drawn again only when the part that it shows is another. */
 import type { Plan } from '../core/plan.ts'
 import type { Looks } from '../run/looks.ts'
-import type { PlayerState } from '../run/player-state.ts'
+import type { PlayerState } from '../run/player/player-state.ts'
 import type { Run } from '../run/run.ts'
 import type { RunState } from '../run/state.ts'
 import { useStore } from '../ui/use-store.ts'

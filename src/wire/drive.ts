@@ -5,7 +5,7 @@
  */
 import { NEVER } from '../core/clock.ts'
 import type { Message } from '../core/protocol.ts'
-import type { Host } from '../fleet/host.ts'
+import type { Host } from '../fleet/node/host.ts'
 import type { Clock } from './clock.ts'
 import { SELF } from './members/book.ts'
 import type { Heard } from './translate-in.ts'

@@ -5,7 +5,7 @@
 import { LIVE } from '../core/belief.ts'
 import type { Message } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { createHost } from '../fleet/host.ts'
+import { createHost } from '../fleet/node/host.ts'
 import { ANYWHERE, type Body, PUSH_PULL, PUSH_PULL_REPLY } from '../protocols/swim/wire.ts'
 import { swim } from '../protocols/swim.ts'
 import type { Address } from './address.ts'

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../src/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { readFragment } from '../../src/run/link.ts'
+import { readFragment } from '../../src/run/share/link.ts'
 import { digestOf, play } from '../support/play.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { createMonkey } from './monkey.ts'

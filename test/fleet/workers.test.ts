@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { FromConductor, ToConductor } from '../../src/fleet/wire.ts'
+import type { FromConductor, ToConductor } from '../../src/fleet/thread/wire.ts'
 import { createWorkerFleet } from '../../src/fleet/workers.ts'
 import { measured } from '../support/cases.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'

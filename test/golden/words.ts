@@ -4,7 +4,7 @@ import { BELIEFS } from '../../src/core/belief.ts'
 import { REASONS } from '../../src/core/event.ts'
 import { findProtocol } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
-import type { Chunk } from '../../src/fleet/conductor.ts'
+import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { digestOf, hear } from '../support/play.ts'
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
-import type { Chunk } from '../../src/fleet/conductor.ts'
+import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
 import { messageKey } from '../../src/trace/message-name.ts'
 import { coneOf, stepKey } from '../../src/trace/questions/causality.ts'
 import { lanesOf, type NodeStep } from '../../src/trace/questions/lanes.ts'

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
-import { shardsFor, unsharded } from '../../src/run/crowd-shards.ts'
+import { shardsFor, unsharded } from '../../src/run/crowd/shards.ts'
 import { measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
 import { columnFrom, openCrowdHere } from '../support/crowd.ts'
 import { law } from '../support/law.ts'

@@ -1,7 +1,7 @@
 /** Whoever asks only what becomes of a cluster gets the same answer without a trace. */
 import { describe, expect } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { createLeanFleet, isLean, type LeanFleet } from '../../src/fleet/lean.ts'
+import { createLeanFleet, isLean, type LeanFleet } from '../../src/fleet/lean/lean.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { CASES } from '../support/cases.ts'

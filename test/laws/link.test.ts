@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type Dice, openDice } from '../../src/core/dice.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { readFragment, writeFragment } from '../../src/run/link.ts'
+import { readFragment, writeFragment } from '../../src/run/share/link.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
 import { looksFrom } from '../support/looks.ts'
 import { quietMs } from '../support/pace.ts'

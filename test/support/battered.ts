@@ -1,6 +1,6 @@
 /** A trace to which all happens that can happen to one, beside the whole truth of what it should say. */
 import fc from 'fast-check'
-import type { Chunk } from '../../src/fleet/ledger.ts'
+import type { Chunk } from '../../src/fleet/conductor/ledger.ts'
 import type { Trace } from '../../src/trace/trace.ts'
 import { play, scenarioOf, traceOf } from './play.ts'
 

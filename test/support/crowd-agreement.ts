@@ -1,6 +1,6 @@
 /** Holds a browser's crowd, in any number of workers, to that of one thread here. */
 import { deepStrictEqual } from 'node:assert'
-import { joinColumns } from '../../src/fleet/whole-column.ts'
+import { joinColumns } from '../../src/fleet/crowd/whole-column.ts'
 import { columnFrom, openCrowdHere } from './crowd.ts'
 import type { CrowdHeard, CrowdWish } from './crowd-in-page.ts'
 

@@ -1,7 +1,7 @@
 /** The workers of a crowd, all on this thread, with real channels between them. */
-import type { Column } from '../../src/fleet/column.ts'
-import { type CrowdOrder, runCrowd, type ToCrowd } from '../../src/fleet/crowd-thread.ts'
-import { type CrowdWorkers, createCrowdWorkers } from '../../src/fleet/crowd-workers.ts'
+import type { Column } from '../../src/fleet/crowd/column.ts'
+import { type CrowdOrder, runCrowd, type ToCrowd } from '../../src/fleet/crowd/crowd-thread.ts'
+import { type CrowdWorkers, createCrowdWorkers } from '../../src/fleet/crowd/crowd-workers.ts'
 
 export function openCrowdHere(shards: number): CrowdWorkers {
   return createCrowdWorkers(shards, () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { writeFragment } from '../../src/run/link.ts'
+import { writeFragment } from '../../src/run/share/link.ts'
 import { PATIENCE_MS } from './cases.ts'
 import { type Case, type CaseOptions, cases } from './scenarios.ts'
 

@@ -1,5 +1,5 @@
 import { LINK_COPY } from '../../src/core/event.ts'
-import type { Chunk } from '../../src/fleet/conductor.ts'
+import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
 import { hear } from './play.ts'
 
 /** A stamp that was learned. */

@@ -4,8 +4,8 @@
  */
 import type { Fault } from '../../src/core/fault.ts'
 import { findProtocol, type Message, type NodeState, type Protocol } from '../../src/core/protocol.ts'
-import { createConductor } from '../../src/fleet/conductor.ts'
-import { createHost, type Host } from '../../src/fleet/host.ts'
+import { createConductor } from '../../src/fleet/conductor/conductor.ts'
+import { createHost, type Host } from '../../src/fleet/node/host.ts'
 import type { FleetRegistry } from '../../src/fleet/registry.ts'
 import type { Account, Opening, TickWindow } from '../../src/fleet/tick-window.ts'
 import type { Played } from '../../src/lab/laws/law.ts'

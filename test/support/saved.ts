@@ -1,6 +1,6 @@
-import { type Saved, writeFile } from '../../src/run/file.ts'
 import type { Run } from '../../src/run/run.ts'
-import { saveFile } from '../../src/run/saving.ts'
+import { type Saved, writeFile } from '../../src/run/share/file.ts'
+import { saveFile } from '../../src/run/share/saving.ts'
 
 /** The text of a file that is not too long to be written. */
 export function savedText(saved: Run | Saved): string {

@@ -4,9 +4,9 @@
  */
 import { vi } from 'vitest'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { runConductor } from '../../src/fleet/conductor-thread.ts'
 import { withLanguage } from '../../src/fleet/language.ts'
-import { runShard } from '../../src/fleet/shard-thread.ts'
+import { runConductor } from '../../src/fleet/mesh/conductor-thread.ts'
+import { runShard } from '../../src/fleet/shard/shard-thread.ts'
 
 export interface LocalWorker {
   readonly name: string

@@ -16,7 +16,7 @@ const belowRun = within(
 /** The exceptions, each with its reason. There is no other way around a banned word. */
 const exceptions: readonly { readonly path: string; readonly word: string; readonly why: string }[] = [
   {
-    path: 'src/fleet/watchdog.ts',
+    path: 'src/fleet/thread/watchdog.ts',
     word: 'setTimeout',
     why: 'A worker that hangs says nothing, so the transport needs a guard in real time. No node sees it.',
   },
@@ -103,7 +103,7 @@ export const virtualTime: Rule = {
     { 'src/fleet/a.ts': 'setTimeout(stop, 5)' },
     { 'src/fleet/a.ts': 'self.setTimeout(stop, 5)' },
     { 'src/fleet/a.ts': 'const { setInterval: every } = globalThis; const { setInterval } = globalThis' },
-    { 'src/fleet/watchdog.ts': 'setInterval(look, 5)' },
+    { 'src/fleet/thread/watchdog.ts': 'setInterval(look, 5)' },
     { 'src/wire/node.ts': 'setTimeout(stop, 5)' },
     { 'src/wire/clock.ts': 'setInterval(look, 5)' },
     { 'src/protocols/a.ts': 'requestAnimationFrame(draw)' },
@@ -112,7 +112,7 @@ export const virtualTime: Rule = {
   innocent: [
     { 'src/core/a.ts': '// Not even setTimeout or Date.now may be used here.\nconst word = "Date"' },
     { 'src/core/a.ts': 'const metric = { performance: 1 }; const p = metric.performance' },
-    { 'src/fleet/watchdog.ts': 'setTimeout(stop, 5)' },
+    { 'src/fleet/thread/watchdog.ts': 'setTimeout(stop, 5)' },
     { 'src/wire/clock.ts': 'setTimeout(stop, performance.now() - Date.now())' },
     { 'src/run/a.ts': 'const now = performance.now()' },
   ],

@@ -1,6 +1,6 @@
 /** What a column says in numbers. */
 import { ABSENT, isDoubt, isGivenUp, UNKNOWN } from '../../core/belief.ts'
-import type { Column } from '../../run/crowd.ts'
+import type { Column } from '../../run/crowd/crowd.ts'
 
 export interface Counts {
   /** Those that run, but for the member itself. */

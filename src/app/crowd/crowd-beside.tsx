@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useState } from 'react'
-import type { Column } from '../../run/crowd.ts'
+import type { Column } from '../../run/crowd/crowd.ts'
 import { useLaterWords } from '../../ui/words.ts'
-import { CrowdMatrix } from './crowd-matrix.tsx'
+import { CrowdMatrix } from './matrix/crowd-matrix.tsx'
 import { tellingOf } from './telling.ts'
 
 interface Props {

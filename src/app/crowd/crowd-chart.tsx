@@ -2,7 +2,7 @@ import type { Scenario } from '../../core/scenario.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { Chart, fieldOf } from '../../views/spread/chart.tsx'
 import { Expected } from '../../views/spread/curve-chart.tsx'
-import type { Account } from './account.ts'
+import type { Account } from './account/account.ts'
 
 interface Props {
   readonly account: Account

@@ -1,7 +1,7 @@
 import { type FormEvent, useState } from 'react'
 import type { Scenario } from '../../core/scenario.ts'
 import { actionInWords, protocolName } from '../../locales/label.ts'
-import { MOST_SHARDS, shardsFor, unsharded } from '../../run/crowd-shards.ts'
+import { MOST_SHARDS, shardsFor, unsharded } from '../../run/crowd/shards.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useLaterWords } from '../../ui/words.ts'

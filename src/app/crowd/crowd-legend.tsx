@@ -2,7 +2,7 @@ import { memo } from 'react'
 import { BELIEFS, LIVE, UNKNOWN } from '../../core/belief.ts'
 import { STILL, useMedia } from '../../ui/use-media.ts'
 import { useLaterWords } from '../../ui/words.ts'
-import { DOWN, lookShapes, NEWS, OLDER } from './field.ts'
+import { DOWN, lookShapes, NEWS, OLDER } from './field/field.ts'
 import { SmallPicture } from './small-picture.tsx'
 import { beliefsIn, tellingOf } from './telling.ts'
 

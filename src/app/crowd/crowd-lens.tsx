@@ -1,6 +1,6 @@
 import { BELIEFS } from '../../core/belief.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { type Column, type CrowdState, crowd } from '../../run/crowd.ts'
+import { type Column, type CrowdState, crowd } from '../../run/crowd/crowd.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useLaterWords } from '../../ui/words.ts'
 import { callsOf } from './counts.ts'

@@ -1,7 +1,7 @@
 import './crowd-panel.css'
 import { useEffect, useState } from 'react'
 import { shardName } from '../../core/shards.ts'
-import { crowd, hasStopped, shownOf } from '../../run/crowd.ts'
+import { crowd, hasStopped, shownOf } from '../../run/crowd/crowd.ts'
 import type { Run } from '../../run/run.ts'
 import { coverPage } from '../../ui/painters.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'

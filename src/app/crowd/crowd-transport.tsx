@@ -1,4 +1,4 @@
-import { type Column, type CrowdState, crowd } from '../../run/crowd.ts'
+import { type Column, type CrowdState, crowd } from '../../run/crowd/crowd.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords, useWords } from '../../ui/words.ts'
 

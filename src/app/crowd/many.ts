@@ -1,7 +1,7 @@
 /** The page's cluster with thousands of nodes. */
 import { type Registry, readScenario, type Scenario } from '../../core/scenario.ts'
-import { crowd } from '../../run/crowd.ts'
-import { suggestShards } from '../../run/crowd-shards.ts'
+import { crowd } from '../../run/crowd/crowd.ts'
+import { suggestShards } from '../../run/crowd/shards.ts'
 import { NARROW } from '../../ui/use-media.ts'
 import { knownManner } from '../../views/spread/premise.ts'
 import { amplePatience, patienceOf, withPatience } from './patience.ts'

@@ -4,7 +4,7 @@
  */
 import type { LaterMessages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
-import type { Playground } from '../door.ts'
+import type { Playground } from '../door/door.ts'
 import { newestDone } from '../lessons/done.ts'
 import { askForHeight, heightFor } from './height.ts'
 import { readRequest } from './request.ts'

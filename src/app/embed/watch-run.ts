@@ -1,5 +1,5 @@
 import type { Run } from '../../run/run.ts'
-import type { Playground } from '../door.ts'
+import type { Playground } from '../door/door.ts'
 
 /** Changes that follow each other closer than this are told together. */
 const REST_MS = 100

@@ -2,7 +2,7 @@
 import type { Registry } from '../../core/scenario.ts'
 import { blocksInCell } from '../../lab/sweep/block.ts'
 import { readPlan } from '../../lab/sweep/plan.ts'
-import { parseJson } from '../../run/link.ts'
+import { parseJson } from '../../run/share/link.ts'
 import { measurement } from './measurement.ts'
 import { planInAddress } from './plan-link.ts'
 

@@ -1,5 +1,5 @@
 /** A plan as a link: whoever opens it measures the same, and finds the same. */
-import { dialogOf, fromBase64Url, PLAN_PREFIX, toBase64Url } from '../../run/link.ts'
+import { dialogOf, fromBase64Url, PLAN_PREFIX, toBase64Url } from '../../run/share/link.ts'
 import { pageAddress } from '../page-address.ts'
 
 /** The address that measures a plan. */

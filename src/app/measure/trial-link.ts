@@ -4,8 +4,8 @@ import type { Registry } from '../../core/scenario.ts'
 import { trialOf } from '../../lab/sweep/block.ts'
 import { SETTLED_ROUNDS, type SweepTrial } from '../../lab/sweep/measure.ts'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
-import { writeFragment } from '../../run/link.ts'
 import type { Followed } from '../../run/look-values.ts'
+import { writeFragment } from '../../run/share/link.ts'
 import { pageAddress } from '../page-address.ts'
 
 /** The address that opens one trial of a sweep, at the moment that it is about, and with the news followed that it is about. */

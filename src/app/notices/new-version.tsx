@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useStore } from '../../ui/use-store.ts'
 import { useLaterWords } from '../../ui/words.ts'
-import { newVersion } from '../offline.ts'
+import { newVersion } from '../surroundings/offline.ts'
 
 /** Offers a newer version of the page, and waits for ever. */
 export function NewVersion() {

@@ -1,7 +1,7 @@
 import { flushSync } from 'react-dom'
-import { MAXIMUM_CHARACTERS, parseJson } from '../../run/link.ts'
 import type { Run } from '../../run/run.ts'
-import { openFile } from '../../run/saving.ts'
+import { MAXIMUM_CHARACTERS, parseJson } from '../../run/share/link.ts'
+import { openFile } from '../../run/share/saving.ts'
 import { OWN, ownFragment, readOwnFragment } from '../lessons/own/own-link.ts'
 import { writePlace } from '../lessons/place.ts'
 

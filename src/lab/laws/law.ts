@@ -2,7 +2,7 @@ import type { Fault, Guise } from '../../core/fault.ts'
 import { type Plan, planOf } from '../../core/plan.ts'
 import type { Declaration } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import type { Chunk } from '../../fleet/ledger.ts'
+import type { Chunk } from '../../fleet/conductor/ledger.ts'
 import { emptyFrame, type Frame } from '../../trace/frame.ts'
 import { type EventListener, readEvents } from '../../trace/reader.ts'
 

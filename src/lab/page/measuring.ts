@@ -1,5 +1,5 @@
 /** A sweep in the page: on all cores but one, which the page keeps for itself. */
-import { startWorker } from '../../fleet/script-url.ts'
+import { startWorker } from '../../fleet/thread/script-url.ts'
 import type { Tried, Turn, TurnTask } from '../sweep/turn.ts'
 import sweepScript from './sweep.worker.ts?worker&url'
 

@@ -1,5 +1,5 @@
 /** Makes trials of a sweep on this one thread, one after the other, and tells of each at once. */
-import '../../fleet/bare-thread.ts'
+import '../../fleet/thread/bare-thread.ts'
 import { planInThread, tryOne } from '../sweep/task.ts'
 import type { Tried, TurnTask } from '../sweep/turn.ts'
 

@@ -1,5 +1,5 @@
 /** Holds a text to the laws on this one thread, and tells after each run what is known. */
-import '../../fleet/bare-thread.ts'
+import '../../fleet/thread/bare-thread.ts'
 import { type TryOrder, tryText } from '../storm/own-text.ts'
 
 declare const self: DedicatedWorkerGlobalScope

@@ -1,5 +1,5 @@
 /** Whoever wants to know on the page what a text breaks asks here; the work is done in a worker. */
-import { startWorker } from '../../fleet/script-url.ts'
+import { startWorker } from '../../fleet/thread/script-url.ts'
 import type { TryOrder, Verdict } from '../storm/own-text.ts'
 import textScript from './text.worker.ts?worker&url'
 

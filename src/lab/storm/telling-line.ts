@@ -1,7 +1,7 @@
 import { firstDifference, isAlike } from '../../code/first-difference.ts'
 import { teachingTextOf } from '../../code/texts/registry.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { followRun } from '../../fleet/follow-calls.ts'
+import { followRun } from '../../fleet/follow/follow-calls.ts'
 import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
 import { type CallStep, callBefore, lastCall } from '../../trace/questions/calls.ts'
 import type { Parting } from '../../trace/questions/parting.ts'

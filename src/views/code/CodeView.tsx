@@ -4,11 +4,11 @@ import { readDraft } from '../../run/drafts.ts'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
 import { useRun } from '../use-run.ts'
-import { Reading } from './reading.tsx'
+import { Reading } from './reading/reading.tsx'
 import { textToRead } from './text-to-read.ts'
 import { Untold } from './untold.tsx'
 
-const EditPane = later(async () => (await import('./edit-pane.tsx')).EditPane)
+const EditPane = later(async () => (await import('./editor/edit-pane.tsx')).EditPane)
 
 interface Props {
   readonly run: Run

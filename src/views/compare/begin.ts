@@ -1,10 +1,10 @@
 /** The ways to a comparison: whoever knows what is to be different says so, from anywhere on the page. */
 
 import type { Scenario } from '../../core/scenario.ts'
-import { type Comparison, comparisonOf, readComparison } from '../../run/comparison.ts'
-import { type Difference, differenceOf, NO_DIFFERENCE } from '../../run/difference.ts'
 import { showView } from '../../run/look-commands.ts'
 import type { Run } from '../../run/run.ts'
+import { type Comparison, comparisonOf, readComparison } from '../../run/twin/comparison.ts'
+import { type Difference, differenceOf, NO_DIFFERENCE } from '../../run/twin/difference.ts'
 
 /** What the run is compared with now; null while nothing is. */
 export function comparisonNow(run: Run): Comparison | null {

@@ -4,8 +4,8 @@ import { parametersOf } from '../../core/cluster-parameters.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { actionInWords } from '../../locales/label.ts'
-import type { Difference } from '../../run/difference.ts'
 import type { Run } from '../../run/run.ts'
+import type { Difference } from '../../run/twin/difference.ts'
 import { nameInWords, unitOf, valueInWords } from './value-words.ts'
 
 /** More differences than these are counted. */

@@ -1,6 +1,6 @@
 import '../../ui/table.css'
-import type { Comparison } from '../../run/comparison.ts'
 import type { Run } from '../../run/run.ts'
+import type { Comparison } from '../../run/twin/comparison.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { measureWish } from '../measure-wish.ts'
 import { useRefresh } from '../use-refresh.ts'

@@ -1,6 +1,7 @@
 /** What a run came to, to be held beside another one. */
-import { msPerTick } from '../../run/difference.ts'
+
 import type { Run } from '../../run/run.ts'
+import { msPerTick } from '../../run/twin/difference.ts'
 import { countUp } from '../../trace/frame.ts'
 import { summaryOf } from '../../trace/questions/summary.ts'
 import { curveOf, roundsTo } from '../spread/curve.ts'

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/scenario.ts'
 import { LOSS } from '../../core/steady-loss.ts'
-import type { Difference } from '../../run/difference.ts'
 import type { Run } from '../../run/run.ts'
+import type { Difference } from '../../run/twin/difference.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { useRun } from '../use-run.ts'
 import { compareWith } from './begin.ts'

@@ -1,13 +1,13 @@
 /** Keeps the twin of a run as long as somebody looks at it: true to what is compared, and under the same cursor. */
 import { bad, type Problem } from '../../core/problem.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { type Comparison, readComparison } from '../../run/comparison.ts'
-import { twinOf } from '../../run/difference.ts'
 import type { Run } from '../../run/run.ts'
 import { keyOf, sameScenario } from '../../run/same.ts'
 import { createStore, type Watched } from '../../run/store.ts'
-import { openTwin, type Twin } from '../../run/twin.ts'
-import { withHands } from '../../run/twin-hands.ts'
+import { type Comparison, readComparison } from '../../run/twin/comparison.ts'
+import { twinOf } from '../../run/twin/difference.ts'
+import { openTwin, type Twin } from '../../run/twin/twin.ts'
+import { withHands } from '../../run/twin/twin-commands.ts'
 import { addPainter } from '../../ui/painters.ts'
 
 export interface Compared {

@@ -2,7 +2,7 @@
 import type { Parameter, ParameterValue } from '../../core/parameter.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { choiceOf, labelOf, wordOf } from '../../locales/label.ts'
-import { PRESET } from '../../run/difference.ts'
+import { PRESET } from '../../run/twin/difference.ts'
 
 export { PRESET }
 

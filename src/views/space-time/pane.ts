@@ -1,6 +1,7 @@
 /** How the picture's part of the run is moved: with the cursor, or by hand. */
-import { msPerTick } from '../../run/difference.ts'
+
 import type { Run } from '../../run/run.ts'
+import { msPerTick } from '../../run/twin/difference.ts'
 import type { Pane } from './plane.ts'
 
 /** The same part of time in another run, whose ticks may be of another length. */

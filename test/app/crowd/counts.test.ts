@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { callsOf, countsOf, newestStamp } from '../../../src/app/crowd/counts.ts'
 import { ABSENT, REMOVED } from '../../../src/core/belief.ts'
-import type { Column } from '../../../src/run/crowd.ts'
+import type { Column } from '../../../src/run/crowd/crowd.ts'
 
 test('when all have removed a member, nobody has news of it', () => {
   const column: Column = {

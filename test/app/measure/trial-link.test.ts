@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { newsOf } from '../../../src/app/measure/trial-link.ts'
-import { createLeanFleet } from '../../../src/fleet/lean.ts'
+import { createLeanFleet } from '../../../src/fleet/lean/lean.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { trialOf } from '../../../src/lab/sweep/block.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'

@@ -1,7 +1,7 @@
 import type { Params } from '../../../src/core/parameter.ts'
 import { type Action, readScenario } from '../../../src/core/scenario.ts'
-import { type Overheard, readColumn } from '../../../src/fleet/column.ts'
-import { createCrowdFleet } from '../../../src/fleet/crowd-fleet.ts'
+import { type Overheard, readColumn } from '../../../src/fleet/crowd/column.ts'
+import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 
 export interface Crowd {

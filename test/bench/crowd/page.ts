@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { readScenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { writeCrowd } from '../../../src/run/crowd-link.ts'
+import { writeCrowd } from '../../../src/run/crowd/link.ts'
 import { launchBrowser, openPage } from '../browser.ts'
 import { watchFrames, workOf } from '../frames.ts'
 import { quantile } from '../statistics.ts'

@@ -8,7 +8,7 @@ import { LAWS } from '../../../src/lab/laws/registry.ts'
 import { drawSchedule } from '../../../src/lab/storm/draw.ts'
 import { blow, holds, linkTo } from '../../../src/lab/storm/storm.ts'
 import { tryOut } from '../../../src/lab/storm/trial.ts'
-import { readFragment, writeFragment } from '../../../src/run/link.ts'
+import { readFragment, writeFragment } from '../../../src/run/share/link.ts'
 import { IS_FULL, measured, share } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { TIMESTAMPS } from '../../../src/code/texts/timestamps.ts'
 import { readScenario } from '../../../src/core/scenario.ts'
-import { followRun } from '../../../src/fleet/follow-calls.ts'
+import { followRun } from '../../../src/fleet/follow/follow-calls.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { tryText } from '../../../src/lab/storm/own-text.ts'
 import { TASKS, withMistake } from '../../../src/lessons/tasks.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { assembly } from '../../../src/fleet/assembly.ts'
+import { assembly } from '../../../src/fleet/crowd/assembly.ts'
 import { createBounds } from '../../../src/protocols/compact/bounds.ts'
 import { createLists, createPlainWork, PAGE, pagesFor } from '../../../src/protocols/compact/lists.ts'
 import { createNumbering, usualTimes } from '../../../src/protocols/compact/numbering.ts'

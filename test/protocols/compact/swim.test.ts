@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { glanceIn, type NodeState, type Protocol } from '../../../src/core/protocol.ts'
-import { createCrowdFleet } from '../../../src/fleet/crowd-fleet.ts'
+import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { createLocalFleet } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/fleet/registry.ts'
 import { createCompactSwim } from '../../../src/protocols/compact/swim.ts'

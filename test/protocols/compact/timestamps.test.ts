@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { LIVE, REMOVED, UNKNOWN } from '../../../src/core/belief.ts'
-import { assembly } from '../../../src/fleet/assembly.ts'
+import { assembly } from '../../../src/fleet/crowd/assembly.ts'
 import { createLists, createPlainWork, pagesFor } from '../../../src/protocols/compact/lists.ts'
 import { createNumbering, usualTimes } from '../../../src/protocols/compact/numbering.ts'
 import { createCompactTimestamps } from '../../../src/protocols/compact/timestamps.ts'

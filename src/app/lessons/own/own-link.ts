@@ -1,7 +1,7 @@
 /** A teacher's lesson as a link: the whole lesson is in it, and nothing is sent anywhere. */
 import { bad, type Result } from '../../../core/problem.ts'
 import type { Registry } from '../../../core/scenario.ts'
-import { fromBase64Url, MAXIMUM_CHARACTERS, parseJson, toBase64Url } from '../../../run/link.ts'
+import { fromBase64Url, MAXIMUM_CHARACTERS, parseJson, toBase64Url } from '../../../run/share/link.ts'
 import { pageAddress } from '../../page-address.ts'
 import { type OwnLesson, readOwnLesson, type WrittenLesson } from './read-own.ts'
 

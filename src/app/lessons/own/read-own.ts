@@ -7,7 +7,7 @@ import { isRecord, type Registry, readScenario, type Scenario } from '../../../c
 import { atTick, newsAbout } from '../../../lessons/evidence.ts'
 import type { Answer, Form, Lesson, Played, Question } from '../../../lessons/lesson.ts'
 import type { LessonWords, QuestionWords } from '../../../locales/lesson-words.ts'
-import { FURTHEST_TICK } from '../../../run/link.ts'
+import { FURTHEST_TICK } from '../../../run/share/link.ts'
 import type { News } from '../../../trace/questions/news.ts'
 
 /** One question, as it is written. */

@@ -1,4 +1,4 @@
-import { createCrowdFleet } from '../../../fleet/crowd-fleet.ts'
+import { createCrowdFleet } from '../../../fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../fleet/registry.ts'
 import { type Find, LONGEST_ROUNDS } from '../measure.ts'
 

@@ -1,4 +1,4 @@
-import type { LeanFleet } from '../../../fleet/lean.ts'
+import type { LeanFleet } from '../../../fleet/lean/lean.ts'
 import { openCluster } from '../../cluster.ts'
 import { type Find, LONGEST_ROUNDS } from '../measure.ts'
 

@@ -1,0 +1,59 @@
+import { useState } from 'react'
+import { type Column, type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { Icon } from '../../../ui/icon.tsx'
+import { useLaterWords } from '../../../ui/words.ts'
+import type { Condition } from '../account/condition.ts'
+import { NodeInput } from '../node-input.tsx'
+import { tellingOf } from '../telling.ts'
+import { CrowdBreak } from './crowd-break.tsx'
+
+interface Props {
+  readonly state: CrowdState
+  readonly now: Column
+  readonly condition: Condition
+  /** Whether the network is parted. */
+  readonly isCut: boolean
+}
+
+/** Who is looked at, what is done most, and the way to all that can be done. */
+export function CrowdActs({ state, now, condition, isCut }: Props) {
+  const { crowd: words, breaking } = useLaterWords()
+  const [isBreaking, setBreaking] = useState(false)
+  const { scenario, member } = state
+  const { nodes } = scenario
+  const telling = tellingOf(scenario.protocol)
+  const button = (label: string, act: object) => (
+    <button type="button" onClick={() => crowd.strike(act)}>
+      {label}
+    </button>
+  )
+  const close = (): void => setBreaking(false)
+  return (
+    <div className="crowd-tools">
+      {telling !== 'rumour' && (
+        <>
+          <NodeInput label={words.member} nodes={nodes} value={member} choose={crowd.look} />
+          {now.up[member] === 1
+            ? button(words.kill(member), { kind: 'kill', node: member })
+            : button(words.restart(member), { kind: 'restart', node: member })}
+          {condition === 'frozen' && button(words.thaw(member), { kind: 'thaw', node: member })}
+        </>
+      )}
+      {isCut
+        ? button(words.heal, { kind: 'heal' })
+        : button(words.partition, { kind: 'partition', members: `0-${Math.floor(nodes / 2) - 1}` })}
+      <button type="button" className="break-button" aria-haspopup="dialog" onClick={() => setBreaking(true)}>
+        <Icon name="bolt" /> {breaking.anything}
+      </button>
+      {telling === 'news' && (
+        <button type="button" onClick={crowd.follow}>
+          {words.news}
+        </button>
+      )}
+      <Dialog heading={breaking.anything} open={isBreaking} className="break" close={close}>
+        <CrowdBreak state={state} now={now} close={close} />
+      </Dialog>
+    </div>
+  )
+}

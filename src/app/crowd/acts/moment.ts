@@ -1,0 +1,29 @@
+import { planOf } from '../../../core/plan.ts'
+import type { Truth } from '../../../core/truth.ts'
+import { FAULTS } from '../../../faults/registry.ts'
+import { DECLARATIONS } from '../../../protocols/registry.ts'
+import type { Column, CrowdState } from '../../../run/crowd/crowd.ts'
+import type { Moment } from '../../break/moment.ts'
+
+/** What is so in a crowd at the end of the round that is shown, as far as it says what can be done to it. */
+export function momentIn({ scenario }: CrowdState, { round, up }: Column): Moment {
+  const { nodes, params, protocol } = scenario
+  const tick = round * params.ticksPerRound
+  const inForce = planOf(scenario, FAULTS).spans.filter(({ from, until }) => from <= tick && tick < until)
+  const truths: Truth[] = Array.from(up, (isUp) => (isUp ? 'up' : 'down'))
+  for (const { fault, action } of inForce)
+    if (fault.kind === 'freeze' && truths[Number(action.node)] === 'up')
+      truths[Number(action.node)] = 'frozen'
+  const declaration = DECLARATIONS.find(({ name }) => name === protocol)
+  return {
+    // Nobody joins: whoever there is has a place in all lists from the start.
+    pace: params,
+    nodes,
+    mostNodes: nodes,
+    truths,
+    inForce,
+    streams: declaration?.streams?.(params) === true,
+    removes: declaration?.removes?.(params) === true,
+    names: declaration?.names?.(params) === true,
+  }
+}

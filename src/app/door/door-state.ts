@@ -1,0 +1,78 @@
+/** What a run is at its cursor, as scripts read and name it. */
+import { ABSENT, BELIEFS, type Belief } from '../../core/belief.ts'
+import { clockAt, roundOf } from '../../core/clock.ts'
+import { readWhole } from '../../core/parameter.ts'
+import { good, type Result } from '../../core/problem.ts'
+import { type Truth, truthAfter } from '../../core/truth.ts'
+import { FAULTS } from '../../faults/registry.ts'
+import type { Followed } from '../../run/look-values.ts'
+import type { Run } from '../../run/run.ts'
+import { nextOf } from '../../views/follow/followed.ts'
+import { paceOf } from '../../views/moment.ts'
+
+export interface PlaygroundState {
+  readonly round: number
+  readonly tick: number
+  readonly timeMs: number
+  readonly playing: boolean
+  readonly nodes: readonly { readonly id: number; readonly truth: Truth }[]
+}
+
+export interface PlaygroundFrame {
+  readonly tick: number
+  /** By observer, by subject. */
+  readonly beliefs: readonly (readonly Belief[])[]
+  /** By observer, by subject, in ms; null when the subject is not in the observer's list. */
+  readonly timestamps: readonly (readonly (number | null)[])[]
+}
+
+/** Where a run is, and what its nodes are. */
+export function stateOf(run: Run): PlaygroundState {
+  const { cursorTick, playing } = run.player.store.get()
+  const { scenario } = run.store.get()
+  const { up, frozen } = run.frameAtCursor()
+  const truths = Array.from(up, (isUp, node): Truth => {
+    if (isUp !== 1) return 'down'
+    return frozen[node] === 1 ? 'frozen' : 'up'
+  })
+  const pace = paceOf(run)
+  // What is done at this very tick is not in the frame before it, and yet whoever did it wants to see it done.
+  for (const action of scenario.actions) {
+    const fault = FAULTS.find(({ kind }) => kind === action.kind)
+    if (action.at !== cursorTick || fault?.question !== 'life') continue
+    const change = fault.change(action)
+    truths[change.node] = truthAfter(truths[change.node] as Truth, change)
+  }
+  return {
+    round: roundOf(cursorTick, pace),
+    tick: cursorTick,
+    timeMs: clockAt(cursorTick, pace),
+    playing,
+    nodes: truths.map((truth, id) => ({ id, truth })),
+  }
+}
+
+/** What its nodes believe at the cursor. */
+export function frameOf(run: Run): PlaygroundFrame {
+  const { nodes, tick, beliefs, stamps } = run.frameAtCursor()
+  const rows = <T>(cell: (at: number) => T): T[][] =>
+    Array.from({ length: nodes }, (_, observer) =>
+      Array.from({ length: nodes }, (_, subject) => cell(observer * nodes + subject)),
+    )
+  return {
+    tick,
+    beliefs: rows((at) => BELIEFS[beliefs[at] as number] as Belief),
+    timestamps: rows((at) => (stamps[at] === ABSENT ? null : (stamps[at] as number))),
+  }
+}
+
+/** A member's timestamp that is to be followed; without one it is the next that it makes, and null while it is down. */
+export function followedOf(run: Run, member: unknown, stamp: unknown): Result<Followed | null> {
+  if (member === null) return good(null)
+  const node = readWhole('node', member, 0, run.store.get().scenario.nodes - 1)
+  if (!node.ok) return node
+  if (stamp === undefined) return good(nextOf(run.frameAtCursor(), node.value))
+  const { MIN_SAFE_INTEGER, MAX_SAFE_INTEGER } = Number
+  const read = readWhole('stamp', stamp, MIN_SAFE_INTEGER, MAX_SAFE_INTEGER)
+  return read.ok ? good({ member: node.value, stamp: read.value }) : read
+}

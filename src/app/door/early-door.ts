@@ -1,0 +1,26 @@
+/** The door that is there from the first moment on: what is behind it is fetched with the first call, which waits for it. */
+import type { LaterMessages } from '../../locales/index.ts'
+import type { Run } from '../../run/run.ts'
+import type { Playground } from './door.ts'
+
+/** The same as `createDoor`, which opening the page does not wait for. */
+export function openDoor(run: Run, fetchWords: () => Promise<LaterMessages>): Playground {
+  const door = async (): Promise<Playground> => (await import('./door.ts')).createDoor(run, fetchWords)
+  return {
+    load: async (scenario) => (await door()).load(scenario),
+    step: async (rounds) => (await door()).step(rounds),
+    play: async () => (await door()).play(),
+    pause: async () => (await door()).pause(),
+    seek: async (tick) => (await door()).seek(tick),
+    act: async (action) => (await door()).act(action),
+    edit: async (index, action) => (await door()).edit(index, action),
+    undo: async () => (await door()).undo(),
+    follow: async (member, stamp) => (await door()).follow(member, stamp),
+    select: async (node) => (await door()).select(node),
+    state: async () => (await door()).state(),
+    frame: async () => (await door()).frame(),
+    twin: async (...scenario) => (await door()).twin(...scenario),
+    digest: async () => (await door()).digest(),
+    link: async () => (await door()).link(),
+  }
+}

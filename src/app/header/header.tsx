@@ -1,0 +1,65 @@
+import './header.css'
+import type { Run } from '../../run/run.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { RoundButton } from '../../ui/round-button.tsx'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { useWords } from '../../ui/words.ts'
+import { useRun } from '../../views/use-run.ts'
+import { scenarioInWords } from '../settings/scenario-words.ts'
+import { LanguageSwitch } from './language-switch.tsx'
+import { RunTools } from './run-tools.tsx'
+import { ThemeMenu } from './theme-menu.tsx'
+
+interface Props {
+  readonly run: Run
+  openBreaking(): void
+  openSettings(): void
+  openShare(): void
+  openHelp(): void
+  openLessons(): void
+  openMeasure(): void
+  openCrowd(): void
+}
+
+/** What is on the page, and what concerns the page as a whole. */
+export function Header({
+  run,
+  openBreaking,
+  openSettings,
+  openShare,
+  openHelp,
+  openLessons,
+  openMeasure,
+  openCrowd,
+}: Props) {
+  const words = useWords()
+  const scenario = useRun(run, (state) => state.scenario)
+  const narrow = useMedia(NARROW)
+  return (
+    <header>
+      <h1>{words.title}</h1>
+      <button type="button" className="chip" title={words.header.change} onClick={openSettings}>
+        <Icon name="tune" />
+        <span>{scenarioInWords(scenario, words)}</span>
+      </button>
+      {narrow && <RunTools run={run} openBreaking={openBreaking} branches />}
+      <span className="gap" />
+      <button type="button" className="learn" onClick={openLessons}>
+        {words.dialogs.learn}
+      </button>
+      <button type="button" className="learn" onClick={openMeasure}>
+        {words.dialogs.measure}
+      </button>
+      <button type="button" className="learn" onClick={openCrowd}>
+        {words.dialogs.crowd}
+      </button>
+      <button type="button" className="share" title={words.header.shareTitle} onClick={openShare}>
+        <Icon name="share" />
+        <span className="word">{words.header.share}</span>
+      </button>
+      <LanguageSwitch run={run} />
+      <ThemeMenu />
+      <RoundButton icon="help" label={words.header.help} onClick={openHelp} />
+    </header>
+  )
+}

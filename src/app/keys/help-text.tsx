@@ -1,0 +1,68 @@
+import '../../ui/kbd.css'
+import './help-text.css'
+import type { LaterMessages } from '../../locales/index.ts'
+import { Explained } from '../../ui/explained.tsx'
+import { useLaterWords } from '../../ui/words.ts'
+
+type KeyMeaning = keyof LaterMessages['help']['does']
+
+/** The keys as they are printed on them; those that have a name come from the messages. */
+function keysOf({ keyNames }: LaterMessages['help']): readonly (readonly [readonly string[], KeyMeaning])[] {
+  return [
+    [[keyNames.space], 'play'],
+    [['→', '←'], 'step'],
+    [[keyNames.page], 'clicker'],
+    [['[', ']'], 'message'],
+    [['J', 'K', 'L'], 'recording'],
+    [['N'], 'news'],
+    [[keyNames.home, keyNames.end], 'ends'],
+    [['R'], 'reset'],
+    [['V', 'B'], 'views'],
+    [['E'], 'observe'],
+    [['+', '−'], 'speed'],
+    [[keyNames.enter], 'choose'],
+    [['F'], 'follow'],
+    [[keyNames.delete], 'strike'],
+    [['X', keyNames.menu], 'breaking'],
+    [[keyNames.escape], 'clear'],
+    [[keyNames.undo], 'restore'],
+    [['P'], 'present'],
+    [['?'], 'help'],
+  ]
+}
+
+/** What this page is about, in three paragraphs, and all its keys. */
+export function HelpText() {
+  const { help, glossary } = useLaterWords()
+  return (
+    <div className="help">
+      {help.text.map((paragraph) => (
+        <p key={paragraph}>
+          <Explained>{paragraph}</Explained>
+        </p>
+      ))}
+      <h3>{help.words}</h3>
+      <dl className="glossary">
+        {Object.values(glossary).map(({ word, means }) => (
+          <div key={word}>
+            <dt>{word}</dt>
+            <dd>{means}</dd>
+          </div>
+        ))}
+      </dl>
+      <h3>{help.keys}</h3>
+      <dl className="keys">
+        {keysOf(help).map(([keys, meaning]) => (
+          <div key={meaning}>
+            <dt>
+              {keys.map((key) => (
+                <kbd key={key}>{key}</kbd>
+              ))}
+            </dt>
+            <dd>{help.does[meaning]}</dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  )
+}

@@ -1,0 +1,76 @@
+import { DROP, GONE, headWord, LINK_COPY } from '../../core/event.ts'
+import { isCopy, isStream, lostOf, receiverOf } from '../posting.ts'
+import type { Account, TickWindow } from '../tick-window.ts'
+import type { Ledger } from './ledger.ts'
+import type { Lookahead } from './lookahead.ts'
+import type { NodeAccount } from './node-account.ts'
+import type { Roster } from './roster.ts'
+import { NO_LIFE, type Traffic } from './traffic.ts'
+
+/** Counts what was posted, read and lost. */
+export interface Booking {
+  /** Enters what a node posted, and when it has something to do next. */
+  book(account: Account): void
+  /** Enters what became of the messages that were due in a window: read, lost, or still waiting. */
+  closeWindow(window: TickWindow): void
+}
+
+/** A message that gets lost on the way is posted to a life from here down. */
+const LOST_LIFE = NO_LIFE - 1
+
+/** A message that nobody has read. */
+interface Lost {
+  readonly from: number
+  readonly seq: number
+  readonly to: number
+  readonly dueTick: number
+  readonly reason: number
+}
+
+/** For the nodes of a roster. */
+export function createBooking(
+  roster: Roster,
+  traffic: Traffic,
+  ledger: Ledger,
+  { firstActive }: Pick<Lookahead, 'firstActive'>,
+): Booking {
+  const { nodes } = roster
+  return {
+    book({ node, posted, wakeTick, sendTick, quitTick }) {
+      const sender = nodes[node] as NodeAccount
+      for (let i = 0; i < posted.length; i += 2) {
+        const posting = posted[i] as number
+        const to = receiverOf(posting)
+        const seq = isCopy(posting) ? sender.nextSeq - 1 + LINK_COPY : sender.nextSeq++
+        const receiver = nodes[to] as NodeAccount
+        const lost = lostOf(posting)
+        const life = lost >= 0 ? LOST_LIFE - lost : receiver.up ? receiver.life : NO_LIFE
+        const row = { from: node, seq, to, life, isStream: isStream(posting) ? 1 : 0 }
+        traffic.post(posted[i + 1] as number, row)
+      }
+      Object.assign(sender, { wakeTick, sendTick, quitTick })
+    },
+
+    closeWindow({ from: now, until, opens }) {
+      // Who goes on after a pause reads all that is there at once, even when it is slow and uses no tick so soon.
+      const thawed = new Set(opens.flatMap((open) => (open.thawed ? [open.node] : [])))
+      const isRead = (node: number, dueTick: number): boolean =>
+        firstActive(node, dueTick, now) < until || (dueTick <= now && thawed.has(node))
+      for (const { node } of opens) traffic.read(node, (dueTick) => isRead(node, dueTick))
+      const unread: Lost[] = []
+      traffic.eachBefore(until, (row, dueTick) => {
+        const { from, seq, to, life } = row
+        if (life <= LOST_LIFE) unread.push({ from, seq, to, dueTick, reason: LOST_LIFE - life })
+        else if (!roster.isAlive(to, life)) unread.push({ from, seq, to, dueTick, reason: GONE })
+        else if (!isRead(to, dueTick)) traffic.wait(row, dueTick)
+      })
+      traffic.forgetBefore(until)
+      for (const { from, seq, to, dueTick, reason } of unread.sort(bySender))
+        ledger.note(dueTick, headWord(DROP, to, reason), from, seq)
+    },
+  }
+}
+
+function bySender(a: Lost, b: Lost): number {
+  return a.from - b.from || a.seq - b.seq
+}

@@ -1,0 +1,68 @@
+import { NEVER } from '../../core/clock.ts'
+import type { Plan } from '../../core/plan.ts'
+import type { Opening } from '../tick-window.ts'
+import type { Roster } from './roster.ts'
+import type { Traffic } from './traffic.ts'
+
+/** How far the conductor may look ahead, and who has something to do until then. `now` is what is settled. */
+export interface Lookahead {
+  /** The first tick from `tick` on at which a node can act; NEVER while it is frozen. */
+  firstActive(node: number, tick: number, now: number): number
+  /** The first tick at which anything can happen, and the first at which a message can be sent. */
+  horizon(now: number): { readonly active: number; readonly sends: number }
+  /** The nodes that have something to do before a tick, or must be told something, each with how to open it. */
+  busyNodes(until: number, now: number): readonly Opening[]
+}
+
+/** `answers` says whether handling a message can itself send one. */
+export function createLookahead(plan: Plan, answers: boolean, roster: Roster, traffic: Traffic): Lookahead {
+  const { nodes, orders, pauses } = roster
+  const strides = nodes.map((_, node) => plan.strideOf(node))
+
+  const firstActive = (node: number, tick: number, now: number): number => {
+    if (pauses.isFrozen(node)) return NEVER
+    const stride = strides[node]
+    return stride ? stride(Math.max(tick, now)) : tick
+  }
+
+  return {
+    firstActive,
+
+    horizon(now) {
+      let active = NEVER
+      let sends = NEVER
+      nodes.forEach(({ up, wakeTick, sendTick }, node) => {
+        if (!up) return
+        const thawed = orders.isThawed(node)
+        active = Math.min(active, thawed ? now : firstActive(node, wakeTick, now))
+        sends = Math.min(sends, thawed ? now : firstActive(node, sendTick, now))
+      })
+      for (const dueTick of traffic.dueTicks()) {
+        active = Math.min(active, dueTick)
+        if (answers) sends = Math.min(sends, dueTick)
+      }
+      for (const node of traffic.waiters()) {
+        const tick = firstActive(node, now, now)
+        active = Math.min(active, tick)
+        if (answers) sends = Math.min(sends, tick)
+      }
+      return { active, sends: Math.max(sends, active) }
+    },
+
+    busyNodes(until, now) {
+      const busy = nodes.map(
+        ({ up, wakeTick }, node) =>
+          up && (orders.isSummoned(node) || firstActive(node, wakeTick, now) < until),
+      )
+      traffic.eachBefore(until, ({ to, life }, dueTick) => {
+        if (roster.isAlive(to, life) && firstActive(to, dueTick, now) < until) busy[to] = true
+      })
+      for (const node of traffic.waiters()) if (firstActive(node, now, now) < until) busy[node] = true
+      const opens: Opening[] = []
+      busy.forEach((isBusy, node) => {
+        if (isBusy) opens.push(roster.opening(node))
+      })
+      return opens
+    },
+  }
+}

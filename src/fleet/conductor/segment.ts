@@ -1,0 +1,31 @@
+import { EVENT_WORDS, kindOf, TICK } from '../../core/event.ts'
+
+/** What one node did at one tick: a part of the words that it reported. −1 stands for the conductor. */
+export interface Segment {
+  readonly tick: number
+  readonly node: number
+  readonly words: Uint32Array
+  readonly start: number
+  /** Exclusive. */
+  readonly end: number
+}
+
+/** Cuts a report's words at its tick events. */
+export function segmentsOf(node: number, words: Uint32Array): Segment[] {
+  const segments: Segment[] = []
+  let at = 0
+  while (at < words.length) {
+    const tick = words[at + 1] as number
+    const start = at + 2
+    at = start
+    while (at < words.length && kindOf(words[at] as number) !== TICK)
+      at += EVENT_WORDS[kindOf(words[at] as number)] as number
+    segments.push({ tick, node, words, start, end: at })
+  }
+  return segments
+}
+
+/** The trace's one fixed order: by tick, then the conductor, then the nodes by index. */
+export function byTickAndNode(a: Segment, b: Segment): number {
+  return a.tick - b.tick || a.node - b.node
+}

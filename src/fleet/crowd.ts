@@ -1,9 +1,0 @@
-/** A crowd as the page sees it. */
-import crowdScript from './crowd.worker.ts?worker&url'
-import { type CrowdWorkers, createCrowdWorkers } from './crowd-workers.ts'
-import { startWorker } from './script-url.ts'
-
-/** Starts so many workers, which run nobody yet. */
-export function startCrowdWorkers(shards = 1): CrowdWorkers {
-  return createCrowdWorkers(shards, (shard) => startWorker(crowdScript, `crowd ${shard + 1}`))
-}

@@ -1,7 +1,0 @@
-/** Runs a crowd, or a shard of one. */
-import './bare-thread.ts'
-import { runCrowd } from './crowd-thread.ts'
-
-declare const self: DedicatedWorkerGlobalScope
-
-runCrowd(self)

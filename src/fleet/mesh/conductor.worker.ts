@@ -1,0 +1,12 @@
+/** The conductor in a worker of its own, so that the page's thread only draws. */
+import '../thread/bare-thread.ts'
+import { keepBeating } from '../thread/watchdog.ts'
+import type { FromConductor } from '../thread/wire.ts'
+import { runConductor } from './conductor-thread.ts'
+
+declare const self: DedicatedWorkerGlobalScope
+
+runConductor(self)
+
+const alive: FromConductor = { type: 'alive' }
+keepBeating(() => self.postMessage(alive))

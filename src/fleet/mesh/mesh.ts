@@ -1,0 +1,115 @@
+/** The shards of one run, as the conductor sees them: they carry out its windows, and some are lost on the way. */
+import type { NodeState } from '../../core/protocol.ts'
+import type { Scenario } from '../../core/scenario.ts'
+import { type Checkpoint, hostsOf } from '../checkpoint.ts'
+import type { HostSnapshot } from '../node/host.ts'
+import { packWork, type Work } from '../shard/work-order.ts'
+import type { Account, Start, TickWindow } from '../tick-window.ts'
+import { type CrewOptions, createCrew } from './crew.ts'
+import { createPlacement } from './placement.ts'
+
+export interface Mesh {
+  /**
+   * Carries out a window, calmly or not; nodes without an account in the answer have crashed.
+   * @throws as all of these do, when a worker does not start.
+   */
+  settle(window: TickWindow, calmly: boolean): Promise<readonly Account[]>
+  /** Copies of all nodes that are up, between two windows. */
+  snapshots(): Promise<ReadonlyMap<number, HostSnapshot>>
+  /** Puts every node where the checkpoint says. */
+  restore(checkpoint: Pick<Checkpoint, 'hosts' | 'memories'>): Promise<void>
+  /** Goes on under a scenario that agrees with the old one up to now. */
+  follow(scenario: Scenario): void
+  /** By node: what its last process left behind. */
+  readonly memories: readonly (NodeState | null)[]
+  /** Says what a process left behind that could not be asked any more. */
+  remember(node: number, memory: NodeState | null): void
+}
+
+export type MeshOptions = Omit<CrewOptions, 'placement' | 'remember'>
+
+/** A mesh without a single worker. That of a shard lives as long as any process in it. */
+export function createMesh(options: MeshOptions): Mesh {
+  const { scenario: first, shards } = options
+  const placement = createPlacement(first.nodes, shards)
+  let scenario = first
+  let memories: readonly (NodeState | null)[] = Array.from({ length: first.nodes }, () => null)
+  let window = 0
+  const remember = (node: number, memory: NodeState | null): void => {
+    memories = memories.with(node, memory)
+  }
+  const { workers, answers, lifecycle, ask, setPace } = createCrew({ ...options, placement, remember })
+
+  const withMemory = (start: Start) => ({
+    start,
+    memory: start.memory ? (memories[start.node] ?? null) : null,
+  })
+  /** Sees to it that these nodes find a worker. */
+  const house = (nodes: Iterable<number>): void => {
+    for (const node of nodes) {
+      const shard = placement.shardOf(node)
+      if (!workers.isThere(shard)) {
+        workers.spawn(shard, scenario)
+        answers.begin(shard)
+      }
+      placement.add(node)
+    }
+  }
+  return {
+    get memories() {
+      return memories
+    },
+    remember,
+    follow(next) {
+      scenario = next
+      workers.tellAll({ type: 'follow', scenario })
+    },
+
+    async settle({ from, until, downs, starts, opens }, calmly) {
+      setPace(calmly)
+      if (downs.length > 0) await lifecycle.end(downs)
+      house(starts.map(({ node }) => node))
+      window++
+      const starting = placement.sort(starts, ({ node }) => node)
+      const opening = placement.sort(opens, ({ node }) => node)
+      const workOf = (shard: number): Work => ({
+        window,
+        expect: answers.posted(shard),
+        from,
+        until,
+        opens: opening.get(shard) ?? [],
+        starts: starting.get(shard)?.map(withMemory) ?? [],
+      })
+      await ask(new Set([...starting.keys(), ...opening.keys()]), (shard) => {
+        workers.tell(shard, packWork(workOf(shard)))
+      })
+      const accounts = answers.takeAccounts()
+      const leavers = opens.filter(({ leaves }) => leaves)
+      if (leavers.length > 0) await lifecycle.end(leavers.map(({ node }) => ({ node, crash: false })))
+      return accounts
+    },
+
+    async snapshots() {
+      window++
+      await ask(workers.there(), (shard) =>
+        workers.tell(shard, { type: 'snapshot', window, expect: answers.posted(shard) }),
+      )
+      return answers.takeCopies()
+    },
+
+    async restore(checkpoint) {
+      window++
+      // Whoever goes back waits for it.
+      setPace(false)
+      memories = checkpoint.memories
+      const hosts = placement.sort(hostsOf(checkpoint), ([node]) => node)
+      workers.terminate(workers.there().filter((shard) => !hosts.has(shard)))
+      for (let node = 0; node < first.nodes; node++) placement.remove(node)
+      house(hostsOf(checkpoint).keys())
+      for (let shard = 0; shard < shards; shard++) answers.begin(shard)
+      await ask(hosts.keys(), (shard) =>
+        workers.tell(shard, { type: 'restore', window, hosts: new Map(hosts.get(shard)) }),
+      )
+    },
+  }
+}

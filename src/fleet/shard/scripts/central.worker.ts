@@ -1,0 +1,6 @@
+import { central } from '../../../protocols/central.ts'
+import { hostShard, knowing } from '../shard-scope.ts'
+
+declare const self: DedicatedWorkerGlobalScope
+
+hostShard(self, knowing(central))

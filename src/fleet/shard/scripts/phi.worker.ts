@@ -1,0 +1,6 @@
+import { phi } from '../../../protocols/phi.ts'
+import { hostShard, knowing } from '../shard-scope.ts'
+
+declare const self: DedicatedWorkerGlobalScope
+
+hostShard(self, knowing(phi))

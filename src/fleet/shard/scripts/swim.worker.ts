@@ -1,0 +1,6 @@
+import { swim } from '../../../protocols/swim.ts'
+import { hostShard, knowing } from '../shard-scope.ts'
+
+declare const self: DedicatedWorkerGlobalScope
+
+hostShard(self, knowing(swim))

@@ -1,0 +1,97 @@
+/** One shard in one thread: its nodes, and the ports through which it talks straight to its peers. */
+import type { Scenario } from '../../core/scenario.ts'
+import { shardOf } from '../../core/shards.ts'
+import type { FromShard, Thread, ToShard } from '../thread/wire.ts'
+import { type Block, unpackBlock } from './block.ts'
+import { createGate } from './gate.ts'
+import { createPeers } from './peers.ts'
+import { createRoom } from './room.ts'
+import { createShard, type Shard, type ShardRegistry } from './shard.ts'
+import { workInShard } from './shard-work.ts'
+import { callersIn, type Holding, unpackWork, type Work } from './work-order.ts'
+
+/** Begins to listen to the conductor; what the nodes live by may have to be fetched first. */
+export function runShard(
+  thread: Thread<ToShard, FromShard>,
+  registryFor: (scenario: Scenario) => ShardRegistry | Promise<ShardRegistry>,
+): void {
+  let shard: Shard
+  let homeOf: (node: number) => number
+  const gate = createGate<Block>()
+  const peers = createPeers(gate.arrive)
+  const blockRoom = createRoom<Float64Array>(Float64Array)
+  const parcelRoom = createRoom<Uint32Array>(Uint32Array)
+
+  const tell = (message: FromShard, transfer?: Transferable[]): void =>
+    transfer ? thread.postMessage(message, transfer) : thread.postMessage(message)
+  /** Goes on when all that was posted before a window has come, and is with those that still run. */
+  const whenHolding = <Order extends Holding>(order: Order, goOn: (order: Order) => void): void =>
+    gate.whenHolding(order.expect, order.window, (blocks) => {
+      for (let i = 0; i < blocks.length; i++) unpackBlock(blocks[i] as Block).forEach(shard.receive)
+      goOn(order)
+    })
+  /** What the conductor says meanwhile waits. */
+  const beginLater = (scenario: Scenario, coming: Promise<ShardRegistry>): void => {
+    const waiting: MessageEvent<ToShard>[] = []
+    thread.onmessage = (event) => waiting.push(event)
+    coming
+      .then((registry) => {
+        shard = createShard({ scenario, registry, records: true })
+        thread.onmessage = obey
+        waiting.forEach(obey)
+      })
+      .catch((error: unknown) => tell({ type: 'rejected', message: String(error) }))
+  }
+
+  const accept = (callers: readonly number[], event: MessageEvent): void => {
+    for (let i = 0; i < callers.length; i++) peers.accept(callers[i] as number, event.ports[i] as MessagePort)
+  }
+  const work = (what: Work): void => workInShard({ shard, peers, blockRoom, parcelRoom, homeOf, tell }, what)
+
+  const obey = (event: MessageEvent<ToShard>): void => {
+    const { data } = event
+    if (!('type' in data)) {
+      accept(callersIn(data), event)
+      whenHolding(unpackWork(data), work)
+      return
+    }
+    switch (data.type) {
+      case 'begin': {
+        const { scenario, shards } = data
+        homeOf = (node) => shardOf(node, scenario.nodes, shards)
+        const registry = registryFor(scenario)
+        if (registry instanceof Promise) beginLater(scenario, registry)
+        else shard = createShard({ scenario, registry, records: true })
+        break
+      }
+      case 'open':
+        whenHolding(data, work)
+        break
+      case 'dialled':
+        accept(data.callers, event)
+        break
+      case 'hangup':
+        peers.hangUp(data.peer)
+        break
+      case 'snapshot':
+        whenHolding(data, () => tell({ type: 'snapshots', hosts: shard.snapshots() }))
+        break
+      case 'end': {
+        const memories = new Map(data.nodes.map((node) => [node, shard.end(node)]))
+        peers.whenHeard(data.peers, () => tell({ type: 'memories', memories }))
+        break
+      }
+      case 'follow':
+        shard.follow(data.scenario)
+        break
+      case 'restore':
+        gate.reset(data.window)
+        shard.restore(data.hosts)
+        tell({ type: 'restored' })
+        break
+      case 'crash':
+        throw new Error('this worker was made to crash')
+    }
+  }
+  thread.onmessage = obey
+}

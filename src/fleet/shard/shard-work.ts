@@ -1,0 +1,85 @@
+import type { Message } from '../../core/protocol.ts'
+import type { Report } from '../node/host.ts'
+import type { FromShard } from '../thread/wire.ts'
+import type { Opening } from '../tick-window.ts'
+import { packBlock } from './block.ts'
+import { type Call, packReports } from './parcel.ts'
+import type { Peers } from './peers.ts'
+import type { Room } from './room.ts'
+import type { Shard } from './shard.ts'
+import type { Work } from './work-order.ts'
+
+export interface ShardWorkOptions {
+  readonly shard: Shard
+  readonly peers: Peers
+  readonly blockRoom: Room<Float64Array>
+  readonly parcelRoom: Room<Uint32Array>
+  /** The shard in which a node lives. */
+  homeOf(node: number): number
+  tell(message: FromShard, transfer?: Transferable[]): void
+}
+
+/**
+ * Runs a window in a shard, posts what its nodes send to the peers, and reports what they did to the conductor.
+ *
+ * A node with a worker of its own comes here once a round, which is too seldom for a browser to optimise it. Hence the loops
+ * count, here and in what packs and unpacks: until code is optimised, an iterator costs more than its one or two items.
+ */
+export function workInShard(options: ShardWorkOptions, work: Work): void {
+  const { shard, peers, blockRoom, parcelRoom, homeOf, tell } = options
+  if (work.starts.length > 0) startNodes(options, work)
+  const reports: Report[] = []
+  for (let i = 0; i < work.opens.length; i++) {
+    const opening = work.opens[i] as Opening
+    try {
+      reports.push(shard.open(work, opening))
+    } catch (error) {
+      endNode(options, opening.node, error)
+    }
+  }
+
+  const calls: Call[] = []
+  const ends: MessagePort[] = []
+  sortMessages(reports, shard, homeOf).forEach((messages, peer) => {
+    const end = peers.post(peer, packBlock(work.window, messages, blockRoom))
+    if (end) ends.push(end)
+    calls.push({ shard: peer, isFirst: end !== null })
+  })
+  tell(packReports(reports, calls, parcelRoom), ends.length > 0 ? ends : undefined)
+}
+
+function startNodes(options: ShardWorkOptions, { starts }: Work): void {
+  for (const { start, memory } of starts)
+    try {
+      options.shard.start(start, memory)
+    } catch (error) {
+      endNode(options, start.node, error)
+    }
+}
+
+/** An exception ends the node in which it was thrown, and no other. */
+function endNode({ shard, tell }: ShardWorkOptions, node: number, error: unknown): void {
+  shard.end(node)
+  tell({ type: 'threw', node, message: String(error) })
+}
+
+/** Hands over what stays in this shard, and answers with the rest by the shard of the receivers. */
+function sortMessages(
+  reports: readonly Report[],
+  shard: Shard,
+  homeOf: (node: number) => number,
+): ReadonlyMap<number, readonly Message[]> {
+  const blocks = new Map<number, Message[]>()
+  for (let i = 0; i < reports.length; i++) {
+    const { node, messages } = reports[i] as Report
+    for (let j = 0; j < messages.length; j++) {
+      const message = messages[j] as Message
+      const peer = homeOf(message.to)
+      const block = blocks.get(peer)
+      if (peer === homeOf(node)) shard.receive(message)
+      else if (block) block.push(message)
+      else blocks.set(peer, [message])
+    }
+  }
+  return blocks
+}

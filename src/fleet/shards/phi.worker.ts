@@ -1,6 +1,0 @@
-import { phi } from '../../protocols/phi.ts'
-import { hostShard, knowing } from '../shard-scope.ts'
-
-declare const self: DedicatedWorkerGlobalScope
-
-hostShard(self, knowing(phi))

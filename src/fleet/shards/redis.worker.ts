@@ -1,6 +1,0 @@
-import { redis } from '../../protocols/redis.ts'
-import { hostShard, knowing } from '../shard-scope.ts'
-
-declare const self: DedicatedWorkerGlobalScope
-
-hostShard(self, knowing(redis))

@@ -1,6 +1,0 @@
-import { swim } from '../../protocols/swim.ts'
-import { hostShard, knowing } from '../shard-scope.ts'
-
-declare const self: DedicatedWorkerGlobalScope
-
-hostShard(self, knowing(swim))

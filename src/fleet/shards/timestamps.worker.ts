@@ -1,6 +1,0 @@
-import { timestamps } from '../../protocols/timestamps.ts'
-import { hostShard, knowing } from '../shard-scope.ts'
-
-declare const self: DedicatedWorkerGlobalScope
-
-hostShard(self, knowing(timestamps))

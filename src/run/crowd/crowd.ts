@@ -1,0 +1,146 @@
+/**
+ * The page's one crowd: a cluster of thousands beside the one on the page. What all believe of the member that is looked at
+ * is kept of each round, and so any of them can be shown again. Who does something in the past starts the crowd anew, and it
+ * runs up to there first. It stays while its dialog is closed, and then stands still.
+ */
+import { good, type Result } from '../../core/problem.ts'
+import type { Scenario } from '../../core/scenario.ts'
+import type { Manner } from '../../core/theory.ts'
+import type { BlockPlace } from '../../fleet/crowd/blocks.ts'
+import { startCrowdWorkers } from '../../fleet/crowd/crowd.ts'
+import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
+import type { Watched } from '../store.ts'
+import { doneTo } from './act.ts'
+import { createCrowdCourse } from './drive.ts'
+import { shardsFor } from './shards.ts'
+import { type CrowdState, type CrowdView, hasStopped, shownOf, withMark } from './state.ts'
+import { createCrowdStore } from './store.ts'
+
+export { type BlockPlace, type Blocks, KINDS, SILENT, sideOf } from '../../fleet/crowd/blocks.ts'
+export type { Column } from '../../fleet/crowd/column.ts'
+export { type CrowdState, hasStopped, NEARLY_ALL, shownOf } from './state.ts'
+
+export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
+  /** Starts another crowd, under a scenario that was checked, and ends the last; `manner` is left out where no theory knows it. */
+  begin(scenario: Scenario, manner: Manner | null, shards?: number): void
+  /** Starts one that is looked at as somebody else did, runs up to the end of a round and stands there. */
+  open(view: CrowdView, round: number, manner: Manner | null, shards?: number): void
+  play(): void
+  pause(): void
+  /** Plays so many rounds a second. */
+  setSpeed(perSecond: number): void
+  /** Shows the next round, and runs it if nobody has seen it yet. */
+  step(): void
+  /** Shows one of the rounds that were seen, by its place among the columns. */
+  show(place: number): void
+  /** Looks at another member; what was before is found out beside the crowd. */
+  look(member: number): void
+  /** Sees one node up close, or none. */
+  approach(node: number | null): void
+  /** Looks at who believes what of whom, and at one block of pairs up close; or no more. */
+  survey(block: BlockPlace | null): void
+  /** Follows the next stamp of the member that is looked at. */
+  follow(): void
+  /**
+   * Does something at a tick, or else at the end of the round that is shown or after the one that is under way, and shows what
+   * comes of it in the next. Null while there is nothing to do it to.
+   */
+  strike(raw: object, tick?: number | null): Result<Scenario> | null
+}
+
+/** As fast as time goes in the cluster itself, with the usual rounds. */
+const USUAL_PER_SECOND = 4
+
+/** Nobody runs yet. */
+export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrowdWorkers): Crowd {
+  const store = createCrowdStore()
+  const { state: current, change } = store
+  const { runner, beat, past, theory, step } = createCrowdCourse(store, start)
+  /** What is told with each round is told at once of a crowd that stands still. */
+  const askNow = (): void => {
+    if (!current()?.playing) void runner.run(0)
+  }
+  /** On the way to which round the crowd is, or else which was seen last. */
+  const lastRound = (): number => Math.max(runner.wanted(), current()?.columns.at(-1)?.round ?? 0)
+
+  const begin = (
+    view: CrowdView,
+    known: Manner | null,
+    round: number,
+    playing: boolean,
+    shards = 1,
+  ): void => {
+    runner.restart(shardsFor(view.scenario, shards))
+    past.end()
+    theory.begin(known)
+    runner.want(round)
+    const { perSecond = USUAL_PER_SECOND, block = null } = current() ?? {}
+    const nothing = { columns: [], shown: -1, left: null, isNext: false, awaited: null, past: null }
+    const fine = { theory: null, slowRound: null, lost: null, fits: null }
+    store.renew({ ...view, ...nothing, ...fine, block, playing, perSecond, shards })
+    // All are there before anybody has called another, and that is seen while the first round is run.
+    void runner.run(0)
+  }
+
+  return {
+    get: store.get,
+    watch: store.watch,
+    play: beat.play,
+    step,
+    begin(scenario, known, shards) {
+      // The only rumour is that of the first. Any other member stands clear of the rim, and of what is drawn of two halves.
+      const member = scenario.protocol === 'rumour' ? 0 : Math.floor((7 * scenario.nodes) / 12)
+      begin({ scenario, member, close: null, marks: [0] }, known, 0, true, shards)
+    },
+    open: (view, round, known, shards) => begin(view, known, round, false, shards),
+    pause: () => change({ playing: false }),
+    setSpeed: (perSecond) => change({ perSecond }),
+    show(place) {
+      const last = (current()?.columns.length ?? 0) - 1
+      change({ shown: Math.max(0, Math.min(last, place)), isNext: false, playing: false })
+    },
+    look(member) {
+      const state = current()
+      if (state === null) return
+      past.end()
+      // Who looks at another while the past is run again still wants to see what was there.
+      runner.want(hasStopped(state) ? (state.columns.at(-1)?.round ?? 0) : lastRound())
+      if (hasStopped(state)) runner.restart(shardsFor(state.scenario, state.shards))
+      const marks = withMark(state.marks, Math.max(runner.wanted(), runner.reached()))
+      change({ member, columns: [], shown: -1, left: shownOf(state), marks, lost: null, fits: null })
+      void runner.run(0)
+    },
+    approach(close) {
+      change({ close })
+      if (close !== null) askNow()
+    },
+    survey(block) {
+      change({ block })
+      if (block !== null) askNow()
+    },
+    follow() {
+      const { marks = [], columns = [] } = current() ?? {}
+      change({ marks: withMark(marks, lastRound()), shown: columns.length - 1, isNext: false })
+      beat.play()
+    },
+    strike(raw, tick = null) {
+      const state = current()
+      const now = state && shownOf(state)
+      if (state === null || now === null) return null
+      const [reached, isUnderWay] = [runner.reached(), runner.isUnderWay()]
+      const done = doneTo(state, { raw, tick, now, reached, isUnderWay })
+      if (!done.ok) return done
+      const { scenario, round, isAnew, change: undone } = done.value
+      if (isAnew) runner.restart(shardsFor(scenario, state.shards))
+      runner.want(round)
+      // Then what is being found out of the time before did not happen like that either.
+      if (undone.columns.length === 0) past.end()
+      change(undone)
+      void runner.run(1)
+      return good(scenario)
+    },
+  }
+}
+
+/** The one that the page shows. */
+export const crowd = createCrowd()

@@ -1,0 +1,50 @@
+/** A crowd as the fragment of a link: whoever opens it sees the same member in the same round. */
+import { bad, good, type Result } from '../../core/problem.ts'
+import { isRecord, leanScenario, type Registry, readScenario } from '../../core/scenario.ts'
+import { CROWD_PREFIX, fromBase64Url, MAXIMUM_CHARACTERS, parseJson, toBase64Url } from '../share/link.ts'
+import type { CrowdView } from './state.ts'
+
+/** What a link to a crowd carries. */
+export interface SharedCrowd {
+  readonly view: CrowdView
+  readonly round: number
+}
+
+/** So long a crowd lives: then there are no more numbers for its timestamps. Whoever opens a link waits until it is there. */
+const MOST_ROUNDS = 65_536
+const MOST_MARKS = 100
+
+/** The fragment, with its #. */
+export function writeCrowd({ view, round }: SharedCrowd, registry: Registry): string {
+  const { scenario, member, close, marks } = view
+  const lean = { scenario: leanScenario(scenario, registry), member, round, marks: marks.slice(-MOST_MARKS) }
+  return CROWD_PREFIX + toBase64Url(JSON.stringify(close === null ? lean : { ...lean, close }))
+}
+
+/** Reads a fragment back; never throws. */
+export function readCrowd(fragment: string, registry: Registry): Result<SharedCrowd> {
+  if (fragment.length > MAXIMUM_CHARACTERS) return bad('too-long', { maximum: MAXIMUM_CHARACTERS })
+  const raw = parseJson(fromBase64Url(fragment.slice(CROWD_PREFIX.length)))
+  if (!isRecord(raw)) return bad('not-json')
+  const scenario = readScenario(raw.scenario, registry)
+  if (!scenario.ok) return scenario
+  // Nodes that live by a text keep whole lists, for which thousands have no room.
+  if (scenario.value.code !== undefined) return bad('unknown-parameter', { name: 'code' })
+  const { nodes } = scenario.value
+  const close = wholeBelow(nodes, raw.close)
+  const given = Array.isArray(raw.marks) ? raw.marks.slice(0, MOST_MARKS) : []
+  const marks = new Set([0, ...given.flatMap((mark) => wholeBelow(MOST_ROUNDS, mark) ?? [])])
+  return good({
+    view: {
+      scenario: scenario.value,
+      member: wholeBelow(nodes, raw.member) ?? 0,
+      close,
+      marks: [...marks].sort((a, b) => a - b),
+    },
+    round: wholeBelow(MOST_ROUNDS, raw.round) ?? 0,
+  })
+}
+
+function wholeBelow(limit: number, value: unknown): number | null {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < limit ? value : null
+}

@@ -1,0 +1,112 @@
+/**
+ * A run as a file: JSON, with a version. It carries what a link carries and all branches, and is a stranger's data until
+ * it was read.
+ */
+import { bad, good, inBrief, type Result } from '../../core/problem.ts'
+import { type Action, isRecord, type Registry, readAction, readScenario } from '../../core/scenario.ts'
+import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES, rootBranch } from '../branches.ts'
+import { writeSpeed } from '../player/player-state.ts'
+import { readPosition, readShared, type Shared } from './link.ts'
+
+/** What a file carries beyond a link: every branch. */
+export interface Saved extends Shared {
+  readonly branches: readonly Branch[]
+  /** The branch that was on the page. */
+  readonly branch: number
+}
+
+const FORMAT = 'gossip-playground'
+const VERSION = 1
+const MAXIMUM_CHARACTERS = 20_000_000
+const MAXIMUM_NAME_CHARACTERS = 80
+
+/**
+ * The file's text; one that could not be opened again is refused, and branch by branch, for text has an end in any
+ * engine. In the file a branch is called a take, as it was when the first files were written.
+ */
+export function writeFile({ branches, branch: take, looks, speed, ...shared }: Saved): Result<string> {
+  const rest = { format: FORMAT, version: VERSION, ...shared, speed: writeSpeed(speed), ...looks, take }
+  const opening = `${JSON.stringify(rest).slice(0, -1)},"takes":[`
+  const closing = ']}\n'
+  const parts: string[] = []
+  // The first branch has no comma before it.
+  let length = opening.length + closing.length - 1
+  for (const one of branches) {
+    const part = JSON.stringify(one)
+    length += part.length + 1
+    if (length > MAXIMUM_CHARACTERS) return bad('too-long-for-file', { maximum: MAXIMUM_CHARACTERS })
+    parts.push(part)
+  }
+  return good(`${opening}${parts.join(',')}${closing}`)
+}
+
+/** Reads a file back; never throws. A scenario alone is a file too. */
+export function readFile(text: string, registry: Registry): Result<Saved> {
+  if (text.length > MAXIMUM_CHARACTERS) return bad('too-long', { maximum: MAXIMUM_CHARACTERS })
+  let raw: unknown
+  try {
+    raw = JSON.parse(text)
+  } catch {
+    return bad('not-json')
+  }
+  if (!isRecord(raw)) return bad('not-a-scenario')
+  if (raw.format === undefined) return readPlainScenario(raw, registry)
+  if (raw.format !== FORMAT) return bad('not-a-scenario')
+  if (raw.version !== VERSION) return bad('unknown-version', { value: inBrief(raw.version) })
+  const shared = readShared(raw, registry)
+  if (!shared.ok) return shared
+  const branches = readBranches(raw.takes, registry)
+  if (!branches.ok) return branches
+  const branch = branches.value.findIndex(({ id }) => id === raw.take)
+  if (branch < 0) return bad('not-a-scenario')
+  return good({ ...shared.value, branches: branches.value, branch })
+}
+
+function readPlainScenario(raw: object, registry: Registry): Result<Saved> {
+  const shared = readShared({ scenario: raw }, registry)
+  if (!shared.ok) return shared
+  return good({ ...shared.value, branches: [rootBranch(0, shared.value.scenario)], branch: 0 })
+}
+
+function readBranches(raw: unknown, registry: Registry): Result<readonly Branch[]> {
+  if (!Array.isArray(raw)) return bad('not-a-scenario')
+  if (raw.length > MAXIMUM_BRANCHES) return bad('too-many-branches', { maximum: MAXIMUM_BRANCHES })
+  const branches: Branch[] = []
+  for (const item of raw) {
+    const branch = readBranch(item, branches, registry)
+    if (!branch.ok) return branch
+    branches.push(branch.value)
+  }
+  return good(branches)
+}
+
+/** A branch's parent stands before it, so that branches always make a tree. */
+function readBranch(raw: unknown, earlier: readonly Branch[], registry: Registry): Result<Branch> {
+  if (!isRecord(raw)) return bad('not-a-scenario')
+  const scenario = readScenario(raw.scenario, registry)
+  if (!scenario.ok) return scenario
+  let cause: Action | null = null
+  if (raw.cause !== null) {
+    const action = readAction(raw.cause, {
+      faults: registry.faults,
+      nodes: scenario.value.nodes,
+      // What made it branch off may be that a node does not join any more.
+      mostNodes: registry.maximumNodes,
+    })
+    if (!action.ok) return action
+    cause = action.value
+  }
+  const parent = earlier.find(({ id }) => id === raw.parent)?.id ?? null
+  const name = typeof raw.name === 'string' ? raw.name.slice(0, MAXIMUM_NAME_CHARACTERS) : null
+  const cursorTick = readPosition(raw.cursorTick, 0)
+  return good({
+    id: earlier.length,
+    parent,
+    cause,
+    change: CHANGE_KINDS.find((change) => change === raw.change) ?? 'act',
+    scenario: scenario.value,
+    cursorTick,
+    seenTick: readPosition(raw.seenTick, cursorTick),
+    name,
+  })
+}

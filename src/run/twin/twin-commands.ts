@@ -1,0 +1,80 @@
+/** What a person does in the picture of the twin: it is done to both, or to the twin alone. */
+import { good, type Result } from '../../core/problem.ts'
+import type { Action, Scenario } from '../../core/scenario.ts'
+import { type ActionEdit, withEdits } from '../edit.ts'
+import type { Run } from '../run.ts'
+import { NO_ACTION, type ScheduleCommands } from '../schedule-commands.ts'
+import { type Comparison, placeOf, readComparison } from './comparison.ts'
+import { deedsApart, msPerTick, translated } from './difference.ts'
+
+/** The twin as its picture needs it: what is done to it becomes a part of the comparison, or is done to the first run. */
+export function withHands(first: Run, twin: Run): Run {
+  /** How many ticks of the first run one of the twin's lasts. */
+  const scaleNow = (): number => msPerTick(twin.store.get().scenario) / msPerTick(first.store.get().scenario)
+  const comparisonNow = (): Comparison | null =>
+    readComparison(first.looks.get().twin, first.store.get().scenario, first.registry)
+  const nowTick = (): number => Math.ceil(twin.player.store.get().cursorTick)
+
+  /** The same change of the first run; null where that has nothing of the kind. */
+  const inFirst = ({ old, next }: ActionEdit): ActionEdit | null => {
+    const { registry, store } = first
+    const { actions } = store.get().scenario
+    const [here, there] = [store.get().scenario, twin.store.get().scenario]
+    const at =
+      old === null
+        ? -1
+        : placeOf(
+            actions.map((one) => translated(one, here, there, registry) ?? one),
+            old,
+          )
+    if (old !== null && at < 0) return null
+    return { old: actions[at] ?? null, next: next && (translated(next, there, here, registry) ?? next) }
+  }
+  const revise = async (edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>> => {
+    const comparison = comparisonNow()
+    const { registry, store } = first
+    const edited = first.refuse(withEdits(twin.store.get().scenario, edits, nowTick(), registry))
+    if (!edited.ok || comparison === null) return edited.ok ? good(edited.value.added) : edited
+    const { scenario, added } = edited.value
+    const others = comparison.both ? edits.map(inFirst) : []
+    const shared = others.filter((edit) => edit !== null)
+    if (shared.length > 0 && shared.length === edits.length) {
+      const done = await first.revise(shared)
+      return done.ok ? good(added) : done
+    }
+    const deeds = deedsApart(store.get().scenario, scenario, scenario.actions, registry)
+    await first.compare({ ...comparison, ...deeds })
+    return good(added)
+  }
+  const act = async (raw: unknown): Promise<Result<Action>> => {
+    const done = await revise([{ old: null, next: raw }])
+    return done.ok ? good(done.value[0] as Action) : done
+  }
+  const revised = async (edits: readonly ActionEdit[]): Promise<Result<Scenario>> => {
+    const done = await revise(edits)
+    return done.ok ? good(twin.store.get().scenario) : done
+  }
+  const hands: ScheduleCommands = {
+    act,
+    async strike(raw) {
+      const result = await act(raw)
+      const { playing, cursorTick } = first.player.store.get()
+      const atTick = result.ok ? Math.ceil(result.value.at * scaleNow()) : 0
+      if (result.ok && !playing && cursorTick <= atTick) await first.player.seek(atTick + 1)
+      return result
+    },
+    edit: (index, raw) => {
+      const old = twin.store.get().scenario.actions[index] ?? NO_ACTION
+      return revised([{ old, next: raw }])
+    },
+    revise: revised,
+    reviseBy: (editsOf) => revised(editsOf(twin.store.get().scenario)),
+    compare: first.compare,
+    undo: first.undo,
+  }
+  // There is one cursor, and the first run has it.
+  const { runToNews, backToNews } = first.player
+  const seek = (tick: number): Promise<void> => first.player.seek(Math.ceil(tick * scaleNow()))
+  const player = { ...twin.player, runToNews, backToNews, seek }
+  return Object.assign(Object.create(twin), { ...hands, player })
+}

@@ -1,0 +1,27 @@
+import type { Complaint } from '../../../core/complaint.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { WithCode } from '../with-code.tsx'
+
+interface Props {
+  readonly complaints: readonly Complaint[]
+  goTo(complaint: Complaint): void
+}
+
+/** What is wrong with a text, in sentences that lead to their lines. */
+export function Complaints({ complaints, goTo }: Props) {
+  const { code, codeView } = useLaterWords()
+  return (
+    <div className="code-complaints" aria-live="polite">
+      {complaints.length === 0 && <p>{codeView.canRun}</p>}
+      <ul>
+        {complaints.map((complaint) => (
+          <li key={`${complaint.line} ${complaint.column}`}>
+            <button type="button" onClick={() => goTo(complaint)}>
+              <WithCode>{code.complaint(complaint)}</WithCode>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}

@@ -1,0 +1,86 @@
+import { useId } from 'react'
+import { MOST_SETTINGS } from '../../../core/own-protocol.ts'
+import type { Problem } from '../../../core/problem.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { NEW_SETTING, type Typed, type TypedSetting } from './declaring.ts'
+
+interface Props {
+  readonly typed: Typed
+  readonly problem: Problem | null
+  change(typed: Typed): void
+}
+
+const NUMBERS = ['default', 'minimum', 'maximum'] as const
+
+/** What there is to say of a protocol of one's own beside its text: what its lists hold, its messages and its settings. */
+export function DeclarationForm({ typed, problem, change }: Props) {
+  const { codeView, problems } = useLaterWords()
+  const { declaring } = codeView
+  const id = useId()
+  const { settings } = typed
+  const set = (at: number, part: Partial<TypedSetting>): void =>
+    change({ ...typed, settings: settings.map((one, i) => (i === at ? { ...one, ...part } : one)) })
+  return (
+    <details className="code-declaration" open>
+      <summary>{declaring.heading}</summary>
+      <label htmlFor={`${id}-messages`}>{declaring.messages}</label>
+      <input
+        type="text"
+        id={`${id}-messages`}
+        value={typed.messages}
+        onChange={({ target }) => change({ ...typed, messages: target.value })}
+      />
+      <label htmlFor={`${id}-stamp`}>{declaring.holds}</label>
+      <select
+        id={`${id}-stamp`}
+        value={typed.stamp}
+        onChange={({ target }) =>
+          change({ ...typed, stamp: target.value === 'heartbeat' ? 'heartbeat' : 'timestamp' })
+        }
+      >
+        <option value="timestamp">{declaring.timestamps}</option>
+        <option value="heartbeat">{declaring.counters}</option>
+      </select>
+      {settings.map((one, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a setting has no other name than its place while it is named.
+        <fieldset key={at}>
+          <legend className="unseen">{declaring.setting(at + 1)}</legend>
+          <input
+            type="text"
+            aria-label={declaring.name}
+            placeholder={declaring.name}
+            value={one.name}
+            onChange={({ target }) => set(at, { name: target.value })}
+          />
+          {NUMBERS.map((number) => (
+            <label key={number}>
+              {declaring[number]}
+              <input
+                type="number"
+                value={one[number]}
+                onChange={({ target }) => set(at, { [number]: target.value })}
+              />
+            </label>
+          ))}
+          <button
+            type="button"
+            className="quiet"
+            onClick={() => change({ ...typed, settings: settings.filter((_, i) => i !== at) })}
+          >
+            {declaring.remove}
+          </button>
+        </fieldset>
+      ))}
+      <button
+        type="button"
+        disabled={settings.length >= MOST_SETTINGS}
+        onClick={() => change({ ...typed, settings: [...settings, NEW_SETTING] })}
+      >
+        {declaring.add}
+      </button>
+      <div aria-live="polite">
+        {problem && <p className="refused">{problems[problem.code](problem.values)}</p>}
+      </div>
+    </details>
+  )
+}

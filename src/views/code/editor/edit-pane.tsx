@@ -1,0 +1,115 @@
+import './editing.css'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import { compile } from '../../../code/program.ts'
+import { teachingTextOf } from '../../../code/texts/registry.ts'
+import { OWN } from '../../../core/own-protocol.ts'
+import { keepDraft, readDraft, settleDraft } from '../../../run/drafts.ts'
+import { keepOwnCode } from '../../../run/own-code.ts'
+import type { Run } from '../../../run/run.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { useRun } from '../../use-run.ts'
+import { LineWords } from '../line-words.tsx'
+import { TasksButton } from '../tasks-button.tsx'
+import { BLANK } from './blank.ts'
+import { Complaints } from './complaints.tsx'
+import { DeclarationForm } from './declaration-form.tsx'
+import { Names } from './names.tsx'
+import { OtherTexts } from './other-texts.tsx'
+import { RunThis } from './run-this.tsx'
+import { goTo, moveInto, TextEditor } from './text-editor.tsx'
+import { useDeclaring } from './use-declaring.ts'
+
+interface Props {
+  readonly run: Run
+  /** What is changed: somebody's own text, or the name of the protocol that is told. */
+  readonly began: string
+  /** Where the cursor is, from 1. */
+  readonly line: number
+  /** Is told of the text, too. */
+  moveTo(line: number, text: string): void
+  /** Goes back to reading. */
+  close(): void
+}
+
+/** The protocol's text, to be changed, checked and run. What is written stays when one looks elsewhere meanwhile. */
+export function EditPane({ run, began, line, moveTo, close }: Props) {
+  const { codeView } = useLaterWords()
+  const params = useRun(run, ({ scenario }) => scenario.params)
+  const declaring = useDeclaring(run)
+  const { protocol, declares } = declaring
+  const field = useRef<HTMLTextAreaElement>(null)
+  const [kept] = useState(() => readDraft(began))
+  const told = began === protocol.name ? (teachingTextOf(began)?.text ?? BLANK) : began
+  const [text, setText] = useState(kept ?? told)
+  const change = (written: string): void => {
+    setText(written)
+    keepDraft(began, written === told ? null : written)
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only what one comes from says where to begin.
+  useEffect(() => {
+    if (!field.current) return
+    // The button that opened the text is gone, and the focus with it; who is elsewhere stays there.
+    if (document.activeElement === document.body) field.current.focus({ preventScroll: true })
+    moveInto(field.current, { line, column: 1 })
+  }, [])
+  useEffect(() => {
+    if (declares) keepOwnCode({ text, members: '', declares })
+  }, [text, declares])
+  const complaints = useMemo(() => {
+    const compiled = compile(text, protocol)
+    return compiled.ok ? [] : compiled.complaints
+  }, [text, protocol])
+  const done = (): void => {
+    settleDraft(protocol.name, began, text)
+    close()
+  }
+  return (
+    <section className="code editing">
+      <div className="code-bar">
+        <p>
+          <strong>{codeView.yourText}</strong>
+        </p>
+        <button type="button" className="quiet" onClick={close}>
+          {codeView.read}
+        </button>
+        <TasksButton />
+      </div>
+      <TextEditor
+        text={text}
+        params={params}
+        complaints={complaints}
+        field={field}
+        change={change}
+        label={codeView.editor}
+        cursor={line}
+        moveCursor={(to) => moveTo(to, field.current?.value ?? text)}
+      />
+      <div className="code-aside">
+        <Complaints
+          complaints={complaints}
+          goTo={(complaint) => field.current && goTo(field.current, complaint)}
+        />
+        <RunThis
+          run={run}
+          code={{ text, ...(declares && { declares }) }}
+          isWrong={complaints.length > 0 || declaring.problem !== null}
+          done={done}
+        />
+        {declaring.typed && (
+          <DeclarationForm typed={declaring.typed} problem={declaring.problem} change={declaring.change} />
+        )}
+        <LineWords line={text.split('\n')[line - 1] ?? ''} params={params} />
+        <Names kinds={protocol.messageKinds.map(({ name }) => name)} />
+        <OtherTexts
+          run={run}
+          field={field}
+          text={text}
+          told={told}
+          kept={kept}
+          isOwn={protocol.name === OWN}
+        />
+        <p className="note">{codeView.editorKeys}</p>
+      </div>
+    </section>
+  )
+}

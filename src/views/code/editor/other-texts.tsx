@@ -1,0 +1,50 @@
+import type { RefObject } from 'react'
+import { OWN } from '../../../core/own-protocol.ts'
+import type { Run } from '../../../run/run.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { BLANK } from './blank.ts'
+import { ownCode } from './own-code.ts'
+import { write } from './text-editor.tsx'
+
+interface Props {
+  readonly run: Run
+  readonly field: RefObject<HTMLTextAreaElement | null>
+  readonly text: string
+  /** What the text began with. */
+  readonly told: string
+  /** What somebody had made of that before. */
+  readonly kept: string | null
+  /** Whether the protocol is one's own already. */
+  readonly isOwn: boolean
+}
+
+/** Other texts to go on from; each can be taken back like any change. */
+export function OtherTexts({ run, field, text, told, kept, isOwn }: Props) {
+  const { codeView } = useLaterWords()
+  const others = [
+    { label: codeView.takeBack, other: told },
+    { label: codeView.bringBack, other: kept ?? told },
+    { label: codeView.blank, other: BLANK },
+  ].filter(({ other }, i, all) => other !== text && all.findIndex((one) => one.other === other) === i)
+  const replace = (other: string): void => {
+    if (field.current) write(field.current, { text: other, from: 0, to: text.length, chosen: [0, 0] })
+  }
+  const makeOwn = (): void => {
+    const { nodes, seed, actions } = run.store.get().scenario
+    void run.load({ protocol: OWN, nodes, seed, actions, code: ownCode() })
+  }
+  return (
+    <p className="code-others">
+      {others.map(({ label, other }) => (
+        <button key={label} type="button" className="quiet" onClick={() => replace(other)}>
+          {label}
+        </button>
+      ))}
+      {!isOwn && (
+        <button type="button" className="quiet" onClick={makeOwn}>
+          {codeView.makeOwn}
+        </button>
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,70 @@
+import { useId, useState } from 'react'
+import { parametersOf } from '../../../core/cluster-parameters.ts'
+import type { Code } from '../../../core/code.ts'
+import { declarationOf, type OwnDeclaration } from '../../../core/own-protocol.ts'
+import { type Params, readValue } from '../../../core/parameter.ts'
+import { leanScenario, type Registry, type Scenario } from '../../../core/scenario.ts'
+import { nodeName } from '../../../locales/node-name.ts'
+import type { Run } from '../../../run/run.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { useLooks } from '../../use-run.ts'
+
+/** What was set of a protocol of one's own, as far as its declaration still knows it. */
+function settingsFor(declares: OwnDeclaration, scenario: Scenario, registry: Registry): Params {
+  const { params = {} } = leanScenario(scenario, registry) as { readonly params?: Params }
+  const known = parametersOf(declarationOf(declares))
+  const kept = known.flatMap((parameter) => {
+    const read = readValue(parameter, params[parameter.name])
+    return read.ok ? [[parameter.name, read.value] as const] : []
+  })
+  return Object.fromEntries(kept)
+}
+
+interface Props {
+  readonly run: Run
+  /** The text, and what it declares where the protocol is one's own. */
+  readonly code: Omit<Code, 'members'>
+  readonly isWrong: boolean
+  /** It runs. */
+  done(): void
+}
+
+/** Runs the same scenario by a text, in all nodes or in one of them, as a branch beside what was there. */
+export function RunThis({ run, code, isWrong, done }: Props) {
+  const { codeView } = useLaterWords()
+  const id = useId()
+  const selected = useLooks(run, (looks) => looks.selected)
+  const [isForOne, setForOne] = useState(false)
+  const start = async (): Promise<void> => {
+    const members = isForOne && selected !== null ? String(selected) : ''
+    const { scenario } = run.store.get()
+    const params = code.declares ? settingsFor(code.declares, scenario, run.registry) : scenario.params
+    const opening = run.load({ ...scenario, params, code: { ...code, members } })
+    void run.player.playAfter(opening)
+    if ((await opening).ok) done()
+  }
+  return (
+    <form
+      className="code-run"
+      onSubmit={(event) => {
+        event.preventDefault()
+        void start()
+      }}
+    >
+      <label htmlFor={id}>{codeView.runIn}</label>
+      <select
+        id={id}
+        value={isForOne ? 'one' : 'all'}
+        onChange={({ target }) => setForOne(target.value === 'one')}
+      >
+        <option value="all">{codeView.allNodes}</option>
+        <option value="one" disabled={selected === null || code.declares !== undefined}>
+          {selected === null ? codeView.selectFirst : codeView.onlyNode(nodeName(selected))}
+        </option>
+      </select>
+      <button type="submit" className="prime" disabled={isWrong}>
+        {codeView.runThis}
+      </button>
+    </form>
+  )
+}

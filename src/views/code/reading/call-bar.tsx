@@ -1,0 +1,52 @@
+import type { ReactNode } from 'react'
+import { clockAt, roundOf } from '../../../core/clock.ts'
+import type { Run } from '../../../run/run.ts'
+import type { Call } from '../../../trace/questions/calls.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { useLaterWords } from '../../../ui/words.ts'
+import { paceOf } from '../../moment.ts'
+import { callInWords } from './call-words.ts'
+import type { Calls } from './use-call.ts'
+
+interface Props {
+  readonly run: Run
+  readonly calls: Calls
+  /** The call whose lines are on the page; null while none are. */
+  readonly shown: Call | null
+  /** Takes the keys to the lines. */
+  toLines(): void
+  readonly children: ReactNode
+}
+
+/** Which call is on the page, and the way to those before and after it. */
+export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, toLines, children }: Props) {
+  const words = useLaterWords()
+  const { codeView, transport } = words
+  const call = current && (shown ?? current)
+  const begin = (): void => {
+    // The button goes away, and with it the focus would.
+    toLines()
+    void go(1)
+  }
+  return (
+    <div className="code-bar">
+      <RoundButton icon="back" label={codeView.lastCall} disabled={!call} onClick={() => void go(-1)} />
+      <RoundButton icon="step" label={codeView.nextCall} disabled={isPlaying} onClick={() => void go(1)} />
+      {call ? (
+        <p>
+          <strong>{callInWords(call, words)}</strong>{' '}
+          <span className="note">
+            {transport.positionOf(roundOf(call.tick, paceOf(run)), clockAt(call.tick, paceOf(run)))}
+          </span>
+        </p>
+      ) : (
+        <p>
+          <button type="button" onClick={() => (isPlaying ? run.player.pause() : begin())}>
+            {isPlaying ? codeView.pause : codeView.begin}
+          </button>
+        </p>
+      )}
+      {children}
+    </div>
+  )
+}

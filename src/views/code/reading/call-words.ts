@@ -1,0 +1,9 @@
+import type { LaterMessages } from '../../../locales/index.ts'
+import type { Call } from '../../../trace/questions/calls.ts'
+
+/** What a call is about, in a few words. */
+export function callInWords({ kind, node, from }: Call, { codeView }: LaterMessages): string {
+  if (kind === 'deliver') return codeView.reads(node, from)
+  if (kind === 'down') return codeView.ended(node)
+  return kind === 'up' ? codeView.starts(node) : codeView.wakes(node)
+}

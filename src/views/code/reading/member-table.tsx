@@ -1,0 +1,59 @@
+import type { Named } from '../../../code/recording.ts'
+import { nodeName } from '../../../locales/node-name.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { valueInWords } from './value-words.ts'
+import type { Assigned } from './walk.ts'
+
+interface Props {
+  /** Lists with a number for each member. */
+  readonly tables: readonly Named[]
+  readonly changes: readonly Assigned[]
+  /** Names that may stand for a member. */
+  readonly pointers: readonly Named[]
+}
+
+/** Names under which texts go through the members, or speak of one. */
+const MEMBER_NAMES = new Set(['id', 'member', 'node', 'from'])
+
+/** The lists of a node side by side, a member a row. */
+export function MemberTable({ tables, changes, pointers }: Props) {
+  const words = useLaterWords()
+  const members = Math.max(0, ...tables.map(({ value }) => (value as Float64Array).length))
+  if (members === 0) return null
+  const pointed = pointers.filter(({ name, value }) => MEMBER_NAMES.has(name) && typeof value === 'number')
+  return (
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">{words.codeView.member}</th>
+          {tables.map(({ name }) => (
+            <th key={name} scope="col" className="figure">
+              <code>{name}</code>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {Array.from({ length: members }, (_, member) => {
+          const names = pointed.filter(({ value }) => value === member).map(({ name }) => name)
+          return (
+            <tr key={nodeName(member)} className={names.length > 0 ? 'pointed' : undefined}>
+              <th scope="row">
+                {nodeName(member)} {names.length > 0 && <code>{names.join(', ')}</code>}
+              </th>
+              {tables.map(({ name, value }) => {
+                const path = `${name}[${member}]`
+                const isChanged = changes.some((one) => one.path === path || one.path === name)
+                return (
+                  <td key={name} className={isChanged ? 'figure changed' : 'figure'}>
+                    {valueInWords((value as Float64Array)[member], path, words)}
+                  </td>
+                )
+              })}
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
+}

@@ -1,0 +1,26 @@
+import './original.css'
+import { useLaterWords } from '../../../ui/words.ts'
+import { Tokens } from '../token-spans.tsx'
+import type { OriginalPart } from './original.ts'
+
+/** A function of the original, with what is wrong in it below the line that it is about. */
+export function OriginalText({ part: { beside, lines, mistakes } }: { readonly part: OriginalPart }) {
+  const { codeView } = useLaterWords()
+  return (
+    <ol className="code-original">
+      {beside === '' && <li className="note">{codeView.originalNote}</li>}
+      {lines.map((text, line) => {
+        const mistake = mistakes.find((one) => one.line === line)
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the lines stay as they are.
+          <li key={line} className={mistake ? 'mistaken' : undefined}>
+            <code>
+              <Tokens text={text} />
+            </code>
+            {mistake && <p>{codeView.mistakes[mistake.what]}</p>}
+          </li>
+        )
+      })}
+    </ol>
+  )
+}

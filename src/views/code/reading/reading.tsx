@@ -1,0 +1,93 @@
+import { useRef, useState } from 'react'
+import { teachingTextOf } from '../../../code/texts/registry.ts'
+import type { Run } from '../../../run/run.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { useRun } from '../../use-run.ts'
+import { LineWords } from '../line-words.tsx'
+import { TasksButton } from '../tasks-button.tsx'
+import { useInSight } from '../use-in-sight.ts'
+import { CallBar } from './call-bar.tsx'
+import { CodeText } from './code-text.tsx'
+import { ORIGINAL, ORIGINAL_OF } from './original.ts'
+import { StepBar } from './step-bar.tsx'
+import { ThisLine } from './this-line.tsx'
+import { useCall } from './use-call.ts'
+import { useFollowed } from './use-followed.ts'
+import { useWalk } from './use-walk.ts'
+import { Values } from './values.tsx'
+
+interface Props {
+  readonly run: Run
+  readonly text: string
+  /** Whether somebody has changed it, and did not let that run yet. */
+  readonly hasDraft: boolean
+  /** Goes on to changing the text, at a line. */
+  edit(line: number): void
+}
+
+/** The text, and one call of a node after the other, line by line. */
+export function Reading({ run, text, hasDraft, edit }: Props) {
+  const { codeView } = useLaterWords()
+  const calls = useCall(run)
+  const following = useFollowed(run, text, calls.call)
+  const { shown } = following
+  const walk = useWalk(run, following, calls)
+  const scenario = useRun(run, (state) => state.scenario)
+  // Beside a text that somebody has changed it would look like what is to become of that.
+  const hasOriginal = scenario.protocol === ORIGINAL_OF && !scenario.code
+  const [showsOriginal, showOriginal] = useState(false)
+  const followed = calls.call === null ? null : (shown?.followed ?? null)
+  const steps = followed?.steps ?? []
+  const line = steps[walk.at]?.line ?? 1
+  const withOriginal = hasOriginal && showsOriginal
+  const lines = useRef<HTMLDivElement>(null)
+  const aside = useRef<HTMLDivElement>(null)
+  useInSight(aside, '.pointed', steps[walk.at])
+  /** It takes a moment to come to a call far away. */
+  const isLate = calls.call !== null && shown?.call.position !== calls.call.position
+  return (
+    <section className={withOriginal ? 'code with-original' : 'code'} aria-busy={isLate}>
+      <CallBar run={run} calls={calls} shown={shown?.call ?? null} toLines={() => lines.current?.focus()}>
+        <button type="button" className="quiet" onClick={() => edit(line)}>
+          {hasDraft ? codeView.goOn : codeView.change}
+        </button>
+        {hasOriginal && (
+          <button
+            type="button"
+            className="quiet"
+            aria-pressed={showsOriginal}
+            onClick={() => showOriginal(!showsOriginal)}
+          >
+            {codeView.original}
+          </button>
+        )}
+        <TasksButton />
+      </CallBar>
+      {(hasDraft || walk.missed !== null) && (
+        <p className="code-unrun" role="status">
+          {walk.missed === null ? codeView.unrun : codeView.missed(walk.missed)}
+        </p>
+      )}
+      <CodeText
+        text={text}
+        steps={steps}
+        walk={walk}
+        params={scenario.params}
+        rule={teachingTextOf(scenario.protocol)?.rule}
+        original={withOriginal ? ORIGINAL : []}
+        place={lines}
+      />
+      {shown && followed && steps.length > 0 && (
+        <>
+          <div className="code-aside" ref={aside}>
+            <ThisLine text={text} followed={followed} at={walk.at} next={calls.next} />
+            <LineWords line={text.split('\n')[line - 1] ?? ''} params={scenario.params} />
+            {!withOriginal && <Values followed={followed} at={walk.at} node={shown.call.node} />}
+          </div>
+          <StepBar walk={walk} steps={steps.length} />
+        </>
+      )}
+      {shown && calls.call && steps.length === 0 && <p className="note code-silent">{codeView.silent}</p>}
+    </section>
+  )
+}

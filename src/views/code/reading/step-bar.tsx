@@ -1,0 +1,33 @@
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { useLaterWords } from '../../../ui/words.ts'
+import type { Walk } from './use-walk.ts'
+
+interface Props {
+  readonly walk: Walk
+  readonly steps: number
+}
+
+/** Where in the call one is, and the ways from line to line. */
+export function StepBar({ walk, steps }: Props) {
+  const { codeView } = useLaterWords()
+  const place = codeView.stepOf(walk.at + 1, steps)
+  return (
+    <div className="code-steps">
+      <RoundButton icon="up" label={codeView.lastLine} onClick={() => walk.line(-1)} />
+      <RoundButton icon="down" label={codeView.nextLine} onClick={() => walk.line(1)} />
+      <input
+        type="range"
+        min={0}
+        max={steps - 1}
+        value={walk.at}
+        aria-label={codeView.step}
+        aria-valuetext={place}
+        onChange={({ currentTarget }) => walk.goTo(currentTarget.valueAsNumber)}
+      />
+      <span className="note figure">{place}</span>
+      <button type="button" title={codeView.nextChangeTitle} onClick={() => walk.change(1)}>
+        {codeView.nextChange}
+      </button>
+    </div>
+  )
+}

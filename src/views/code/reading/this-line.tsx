@@ -1,0 +1,65 @@
+import type { Followed } from '../../../code/follow.ts'
+import type { Step } from '../../../code/recording.ts'
+import { nodeName } from '../../../locales/node-name.ts'
+import type { Call } from '../../../trace/questions/calls.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { WithCode } from '../with-code.tsx'
+import { callInWords } from './call-words.ts'
+import { valueInWords } from './value-words.ts'
+import { outcomeOf } from './walk.ts'
+
+interface Props {
+  readonly text: string
+  readonly followed: Followed
+  readonly at: number
+  /** What runs after this call, if that is known. */
+  readonly next: Call | null
+}
+
+/** What the lit line does, in words that a screen reader says too. */
+export function ThisLine({ text, followed, at, next }: Props) {
+  const words = useLaterWords()
+  const { codeView } = words
+  const { steps, complaint, isWhole } = followed
+  const step = steps[at] as Step
+  const caller = steps[step.caller]
+  const { named, kept, dice, sent, calls, ends } = outcomeOf(followed, at)
+  const assigned = [...named, ...kept]
+  const does = [
+    ...(step.answer === undefined ? [] : [codeView.answered(valueInWords(step.answer, '', words))]),
+    ...dice.map(({ result, sides }) => codeView.threw(result, sides)),
+    ...(sent.length > 0 ? [codeView.sends(words.format.list(sent.map(({ to }) => nodeName(to))))] : []),
+    ...(calls === null ? [] : [codeView.thenCalls(calls)]),
+    ...(ends && step.routine !== '' ? [codeView.ends(step.routine)] : []),
+  ]
+  const isLast = at === steps.length - 1
+  return (
+    <div className="code-now" aria-live="polite">
+      <h2>{codeView.lineOf(step.line, step.routine)}</h2>
+      <code className="unseen">{text.slice(step.start, step.end)}</code>
+      <ul>
+        {assigned.map(({ path, value }) => (
+          <li key={path}>
+            <code>
+              {path} = <b>{valueInWords(value, path, words)}</b>
+            </code>
+          </li>
+        ))}
+        {does.map((one) => (
+          <li key={one}>{one}</li>
+        ))}
+        {assigned.length + does.length === 0 && <li className="note">{codeView.nothing}</li>}
+      </ul>
+      {isLast && complaint && (
+        <p className="refused">
+          <WithCode>{words.code.complaint(complaint)}</WithCode>
+        </p>
+      )}
+      {isLast && !isWhole && <p className="note">{codeView.cut(steps.length)}</p>}
+      <p className="note">
+        {caller ? codeView.calledFrom(caller.line, caller.routine) : codeView.calledOutside}
+      </p>
+      {isLast && next && <p className="note">{codeView.next(callInWords(next, words))}</p>}
+    </div>
+  )
+}

@@ -1,0 +1,66 @@
+import type { Followed } from '../../../code/follow.ts'
+import type { Named, Step } from '../../../code/recording.ts'
+import { useLaterWords } from '../../../ui/words.ts'
+import { MemberTable } from './member-table.tsx'
+import { valueInWords } from './value-words.ts'
+import { type Assigned, outcomeOf } from './walk.ts'
+
+interface Props {
+  readonly followed: Followed
+  readonly at: number
+  readonly node: number
+}
+
+/** All values that there are when the lit line has run: what it has made of them is marked. */
+export function Values({ followed, at, node }: Props) {
+  const { codeView } = useLaterWords()
+  const { steps } = followed
+  const step = steps[at] as Step
+  const { named, kept: changes } = outcomeOf(followed, at)
+  const locals = withNew(step.locals, named)
+  const kept = steps[at + 1]?.kept ?? followed.kept
+  const tables = [...kept, ...locals].filter(({ value }) => value instanceof Float64Array)
+  return (
+    <div className="code-values">
+      {locals.length > 0 && (
+        <Names heading={codeView.inFunction(step.routine)} names={locals} changes={named} />
+      )}
+      <Names heading={codeView.keeps(node)} names={kept} changes={changes} />
+      <MemberTable tables={tables} changes={changes} pointers={locals} />
+    </div>
+  )
+}
+
+interface NamesProps {
+  readonly heading: string
+  readonly names: readonly Named[]
+  readonly changes: readonly Assigned[]
+}
+
+function Names({ heading, names, changes }: NamesProps) {
+  const words = useLaterWords()
+  const single = names.filter(({ value }) => !(value instanceof Float64Array))
+  if (single.length === 0) return null
+  return (
+    <>
+      <h2>{heading}</h2>
+      <dl>
+        {single.map(({ name, value }) => (
+          <div key={name} className={changes.some(({ path }) => path === name) ? 'changed' : undefined}>
+            <dt>
+              <code>{name}</code>
+            </dt>
+            <dd className="figure">{valueInWords(value, name, words)}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  )
+}
+
+/** The names of a function after a line that has given values to some. */
+function withNew(names: readonly Named[], changed: readonly Assigned[]): readonly Named[] {
+  const fresh = changed.flatMap(({ path, value }) => (value === undefined ? [] : [{ name: path, value }]))
+  const old = names.map((one) => fresh.find(({ name }) => name === one.name) ?? one)
+  return [...old, ...fresh.filter(({ name }) => !names.some((one) => one.name === name))]
+}

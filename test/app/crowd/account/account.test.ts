@@ -1,0 +1,155 @@
+import { expect, test } from 'vitest'
+import { type Account, accountOf } from '../../../../src/app/crowd/account/account.ts'
+import { spreadTheory } from '../../../../src/core/theory.ts'
+import { readColumn } from '../../../../src/fleet/crowd/column.ts'
+import { createCrowdFleet } from '../../../../src/fleet/crowd/crowd-fleet.ts'
+import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
+import type { Column, CrowdState } from '../../../../src/run/crowd/crowd.ts'
+import { measured } from '../../../support/cases.ts'
+import { scenarioOf } from '../../../support/play.ts'
+
+const NODES = 32
+const MEMBER = 20
+const THEORY = spreadTheory(NODES, 'push', 1)
+const [T_FAIL, T_CLEANUP] = [20, 40]
+
+/** Runs a crowd of timestamps, and tells what its columns say at the end of any round. */
+function run(rounds: number, ...actions: object[]): (round: number) => Account {
+  const params = { tFailMs: T_FAIL * 250, tCleanupMs: T_CLEANUP * 250 }
+  return tell(rounds, { params, actions })
+}
+
+/** The same of any crowd; `marks` says when somebody began to follow what was news then. */
+function tell(rounds: number, said: object, marks: readonly number[] = [0]): (round: number) => Account {
+  const scenario = scenarioOf({ nodes: NODES, seed: 3, ...said })
+  const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
+  const columns = Array.from({ length: rounds + 1 }, (_, round) => {
+    fleet.run(round * scenario.params.ticksPerRound)
+    return readColumn(fleet, MEMBER, round)
+  })
+  const state = { scenario, marks, columns, theory: THEORY } as unknown as CrowdState
+  return (round) => accountOf(state, columns[round] as Column)
+}
+
+test('of a member that has ended it says since when, and who noticed first', () => {
+  const at = run(60, { at: 200, kind: 'kill', node: MEMBER }, { at: 550, kind: 'heal' })
+  expect(at(20).ending).toBe(null)
+  expect(at(21).ending).toEqual({ round: 20, doubts: 0, first: null })
+  const { first } = at(50).ending ?? {}
+  expect(first?.round).toBeGreaterThanOrEqual(20 + T_FAIL)
+  expect(first?.nodes.length).toBeGreaterThan(0)
+  // What is done later changes nothing of that.
+  expect(at(60).ending).toEqual(at(50).ending)
+})
+
+test('the sides of a partition are apart until they have met again, though nothing is in their way', () => {
+  const at = run(
+    90,
+    { at: 200, kind: 'partition', members: '0-15' },
+    { at: 500, kind: 'heal' },
+    { at: 850, kind: 'region', members: '0-7' },
+  )
+  expect([19, 25, 49, 52, 80, 88].map((round) => at(round).division?.kind)).toEqual([
+    undefined,
+    'cut',
+    'cut',
+    'apart',
+    undefined,
+    'far',
+  ])
+})
+
+test('a partition counts as healed from its end until something else is done', () => {
+  const at = run(
+    8,
+    { at: 20, kind: 'partition', members: '0-15' },
+    { at: 40, kind: 'heal' },
+    { at: 60, kind: 'kill', node: 1 },
+  )
+  expect([1, 3, 5, 7].map((round) => at(round).isHealed)).toEqual([false, false, true, false])
+})
+
+test('whoever is restarted long after a partition is doubted by all alike, and the sides are not apart', () => {
+  const at = run(
+    200,
+    { at: 200, kind: 'partition', members: '0-15' },
+    { at: 500, kind: 'heal' },
+    { at: 1200, kind: 'kill', node: MEMBER },
+    { at: 1800, kind: 'restart', node: MEMBER },
+  )
+  const back = [180, 181, 182].map(at).find(({ counts }) => counts.doubts > 0)
+  expect(back?.counts.doubts, 'somebody has not heard of it yet').toBeGreaterThan(0)
+  expect([180, 181, 182, 183].map((round) => at(round).division)).toEqual([null, null, null, null])
+})
+
+test('whoever is only suspected is still called, and the sides of a partition are not apart', () => {
+  const actions = [
+    { at: 200, kind: 'partition', members: '0-15' },
+    { at: 260, kind: 'heal' },
+  ]
+  const at = tell(20, { seed: 1, protocol: 'swim', params: { ticksPerRound: 20, acquainted: true }, actions })
+  const after = [13, 14, 15].map(at)
+  expect(Math.max(...after.map(({ counts }) => counts.doubts))).toBeGreaterThan(NODES / 4)
+  expect(after.map(({ division }) => division)).toEqual([null, null, null])
+})
+
+test('whoever had doubted a member before it ended has not noticed its end', () => {
+  const at = run(75, { at: 200, kind: 'partition', members: '0-15' }, { at: 450, kind: 'kill', node: MEMBER })
+  expect(at(44).counts.doubts, 'the other side').toBe(16)
+  expect(at(50).ending).toEqual({ round: 45, doubts: NODES / 2, first: null })
+  const { first } = at(75).ending ?? {}
+  expect(first?.round).toBeGreaterThanOrEqual(45 + T_FAIL)
+  expect(first?.nodes.filter((node) => node < 16)).toEqual([])
+})
+
+measured(
+  'silence is counted from its beginning, whatever is followed later, and who is frozen makes no news',
+  () => {
+    const params = { tFailMs: T_FAIL * 250, tCleanupMs: T_CLEANUP * 250 }
+    const cut = tell(34, { params, actions: [{ at: 200, kind: 'partition', members: '0-15' }] }, [0, 30])
+    expect(cut(33)).toMatchObject({ patience: T_FAIL - 10, since: { round: 30 }, makesNews: true })
+    const frozen = tell(34, { params, actions: [{ at: 200, kind: 'freeze', node: MEMBER }] }, [0, 30])
+    expect(frozen(33)).toMatchObject({ patience: null, makesNews: false })
+    const killed = tell(34, { protocol: 'swim', actions: [{ at: 200, kind: 'kill', node: MEMBER }] })
+    expect(killed(33).patience, 'silence alone tells SWIM nothing').toBe(null)
+  },
+)
+
+test('the curve begins with the doubts that there were, and not with none', () => {
+  const at = run(52, { at: 200, kind: 'partition', members: '0-15' }, { at: 500, kind: 'loss' })
+  const [made, ...points] = at(52).points
+  expect(made).toMatchObject({ rounds: 0, having: 1, doubts: 16 })
+  expect(points.map(({ rounds }) => rounds)).toEqual([1, 2])
+})
+
+test.each([
+  ['freeze', 'frozen'],
+  ['freeze thaw', 'up'],
+  ['leave', 'left'],
+  ['leave kill', 'left'],
+  ['kill leave', 'down'],
+  ['freeze leave kill', 'down'],
+  ['leave restart crash', 'down'],
+])('after “%s” the member is said to be %s', (kinds, condition) => {
+  const at = run(2, ...kinds.split(' ').map((kind, i) => ({ at: 10 + i, kind, node: MEMBER })))
+  expect([at(1).condition, at(2).condition]).toEqual(['up', condition])
+})
+
+test('the faults that last are named, but for those of which more is told', () => {
+  const at = run(
+    3,
+    { at: 1, kind: 'offset', node: MEMBER, forTicks: 25 },
+    { at: 2, kind: 'freeze', node: MEMBER },
+    { at: 3, kind: 'freeze', node: 1 },
+    { at: 4, kind: 'partition', members: '0-15' },
+  )
+  expect([0, 2, 3].map((round) => at(round).faults.map(({ from }) => from))).toEqual([[], [1, 3], [3]])
+})
+
+test('the news that a partition held up is followed on when it is healed, until it has got across', () => {
+  const at = run(40, { at: 150, kind: 'partition', members: '0-15' }, { at: 320, kind: 'heal' })
+  expect(at(33).stamp).toBe(at(32).stamp)
+  expect(at(32).counts.having).toBeLessThanOrEqual(NODES / 2)
+  expect(at(40).counts.having).toBeGreaterThan(NODES / 2)
+  expect(at(40).theory, 'arithmetic knows nothing of what held it up').toBe(null)
+})

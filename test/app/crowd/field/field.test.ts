@@ -1,0 +1,86 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { countsOf, newestStamp } from '../../../../src/app/crowd/counts.ts'
+import { looksOf, nodeAt, placesOf } from '../../../../src/app/crowd/field/field.ts'
+import { megabytesOf } from '../../../../src/app/crowd/memory.ts'
+import { sizesFor } from '../../../../src/app/crowd/sizes.ts'
+import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../../src/core/belief.ts'
+
+test('whoever is pointed at is the one who stands there, and all stand in the picture', () => {
+  const side = fc.integer({ min: 300, max: 2000 })
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 10_000 }), side, side, (nodes, width, height) => {
+      const places = placesOf(nodes, { width, height })
+      const { columns, cell, left, top } = places
+      for (const node of [0, nodes >> 1, nodes - 1]) {
+        const x = left + ((node % columns) + 0.5) * cell
+        const y = top + (Math.floor(node / columns) + 0.5) * cell
+        expect(nodeAt(places, nodes, x, y)).toBe(node)
+        expect([x < width, y < height]).toEqual([true, true])
+      }
+      expect(nodeAt(places, nodes, left - 1, top)).toBe(null)
+    }),
+  )
+})
+
+test('a column tells who has the news, who doubts, and who is gone', () => {
+  const column = {
+    round: 3,
+    member: 1,
+    live: 0.5,
+    stamps: [ABSENT, 250, 500],
+    up: Uint8Array.of(1, 1, 0, 1, 1),
+    beliefs: Uint8Array.of(LIVE, LIVE, UNKNOWN, STALE, UNKNOWN),
+    has: Uint16Array.of(1, 2, 0, 1, 0),
+    calls: Uint16Array.of(0, 1, 1, 3, 4, 1),
+    lost: new Uint8Array(3),
+    close: null,
+    list: null,
+  }
+  expect(newestStamp(column)).toBe(500)
+  expect(countsOf(column, 500)).toEqual({ others: 3, doubts: 1, strangers: 1, sure: 0, having: 1 })
+  expect(countsOf(column, 250).having).toBe(3)
+  const [older, news, gone] = looksOf(column, 500)
+  expect(new Set([older, news, gone, LIVE, STALE, UNKNOWN]).size).toBe(6)
+  expect([...looksOf(column, null)].slice(3)).toEqual([STALE, UNKNOWN])
+})
+
+test('a phone is offered a thousand nodes at most, and nobody what does not run', () => {
+  expect(sizesFor({ protocol: 'timestamps', params: {} }, false)).toEqual([1024, 4096, 10_000])
+  expect(sizesFor({ protocol: 'timestamps', params: {} }, true)).toEqual([1024])
+  expect(sizesFor({ protocol: 'redis', params: {} }, false)).toEqual([])
+  expect(megabytesOf(10_000, { protocol: 'timestamps', params: {} })).toBeLessThan(650)
+})
+
+test('thousands are not let broadcast', () => {
+  expect(sizesFor({ protocol: 'timestamps', params: { spread: 'broadcast' } }, false)).toEqual([])
+})
+
+test.each([
+  ['push', 4, 508],
+  ['pull', 1, 513],
+  ['push-pull', 1, 669],
+  ['push-pull', 3, 1008],
+])(
+  'the memory that is said for %s with fanout %i is near the %i MB that were measured',
+  (exchange, fanout, measured) => {
+    const said = megabytesOf(10_000, { protocol: 'timestamps', params: { exchange, fanout } })
+    expect(Math.abs(said / measured - 1)).toBeLessThan(0.1)
+  },
+)
+
+test.each([
+  ['timestamps', 1024, [48, 78, 143]],
+  ['timestamps', 10_000, [523, 819, 932]],
+  ['heartbeats', 4096, [562, 696, 801]],
+  ['swim', 4096, [125, 190, 274]],
+  ['swim', 10_000, [228, 300, 418]],
+])(
+  'and so is that for %s among %i in one, two and four workers of Chromium: %j',
+  (protocol, nodes, measured) => {
+    for (const [place, megabytes] of measured.entries())
+      expect(Math.abs(megabytes / megabytesOf(nodes, { protocol, params: {} }, 2 ** place) - 1)).toBeLessThan(
+        0.2,
+      )
+  },
+)

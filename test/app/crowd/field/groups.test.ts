@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { placesOf } from '../../../../src/app/crowd/field/field.ts'
+import { groupShapes, groupsOf } from '../../../../src/app/crowd/field/groups.ts'
+import { planOf } from '../../../../src/core/plan.ts'
+import { FAULTS } from '../../../../src/faults/registry.ts'
+import { scenarioOf } from '../../../support/play.ts'
+
+const partition = (members: string) => ({ at: 10, kind: 'partition', members })
+const spansOf = (...actions: object[]) => planOf(scenarioOf({ nodes: 16, actions }), FAULTS).spans
+
+test('two partitions at once make up to four parts, and none makes none', () => {
+  expect(groupsOf([], 16)).toBe(null)
+  const groups = groupsOf(spansOf(partition('0-7'), partition('4-11')), 16)
+  expect([...(groups ?? [])]).toEqual([0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3])
+})
+
+test('each part has an outline of all its sides, and its name in its middle', () => {
+  const groups = groupsOf(spansOf(partition('0-7')), 16) as Uint8Array
+  const places = placesOf(16, { width: 420, height: 420 })
+  const shapes = groupShapes({ groups, isOpen: false }, places, 1)
+  const outlines = shapes.flatMap((shape) => (shape.shape === 'strokes' ? [shape.points.length / 4] : []))
+  // Two rows of four have twelve sides; each outline is drawn upon a lighter one.
+  expect(outlines).toEqual([12, 12, 12, 12])
+  const names = shapes.flatMap((shape) => (shape.shape === 'label' ? [[shape.text, shape.x]] : []))
+  expect(names).toEqual([
+    ['A', 210],
+    ['B', 210],
+  ])
+})
+
+test('an outline has gaps where messages get through', () => {
+  const groups = groupsOf(spansOf(partition('0-7')), 16) as Uint8Array
+  const places = placesOf(16, { width: 60, height: 60 })
+  const sidesOf = (isOpen: boolean): number[] =>
+    groupShapes({ groups, isOpen }, places, 1).flatMap((shape) =>
+      shape.shape === 'strokes' ? [shape.points.length / 4] : [],
+    )
+  expect(sidesOf(false)).toEqual([12, 12, 12, 12])
+  expect(Math.max(...sidesOf(true))).toBeLessThan(12)
+})

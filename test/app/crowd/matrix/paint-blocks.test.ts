@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import { cellsOfPairs, kindAt, liveShare } from '../../../../src/app/crowd/matrix/paint-blocks.ts'
+import { LIVE, STALE } from '../../../../src/core/belief.ts'
+import { KINDS, SILENT } from '../../../../src/run/crowd/crowd.ts'
+
+test('as many pixels of a block show a belief as pairs have it', () => {
+  const counts = new Uint8Array(2 * KINDS)
+  counts[KINDS + LIVE] = 3
+  counts[KINDS + STALE] = 1
+  const shown = Array.from({ length: 16 }, (_, pixel) => kindAt({ across: 2, counts }, 1, pixel / 16))
+  expect([LIVE, STALE].map((kind) => shown.filter((each) => each === kind).length)).toEqual([12, 4])
+  expect(kindAt({ across: 2, counts }, 0, 0.5)).toBe(SILENT)
+})
+
+test('a pair that is seen up close is a cell of its own', () => {
+  const cells = cellsOfPairs({ side: 2, pairs: Uint8Array.of(LIVE, STALE, SILENT, LIVE) })
+  expect([0, 1, 2, 3].map((cell) => kindAt(cells, cell, 0.9))).toEqual([LIVE, STALE, SILENT, LIVE])
+  expect(liveShare({ counts: Uint8Array.from(cells.counts) })).toBeCloseTo(2 / 3)
+})

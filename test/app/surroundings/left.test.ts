@@ -1,0 +1,24 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { readLeft, writeLeft } from '../../../src/app/surroundings/left.ts'
+
+const here = { pathname: '/gossip/', search: '', hash: '' }
+
+beforeEach(() => {
+  const kept = new Map<string, string>()
+  vi.stubGlobal('location', here)
+  vi.stubGlobal('performance', { getEntriesByType: () => [{ type: 'back_forward' }] })
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key: string) => kept.get(key) ?? null,
+    setItem: (key: string, value: string) => kept.set(key, value),
+  })
+})
+afterEach(() => void vi.unstubAllGlobals())
+
+test('what was left is there for who comes back to the same page, and for nobody else', () => {
+  writeLeft({ address: '', fragment: '#run=1', file: null })
+  expect(readLeft()?.fragment).toBe('#run=1')
+  for (const other of [{ search: '?lesson=pause' }, { pathname: '/another/' }, { hash: '#run=2' }]) {
+    vi.stubGlobal('location', { ...here, ...other })
+    expect(readLeft(), JSON.stringify(other)).toBeNull()
+  }
+})

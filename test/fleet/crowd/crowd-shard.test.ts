@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest'
+import { NEVER } from '../../../src/core/clock.ts'
+import type { NodeState, Protocol } from '../../../src/core/protocol.ts'
+import { connect, neighboursBehind } from '../../../src/fleet/crowd/crowd-mesh.ts'
+import { createCrowdShard } from '../../../src/fleet/crowd/crowd-shard.ts'
+import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
+import { createRows } from '../../../src/protocols/compact/rows.ts'
+import { rumour } from '../../../src/protocols/rumour.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+/** At tick 1, n0 sends n1 in the other shard a stream and a datagram, which take five ticks. Answers with what n1 reads. */
+async function readAfter({ quitTick, kind }: { quitTick?: number; kind?: string }): Promise<string[]> {
+  const read: string[] = []
+  const sender: Protocol<NodeState> = {
+    ...(rumour as unknown as Protocol<NodeState>),
+    start: ({ place }) => ({ wakeTick: place === 0 ? 1 : NEVER, sendTick: 1 }),
+    onTick(state) {
+      Object.assign(state, { wakeTick: NEVER, quitTick })
+      return (['stream', 'datagram'] as const).map((transport) => ({
+        to: 1,
+        kind: 0,
+        body: 0,
+        bytes: 1,
+        transport,
+      }))
+    },
+    onMessage(_, { transport }) {
+      read.push(String(transport))
+      return []
+    },
+  }
+  const params = { latencyMinTicks: 5, latencyMaxTicks: 5 }
+  const scenario = scenarioOf({
+    protocol: 'rumour',
+    nodes: 2,
+    params,
+    actions: kind ? [{ at: 3, kind, node: 0 }] : [],
+  })
+  const mesh = connect(2)
+  const registry = { ...LOCAL_REGISTRY, protocols: [sender] }
+  await Promise.all(
+    mesh.map((ports) => createCrowdShard(scenario, registry, neighboursBehind(ports)).run(100)),
+  )
+  for (const port of mesh.flat()) port?.close()
+  return read.sort()
+}
+
+test.each([{ kind: 'kill' }, { quitTick: 3 }, { quitTick: 6 }])(
+  'a stream from another shard breaks off when its sender ends: %j',
+  async (end) => {
+    expect(await readAfter(end)).toEqual(['datagram'])
+  },
+)
+
+test.each([{}, { kind: 'freeze' }, { quitTick: 90 }])(
+  'and arrives as long as the sender is there: %j',
+  async (end) => {
+    expect(await readAfter(end)).toEqual(['datagram', 'stream'])
+  },
+)
+
+test('the rows of a later shard say which members have changed, also when they are written down', () => {
+  const rows = createRows(40, [0], { first: 20, end: 40 })
+  const changed = Array.from({ length: 20 }, (_, i) => 2 * i)
+  rows.fill(21, 0, 1)
+  for (const member of changed) rows.write(21, 0, member, 2)
+  expect(rows.othersIn(21)).toEqual(changed)
+})

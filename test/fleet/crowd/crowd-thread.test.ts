@@ -1,0 +1,74 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import type { Scenario } from '../../../src/core/scenario.ts'
+import { spreadTheory } from '../../../src/core/theory.ts'
+import { assembly } from '../../../src/fleet/crowd/assembly.ts'
+import { compactOf, fitsCrowd } from '../../../src/fleet/crowd/crowd-fleet.ts'
+import { pagesFor } from '../../../src/protocols/compact/lists.ts'
+import { columnFrom, openCrowdHere } from '../../support/crowd.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const NODES = 1000
+
+/** There is memory for the lists of so many nodes, and no more. */
+function allow(nodes: number): void {
+  const { Memory } = assembly
+  vi.spyOn(assembly, 'Memory').mockImplementation(function grant(size: { readonly initial: number }) {
+    if (size.initial > pagesFor(nodes)) throw new RangeError('out of memory')
+    return new Memory(size)
+  } as never)
+}
+
+afterEach(() => void vi.restoreAllMocks())
+
+function ask(scenario: Scenario, shards = 1) {
+  const crowd = openCrowdHere(shards)
+  return crowd.run({ scenario, rounds: 1, member: 0, close: null, block: null }).finally(crowd.dispose)
+}
+
+test.each([1, 2])(
+  'a crowd in %i for which there is no memory says for how many there is, and those then run',
+  async (shards) => {
+    allow(NODES / 2)
+    const { fits } = (await ask(scenarioOf({ nodes: NODES }), shards)) as { readonly fits: number }
+    expect(pagesFor(fits)).toBeLessThanOrEqual(pagesFor(NODES / 2))
+    expect(fits).toBeGreaterThan(NODES / 3)
+    expect(await ask(scenarioOf({ nodes: fits }), shards)).toMatchObject({ round: 1, member: 0 })
+  },
+)
+
+test('any other mistake is no lack of memory: it ends the worker', async () => {
+  expect(await ask({ ...scenarioOf({ nodes: 4 }), protocol: 'none' })).toEqual({
+    shard: 0,
+    shards: 1,
+    thrown: expect.stringContaining('none'),
+  })
+})
+
+test('who asks of the same round again hears of the same calls, sender by sender', async () => {
+  const crowd = openCrowdHere(2)
+  const order = { scenario: scenarioOf({ nodes: 5, params: { stagger: true } }), rounds: 4 }
+  const { calls } = await columnFrom(crowd, order)
+  expect([...calls].filter((_, place) => place % 2 === 0)).toEqual([0, 1, 2, 3, 4])
+  expect((await columnFrom(crowd, order)).calls).toEqual(calls)
+  crowd.dispose()
+})
+
+test('a worker reckons how news should spread', async () => {
+  const crowd = openCrowdHere(1)
+  expect(await crowd.reckon(9, { exchange: 'pull', fanout: 2 })).toEqual(spreadTheory(9, 'pull', 2))
+  crowd.dispose()
+})
+
+test('a later shard asks for the memory of its own nodes, and the first for a list from everybody as well', () => {
+  const lists = (first: number) =>
+    Math.round(((pagesFor(8000, { first, end: first + 2000 }) / pagesFor(8000)) * 16_200) / 100)
+  expect([0, 2000, 6000].map(lists), 'in hundreds').toEqual([102, 42, 42])
+})
+
+test.each([
+  ['timestamps', true],
+  ['swim', true],
+  ['ring', false],
+])('whether a crowd of %s has small lists: %s', (protocol, has) => {
+  expect([fitsCrowd(protocol), compactOf(scenarioOf({ protocol }), () => []) !== null]).toEqual([has, has])
+})

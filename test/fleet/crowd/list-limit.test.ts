@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest'
+import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
+import { createListLimit } from '../../../src/fleet/crowd/list-limit.ts'
+import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
+import { PING, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+test('entries of whole lists are counted round by round, and gossip is not', () => {
+  const show = createListLimit(10, 4)
+  const body = { updates: [1, 2] }
+  for (const sentTick of [0, 9, 10, 19]) show({ kind: PUSH_PULL, body, sentTick })
+  show({ kind: PING, body, sentTick: 19 })
+  expect(() => show({ kind: PUSH_PULL, body, sentTick: 19 })).toThrow(RangeError)
+})
+
+test('members of SWIM that join at once are stopped where those that know each other go on', () => {
+  const run = (acquainted: boolean) => () => {
+    const scenario = scenarioOf({ protocol: 'swim', nodes: 16, params: { acquainted } })
+    const { ticksPerRound } = scenario.params
+    createCrowdFleet(scenario, LOCAL_REGISTRY, createListLimit(ticksPerRound, 30)).run(2 * ticksPerRound)
+  }
+  expect(run(false)).toThrow(RangeError)
+  expect(run(true)).not.toThrow()
+})

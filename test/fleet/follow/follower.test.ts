@@ -1,0 +1,44 @@
+import { expect } from 'vitest'
+import type { FollowOrder } from '../../../src/fleet/follow/follow-thread.ts'
+import { startFollower } from '../../../src/fleet/follow/follower.ts'
+import { measured } from '../../support/cases.ts'
+import { turn, withDummyWorkers } from '../../support/dummy-worker.ts'
+
+const worker = withDummyWorkers()
+
+function open() {
+  const follower = startFollower()
+  const answers: unknown[] = []
+  const ask = (text: string, line?: number): void =>
+    void follower.follow({ text, line } as FollowOrder).then((answer) => answers.push([text, answer]))
+  return { follower, answers, ask }
+}
+
+measured('of calls and of lines the last that was asked for is answered, and calls come first', async () => {
+  const { answers, ask } = open()
+  ask('a')
+  ask('b', 1)
+  ask('c', 2)
+  ask('d')
+  ask('e')
+  expect(worker().told).toHaveLength(1)
+  for (const answer of [1, 2, 3, 4]) worker().says(answer)
+  await turn()
+  expect(worker().told).toMatchObject([{ text: 'a' }, { text: 'e' }, { text: 'c' }])
+  expect(answers).toEqual([
+    ['e', 2],
+    ['c', 3],
+  ])
+})
+
+measured(
+  'a follower whose worker throws answers with nothing, and ends it when it is given back',
+  async () => {
+    const { follower, answers, ask } = open()
+    ask('a')
+    worker().throws('lost')
+    await turn()
+    follower.dispose()
+    expect([answers, worker().isEnded]).toEqual([[['a', null]], true])
+  },
+)

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { createCopies } from '../../../src/fleet/lean/copies.ts'
+import { measured } from '../../support/cases.ts'
+
+test('a copy stays what it was, whatever becomes of the list and however many follow', () => {
+  const copy = createCopies()
+  const list = new Float64Array(700)
+  const copies = Array.from({ length: 8 }, (_, i) => copy(list.fill(i)))
+  for (const [i, one] of copies.entries()) expect(one).toEqual(new Float64Array(700).fill(i))
+  expect(copy(new Float64Array(5000).fill(9)), 'however long it is').toEqual(new Float64Array(5000).fill(9))
+})
+
+measured('copies share their room until it is full', () => {
+  const copy = createCopies()
+  const rooms = [1, 2047, 1].map((length) => copy(new Float64Array(length)).buffer)
+  expect(rooms.map((room) => room === rooms[0])).toEqual([true, true, false])
+})

@@ -1,0 +1,71 @@
+import { describe, expect, test } from 'vitest'
+import { NEVER } from '../../../src/core/clock.ts'
+import { LINK_COPY } from '../../../src/core/event.ts'
+import type { Message, Transport } from '../../../src/core/protocol.ts'
+import { createFlights, type Flights } from '../../../src/fleet/lean/flights.ts'
+
+const sent = (from: number, to: number, seq: number, transport: Transport = 'datagram'): Message => ({
+  from,
+  to,
+  seq,
+  kind: 1,
+  body: `${from}/${seq}`,
+  bytes: 20,
+  transport,
+  sentTick: 4,
+  dueTick: 6,
+})
+
+/** What the nodes read, by node. */
+function readAll(flights: Flights, nodes: number): unknown[][] {
+  return Array.from({ length: nodes }, (_, node) => {
+    const read: unknown[] = []
+    for (let message = flights.takeFor(node); message; message = flights.takeFor(node))
+      read.push(message.body)
+    return read
+  })
+}
+
+describe('messages under way', () => {
+  test('come out as they went in, at their tick', () => {
+    const flights = createFlights(3, [sent(2, 1, 7, 'stream')])
+    expect(flights.nextTick()).toBe(6)
+    flights.open(5)
+    expect(flights.takeFor(1)).toBeNull()
+    flights.open(6)
+    expect(flights.takeFor(1)).toEqual(sent(2, 1, 7, 'stream'))
+    expect(flights.nextTick()).toBe(NEVER)
+  })
+
+  test('are read by sender and number, whenever they were sent', () => {
+    const flights = createFlights(3)
+    const copy = LINK_COPY + 1
+    for (const [from, to, seq] of [
+      [2, 0, 5],
+      [1, 0, copy],
+      [1, 0, 3],
+      [1, 2, 4],
+      [0, 2, 9],
+      [1, 0, 2],
+    ] as const)
+      flights.put(sent(from, to, seq))
+    flights.open(6)
+    expect(readAll(flights, 3)).toEqual([['1/2', '1/3', `1/${copy}`, '2/5'], [], ['0/9', '1/4']])
+  })
+
+  test('are lost with whom they are for, and streams with whom they are from', () => {
+    const flights = createFlights(3)
+    for (const message of [sent(0, 1, 1), sent(1, 0, 1), sent(1, 2, 2, 'stream'), sent(2, 0, 1, 'stream')])
+      flights.put(message)
+    flights.hangUp(1)
+    expect([...flights.bodies()]).toEqual(['1/1', '2/1'])
+  })
+
+  test('are as many as there may be', () => {
+    const flights = createFlights(2)
+    for (let seq = 100; seq > 0; seq--) flights.put(sent(0, 1, seq))
+    flights.open(6)
+    const all = Array.from({ length: 100 }, (_, i) => `0/${i + 1}`)
+    expect(readAll(flights, 2)).toEqual([[], all])
+  })
+})

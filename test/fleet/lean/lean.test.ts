@@ -1,0 +1,88 @@
+import { describe, expect, test } from 'vitest'
+import type { Scenario } from '../../../src/core/scenario.ts'
+import { createLeanFleet, isLean, type LeanFleet } from '../../../src/fleet/lean/lean.ts'
+import { createLocalFleet } from '../../../src/fleet/local.ts'
+import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
+import { someOf } from '../../support/cases.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const registry = LOCAL_REGISTRY
+
+/** All that the lean fleet knows, with letters under way and pauses that end by themselves, by a death, or never. */
+const TROUBLE = [
+  { at: 23, kind: 'freeze', node: 1, forTicks: 31 },
+  { at: 30, kind: 'freeze', node: 1, forTicks: 44 },
+  { at: 41, kind: 'kill', node: 2 },
+  { at: 47, kind: 'restart', node: 2, memory: true },
+  { at: 60, kind: 'duplicates', from: '0-4', to: '0-4', percent: 50, forTicks: 60 },
+  { at: 85, kind: 'freeze', node: 3, forTicks: 50 },
+  { at: 99, kind: 'kill', node: 3 },
+  { at: 120, kind: 'partition', members: '0,1', forTicks: 45 },
+  { at: 151, kind: 'restart', node: 3 },
+  { at: 180, kind: 'loss', from: '0-4', to: '0-4', percent: 40, forTicks: 50 },
+  { at: 195, kind: 'restart', node: 4 },
+  { at: 240, kind: 'freeze', node: 0, forTicks: 0 },
+]
+/** Not only where a round ends, and once right where something happens. */
+const STOPS = [1, 24, 52, 75, 98, 100, 137, 200, 241, 260, 303]
+
+/** All that the nodes are, by node, and how much is under way. */
+const stateOf = (fleet: LeanFleet) => ({
+  hosts: fleet.hosts.map(
+    (host) =>
+      host && structuredClone({ memory: host.memory(), members: host.members(), glance: host.glance(1) }),
+  ),
+  bodies: [...fleet.bodies()].length,
+})
+
+const names = registry.protocols.map(({ name }) => name)
+
+describe.each(someOf(names, 2))('the lean fleet, of %s', (protocol) => {
+  const scenario = scenarioOf({ nodes: 5, seed: 3, protocol, actions: TROUBLE })
+
+  test('comes to what the whole one comes to, wherever it is looked at', () => {
+    const whole = createLocalFleet({ scenario, registry, records: false })
+    const lean = createLeanFleet({ scenario, registry })
+    for (const tick of STOPS) {
+      for (const fleet of [whole, lean]) fleet.run(tick)
+      expect(stateOf(lean).hosts, `at tick ${tick}`).toEqual(stateOf(whole).hosts)
+    }
+  })
+
+  test('goes on under what is added, and from a checkpoint', () => {
+    const earlier: Scenario = { ...scenario, actions: scenario.actions.filter(({ at }) => at < 110) }
+    const [early, late] = [
+      createLeanFleet({ scenario: earlier, registry }),
+      createLeanFleet({ scenario, registry }),
+    ]
+    for (const fleet of [early, late]) fleet.run(112)
+    expect(stateOf(early)).toEqual(stateOf(late))
+    early.follow(scenario)
+    for (const fleet of [early, late]) fleet.run(303)
+    expect(stateOf(early)).toEqual(stateOf(late))
+    const whole = createLocalFleet({ scenario, registry })
+    whole.run(160)
+    const further = createLeanFleet({ scenario, registry, from: whole.checkpoint() })
+    further.run(303)
+    expect(stateOf(further)).toEqual(stateOf(late))
+  })
+})
+
+test('the lean fleet knows no clocks that are set, nobody who joins or leaves, and no text to live by', () => {
+  const scenario = scenarioOf({ nodes: 5, actions: TROUBLE })
+  expect(isLean(scenario, registry)).toBe(true)
+  for (const action of [
+    { at: 5, kind: 'offset', node: 1, aheadMs: 1200 },
+    { at: 5, kind: 'slow', node: 1 },
+    { at: 5, kind: 'leave', node: 1 },
+    { at: 5, kind: 'drop', from: 1, seq: 0 },
+  ])
+    expect(isLean(scenarioOf({ nodes: 5, actions: [action] }), registry), action.kind).toBe(false)
+  expect(isLean({ ...scenario, code: { text: '', members: '' } }, registry)).toBe(false)
+})
+
+test('a protocol that does not let a tick end is stopped, and does not run for ever', () => {
+  const protocols = registry.protocols.map((protocol) => ({ ...protocol, onTick: () => [] }))
+  const fleet = createLeanFleet({ scenario: scenarioOf({ nodes: 1 }), registry: { ...registry, protocols } })
+  expect(() => fleet.run(20)).toThrow('node 0 does not let tick 0 end')
+})

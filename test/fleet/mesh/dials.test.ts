@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import { createDials } from '../../../src/fleet/mesh/dials.ts'
+import { callersIn, packWork, unpackWork } from '../../../src/fleet/shard/work-order.ts'
+
+const work = { window: 7, expect: 3, from: 20, until: 30, starts: [], opens: [{ node: 4 }, { node: 5 }] }
+
+/** Shards 8 and 9 have called 1, and 8 has called 2. */
+function dialled() {
+  const posted: unknown[] = []
+  const ends = [0, 1, 2].map(() => new MessageChannel().port1)
+  const dials = createDials((shard, message, along = []) => {
+    const said = 'type' in message ? message : { work: unpackWork(message), callers: callersIn(message) }
+    posted.push({ shard, ...said, ends: along.map((end) => ends.indexOf(end)) })
+  })
+  for (const [i, end] of ends.entries()) dials.add(i === 1 ? 9 : 8, i === 2 ? 2 : 1, end)
+  return { dials, posted }
+}
+
+test('the ends of new channels travel once, with the next order to the shard that was called', () => {
+  const { dials, posted } = dialled()
+  dials.tell(1, packWork(work))
+  dials.tell(1, packWork(work))
+  expect(posted).toEqual([
+    { shard: 1, work, callers: [8, 9], ends: [0, 1] },
+    { shard: 1, work, callers: [], ends: [] },
+  ])
+})
+
+test('before one shard is told to end, all others have their ends, so that they can answer it', () => {
+  const { dials, posted } = dialled()
+  dials.tell(8, { type: 'end', nodes: [8], peers: [1, 2] })
+  dials.flush()
+  expect(posted).toEqual([
+    { shard: 1, type: 'dialled', callers: [8, 9], ends: [0, 1] },
+    { shard: 2, type: 'dialled', callers: [8], ends: [2] },
+    { shard: 8, type: 'end', nodes: [8], peers: [1, 2], ends: [] },
+  ])
+})

@@ -1,0 +1,82 @@
+import { describe, expect, vi } from 'vitest'
+import { createHost } from '../../../src/fleet/node/host.ts'
+import { measured } from '../../support/cases.ts'
+import { type Scene, stage } from '../../support/diary.ts'
+
+function open(scene: Scene = {}, records = true) {
+  const staged = stage({ protocol: { names: () => true }, ...scene })
+  return { ...staged, host: createHost({ ...staged, faults: staged.registry.faults, node: 0, records }) }
+}
+
+function started(scene?: Scene, records?: boolean) {
+  const opened = open(scene, records)
+  opened.host.start({ tick: 0, firstSeq: 4, through: 2, guise: { name: 1, address: 2 } }, null)
+  return opened
+}
+
+const dueAt = (dueTick: number) => ({
+  from: 1,
+  to: 0,
+  seq: 0,
+  kind: 0,
+  body: dueTick,
+  bytes: 1,
+  sentTick: 0,
+  dueTick,
+})
+
+describe('a host', () => {
+  measured('has nothing to run or to leave behind before it starts', () => {
+    const { host } = open()
+    expect(host.memory()).toBeNull()
+    expect(() => host.members()).toThrow('node 0 has no process')
+  })
+
+  measured('reports events only where they are recorded', () => {
+    const hasEvents = (records: boolean) =>
+      started({}, records).host.open({ from: 0, until: 5 }).words.length > 0
+    expect([true, false].map(hasEvents)).toEqual([true, false])
+  })
+
+  measured('goes on from a snapshot as the one does of which it was taken', () => {
+    const [one, other] = [started({ says: [3, 9] }), open({ says: [3, 9] })]
+    one.host.open({ from: 0, until: 5 })
+    for (const tick of [8, 6]) one.host.receive(dueAt(tick))
+    other.host.restore(one.host.snapshot())
+    expect(other.host.snapshot()).toEqual(one.host.snapshot())
+    expect(other.host.bodies()).toEqual([8, 6])
+    expect(other.host.open({ from: 5, until: 10 })).toEqual(one.host.open({ from: 5, until: 10 }))
+    expect(other.calls.at(-1)).toMatchObject({ self: 1, postedAt: 2, seeds: [2] })
+  })
+
+  measured.each([
+    [9, 10],
+    [10, 20],
+  ])('that is put back to tick %i has its next round at tick %i', (tick, nextRoundTick) => {
+    const members = vi.fn(stage({}).protocol.members)
+    open({ protocol: { members } }).host.restore({ ...started().host.snapshot(), tick })
+    expect(members.mock.lastCall?.[1]).toMatchObject({ tick, nextRoundTick })
+  })
+
+  measured('refuses a message that is due in a window that is over', () => {
+    const { host } = started()
+    host.open({ from: 0, until: 5 })
+    host.receive(dueAt(4))
+    expect(() => host.open({ from: 5, until: 9 })).toThrow('is at tick 5 and cannot go back to 4')
+  })
+
+  measured('refuses to drop a message that it does not have', () => {
+    const edits = [{ does: 'drop', from: 1, seq: 7 }] as const
+    expect(() => started().host.open({ from: 0, until: 5 }, { edits })).toThrow('has no message 7 of 1')
+  })
+})
+
+measured('a host that is put back where it runs reports what it reported the first time', () => {
+  const { host } = started({ says: [1] })
+  host.open({ from: 0, until: 1 })
+  const snapshot = structuredClone(host.snapshot())
+  const first = structuredClone(host.open({ from: 1, until: 5 }))
+  host.restore(snapshot)
+  expect(host.open({ from: 1, until: 5 })).toEqual(first)
+  expect(first.messages).toMatchObject([{ seq: 4 }])
+})

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { LIVE, REMOVED, STALE } from '../../../src/core/belief.ts'
+import type { Env } from '../../../src/core/protocol.ts'
+import { glanceAt } from '../../../src/fleet/node/means.ts'
+
+test('a glance at one member also says how many are held live', () => {
+  const beliefs = Uint8Array.of(LIVE, STALE, LIVE, REMOVED, LIVE)
+  const stamps = Float64Array.of(10, 20, 30, 40, 50)
+  const protocol = { members: () => ({ beliefs, stamps }) } as unknown as Parameters<typeof glanceAt>[0]
+  expect(glanceAt(protocol, { wakeTick: 0, sendTick: 0 }, 1, {} as Env)).toEqual({
+    belief: STALE,
+    stamp: 20,
+    live: 3,
+  })
+})

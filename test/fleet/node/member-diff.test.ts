@@ -1,0 +1,107 @@
+import { describe, expect, test } from 'vitest'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/core/belief.ts'
+import {
+  detailOf,
+  EVENT_WORDS,
+  fromWords,
+  JUDGE,
+  kindOf,
+  LEARN,
+  NOTE,
+  nodeOf,
+} from '../../../src/core/event.ts'
+import { createMemberDiff } from '../../../src/fleet/node/member-diff.ts'
+import { measured } from '../../support/cases.ts'
+import { wordsBy } from '../../support/written.ts'
+
+function watched(nodes: number) {
+  const diff = createMemberDiff(nodes)
+  return (stamps: readonly number[], beliefs: readonly number[], notes?: readonly number[][]): string[] => {
+    const members = {
+      stamps: Float64Array.from(stamps),
+      beliefs: Uint8Array.from(beliefs),
+      notes: notes?.map((values) => Int32Array.from(values)),
+    }
+    const words = new Uint32Array(diff.mostWords(members))
+    return said(words.subarray(0, diff.compare(members, words, 0)))
+  }
+}
+
+/** The events of some words, as sentences. */
+function said(words: Uint32Array): string[] {
+  const events: string[] = []
+  for (let at = 0; at < words.length; ) {
+    const [head = 0, a = 0, b = 0] = words.subarray(at)
+    const detail = detailOf(head)
+    const told: Readonly<Record<number, string>> = {
+      [LEARN]: `learn ${nodeOf(head)} ${fromWords(a, b)}`,
+      [JUDGE]: `judge ${nodeOf(head)} ${detail & 15} ${detail >> 4}`,
+      [NOTE]: `note ${nodeOf(head)} ${detail} ${a | 0}`,
+    }
+    events.push(told[kindOf(head)] ?? `kind ${kindOf(head)}`)
+    at += EVENT_WORDS[kindOf(head)] ?? 1
+  }
+  return events
+}
+
+describe('the diff', () => {
+  test('tells what is new, once, by subject', () => {
+    const compare = watched(2)
+    expect(compare([5, ABSENT], [LIVE, UNKNOWN])).toEqual(['learn 0 5', `judge 0 ${UNKNOWN} ${LIVE}`])
+    expect(compare([5, ABSENT], [LIVE, UNKNOWN])).toEqual([])
+    expect(compare([6, 7], [LIVE, LIVE])).toEqual(['learn 0 6', 'learn 1 7', `judge 1 ${UNKNOWN} ${LIVE}`])
+  })
+
+  test('tells a timestamp that needs more than 32 bits, and one before 1970', () => {
+    const compare = watched(2)
+    const stamps = [2 ** 41 + 3, -(2 ** 33) - 5]
+    expect(compare(stamps, [UNKNOWN, UNKNOWN])).toEqual(stamps.map((ms, node) => `learn ${node} ${ms}`))
+  })
+
+  test('tells a changed belief of an unchanged timestamp', () => {
+    const compare = watched(1)
+    compare([5], [LIVE])
+    expect(compare([5], [STALE])).toEqual([`judge 0 ${LIVE} ${STALE}`])
+  })
+
+  test('tells a note that changed, and no other', () => {
+    const compare = watched(2)
+    const [stamps, beliefs] = [
+      [5, 6],
+      [LIVE, LIVE],
+    ]
+    compare(stamps, beliefs, [
+      [0, 0],
+      [0, 3],
+    ])
+    expect(
+      compare(stamps, beliefs, [
+        [0, -7],
+        [0, 3],
+      ]),
+    ).toEqual(['note 1 0 -7'])
+  })
+
+  test('learns nothing from a timestamp that went, and learns it again when it comes back', () => {
+    const compare = watched(1)
+    compare([5], [STALE])
+    expect(compare([ABSENT], [REMOVED])).toEqual([`judge 0 ${STALE} ${REMOVED}`])
+    expect(compare([5], [LIVE])).toEqual(['learn 0 5', `judge 0 ${REMOVED} ${LIVE}`])
+  })
+})
+
+measured.each([0, 2])(
+  'a list of %i notes in which all has changed fills just the words that it asks for',
+  (count) => {
+    const notes = Array.from({ length: count }, () => Int32Array.of(7))
+    const members = { stamps: Float64Array.of(5), beliefs: Uint8Array.of(LIVE), ...(count > 0 && { notes }) }
+    const diff = createMemberDiff(1)
+    const words = new Uint32Array(diff.mostWords(members))
+    diff.compare(members, words, 0)
+    expect(words).toEqual(
+      wordsBy((pen) =>
+        notes.reduce((next, _, note) => next.note(0, note, 7), pen.learn(0, 5).judge(0, UNKNOWN, LIVE)),
+      ),
+    )
+  },
+)

@@ -1,0 +1,44 @@
+import { expect, test, vi } from 'vitest'
+import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
+import { ALL_CAME, createLastWords } from '../../../src/fleet/shard/last-words.ts'
+import { runShard } from '../../../src/fleet/shard/shard-thread.ts'
+import type { FromShard, Thread, ToShard } from '../../../src/fleet/thread/wire.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+test('it goes on once when each peer has answered or has ended, and at once when there is none', () => {
+  const lastWords = createLastWords()
+  const goOn = vi.fn()
+  const asked: number[] = []
+  lastWords.ask([4, 7], (peer) => asked.push(peer), goOn)
+  expect(asked).toEqual([4, 7])
+  lastWords.settle(7)
+  lastWords.settle(9)
+  expect(goOn).not.toHaveBeenCalled()
+  lastWords.settle(4)
+  lastWords.settle(4)
+  expect(goOn).toHaveBeenCalledTimes(1)
+  lastWords.ask([], () => undefined, goOn)
+  expect(goOn).toHaveBeenCalledTimes(2)
+})
+
+test('a process says what it leaves behind when its peers hold all that it said, and not before', async () => {
+  const said: FromShard[] = []
+  const thread: Thread<ToShard, FromShard> = { onmessage: null, postMessage: (message) => said.push(message) }
+  const tell = (data: ToShard, ports: readonly MessagePort[] = []) =>
+    thread.onmessage?.({ data, ports } as MessageEvent<ToShard>)
+  const { port1: peer, port2 } = new MessageChannel()
+  const heard: unknown[] = []
+  peer.onmessage = ({ data }) => heard.push(data)
+  runShard(thread, () => LOCAL_REGISTRY)
+  tell({ type: 'begin', scenario: scenarioOf({ nodes: 3 }), shards: 3 })
+  const starts = [{ start: { node: 0, tick: 0, firstSeq: 0 }, memory: null }]
+  tell({ type: 'open', window: 1, expect: 0, from: 0, until: 0, starts, opens: [] })
+  expect(said.splice(0)).toEqual([expect.any(Uint32Array)])
+  tell({ type: 'dialled', callers: [1] }, [port2])
+  tell({ type: 'end', nodes: [0], peers: [0, 1, 2] })
+  await vi.waitFor(() => expect(heard).toEqual([ALL_CAME.question]))
+  expect(said).toEqual([])
+  peer.postMessage(ALL_CAME.answer)
+  await vi.waitFor(() => expect(said).toMatchObject([{ type: 'memories' }]))
+  peer.close()
+})

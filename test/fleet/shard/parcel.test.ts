@@ -1,0 +1,154 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { NEVER } from '../../../src/core/clock.ts'
+import { openDice } from '../../../src/core/dice.ts'
+import { MAXIMUM_MEMBERS } from '../../../src/core/event.ts'
+import { nodePlanOf } from '../../../src/core/node-plan.ts'
+import { planOf } from '../../../src/core/plan.ts'
+import { garbleAny, garbleStamp } from '../../../src/fleet/node/garble.ts'
+import { createWorld } from '../../../src/fleet/node/world.ts'
+import { packBlock, unpackBlock, windowOf } from '../../../src/fleet/shard/block.ts'
+import { packReports, unpackReports } from '../../../src/fleet/shard/parcel.ts'
+import { createRoom } from '../../../src/fleet/shard/room.ts'
+import { packWork, unpackWork } from '../../../src/fleet/shard/work-order.ts'
+import { CASES, measured } from '../../support/cases.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+test('reports read back from their parcel as they were packed, over whatever was packed before', () => {
+  const room = createRoom<Uint32Array>(Uint32Array)
+  const words = fc.array(fc.nat(), { maxLength: 6 }).map((list) => Uint32Array.from(list))
+  const [tick, node] = [fc.nat(), fc.nat()]
+  const ticks = { wakeTick: tick, sendTick: tick, quitTick: tick }
+  const account = fc.record({ node, ...ticks, posted: words, words })
+  const call = fc.record({ shard: fc.nat(MAXIMUM_MEMBERS), isFirst: fc.boolean() })
+  fc.assert(
+    fc.property(fc.array(account), fc.array(call), (accounts, calls) => {
+      expect(unpackReports(packReports(accounts, calls, room))).toEqual({ accounts, calls })
+    }),
+    { numRuns: CASES.plain },
+  )
+})
+
+test('an order of work is a row of numbers as long as the nodes just go on, and says the same', () => {
+  const work = { window: 7, expect: 3, from: 20, until: 30, starts: [], opens: [{ node: 4 }, { node: 5 }] }
+  const order = packWork(work)
+  expect('type' in order ? order : unpackWork(order)).toEqual(work)
+  expect('type' in order).toBe(false)
+  const special = { ...work, opens: [{ node: 4, thawed: true }] }
+  expect(packWork(special)).toEqual({ type: 'open', ...special })
+  const start = { node: 4, tick: 20, firstSeq: 0 }
+  expect(packWork({ ...work, starts: [{ start, memory: null }] })).toHaveProperty('type', 'open')
+})
+
+test('messages read back from their block as they were packed, whatever they carry', () => {
+  const room = createRoom<Float64Array>(Float64Array)
+  const body = fc.oneof(
+    fc.array(fc.double()).map((list) => Float64Array.from(list)),
+    fc.constantFrom(null, { news: [1, 2] }, 'text'),
+  )
+  const [one, tick] = [fc.nat(), fc.nat(NEVER)]
+  const message = fc.record({
+    from: one,
+    to: one,
+    seq: one,
+    kind: one,
+    body,
+    bytes: one,
+    sentTick: tick,
+    dueTick: tick,
+    transport: fc.constantFrom('datagram' as const, 'stream' as const),
+  })
+  fc.assert(
+    fc.property(fc.nat(), fc.array(message), (window, messages) => {
+      const block = packBlock(window, messages, room)
+      expect([windowOf(block), unpackBlock(block)]).toEqual([window, messages])
+    }),
+    { numRuns: CASES.plain },
+  )
+})
+
+test('a garbled body is a copy with one bit of one stamp turned over', () => {
+  const body = Float64Array.of(Number.NEGATIVE_INFINITY, 8, 16)
+  expect(garbleStamp({}, body, 1, 3)).toEqual(Float64Array.of(Number.NEGATIVE_INFINITY, 0, 16))
+  expect(garbleStamp({}, body, 0, 3), 'nothing is said of that member').toBe(body)
+  expect(garbleStamp({}, 'text', 0, 3)).toBe('text')
+  expect(garbleStamp({ garble: (one, subject, bit) => [one, subject, bit] }, 'text', 1, 2)).toEqual([
+    'text',
+    1,
+    2,
+  ])
+  const turned = Array.from({ length: 60 }, (_, tick) => {
+    const garbled = garbleAny({}, body, 3, openDice(1, 0, tick, 'garble')) as Float64Array
+    return [1, 2].filter((member) => garbled[member] !== body[member])
+  })
+  expect(new Set(turned.flat())).toEqual(new Set([1, 2]))
+  expect(turned.every((members) => members.length === 1)).toBe(true)
+  expect(garbleAny({}, body.slice(0, 1), 3, openDice(1, 0, 0, 'garble'))).toEqual(body.slice(0, 1))
+})
+
+test('a node begins its rounds on a phase of its own, and not before the tick that it is told', () => {
+  const roundsOf = (stagger: boolean, node: number) => {
+    const scenario = scenarioOf({ nodes: 8, params: { stagger } })
+    const { env, setTick } = createWorld(scenario, node, nodePlanOf(planOf(scenario, []), node))
+    const first = env.nextRoundTick
+    const next = (tick: number): number => {
+      setTick(tick, tick)
+      return env.nextRoundTick - first
+    }
+    return [first, ...[0, 10, 11, 20, 25].map(next)]
+  }
+  expect(roundsOf(false, 1)).toEqual([0, 0, 10, 20, 20, 30])
+  const phases = Array.from({ length: 8 }, (_, node) => roundsOf(true, node)[0] as number)
+  expect(new Set(phases).size).toBeGreaterThan(3)
+  expect(Math.min(...phases)).toBeGreaterThanOrEqual(0)
+  expect(Math.max(...phases)).toBeLessThan(10)
+})
+
+measured('lists travel as one bare row, out of which a list is copied unless it is alone there', () => {
+  const message = {
+    from: 0,
+    to: 1,
+    seq: 2,
+    kind: 0,
+    body: Float64Array.of(7, 8),
+    bytes: 1,
+    sentTick: 3,
+    dueTick: 4,
+  }
+  const heldBy = (count: number) => {
+    const block = packBlock(1, Array(count).fill(message), createRoom<Float64Array>(Float64Array))
+    expect(block).toHaveLength(1 + 11 * count)
+    return unpackBlock(block).map(({ body }) => (body as Float64Array).buffer.byteLength / 8)
+  }
+  expect([1, 2].map(heldBy)).toEqual([[12], [2, 2]])
+})
+
+measured('parcels of about the same length are written into the same row', () => {
+  const room = createRoom<Uint32Array>(Uint32Array)
+  const [one, other, long] = [0, 247, 248].map((length) =>
+    packReports(
+      [{ node: 0, posted: [], wakeTick: 0, sendTick: 0, quitTick: 0, words: new Uint32Array(length) }],
+      [],
+      room,
+    ),
+  )
+  expect([one === other, one?.length, long?.length]).toEqual([true, 256, 512])
+})
+
+measured('chance garbles the stamp that it falls on, up to bit 41, and only in a list', () => {
+  const highest = { next: () => 0, below: (sides: number) => sides - 1 }
+  expect(garbleAny({}, [0, 0, 0], 3, highest)).toEqual([0, 0, 2 ** 41])
+  expect(garbleAny({}, null, 3, highest)).toBeNull()
+})
+
+measured('an order is no row of numbers when there is more to say of any one node', () => {
+  const work = {
+    window: 1,
+    expect: 0,
+    from: 0,
+    until: 5,
+    starts: [],
+    opens: [{ node: 0 }, { node: 1, thawed: true }],
+  }
+  expect(packWork(work)).toEqual({ type: 'open', ...work })
+})

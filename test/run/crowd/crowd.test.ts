@@ -1,0 +1,477 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { spreadTheory } from '../../../src/core/theory.ts'
+import type { Column } from '../../../src/fleet/crowd/column.ts'
+import type { CrowdOrder, Refusal } from '../../../src/fleet/crowd/crowd-thread.ts'
+import type { LostShard } from '../../../src/fleet/crowd/crowd-workers.ts'
+import { createCrowd } from '../../../src/run/crowd/crowd.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const THEORY = spreadTheory(8, 'push', 1)
+
+/** A worker that answers when the test says so; `live` is the share that it says are right about the member. */
+function open(live = 1) {
+  const orders: CrowdOrder[] = []
+  const reckoned: unknown[] = []
+  let workers = 0
+  let disposed = 0
+  let answer: (answer: Column | Refusal | LostShard) => void = () => undefined
+  const crowd = createCrowd(() => {
+    workers++
+    return {
+      run(order) {
+        orders.push(order)
+        return new Promise((resolve) => {
+          answer = resolve
+        })
+      },
+      async reckon(nodes, manner) {
+        reckoned.push([nodes, manner])
+        return THEORY
+      },
+      dispose: () => void disposed++,
+    }
+  })
+  const columnOf = ({ rounds: round, member }: CrowdOrder): Column => ({
+    round,
+    member,
+    up: new Uint8Array(8).fill(1),
+    beliefs: new Uint8Array(8).fill(1),
+    has: new Uint16Array(8),
+    calls: new Uint16Array(0),
+    stamps: [0],
+    live,
+    lost: new Uint8Array(0),
+    close: null,
+    list: null,
+  })
+  const tell = async (told: Column | Refusal | LostShard): Promise<void> => {
+    answer(told)
+    for (let turn = 0; turn < 9; turn++) await Promise.resolve()
+  }
+  return {
+    crowd,
+    orders,
+    reckoned,
+    tell,
+    countWorkers: () => workers,
+    countDisposed: () => disposed,
+    state: () => crowd.get().state,
+    answers: () => tell(columnOf(orders.at(-1) as CrowdOrder)),
+  }
+}
+
+/** The same with a crowd that stands still before its first round. */
+async function openStill(nodes = 8) {
+  const all = open()
+  all.crowd.begin(scenarioOf({ nodes }), null)
+  all.crowd.pause()
+  await all.answers()
+  return all
+}
+
+afterEach(() => vi.useRealTimers())
+
+test('what is done to a crowd happens after the round that is under way', async () => {
+  const { crowd, orders, answers } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  await answers()
+  crowd.pause()
+  crowd.step()
+  crowd.strike({ kind: 'kill', node: 4 })
+  await answers()
+  crowd.pause()
+  crowd.step()
+  expect(orders.at(-1)?.scenario.actions).toEqual([{ at: 10, kind: 'kill', node: 4 }])
+})
+
+test('who asks for two more rounds while one is under way gets both', async () => {
+  const { crowd, orders, answers } = await openStill()
+  crowd.step()
+  crowd.step()
+  for (let answer = 0; answer < 3; answer++) await answers()
+  expect(orders.map(({ rounds }) => rounds)).toEqual([0, 1, 2])
+})
+
+test('what is done before another member is told happens, and what was shown stays until then', async () => {
+  const { crowd, orders, answers, state } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  await answers()
+  crowd.look(2)
+  expect(crowd.strike({ kind: 'kill', node: 2 })?.ok).toBe(true)
+  expect(state()).toMatchObject({ columns: [], left: { member: 4, round: 0 } })
+  await answers()
+  expect(orders.at(-1)?.scenario.actions).toEqual([{ at: 10, kind: 'kill', node: 2 }])
+  expect(state()).toMatchObject({ columns: [{ member: 2, round: 0 }], shown: 0, playing: true })
+})
+
+test('who waits long for a round hears that it is still being run', async () => {
+  vi.useFakeTimers()
+  const { crowd, answers, state } = await openStill()
+  crowd.step()
+  vi.advanceTimersByTime(1999)
+  expect(state()?.slowRound).toBe(null)
+  vi.advanceTimersByTime(1)
+  expect(state()?.slowRound).toBe(1)
+  await answers()
+  expect(state()?.slowRound).toBe(null)
+  crowd.look(5)
+  vi.advanceTimersByTime(2000)
+  expect(state()?.slowRound, 'no new round is run for another member').toBe(null)
+})
+
+test('a crowd that plays runs its next round by itself, and one that stands does not', async () => {
+  vi.useFakeTimers()
+  const { crowd, orders, answers } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  await answers()
+  vi.advanceTimersByTime(1000)
+  expect(orders.map(({ rounds }) => rounds)).toEqual([0, 1])
+  crowd.pause()
+  await answers()
+  vi.advanceTimersByTime(1000)
+  expect(orders).toHaveLength(2)
+})
+
+test('who looks at another member of a crowd that stands still hears of it at once, and then of its past', async () => {
+  const { crowd, orders, answers, state, countWorkers } = await openStill()
+  for (let round = 1; round <= 4; round++) {
+    crowd.step()
+    await answers()
+  }
+  crowd.look(2)
+  expect(orders.at(-1)).toMatchObject({ rounds: 4, member: 2 })
+  await answers()
+  expect(state()).toMatchObject({ columns: [{ member: 2, round: 4 }], shown: 0, marks: [0, 4] })
+  expect(countWorkers()).toBe(2)
+  for (const rounds of [0, 1, 2, 3]) {
+    expect(orders.at(-1)).toMatchObject({ rounds, member: 2 })
+    await answers()
+  }
+  expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4])
+  expect(state()).toMatchObject({ shown: 4, past: null, isNext: false })
+})
+
+test('who opens a crowd by a link sees it run up to the round that was shown, and stand there', async () => {
+  const { crowd, orders, answers, state } = open()
+  crowd.open({ scenario: scenarioOf({ nodes: 8 }), member: 5, close: null, marks: [0, 2] }, 3, null)
+  for (const rounds of [0, 1, 2, 3]) {
+    expect(orders.at(-1)).toMatchObject({ rounds, member: 5 })
+    await answers()
+  }
+  expect(orders).toHaveLength(4)
+  expect(state()).toMatchObject({ shown: 3, playing: false, awaited: null })
+})
+
+test('what is followed is marked in the order of time, though the crowd still catches up', async () => {
+  const { crowd, answers, state } = open()
+  crowd.open({ scenario: scenarioOf({ nodes: 8 }), member: 5, close: null, marks: [0, 2, 9] }, 3, null)
+  await answers()
+  crowd.look(2)
+  expect(state()?.marks).toEqual([0, 2, 3, 9])
+  await answers()
+  crowd.follow()
+  expect(state()?.marks).toEqual([0, 2, 3, 9])
+})
+
+test('what no lean fleet knows is done in a crowd that runs again from the start', async () => {
+  const { crowd, orders, answers, state, countWorkers } = await openStill()
+  expect(crowd.strike({ kind: 'offset', node: 3 })?.ok).toBe(true)
+  crowd.pause()
+  expect(countWorkers()).toBe(2)
+  expect(orders.at(-1)).toMatchObject({ rounds: 1, scenario: { actions: [{ at: 0, kind: 'offset' }] } })
+  await answers()
+  expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1])
+})
+
+test('what is scheduled for later stays when something is done now, and what was seen after it does not', async () => {
+  const { crowd, answers, state } = await openStill()
+  crowd.strike({ kind: 'heal' }, 90)
+  crowd.pause()
+  await answers()
+  crowd.strike({ kind: 'kill', node: 1 })
+  crowd.pause()
+  await answers()
+  crowd.show(0)
+  crowd.strike({ kind: 'kill', node: 2 })
+  expect(state()?.scenario.actions).toMatchObject([{ at: 0, node: 2 }, { at: 90 }])
+})
+
+test('who looks at all pairs of a crowd that stands still is told at once, and after what is under way', async () => {
+  const { crowd, orders, answers } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  crowd.pause()
+  crowd.survey({ row: 1, column: 0 })
+  expect(orders.at(-1)).toMatchObject({ rounds: 0, block: null })
+  await answers()
+  expect(orders.at(-1)).toMatchObject({ rounds: 0, block: { row: 1, column: 0 } })
+  await answers()
+  crowd.survey({ row: 2, column: 2 })
+  expect(orders.at(-1)).toMatchObject({ rounds: 0, block: { row: 2, column: 2 } })
+  expect(orders).toHaveLength(3)
+})
+
+test('who sees a node up close while an answer is under way hears of its list after that', async () => {
+  const { crowd, orders, answers } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  crowd.pause()
+  crowd.approach(3)
+  await answers()
+  expect(orders.at(-1)).toMatchObject({ rounds: 0, close: 3 })
+})
+
+test('a crowd whose worker is lost says so', async () => {
+  const { crowd, tell, state } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  await tell({ shard: 1, shards: 2 })
+  expect(state()).toMatchObject({ lost: { shard: 1, shards: 2 }, playing: false })
+})
+
+test('a crowd for which there is no memory says how many would fit', async () => {
+  const { crowd, tell, state } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  await tell({ fits: 4 })
+  expect(state()).toMatchObject({ fits: 4, playing: false, lost: null })
+})
+
+test('who does something in the past of a crowd has it run again up to there, and then on', async () => {
+  const { crowd, orders, answers, state, countWorkers } = await openStill()
+  for (let round = 1; round <= 9; round++) {
+    crowd.step()
+    await answers()
+  }
+  crowd.show(7)
+  expect(state()).toMatchObject({ shown: 7, playing: false })
+  crowd.strike({ kind: 'kill', node: 4 })
+  crowd.pause()
+  expect(countWorkers()).toBe(2)
+  expect(state()).toMatchObject({ awaited: { round: 0, until: 7 } })
+  expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6, 7])
+  for (const rounds of [5, 7, 8]) {
+    expect(orders.at(-1)).toMatchObject({
+      rounds,
+      scenario: { actions: [{ at: 70, kind: 'kill', node: 4 }] },
+    })
+    await answers()
+  }
+  expect(state()).toMatchObject({ awaited: null, shown: 8 })
+  expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8])
+})
+
+test('a crowd that plays runs as many rounds a second as are wanted, however long each of them takes', async () => {
+  vi.useFakeTimers()
+  const { crowd, orders, answers } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  crowd.setSpeed(8)
+  for (const [tookMs, waitsMs] of [
+    [0, 125],
+    [50, 75],
+    [400, 0],
+  ] as const) {
+    const before = orders.length
+    vi.advanceTimersByTime(tookMs)
+    await answers()
+    if (waitsMs > 0) vi.advanceTimersByTime(waitsMs - 1)
+    expect(orders).toHaveLength(before)
+    vi.advanceTimersByTime(1)
+    expect(orders).toHaveLength(before + 1)
+  }
+})
+
+test('a crowd plays again what was seen of it before it runs on', async () => {
+  vi.useFakeTimers()
+  const { crowd, orders, answers, state } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  crowd.setSpeed(8)
+  for (let round = 0; round < 4; round++) {
+    await answers()
+    vi.advanceTimersByTime(125)
+  }
+  await answers()
+  crowd.show(1)
+  vi.advanceTimersByTime(1000)
+  expect(state()).toMatchObject({ shown: 1, playing: false })
+  crowd.play()
+  crowd.play()
+  expect(state()).toMatchObject({ shown: 2, playing: true })
+  vi.advanceTimersByTime(125)
+  expect(state()).toMatchObject({ shown: 3 })
+  vi.advanceTimersByTime(125)
+  expect(state()).toMatchObject({ shown: 4 })
+  expect(orders).toHaveLength(5)
+  vi.advanceTimersByTime(125)
+  expect(orders.at(-1)).toMatchObject({ rounds: 5 })
+  crowd.show(99)
+  expect(state()).toMatchObject({ shown: 4 })
+  crowd.show(-1)
+  expect(state()).toMatchObject({ shown: 0 })
+})
+
+test('who follows news of a member sees the last round, and the next stamp', async () => {
+  const { crowd, answers, state } = await openStill()
+  crowd.step()
+  await answers()
+  crowd.show(0)
+  crowd.follow()
+  expect(state()).toMatchObject({ marks: [0, 1], shown: 1, playing: true })
+})
+
+test.each([
+  { kind: 'kill', node: 4 },
+  { kind: 'restart', node: 4 },
+  { kind: 'partition', members: '0-3' },
+  { kind: 'heal' },
+  { kind: 'loss', percent: 30 },
+])(
+  'a crowd is struck with $kind at the end of the round that is shown, and stands or plays as before',
+  async (deed) => {
+    const { crowd, orders, answers, state } = await openStill(9)
+    crowd.step()
+    await answers()
+    expect(crowd.strike(deed)?.ok).toBe(true)
+    expect(orders.at(-1)?.scenario.actions).toMatchObject([{ at: 10, ...deed }])
+    expect(state()).toMatchObject({ awaited: null, playing: false })
+    await answers()
+    expect(state(), 'one round later it is seen').toMatchObject({ shown: 2 })
+    crowd.play()
+    expect(crowd.strike(deed)?.ok).toBe(true)
+    expect(state()).toMatchObject({ playing: true })
+  },
+)
+
+test('two things that are done at one past moment are both done', async () => {
+  const { crowd, orders, answers } = open()
+  crowd.begin(scenarioOf({ nodes: 9 }), null)
+  crowd.pause()
+  for (let round = 0; round < 4; round++) {
+    await answers()
+    crowd.step()
+  }
+  await answers()
+  for (const node of [3, 4]) expect(crowd.strike({ kind: 'kill', node }, 20)?.ok).toBe(true)
+  expect(orders.at(-1)?.scenario.actions).toMatchObject([
+    { at: 20, node: 3 },
+    { at: 20, node: 4 },
+  ])
+})
+
+test('a crowd refuses what cannot be done to it, and says why', async () => {
+  const { crowd, orders } = await openStill()
+  expect(crowd.strike({ kind: 'kill', node: 8 })).toMatchObject({ ok: false })
+  expect(orders).toHaveLength(1)
+})
+
+test('nobody asks a crowd for what it has no place for, and the first rumour is the member 0', () => {
+  const { crowd, orders, state } = open()
+  expect(crowd.strike({ kind: 'heal' })).toBe(null)
+  crowd.step()
+  crowd.play()
+  expect([state(), orders]).toEqual([null, []])
+  crowd.begin(scenarioOf({ nodes: 9, protocol: 'rumour' }), null)
+  expect(state()).toMatchObject({ member: 0, shown: -1, marks: [0] })
+  expect(crowd.strike({ kind: 'heal' })).toBe(null)
+  expect(orders).toHaveLength(1)
+})
+
+test('the theory of a crowd is reckoned once, as soon as nearly all are believed live', async () => {
+  const manner = { exchange: 'push', fanout: 1 } as const
+  const doubting = open(0.99)
+  doubting.crowd.begin(scenarioOf({ nodes: 8 }), manner)
+  await doubting.answers()
+  expect(doubting.reckoned).toEqual([])
+  const { crowd, reckoned, answers, state, countWorkers, countDisposed } = open(0.995)
+  crowd.begin(scenarioOf({ nodes: 8 }), manner)
+  crowd.pause()
+  expect(state()).toMatchObject({ theory: null })
+  await answers()
+  crowd.step()
+  await answers()
+  expect(reckoned).toEqual([[8, manner]])
+  expect(state()).toMatchObject({ theory: THEORY })
+  expect([countWorkers(), countDisposed()]).toEqual([2, 1])
+})
+
+test('a crowd keeps the last 1200 rounds of what all believed', async () => {
+  const { crowd, answers, state } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  crowd.pause()
+  for (let round = 1; round <= 1201; round++) {
+    await answers()
+    crowd.step()
+  }
+  expect(state()?.columns).toHaveLength(1200)
+  expect(state()?.columns[0]?.round).toBe(1)
+  expect(state()?.shown).toBe(1199)
+})
+
+test('who looks at an earlier round still does when the oldest one is forgotten', async () => {
+  const { crowd, answers, state } = await openStill()
+  for (let round = 1; round < 1200; round++) {
+    crowd.step()
+    await answers()
+  }
+  crowd.step()
+  crowd.show(5)
+  await answers()
+  expect([state()?.columns.length, state()?.columns[state()?.shown ?? 0]?.round]).toEqual([1200, 5])
+})
+
+test('what is done before all that is known ends the search for what was before', async () => {
+  const { crowd, answers, state, countWorkers, countDisposed } = await openStill()
+  for (let round = 1; round < 4; round++) {
+    crowd.step()
+    await answers()
+  }
+  crowd.look(5)
+  await answers()
+  expect([state()?.columns.map(({ round }) => round), countWorkers() - countDisposed()]).toEqual([[3], 2])
+  crowd.strike({ kind: 'kill', node: 4 }, 10)
+  expect([state()?.columns, countWorkers() - countDisposed()]).toEqual([[], 1])
+})
+
+test('who looks at the same member again while its answer is under way sees it', async () => {
+  const { crowd, answers, state } = await openStill()
+  crowd.approach(1)
+  crowd.look(state()?.member ?? 0)
+  await answers()
+  expect(state()).toMatchObject({ columns: [{ round: 0 }], shown: 0 })
+})
+
+test('a crowd begins as fast as time goes in the cluster itself: four rounds a second', async () => {
+  vi.useFakeTimers()
+  const { crowd, orders, answers } = open()
+  crowd.begin(scenarioOf({ nodes: 8 }), null)
+  await answers()
+  vi.advanceTimersByTime(249)
+  expect(orders).toHaveLength(1)
+  vi.advanceTimersByTime(1)
+  expect(orders).toHaveLength(2)
+})
+
+test.each([{ shard: 0, shards: 2 }, { fits: 4 }])(
+  'after %j, whoever acts or looks at another member gets new workers',
+  async (end) => {
+    for (const acts of [true, false]) {
+      const { crowd, tell, answers, state, countWorkers } = await openStill()
+      crowd.step()
+      await tell(end)
+      if (acts) crowd.strike({ kind: 'kill', node: 1 })
+      else crowd.look(1)
+      await answers()
+      expect([countWorkers(), state()?.lost, state()?.fits]).toEqual([2, null, null])
+      expect(state()?.columns.at(-1)).toMatchObject(acts ? { round: 1 } : { round: 0, member: 1 })
+    }
+  },
+)
+
+test('what is told again of the last round takes its place, unless it is of another member', async () => {
+  const { crowd, tell, state } = await openStill()
+  const seen = state()?.columns[0] as Column
+  for (const [close, member] of [
+    [2, seen.member],
+    [3, seen.member + 1],
+  ] as const) {
+    crowd.approach(close)
+    await tell({ ...seen, close, member })
+    expect(state()?.columns.map((column) => column.close)).toEqual([2])
+  }
+})

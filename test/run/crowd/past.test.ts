@@ -1,0 +1,185 @@
+/** Whoever does whatever to a crowd, and however late its workers answer: what it shows is what its scenario makes. */
+import fc from 'fast-check'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import type { Scenario } from '../../../src/core/scenario.ts'
+import type { Column } from '../../../src/fleet/crowd/column.ts'
+import type { CrowdOrder } from '../../../src/fleet/crowd/crowd-thread.ts'
+import { type Crowd, createCrowd } from '../../../src/run/crowd/crowd.ts'
+import { recall } from '../../../src/run/crowd/past.ts'
+import { PATIENCE_MS, share } from '../../support/cases.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const NODES = 8
+const TICKS = 10
+
+/** What has happened to a cluster when a round is over. */
+const pastOf = ({ actions }: Scenario, round: number): number[] =>
+  actions.filter(({ at }) => at < round * TICKS).map(({ at, node }) => at * NODES + Number(node))
+
+/** Workers that insist on being asked as real ones must be, and answer one after the other when the test says so. */
+function openWorkers() {
+  const waiting: (() => void)[] = []
+  let alive = 0
+  const start = () => {
+    alive++
+    let isBusy = false
+    let isOver = false
+    let last: CrowdOrder | null = null
+    return {
+      run(order: CrowdOrder): Promise<Column> {
+        const { scenario, rounds, member } = order
+        expect([isBusy, isOver], 'asked while it is free and there').toEqual([false, false])
+        expect(rounds, 'never sent back').toBeGreaterThanOrEqual(last?.rounds ?? 0)
+        if (last) expect(pastOf(scenario, last.rounds)).toEqual(pastOf(last.scenario, last.rounds))
+        last = order
+        isBusy = true
+        const column: Column = {
+          round: rounds,
+          member,
+          up: new Uint8Array(NODES),
+          beliefs: new Uint8Array(NODES),
+          has: new Uint16Array(NODES),
+          stamps: pastOf(scenario, rounds),
+          calls: new Uint16Array(0),
+          lost: new Uint8Array(0),
+          close: null,
+          list: null,
+          live: 0,
+        }
+        return new Promise((resolve) => {
+          waiting.push(() => {
+            isBusy = false
+            // Whoever is ended says nothing any more.
+            if (!isOver) resolve(column)
+          })
+        })
+      },
+      reckon: async () => null,
+      dispose() {
+        isOver = true
+        alive--
+      },
+    }
+  }
+  return { start, waiting, countAlive: () => alive }
+}
+
+type Deed = (crowd: Crowd) => unknown
+const node = fc.nat(NODES - 1)
+const round = fc.nat(12)
+const deeds: fc.Arbitrary<Deed> = fc.oneof(
+  fc.constantFrom<Deed>(
+    (crowd) => crowd.step(),
+    (crowd) => crowd.play(),
+    (crowd) => crowd.pause(),
+    (crowd) => crowd.follow(),
+    (crowd) => crowd.approach(null),
+    (crowd) => crowd.survey(null),
+  ),
+  round.map(
+    (place): Deed =>
+      (crowd) =>
+        crowd.show(place),
+  ),
+  node.map(
+    (member): Deed =>
+      (crowd) =>
+        crowd.look(member),
+  ),
+  node.map(
+    (close): Deed =>
+      (crowd) =>
+        crowd.approach(close),
+  ),
+  node.map(
+    (row): Deed =>
+      (crowd) =>
+        crowd.survey({ row, column: 0 }),
+  ),
+  node.map(
+    (victim): Deed =>
+      (crowd) =>
+        crowd.strike({ kind: 'kill', node: victim }),
+  ),
+  fc.tuple(node, round).map(
+    ([victim, at]): Deed =>
+      (crowd) =>
+        crowd.strike({ kind: 'restart', node: victim }, at * TICKS),
+  ),
+)
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+test(
+  'a crowd comes to rest with each round of its scenario, as all believed of the member that is looked at',
+  async () => {
+    /** What is done, how many answers come after it, and how long a person waits then. */
+    const hands = fc.array(fc.tuple(deeds, fc.nat(4), fc.constantFrom(0, 0, 100, 600)), { maxLength: 14 })
+    await fc.assert(
+      fc.asyncProperty(hands, fc.boolean(), round, async (done, isOpened, until) => {
+        const { start, waiting, countAlive } = openWorkers()
+        const answer = async (): Promise<void> => {
+          waiting.shift()?.()
+          for (let turn = 0; turn < 9; turn++) await Promise.resolve()
+        }
+        const crowd = createCrowd(start)
+        const scenario = scenarioOf({ nodes: NODES })
+        if (isOpened) crowd.open({ scenario, member: 3, close: null, marks: [0] }, until, null)
+        else crowd.begin(scenario, null)
+        for (const [deed, answers, ms] of done) {
+          deed(crowd)
+          for (let i = 0; i < answers; i++) await answer()
+          vi.advanceTimersByTime(ms)
+        }
+        crowd.pause()
+        while (waiting.length > 0) await answer()
+        const { state } = crowd.get()
+        if (state === null) throw new Error('there is no crowd')
+        const { columns, shown, marks } = state
+        const last = columns.at(-1)?.round ?? -1
+        expect(columns.map((column) => column.round)).toEqual(Array.from({ length: last + 1 }, (_, at) => at))
+        expect(columns.map(({ stamps }) => stamps)).toEqual(
+          columns.map((column) => pastOf(state.scenario, column.round)),
+        )
+        expect(columns.filter(({ member }) => member !== state.member)).toEqual([])
+        expect(columns[shown], 'one of them is shown').toBeDefined()
+        expect(marks).toEqual([...new Set(marks)].sort((a, b) => a - b))
+        expect([state.awaited, state.past, state.playing, state.lost]).toEqual([null, null, false, null])
+        expect(countAlive(), 'who found out the past is gone').toBe(1)
+        // It goes on from here.
+        crowd.show(columns.length)
+        crowd.step()
+        while (waiting.length > 0) await answer()
+        expect(crowd.get().state?.columns.at(-1)?.round).toBe(last + 1)
+      }),
+      { numRuns: Math.max(20, share(1000)) },
+    )
+  },
+  PATIENCE_MS,
+)
+
+test('the past of a member is told round by round, with a sign of life now and then', async () => {
+  const { start, waiting } = openWorkers()
+  const view = { scenario: scenarioOf({ nodes: NODES }), member: 2, close: null, marks: [] }
+  const signs: object[] = []
+  const found = recall(start(), view, { first: 3, until: 25 }, (sign) => signs.push(sign))
+  while (waiting.length > 0) {
+    waiting.shift()?.()
+    for (let turn = 0; turn < 9; turn++) await Promise.resolve()
+  }
+  expect((await found).map(({ round: at }) => at)).toEqual(Array.from({ length: 22 }, (_, i) => i + 3))
+  expect(signs).toEqual([
+    { round: 10, until: 24 },
+    { round: 20, until: 24 },
+  ])
+})
+
+test.each([[{ shard: 0, shards: 1 }], [{ fits: 4 }]])(
+  'where a worker answers %j there is no past to be told',
+  async (refusal) => {
+    const view = { scenario: scenarioOf({ nodes: NODES }), member: 2, close: null, marks: [] }
+    const worker = { run: async () => refusal, reckon: async () => null, dispose: () => undefined }
+    expect(await recall(worker, view, { first: 0, until: 3 }, () => undefined)).toEqual([])
+  },
+)

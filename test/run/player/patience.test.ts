@@ -1,0 +1,38 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { createPatience } from '../../../src/run/player/patience.ts'
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] })
+})
+afterEach(() => {
+  vi.useRealTimers()
+})
+
+const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
+
+test('patience is tried by what takes a fifth of a second, and not by what is over before', async () => {
+  const patience = createPatience(() => undefined)
+  expect(patience.isTried).toBe(false)
+  const work = patience.during(() => pause(300))
+  vi.advanceTimersByTime(200)
+  expect(patience.isTried).toBe(false)
+  vi.advanceTimersByTime(1)
+  expect(patience.isTried).toBe(true)
+  vi.advanceTimersByTime(100)
+  await work
+  expect(patience.isTried).toBe(false)
+})
+
+test('patience ends once, with the outermost work, also when that fails', async () => {
+  let ends = 0
+  const patience = createPatience(() => ends++)
+  const failing = patience.during(async () => {
+    await patience.during(async () => undefined)
+    expect(ends).toBe(0)
+    throw new Error('no')
+  })
+  await expect(failing).rejects.toThrow('no')
+  expect(ends).toBe(1)
+  expect(await patience.during(async () => 3)).toBe(3)
+  expect(ends).toBe(2)
+})

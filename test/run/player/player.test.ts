@@ -1,0 +1,179 @@
+import { describe, expect, test } from 'vitest'
+import { togglePlay } from '../../../src/app/commands.ts'
+import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
+import { createLocalRun } from '../../../src/fleet/local-run.ts'
+import { FURTHEST_TICK } from '../../../src/run/share/link.ts'
+import { measured } from '../../support/cases.ts'
+import { openLocalRun, stateOf } from '../../support/open-run.ts'
+import { endTick, scenarioOf } from '../../support/play.ts'
+import { digestFromStart, openSmallRun, scenario } from '../../support/small-run.ts'
+
+describe('the cursor', () => {
+  test('steps by whole rounds, forth and back, and stops at the start', async () => {
+    const { run } = openSmallRun()
+    const ticks: number[] = []
+    for (const rounds of [1, 4, -2, -9]) {
+      await run.player.step(rounds)
+      ticks.push(run.player.store.get().cursorTick)
+    }
+    expect(ticks).toEqual([10, 50, 30, 0])
+    await run.player.seek(33)
+    await run.player.step(1)
+    expect(run.player.store.get().cursorTick).toBe(40)
+    await run.player.seek(33)
+    await run.player.step(-1)
+    expect(run.player.store.get().cursorTick).toBe(30)
+  })
+
+  test('that steps nowhere stands at the start of its round', async () => {
+    const { run } = openSmallRun()
+    await run.player.seek(33)
+    await run.player.step(0)
+    expect(run.player.store.get().cursorTick).toBe(30)
+  })
+
+  test('goes no further than it is held, until it may again', async () => {
+    const { run } = openSmallRun()
+    run.player.hold(40)
+    await run.player.seek(70)
+    expect(run.player.store.get().cursorTick).toBe(40)
+    run.player.hold(null)
+    await run.player.seek(70)
+    expect(run.player.store.get().cursorTick).toBe(70)
+  })
+
+  test('finds the same frame and digest wherever it comes from', async () => {
+    const { run } = openSmallRun()
+    const seen = new Map<number, object>()
+    for (const tick of [7, 250, 93, 250, 0, 93, 7, 400]) {
+      await run.player.seek(tick)
+      const picture = { digest: run.digest(), frame: run.frameAtCursor() }
+      if (seen.has(tick)) expect(picture).toEqual(seen.get(tick))
+      seen.set(tick, picture)
+      expect(run.frameAtCursor().tick).toBe(tick)
+    }
+    expect(run.digest()).toBe(digestFromStart(scenario, 40))
+  })
+
+  test('steps from message to message', async () => {
+    const { run } = openSmallRun()
+    await run.player.seek(30)
+    await run.player.stepMessage(3)
+    const after = run.player.store.get().cursorTick
+    expect(after).toBeGreaterThan(30)
+    await run.player.stepMessage(1)
+    expect(run.player.store.get().cursorTick).toBeGreaterThan(after)
+    await run.player.stepMessage(-1)
+    expect(run.player.store.get().cursorTick).toBeCloseTo(after, 9)
+  })
+})
+
+test('where no message is, one stays, or is at the start', async () => {
+  const { run } = openSmallRun(scenarioOf({ nodes: 1 }))
+  await run.player.seek(33)
+  await run.player.stepMessage(1)
+  expect([run.player.store.get().cursorTick, run.trace.rounds]).toEqual([33, 3 + 64])
+  await run.player.stepMessage(-1)
+  expect(run.player.store.get().cursorTick).toBe(0)
+})
+
+describe('the furthest way that a link can lead', () => {
+  measured('shows that it is computed, a little at a time, and is broken off by what pauses', async () => {
+    const { run } = openSmallRun()
+    let settled = 0
+    let most = 0
+    run.player.store.watch(() => {
+      const { settledRounds, computing } = run.player.store.get()
+      if (settledRounds === settled) return
+      most = Math.max(most, settledRounds - settled)
+      settled = settledRounds
+      if (computing) togglePlay(run)
+      else run.player.draw(16, true)
+    })
+    await run.player.seek(FURTHEST_TICK)
+    expect(most).toBeLessThanOrEqual(32)
+    expect(stateOf(run)).toMatchObject({ cursorTick: 0, playing: false, computing: false, problem: null })
+    await run.player.step(1)
+    expect(run.player.store.get().cursorTick).toBe(10)
+  })
+})
+
+measured(
+  'whoever presses Play while a run is on its long way to where its link leads is heard, and it plays from there',
+  async () => {
+    const scenario = scenarioOf({ nodes: 5 })
+    let goOn = (): void => undefined
+    const slowly = new Promise<void>((resolve) => {
+      goOn = resolve
+    })
+    const run = openLocalRun(scenario, {
+      shared: { scenario, tick: 2150, looks: {}, digest: null },
+      startFleet(next) {
+        const fleet = createLocalRun(next, WORKER_REGISTRY)
+        return {
+          ...fleet,
+          async advance(round) {
+            if (round > 1) await slowly
+            return fleet.advance(round)
+          },
+        }
+      },
+    })
+    const { player } = run
+    // So long that the page says that it computes.
+    await new Promise((resolve) => setTimeout(resolve, 250))
+    player.draw(16, true)
+    expect(player.store.get()).toMatchObject({ cursorTick: 0, computing: true, destinationTick: 2150 })
+    togglePlay(run)
+    player.draw(16, true)
+    expect(player.store.get()).toMatchObject({ cursorTick: 0, playing: true })
+    goOn()
+    await expect.poll(() => player.store.get().destinationTick).toBeNull()
+    expect(player.store.get()).toMatchObject({ cursorTick: 2150, playing: true })
+    await expect
+      .poll(() => {
+        player.draw(50, true)
+        return player.store.get().cursorTick
+      })
+      .toBeGreaterThan(2150)
+    player.pause()
+  },
+)
+
+describe('playing', () => {
+  test('changes nothing that is run or looked at, so whoever shows only these is not drawn again', async () => {
+    const { run } = openSmallRun()
+    await run.player.step(4)
+    await run.player.seek(0)
+    let told = 0
+    run.store.watch(() => told++)
+    run.looks.watch(() => told++)
+    run.player.play()
+    for (let i = 0; i < 20; i++) run.player.draw(16, true)
+    expect(run.player.store.get().cursorTick).toBeGreaterThan(0)
+    expect(told).toBe(0)
+  })
+
+  measured('moves the cursor with the time that is told, and settles ahead of it', async () => {
+    const { run } = openSmallRun()
+    await run.player.step(1)
+    run.player.play()
+    for (let i = 0; i < 120; i++) {
+      run.player.draw(50, true)
+      await new Promise((done) => setTimeout(done, 0))
+    }
+    const { cursorTick, settledRounds, playing } = run.player.store.get()
+    expect(playing).toBe(true)
+    expect(cursorTick).toBeGreaterThan(40)
+    expect(cursorTick).toBeLessThanOrEqual(endTick(scenario, settledRounds))
+    run.player.pause()
+    expect(run.player.store.get().playing).toBe(false)
+    expect(run.digest()).toBe(await digestAt(cursorTick))
+  })
+})
+
+async function digestAt(tick: number): Promise<string> {
+  const { run } = openSmallRun()
+  await run.player.seek(tick)
+  return run.digest()
+}

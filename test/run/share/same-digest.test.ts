@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import type { Shared } from '../../../src/run/share/link.ts'
+import { sameDigest } from '../../../src/run/share/same-digest.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const [here, there] = ['0123456789abcdef', 'fedcba9876543210']
+const shared: Shared = { scenario: scenarioOf({}), tick: 40, looks: {}, digest: here }
+
+test('a run that has another digest where it was shared is told of, and no other', () => {
+  expect(sameDigest(shared, { ...shared, digest: there })).toEqual({
+    ok: false,
+    problem: { code: 'other-digest', values: { digest: here, expected: there } },
+  })
+  const other = { ...shared, digest: there }
+  for (const expected of [shared, { ...other, digest: null }, { ...other, tick: 41 }])
+    expect(sameDigest(shared, expected)).toEqual({ ok: true, value: shared })
+  expect(sameDigest(shared, { ...other, scenario: scenarioOf({ seed: 2 }) }).ok).toBe(true)
+  expect(sameDigest({ ...shared, digest: null }, other).ok).toBe(true)
+})

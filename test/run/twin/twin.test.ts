@@ -1,0 +1,232 @@
+import { describe, expect, test } from 'vitest'
+import { NEVER } from '../../../src/core/clock.ts'
+import type { Scenario } from '../../../src/core/scenario.ts'
+import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
+import { createLocalRun } from '../../../src/fleet/local-run.ts'
+import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
+import type { Run } from '../../../src/run/run.ts'
+import { comparisonOf, readComparison } from '../../../src/run/twin/comparison.ts'
+import { msPerTick, NO_DIFFERENCE, twinOf } from '../../../src/run/twin/difference.ts'
+import { openTwin, type Twin } from '../../../src/run/twin/twin.ts'
+import { withHands } from '../../../src/run/twin/twin-commands.ts'
+import { CASES } from '../../support/cases.ts'
+import { drawScenario } from '../../support/drawn.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { digestOf, play, scenarioOf } from '../../support/play.ts'
+import { digestFromStart } from '../../support/small-run.ts'
+
+const twinOn = (run: Run, scenario: Scenario): Twin =>
+  openTwin(run, scenario, (next) => createLocalRun(next, WORKER_REGISTRY))
+
+/** Lets the twin go where the run is drawn. */
+async function catchUp(run: Run, twin: Twin): Promise<void> {
+  const ratio = msPerTick(run.store.get().scenario) / msPerTick(twin.run.store.get().scenario)
+  for (let turns = 0; twin.run.frame.tick !== run.frame.tick * ratio; turns++) {
+    if (turns > 1000) throw new Error(`the twin stays at ${twin.run.frame.tick}`)
+    twin.follow()
+    await new Promise((done) => setTimeout(done))
+  }
+}
+
+/** The scenario of the twin as the run's looks name it now. */
+function twinNow(run: Run): Scenario {
+  const { scenario } = run.store.get()
+  const comparison = readComparison(run.looks.get().twin, scenario, run.registry)
+  const twin = comparison && twinOf(scenario, comparison, run.registry)
+  if (!twin?.ok) throw new Error('there is no twin')
+  return twin.value
+}
+
+test('a run and its twin are each what they would be alone, wherever the cursor goes', async () => {
+  for (let number = 0; number < CASES.costly; number++) {
+    const { scenario, rounds } = drawScenario(number)
+    const made = twinOf(
+      scenario,
+      { ...NO_DIFFERENCE, changes: [{ name: 'fanout', value: 5 }] },
+      LOCAL_REGISTRY,
+    )
+    if (!made.ok) throw new Error(made.problem.code)
+    const run = openLocalRun(scenario)
+    const twin = twinOn(run, made.value)
+    for (const round of [3, rounds, 1, rounds]) {
+      await drawAt(run, round * scenario.params.ticksPerRound)
+      await catchUp(run, twin)
+      expect(run.digest()).toBe(digestOf(play(scenario, round)))
+      expect(twin.run.digest()).toBe(digestOf(play(made.value, round)))
+    }
+    twin.end()
+  }
+})
+
+test('a twin with rounds of another length stands at the same time', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 5 }))
+  const twin = twinOn(run, scenarioOf({ nodes: 5, params: { ticksPerRound: 20 } }))
+  await drawAt(run, 50)
+  await catchUp(run, twin)
+  expect(twin.run.frame.tick).toBe(100)
+})
+
+test('a run that plays waits for its twin, and does no more when that has ended', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 5 }))
+  const twin = twinOn(run, scenarioOf({ nodes: 5, seed: 8 }))
+  twin.follow()
+  const { awaitedTick } = run.player.store.get()
+  expect(awaitedTick).toBeLessThan(1000)
+  twin.end()
+  expect(run.player.store.get().awaitedTick).toBeGreaterThan(1_000_000)
+})
+
+/** A run that is compared with one of another seed, and the twin as its picture has it. */
+async function openCompared(both: boolean) {
+  const run = openLocalRun(scenarioOf({ nodes: 6 }))
+  const difference = { ...NO_DIFFERENCE, changes: [{ name: 'seed', value: 8 }] }
+  await run.compare({ ...comparisonOf(difference), both })
+  const twin = twinOn(run, twinNow(run))
+  await drawAt(run, 50)
+  await catchUp(run, twin)
+  return { run, twin, hands: withHands(run, twin.run) }
+}
+
+test('what is done in the picture of either is done to both', async () => {
+  const { run, hands } = await openCompared(true)
+  await run.act({ kind: 'kill', node: 2 })
+  await hands.act({ kind: 'kill', node: 3 })
+  const killed = [
+    { at: 50, kind: 'kill', node: 2 },
+    { at: 50, kind: 'kill', node: 3 },
+  ]
+  expect(run.store.get().scenario.actions).toEqual(killed)
+  expect(twinNow(run)).toMatchObject({ seed: 8, actions: killed })
+})
+
+test('or to one alone, as one likes, and can be taken back step by step', async () => {
+  const { run, twin, hands } = await openCompared(false)
+  await run.act({ kind: 'kill', node: 2 })
+  await hands.act({ kind: 'kill', node: 3 })
+  expect(run.store.get().scenario.actions).toEqual([{ at: 50, kind: 'kill', node: 2 }])
+  expect(twinNow(run).actions).toEqual([{ at: 50, kind: 'kill', node: 3 }])
+  await run.undo()
+  expect(twinNow(run).actions).toEqual([])
+  await run.undo()
+  expect([run.store.get().scenario.actions, twinNow(run).actions]).toEqual([[], []])
+  await run.undo()
+  expect(run.looks.get().twin).toBe(null)
+  twin.end()
+})
+
+test('a twin goes on under what is done to it, and is the run of that scenario from its start', async () => {
+  const { run, twin } = await openCompared(true)
+  await run.act({ kind: 'kill', node: 2 })
+  expect(await twin.become(twinNow(run))).toBe(true)
+  await drawAt(run, 200)
+  await catchUp(run, twin)
+  expect(twin.run.digest()).toBe(digestFromStart(twinNow(run), 20))
+})
+
+test('the first links, which knew of one change only, mean the same as ever', () => {
+  const scenario = scenarioOf({ actions: [{ at: 20, kind: 'kill', node: 2 }] })
+  const read = (raw: object) => readComparison(raw, scenario, LOCAL_REGISTRY)
+  expect(read({ name: 'tFailMs', value: 1000 })?.changes).toEqual([{ name: 'tFailMs', value: 1000 }])
+  expect(read({ name: 'faults', value: null })?.without).toEqual(scenario.actions)
+  expect(read({ changes: 7, without: [{ at: -1 }, 'x'], also: {}, both: 0, picture: [] })).toEqual(
+    comparisonOf(NO_DIFFERENCE),
+  )
+})
+
+describe('a twin of a run that plays', () => {
+  /** Both have been seen for forty rounds and stand at the tenth; the twin's are of twice as many ticks. */
+  async function openPlaying(speed: number, backward = false, frames: readonly number[] = [50, 100, 70]) {
+    const run = openLocalRun(scenarioOf({ nodes: 5 }))
+    const twin = twinOn(run, scenarioOf({ nodes: 5, params: { ticksPerRound: 20 } }))
+    for (const tick of [400, 100]) {
+      await drawAt(run, tick)
+      await catchUp(run, twin)
+    }
+    run.player.setSpeed(speed)
+    run.player.play(backward)
+    const shown = frames.map((ms) => {
+      run.player.draw(ms, true)
+      twin.follow()
+      return [run.shownTick, twin.run.shownTick]
+    })
+    return { run, twin, shown }
+  }
+
+  test.each([
+    [2, false, [101, 103, 104.4]],
+    [2, true, [99, 97, 95.6]],
+    [8, false, [104, 112, 117.6]],
+  ])('glides with it, at %s rounds a second, backward: %s', async (speed, backward, ticks) => {
+    const { twin, shown } = await openPlaying(speed, backward)
+    shown.forEach(([here = 0, there = 0], at) => {
+      expect(here).toBeCloseTo(ticks[at] ?? 0, 9)
+      expect(there).toBeCloseTo(2 * here, 9)
+    })
+    expect(twin.run.player.store.get()).toMatchObject({ playing: true, backward })
+    expect(twin.run.player.store.get().roundsPerSecond).toBe(Math.max(4, speed))
+    twin.end()
+  })
+
+  test('is ready for 64 rounds a second at most', async () => {
+    const { twin } = await openPlaying(100, false, [5])
+    expect(twin.run.player.store.get().roundsPerSecond).toBe(64)
+    twin.end()
+  })
+
+  test('stands as soon as it does, at the same place', async () => {
+    const { run, twin } = await openPlaying(2)
+    run.player.pause()
+    run.player.draw(1000, true)
+    await catchUp(run, twin)
+    expect(twin.run.player.store.get()).toMatchObject({ playing: false, cursorTick: 2 * run.shownTick })
+    twin.end()
+  })
+
+  test('holds it up where it has not come further, and not where it has failed', async () => {
+    const { run, twin } = await openPlaying(2)
+    expect(run.player.store.get().awaitedTick).toBe(400)
+    twin.end()
+    expect(run.player.store.get().awaitedTick).toBe(NEVER)
+  })
+})
+
+describe('what is chosen in a run or in its twin', () => {
+  test('is chosen in the other, if it is there', () => {
+    const run = openLocalRun(scenarioOf({ nodes: 6 }))
+    const twin = twinOn(run, scenarioOf({ nodes: 4 }))
+    run.looks.set({ selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } })
+    const chosen = { selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } }
+    expect(twin.run.looks.get()).toMatchObject(chosen)
+    run.looks.set({ selected: 4, muted: [], followed: { member: 4, stamp: 500 } })
+    expect(twin.run.looks.get()).toMatchObject({ ...chosen, muted: [] })
+    twin.run.looks.set({ selected: null, followed: null })
+    expect(run.looks.get()).toMatchObject({ selected: null, followed: null })
+    twin.end()
+    run.looks.set({ selected: 1 })
+    expect(twin.run.looks.get().selected).toBe(null)
+  })
+})
+
+test('an act in the picture of a twin that stands is seen in both, at the same time', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 5 }))
+  const slower = { ...NO_DIFFERENCE, changes: [{ name: 'ticksPerRound', value: 20 }] }
+  await run.compare(comparisonOf(slower))
+  const twin = twinOn(run, twinNow(run))
+  await drawAt(run, 50)
+  await catchUp(run, twin)
+  const hands = withHands(run, twin.run)
+  expect(await hands.strike({ kind: 'kill', node: 2 })).toMatchObject({ value: { at: 100 } })
+  expect(run.store.get().scenario.actions).toEqual([{ at: 50, kind: 'kill', node: 2 }])
+  expect(run.player.store.get().cursorTick).toBe(51)
+  await hands.player.seek(61)
+  expect(run.player.store.get().cursorTick).toBe(31)
+  expect(await twin.become(twinNow(run))).toBe(true)
+  expect(await hands.edit(0, { at: 140, kind: 'kill', node: 3 })).toMatchObject({ ok: true })
+  expect(run.store.get().scenario.actions).toEqual([{ at: 70, kind: 'kill', node: 3 }])
+  expect(await hands.edit(-1, { at: 140, kind: 'kill', node: 2 })).toMatchObject({
+    problem: { code: 'no-such-action' },
+  })
+  expect(await hands.strike({ kind: 'kill', node: 9 })).toMatchObject({ ok: false })
+  expect(run.player.store.get().cursorTick).toBe(31)
+  twin.end()
+})
