@@ -6,7 +6,7 @@ import { createLists, pagesFor } from '../../protocols/compact/lists.ts'
 import { createNumbering, type Usual, usualTimes } from '../../protocols/compact/numbering.ts'
 import { createCompactTimestamps } from '../../protocols/compact/timestamps.ts'
 import { phaseOf } from '../node/world.ts'
-import { assembly } from './assembly.ts'
+import { createListMemory } from './assembly.ts'
 import { createListWork } from './list-work.ts'
 import { createShipping, type Shipping } from './shipping.ts'
 
@@ -27,7 +27,7 @@ export function compactTimestamps(
   range?: NodeRange,
 ): CompactTimestamps {
   const { nodes } = scenario
-  const memory = new assembly.Memory({ initial: pagesFor(nodes, range) })
+  const memory = createListMemory(pagesFor(nodes, range))
   const held = new Set<number>()
   const used = function* (): Generator<number> {
     yield* held
@@ -43,7 +43,7 @@ export function compactTimestamps(
 export function mostThatFit(nodes: number): number {
   for (let fewer = Math.floor(nodes * 0.9); fewer > 0; fewer = Math.floor(fewer * 0.9))
     try {
-      new assembly.Memory({ initial: pagesFor(fewer) })
+      createListMemory(pagesFor(fewer))
       return fewer
     } catch {
       // Fewer, then.

@@ -1,5 +1,5 @@
 import { createPlainWork, type ListMemory, type ListWork } from '../../protocols/compact/lists.ts'
-import { assembly } from './assembly.ts'
+import { instantiate } from './assembly.ts'
 import { LIST_CODE } from './list-code.ts'
 
 /**
@@ -9,7 +9,7 @@ import { LIST_CODE } from './list-code.ts'
 export function createListWork(memory: ListMemory): ListWork {
   try {
     const bytes = Uint8Array.from(atob(LIST_CODE), (letter) => letter.charCodeAt(0))
-    return new assembly.Instance(new assembly.Module(bytes), { room: { memory } }).exports
+    return instantiate(bytes, memory)
   } catch {
     return createPlainWork(memory)
   }

@@ -1,7 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { Scenario } from '../../../src/core/scenario.ts'
 import { spreadTheory } from '../../../src/core/theory.ts'
-import { assembly } from '../../../src/fleet/crowd/assembly.ts'
 import { compactOf, fitsCrowd } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { pagesFor } from '../../../src/protocols/compact/lists.ts'
 import { columnFrom, openCrowdHere } from '../../support/crowd.ts'
@@ -11,14 +10,17 @@ const NODES = 1000
 
 /** There is memory for the lists of so many nodes, and no more. */
 function allow(nodes: number): void {
-  const { Memory } = assembly
-  vi.spyOn(assembly, 'Memory').mockImplementation(function grant(size: { readonly initial: number }) {
+  const { Memory } = WebAssembly
+  vi.spyOn(WebAssembly, 'Memory').mockImplementation(function grant(size: { readonly initial: number }) {
     if (size.initial > pagesFor(nodes)) throw new RangeError('out of memory')
     return new Memory(size)
   } as never)
 }
 
-afterEach(() => void vi.restoreAllMocks())
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.unstubAllGlobals()
+})
 
 function ask(scenario: Scenario, shards = 1) {
   const crowd = openCrowdHere(shards)
@@ -35,6 +37,19 @@ test.each([1, 2])(
     expect(await ask(scenarioOf({ nodes: fits }), shards)).toMatchObject({ round: 1, member: 0 })
   },
 )
+
+test('a browser without WebAssembly runs the same crowd, also when its lists need more room', async () => {
+  const scenario = scenarioOf({ nodes: 200, params: { exchange: 'push-pull', fanout: 3 } })
+  const run = () => {
+    const crowd = openCrowdHere(1)
+    return columnFrom(crowd, { scenario, rounds: 4 }).finally(crowd.dispose)
+  }
+  const grow = vi.spyOn(WebAssembly.Memory.prototype, 'grow')
+  const usual = await run()
+  expect(grow).toHaveBeenCalled()
+  vi.stubGlobal('WebAssembly', undefined)
+  expect(await run()).toEqual(usual)
+})
 
 test('any other mistake is no lack of memory: it ends the worker', async () => {
   expect(await ask({ ...scenarioOf({ nodes: 4 }), protocol: 'none' })).toEqual({

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { assembly } from '../../../src/fleet/crowd/assembly.ts'
+import { createListMemory } from '../../../src/fleet/crowd/assembly.ts'
 import { createBounds } from '../../../src/protocols/compact/bounds.ts'
 import { createLists, createPlainWork, PAGE, pagesFor } from '../../../src/protocols/compact/lists.ts'
 import { createNumbering, usualTimes } from '../../../src/protocols/compact/numbering.ts'
 import { measured } from '../../support/cases.ts'
 
 function listsOf(nodes: number, ...contents: number[][]) {
-  const memory = new assembly.Memory({ initial: pagesFor(nodes) })
+  const memory = createListMemory(pagesFor(nodes))
   const used = new Set<number>()
   const lists = createLists(nodes, memory, createPlainWork(memory), () => used)
   for (const [list, numbers] of contents.entries()) lists.at(list).set(numbers)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { LIVE, REMOVED, UNKNOWN } from '../../../src/core/belief.ts'
-import { assembly } from '../../../src/fleet/crowd/assembly.ts'
+import { createListMemory } from '../../../src/fleet/crowd/assembly.ts'
 import { createLists, createPlainWork, pagesFor } from '../../../src/protocols/compact/lists.ts'
 import { createNumbering, usualTimes } from '../../../src/protocols/compact/numbering.ts'
 import { createCompactTimestamps } from '../../../src/protocols/compact/timestamps.ts'
@@ -14,7 +14,7 @@ for (const { name, scenario } of ordealsOf('timestamps'))
   measured(`numbered timestamps do what others do: ${name}`, () => expectAlike(scenario()))
 
 function nodeOf(params: Record<string, unknown>) {
-  const memory = new assembly.Memory({ initial: pagesFor(3) })
+  const memory = createListMemory(pagesFor(3))
   const held = new Set<number>()
   const lists = createLists(3, memory, createPlainWork(memory), () => held)
   const numbering = createNumbering(3, () => usualTimes((place) => 10 * place), lists.shift)
