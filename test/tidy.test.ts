@@ -3,6 +3,7 @@ import { noCircles } from './tidy/circles.ts'
 import { documents, linkedInVain, namedInVain, readDocument } from './tidy/documents.ts'
 import { importsResolve, importTable, noDeadFiles, tableIsThere } from './tidy/imports.ts'
 import { differences, type Messages } from './tidy/messages.ts'
+import { noDrawers, oneMeaning } from './tidy/names.ts'
 import { laterWordsComeLater } from './tidy/opening.ts'
 import { chineseOnlyInLocales, namesComeFromLocales, wordsComeFromLocales } from './tidy/page.ts'
 import { fewTurns, hasNamesItsSubject, measuresComeFromScale, sheetsAreLayered } from './tidy/sheets.ts'
@@ -44,6 +45,8 @@ const rules = [
   chineseOnlyInLocales,
   laterWordsComeLater,
   oneTerm,
+  oneMeaning,
+  noDrawers,
   testsMirrorSrc,
   goldensAreReadable,
 ]

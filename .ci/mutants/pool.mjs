@@ -70,17 +70,17 @@ export const createPool = ({ root, jobs, env, signal }) => {
      * order of the tasks.
      * @template T, U
      * @param {readonly T[]} tasks
-     * @param {(task: T, run: Run) => Promise<U>} carryOut
+     * @param {(task: T, run: Run) => Promise<U>} perform
      * @returns {Promise<U[]>}
      */
-    map: async (tasks, carryOut) => {
+    map: async (tasks, perform) => {
       /** @type {U[]} */
       const results = []
       const open = tasks.entries()
       const work = async (/** @type {Run} */ run) => {
         for (const [at, task] of open) {
           if (signal?.aborted) return
-          results[at] = await carryOut(task, run)
+          results[at] = await perform(task, run)
         }
       }
       await Promise.all(workers.map(({ run }) => work(run)))

@@ -21,13 +21,13 @@ import { Shell } from './shell.tsx'
 import { readLeft } from './surroundings/left.ts'
 
 /** What runs the nodes, and what a scenario may speak of: the page is made of parts that know neither by name. */
-export interface Cluster extends Pick<RunOptions, 'registry' | 'startFleet'> {
+export interface Runtime extends Pick<RunOptions, 'registry' | 'startFleet'> {
   /** Vouches for the address of a script of the page's own. */
   trusted(url: string): unknown
 }
 
 /** Opens the page: the run that the address names, the door, the loop, and what is seen of them. */
-export async function startPage(root: Element, { trusted, ...cluster }: Cluster): Promise<void> {
+export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
   const { theme, looks, budgetBytes } = readAddressOptions(location.search)
   // It shows nothing that the nodes have to say, and a dozen threads that start would take the processor from it.
   const pictured = firstPicture(root)

@@ -1,15 +1,15 @@
 /** `x = 3`, `x += 3` and `x++`, for names, entries and fields. */
 import type { AssignmentExpression, UpdateExpression } from 'acorn'
-import type { Context, Run } from './compiler.ts'
+import type { Context, Evaluate } from './compiler.ts'
 import { fail } from './failure.ts'
-import { memberTarget, type Target } from './members.ts'
+import { type Assignable, memberTarget } from './members.ts'
 import { readName } from './names.ts'
 import { OPERATORS } from './operators.ts'
 import type { AnyNode } from './parse.ts'
 import type { Locals } from './scope.ts'
 import { similarName } from './similar.ts'
 
-export function compileAssignment(node: AssignmentExpression, context: Context): Run {
+export function compileAssignment(node: AssignmentExpression, context: Context): Evaluate {
   const target = targetOf(node.left, context)
   const value = context.expression(node.right, context)
   if (node.operator === '=')
@@ -29,7 +29,7 @@ export function compileAssignment(node: AssignmentExpression, context: Context):
   }
 }
 
-export function compileUpdate(node: UpdateExpression, context: Context): Run {
+export function compileUpdate(node: UpdateExpression, context: Context): Evaluate {
   const target = targetOf(node.argument, context)
   const compute = OPERATORS.get(node.operator.slice(1))
   if (compute === undefined) return fail(node, 'not-in-language')
@@ -42,7 +42,7 @@ export function compileUpdate(node: UpdateExpression, context: Context): Run {
   }
 }
 
-function targetOf(node: AnyNode, context: Context): (locals: Locals) => Target {
+function targetOf(node: AnyNode, context: Context): (locals: Locals) => Assignable {
   if (node.type === 'MemberExpression') return memberTarget(node, context)
   if (node.type !== 'Identifier') return fail(node, 'not-in-language')
   const { machine } = context
@@ -53,7 +53,7 @@ function targetOf(node: AnyNode, context: Context): (locals: Locals) => Target {
   const read = readName(node, context)
   if (place === undefined || place.isConstant) return fail(node, 'constant', { name })
   const { slot, isGlobal } = place
-  const target: Target = {
+  const target: Assignable = {
     read,
     write(locals, value) {
       if (isGlobal) machine.globals[slot] = value

@@ -3,12 +3,12 @@ import type { FunctionDeclaration, Program as Tree } from 'acorn'
 import type { Complaint } from '../core/complaint.ts'
 import type { Declaration } from '../core/protocol.ts'
 import { BUILTINS } from './builtins.ts'
-import type { Act, Context, Follower, Routine } from './compiler.ts'
+import type { Act, Context, LineListener, Routine } from './compiler.ts'
 import { compileExpression } from './expressions.ts'
 import { complaintOf, Failure, fail, WHOLE } from './failure.ts'
 import { createMachine } from './machine.ts'
 import { type AnyNode, depthOf, parseText } from './parse.ts'
-import { functionScope, outerScope, type Place } from './scope.ts'
+import { type Binding, functionScope, outerScope } from './scope.ts'
 import { compileStatement } from './statements.ts'
 import { HOOKS, namesGiven, SHOWN } from './vocabulary.ts'
 
@@ -16,7 +16,7 @@ import { HOOKS, namesGiven, SHOWN } from './vocabulary.ts'
 export interface Built {
   readonly context: Context
   /** What it keeps between two calls, in the order of the slots. */
-  readonly globals: readonly Place[]
+  readonly globals: readonly Binding[]
   /** What gives that its first values. */
   readonly first: readonly Act[]
 }
@@ -28,7 +28,7 @@ export interface Built {
 export function build(
   text: string,
   declaration: Declaration,
-  follower: Follower | null,
+  follower: LineListener | null,
 ): { readonly built: Built | null; readonly complaints: readonly Complaint[] } {
   const complaints: Complaint[] = []
   const attempt = <T>(act: () => T): T | null => {
@@ -57,7 +57,7 @@ export function build(
 function createContext(
   text: string,
   declaration: Declaration,
-  follower: Follower | null,
+  follower: LineListener | null,
 ): { readonly context: Context; readonly routines: Map<string, Routine> } {
   const routines = new Map<string, Routine>()
   const given = namesGiven(declaration)

@@ -81,7 +81,8 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
 function send(given: readonly Value[], machine: Machine, at: Stretch): null {
   const [to = null, kind = null, said = null, weight, transport = 'datagram'] = given
   const { env, kinds, outgoing } = machine
-  if (to === env.self || wholeIn(to, 0, env.nodes - 1, at) < 0) fail(at, 'to-itself')
+  const receiver = wholeIn(to, 0, env.nodes - 1, at)
+  if (receiver === env.self) fail(at, 'to-itself')
   const index = kinds.indexOf(textIn(kind, at))
   if (index < 0) fail(at, 'unknown-kind', { name: String(kind), kinds: kinds.join(', ') })
   if (outgoing.length >= MOST_MESSAGES) fail(at, 'too-large', { what: 'messages', maximum: MOST_MESSAGES })
@@ -89,7 +90,7 @@ function send(given: readonly Value[], machine: Machine, at: Stretch): null {
   const bytes = weight === undefined ? bytesOf(body, machine, at) : wholeIn(weight, 0, MOST_BYTES, at)
   if (transport !== 'datagram' && transport !== 'stream')
     fail(at, 'unknown-transport', { name: textIn(transport, at) })
-  const message = { to: to as number, kind: index, body, bytes }
+  const message = { to: receiver, kind: index, body, bytes }
   outgoing.push(transport === 'stream' ? { ...message, transport } : message)
   return null
 }

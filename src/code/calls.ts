@@ -1,7 +1,7 @@
 /** Calls: of the text's own functions, of those that the language brings along, and of what lists can do. */
 import type { CallExpression, MemberExpression } from 'acorn'
 import { BUILTINS } from './builtins.ts'
-import type { Context, Routine, Run } from './compiler.ts'
+import type { Context, Evaluate, Routine } from './compiler.ts'
 import { calledHere } from './elsewhere.ts'
 import { fail, type Stretch } from './failure.ts'
 import { descend, spend } from './machine.ts'
@@ -14,7 +14,7 @@ import type { Value } from './value.ts'
 /** What a call costs beside the steps of the function: a place for its names. */
 const CALL_STEPS = 5
 
-export function compileCall(node: CallExpression, context: Context): Run {
+export function compileCall(node: CallExpression, context: Context): Evaluate {
   const { callee } = node
   if (callee.type === 'MemberExpression') return callMethod(node, callee, context)
   if (callee.type !== 'Identifier') return fail(callee, 'not-in-language')
@@ -54,7 +54,12 @@ export function enter(
   return answer
 }
 
-function callRoutine(node: CallExpression, routine: Routine, given: readonly Run[], context: Context): Run {
+function callRoutine(
+  node: CallExpression,
+  routine: Routine,
+  given: readonly Evaluate[],
+  context: Context,
+): Evaluate {
   const { follower, scope, machine, routine: caller } = context
   if (follower === null) return (locals) => enter(routine, valuesOf(given, locals), context, node)
   const names = scope.visible()
@@ -65,7 +70,7 @@ function callRoutine(node: CallExpression, routine: Routine, given: readonly Run
   }
 }
 
-function callMethod(node: CallExpression, callee: MemberExpression, context: Context): Run {
+function callMethod(node: CallExpression, callee: MemberExpression, context: Context): Evaluate {
   const name = fieldName(callee)
   const method = Object.hasOwn(METHODS, name) ? METHODS[name] : undefined
   if (method === undefined)
@@ -83,7 +88,7 @@ function callMethod(node: CallExpression, callee: MemberExpression, context: Con
   }
 }
 
-function valuesOf(given: readonly Run[], locals: Locals): Value[] {
+function valuesOf(given: readonly Evaluate[], locals: Locals): Value[] {
   return given.map((value) => value(locals))
 }
 

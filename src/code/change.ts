@@ -2,7 +2,7 @@
 import { copyValue, type Fields, isTable, kindOf, type Value } from './value.ts'
 
 /** Something that has changed. */
-export interface Change {
+export interface ValueChange {
   /** What it is called: `memberList[3]`, `probe.target`. */
   readonly path: string
   /** What stood there; undefined when there was no such place. */
@@ -11,7 +11,7 @@ export interface Change {
   readonly after: Value | undefined
 }
 
-type Tell = (change: Change) => void
+type Tell = (change: ValueChange) => void
 
 /**
  * A copy of a value as it is now. Of what has not changed since the last copy it is that very copy, so that a long row of

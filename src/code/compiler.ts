@@ -2,11 +2,11 @@
 import type { Stretch } from './failure.ts'
 import type { Machine } from './machine.ts'
 import type { AnyNode } from './parse.ts'
-import type { Locals, Place, Scope } from './scope.ts'
+import type { Binding, Locals, Scope } from './scope.ts'
 import type { Value } from './value.ts'
 
 /** Computes a value. */
-export type Run = (locals: Locals) => Value
+export type Evaluate = (locals: Locals) => Value
 
 /** Does something, and says how it goes on. */
 export type Act = (locals: Locals) => Next
@@ -29,18 +29,18 @@ export interface Routine {
 }
 
 /** Somebody who follows a program line by line. Without one a program is made that does not know of it. */
-export interface Follower {
+export interface LineListener {
   /** What stands there is about to run, or to go on because a function that it called has answered. */
-  step(moment: Moment): void
+  step(moment: LineMoment): void
 }
 
-export interface Moment {
+export interface LineMoment {
   readonly at: Stretch
   readonly machine: Machine
   /** The function that it is in; empty outside of functions. */
   readonly routine: string
   /** The function's own names that are known there. */
-  readonly names: readonly Place[]
+  readonly names: readonly Binding[]
   readonly locals: Locals
   /** What the function answered that was called. */
   readonly answer?: Value
@@ -55,11 +55,11 @@ export interface Context {
   readonly given: ReadonlyMap<string, (machine: Machine) => Value>
   /** Whether a name means something already, wherever it stands. */
   isTaken(name: string): boolean
-  readonly follower: Follower | null
+  readonly follower: LineListener | null
   readonly scope: Scope
   /** The function around it; empty outside of functions. */
   readonly routine: string
   /** Compiles what computes a value, and what does something; here, so that no two files need each other. */
-  expression(node: AnyNode, context: Context): Run
+  expression(node: AnyNode, context: Context): Evaluate
   statement(node: AnyNode, context: Context): Act
 }

@@ -9,7 +9,7 @@ import type {
 } from 'acorn'
 import { compileAssignment, compileUpdate } from './assignments.ts'
 import { compileCall } from './calls.ts'
-import type { Context, Run } from './compiler.ts'
+import type { Context, Evaluate } from './compiler.ts'
 import { calledHere } from './elsewhere.ts'
 import { numberIn, wrong } from './expected.ts'
 import { fail, type Stretch } from './failure.ts'
@@ -22,7 +22,7 @@ import type { Locals } from './scope.ts'
 import type { Value } from './value.ts'
 
 /** What computes an expression. */
-export function compileExpression(node: AnyNode, context: Context): Run {
+export function compileExpression(node: AnyNode, context: Context): Evaluate {
   switch (node.type) {
     case 'Literal':
       return literal(node)
@@ -67,7 +67,7 @@ function truthIn(value: Value, at: Stretch): boolean {
   return typeof value === 'boolean' ? value : wrong(value, 'truth', at)
 }
 
-function literal(node: Literal): Run {
+function literal(node: Literal): Evaluate {
   const { value } = node
   if (typeof value === 'string') short(value, node)
   else if (typeof value !== 'number' && typeof value !== 'boolean' && value !== null)
@@ -75,7 +75,7 @@ function literal(node: Literal): Run {
   return () => value
 }
 
-function binary(node: BinaryExpression, context: Context): Run {
+function binary(node: BinaryExpression, context: Context): Evaluate {
   const compute = OPERATORS.get(node.operator)
   if (compute === undefined)
     return fail(node, 'unknown-operator', { name: node.operator, meant: calledHere(node.operator) ?? '' })
@@ -84,7 +84,7 @@ function binary(node: BinaryExpression, context: Context): Run {
   return (locals) => compute(left(locals), right(locals), node)
 }
 
-function logical(node: LogicalExpression, context: Context): Run {
+function logical(node: LogicalExpression, context: Context): Evaluate {
   const left = compileTest(node.left, context)
   const right = compileTest(node.right, context)
   if (node.operator === '&&') return (locals) => left(locals) && right(locals)
@@ -92,7 +92,7 @@ function logical(node: LogicalExpression, context: Context): Run {
   return fail(node, 'not-in-language')
 }
 
-function unary(node: UnaryExpression, context: Context): Run {
+function unary(node: UnaryExpression, context: Context): Evaluate {
   if (node.operator === '!') {
     const test = compileTest(node.argument, context)
     return (locals) => !test(locals)
@@ -102,7 +102,7 @@ function unary(node: UnaryExpression, context: Context): Run {
   return (locals) => -numberIn(value(locals), node)
 }
 
-function list(node: ArrayExpression, context: Context): Run {
+function list(node: ArrayExpression, context: Context): Evaluate {
   const { machine } = context
   const entries = node.elements.map((element) =>
     element === null ? fail(node, 'not-in-language') : context.expression(element, context),
@@ -113,9 +113,9 @@ function list(node: ArrayExpression, context: Context): Run {
   }
 }
 
-function record(node: ObjectExpression, context: Context): Run {
+function record(node: ObjectExpression, context: Context): Evaluate {
   const { machine } = context
-  const fields = node.properties.map((property): readonly [string, Run] => {
+  const fields = node.properties.map((property): readonly [string, Evaluate] => {
     if (property.type !== 'Property' || property.kind !== 'init' || property.method)
       return fail(property, 'not-in-language')
     return [

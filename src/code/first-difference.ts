@@ -1,12 +1,12 @@
 /** Where two texts come apart that carry out the same call. */
 import { refresh } from './change.ts'
-import type { Named, Step } from './recording.ts'
+import type { LineStep, Named } from './recording.ts'
 import { copyValue, type Value } from './value.ts'
 
 /** A text, and what ran of it in a call. */
 export interface Carried {
   readonly text: string
-  readonly steps: readonly Step[]
+  readonly steps: readonly LineStep[]
 }
 
 /** The first step of a call of which something else comes than by another text; null when all is the same. */
@@ -31,7 +31,7 @@ export function isAlike(names: readonly Named[], others: readonly Named[]): bool
 }
 
 /** Lines above a change have the same number, and those below it are moved by the lines that one text has `more`. */
-function isSamePlace(step: Step, its: Step, more: number): boolean {
+function isSamePlace(step: LineStep, its: LineStep, more: number): boolean {
   return step.routine === its.routine && (step.line === its.line || step.line === its.line + more)
 }
 
@@ -39,7 +39,7 @@ function linesOf(text: string): number {
   return text.split('\n').length
 }
 
-function workOf({ changes, dice, sent }: Step): unknown {
+function workOf({ changes, dice, sent }: LineStep): unknown {
   return { changes, dice, sent }
 }
 

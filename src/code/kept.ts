@@ -5,7 +5,7 @@ import type { Program } from './program.ts'
 import { isTable, kindOf, type Table, type Value } from './value.ts'
 import { SHOWN } from './vocabulary.ts'
 
-export interface Kept {
+export interface KeptNames {
   isAwake(globals: readonly Value[]): boolean
   /** A time that it keeps; without one, the end of all time. */
   time(globals: readonly Value[], name: string): number
@@ -16,7 +16,7 @@ export interface Kept {
 }
 
 /** Finds out where a program keeps what. */
-export function createKept(program: Program, { beliefs, notes = [] }: Declaration): Kept {
+export function createKept(program: Program, { beliefs, notes = [] }: Declaration): KeptNames {
   const slotOf = (name: string): number => program.names.indexOf(name)
   const believable = [UNKNOWN, ...beliefs]
 

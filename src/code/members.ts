@@ -1,6 +1,6 @@
 /** Entries of lists, fields of records and what lists can do: reading and writing them. */
 import type { MemberExpression } from 'acorn'
-import type { Context, Run } from './compiler.ts'
+import type { Context, Evaluate } from './compiler.ts'
 import { wrong } from './expected.ts'
 import { fail, type Stretch } from './failure.ts'
 import { make } from './machine.ts'
@@ -10,13 +10,13 @@ import { similarName } from './similar.ts'
 import { isRecord, isTable, type Value } from './value.ts'
 
 /** How something that can be assigned to is read and written. */
-export interface Target {
+export interface Assignable {
   read(locals: Locals): Value
   write(locals: Locals, value: Value): void
 }
 
 /** Reads `list[3]`, `record.field` and `list.length`. */
-export function readMember(node: MemberExpression, context: Context): Run {
+export function readMember(node: MemberExpression, context: Context): Evaluate {
   const owner = context.expression(node.object, context)
   if (node.computed) {
     const index = context.expression(node.property, context)
@@ -31,7 +31,7 @@ export function readMember(node: MemberExpression, context: Context): Run {
 }
 
 /** The entry or field that something is assigned to. What stands before it is computed once, as in JavaScript. */
-export function memberTarget(node: MemberExpression, context: Context): (locals: Locals) => Target {
+export function memberTarget(node: MemberExpression, context: Context): (locals: Locals) => Assignable {
   const owner = context.expression(node.object, context)
   if (!node.computed) {
     const name = fieldName(node)

@@ -1,12 +1,12 @@
 /** What a name stands for: something that the text keeps, or something that the node was told. */
 import type { Identifier } from 'acorn'
-import type { Context, Run } from './compiler.ts'
+import type { Context, Evaluate } from './compiler.ts'
 import { calledHere } from './elsewhere.ts'
 import { fail } from './failure.ts'
 import { similarName } from './similar.ts'
 import type { Value } from './value.ts'
 
-export function readName(node: Identifier, { scope, given, machine, routines }: Context): Run {
+export function readName(node: Identifier, { scope, given, machine, routines }: Context): Evaluate {
   const { name } = node
   const place = scope.find(name)
   if (place !== undefined) {

@@ -1,10 +1,10 @@
 /** Hears of each call of a node before it is carried out, so that it can be followed once more. */
 import type { Env, Protocol } from '../core/protocol.ts'
-import type { Call } from './follow.ts'
+import type { Invocation } from './follow.ts'
 import type { CodeState } from './protocol.ts'
 
 /** `state` and `env` hold until the listener returns; whoever wants to keep or change the state copies it. */
-export type Listener = (call: Call, state: CodeState | null, env: Env) => void
+export type Listener = (call: Invocation, state: CodeState | null, env: Env) => void
 
 /** The same protocol, with somebody who listens. */
 export function overhear(protocol: Protocol<CodeState>, hear: Listener): Protocol<CodeState> {

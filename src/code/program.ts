@@ -6,7 +6,7 @@ import { type Complaint, type ComplaintCode, packComplaint } from '../core/compl
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
 import { build } from './build.ts'
 import { enter } from './calls.ts'
-import type { Follower } from './compiler.ts'
+import type { LineListener } from './compiler.ts'
 import { complaintOf, Failure, WHOLE } from './failure.ts'
 import { begin, make } from './machine.ts'
 import { copyValue, measure, type Value } from './value.ts'
@@ -25,13 +25,13 @@ export interface Program {
    * Gives what it keeps its first values.
    * @throws when the program fails; `unpackComplaint` reads of the message why.
    */
-  begin(env: Env): Outcome
+  begin(env: Env): CallOutcome
   /** Calls one of its functions, if it has it; what it keeps is changed in place. Throws as `begin` does. */
-  call(hook: Hook, values: readonly unknown[], globals: Value[], env: Env): Outcome
+  call(hook: Hook, values: readonly unknown[], globals: Value[], env: Env): CallOutcome
 }
 
 /** What came of a call. */
-export interface Outcome {
+export interface CallOutcome {
   readonly globals: Value[]
   readonly outgoing: readonly Outgoing[]
   /** Whether the node is to begin a round at once. */
@@ -43,7 +43,11 @@ export type Compiled =
   | { readonly ok: false; readonly complaints: readonly Complaint[] }
 
 /** Makes a program of a text, or says all that is wrong with it; a follower hears of each line that runs. */
-export function compile(text: string, declaration: Declaration, follower: Follower | null = null): Compiled {
+export function compile(
+  text: string,
+  declaration: Declaration,
+  follower: LineListener | null = null,
+): Compiled {
   const { built, complaints } = build(text, declaration, follower)
   if (built === null || complaints.length > 0) return { ok: false, complaints }
   const { context, first } = built
@@ -52,7 +56,7 @@ export function compile(text: string, declaration: Declaration, follower: Follow
   const end = (failure: Failure): never => {
     throw new Error(packComplaint(complaintOf(text, failure)))
   }
-  const run = (globals: Value[], env: Env, act: () => void): Outcome => {
+  const run = (globals: Value[], env: Env, act: () => void): CallOutcome => {
     begin(machine, globals, env)
     try {
       act()

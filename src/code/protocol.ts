@@ -19,12 +19,12 @@ export interface CodeState extends NodeState {
 }
 
 /** What a text tells, or changes: the rest is as it has it. */
-export type Told = Declaration & Pick<Protocol<never>, 'garble'>
+export type BaseProtocol = Declaration & Pick<Protocol<never>, 'garble'>
 
 /** What a text says is done in the place of what a protocol does; the rest is as the protocol has it. */
-export function codeProtocol(program: Program, told: Told): Protocol<CodeState> {
+export function codeProtocol(program: Program, base: BaseProtocol): Protocol<CodeState> {
   const { has } = program
-  const kept = createKept(program, told)
+  const kept = createKept(program, base)
   /** What was last shown of a node; only a call can change it. */
   const shown = new WeakMap<CodeState, Members>()
   const show = (state: CodeState, env: Env): Members => {
@@ -81,7 +81,7 @@ export function codeProtocol(program: Program, told: Told): Protocol<CodeState> 
   }
 
   return {
-    ...declarationOf(told),
+    ...declarationOf(base),
     answers: () => true,
 
     start(env) {
@@ -111,7 +111,7 @@ export function codeProtocol(program: Program, told: Told): Protocol<CodeState> 
     },
 
     onMessage: (state, { from, kind, body }, env) =>
-      answer('onMessage', [from, told.messageKinds[kind]?.name, body], state, env),
+      answer('onMessage', [from, base.messageKinds[kind]?.name, body], state, env),
 
     ...(has('resume') && {
       resume(memory: CodeState, env: Env) {
@@ -136,7 +136,7 @@ export function codeProtocol(program: Program, told: Told): Protocol<CodeState> 
 }
 
 /** What is declared, without anything that the protocol does: of that the text would know nothing. */
-function declarationOf(told: Told & Partial<Protocol<never>>): Told {
-  const { resume: _resume, onLeave: _leave, onJoin: _join, onRemove: _remove, ...declaration } = told
+function declarationOf(base: BaseProtocol & Partial<Protocol<never>>): BaseProtocol {
+  const { resume: _resume, onLeave: _leave, onJoin: _join, onRemove: _remove, ...declaration } = base
   return declaration
 }

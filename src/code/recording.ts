@@ -1,14 +1,14 @@
 /** Notes down the lines of a program as they run, and what each of them did. */
 import type { Dice } from '../core/dice.ts'
 import type { Env, Outgoing } from '../core/protocol.ts'
-import { type Change, refresh } from './change.ts'
-import type { Follower, Moment } from './compiler.ts'
+import { refresh, type ValueChange } from './change.ts'
+import type { LineListener, LineMoment } from './compiler.ts'
 import { placeOf, type Stretch } from './failure.ts'
-import type { Locals, Place } from './scope.ts'
+import type { Binding, Locals } from './scope.ts'
 import type { Value } from './value.ts'
 
 /** A line that ran, or the part of it that was left when a function had answered. */
-export interface Step extends Stretch {
+export interface LineStep extends Stretch {
   /** From 1. */
   readonly line: number
   /** From 1. */
@@ -23,7 +23,7 @@ export interface Step extends Stretch {
   /** What the function answered that the line had called, when it goes on after that. */
   readonly answer?: Value
   /** What it changed of what the node keeps. */
-  readonly changes: readonly Change[]
+  readonly changes: readonly ValueChange[]
   readonly dice: readonly Throw[]
   readonly sent: readonly Outgoing[]
 }
@@ -42,14 +42,14 @@ export interface Throw {
 }
 
 export interface Recorded {
-  readonly steps: readonly Step[]
+  readonly steps: readonly LineStep[]
   /** What the node keeps at the end. */
   readonly kept: readonly Named[]
   /** Whether these are all steps; of a very long call the first are kept. */
   readonly isWhole: boolean
 }
 
-export interface Recording extends Follower {
+export interface LineRecorder extends LineListener {
   /** Begins with what the node keeps, and what it calls that. */
   begin(names: readonly string[], globals: readonly Value[]): void
   /** The node's dice, which are noted down too. */
@@ -61,23 +61,23 @@ export interface Recording extends Follower {
 const MOST_STEPS = 20_000
 
 /** A recording of a text that has not run. */
-export function createRecording(text: string): Recording {
-  const steps: Step[] = []
-  const copies = new Map<Place, Value>()
+export function createRecording(text: string): LineRecorder {
+  const steps: LineStep[] = []
+  const copies = new Map<Binding, Value>()
   let names: readonly string[] = []
   let kept: (Value | undefined)[] = []
   let dice: Throw[] = []
   const callerOf = createCallers()
   /** The line that runs, and how many messages there were before it. */
   let open: {
-    readonly moment: Moment
-    readonly step: Step
+    readonly moment: LineMoment
+    readonly step: LineStep
     readonly outgoing: readonly Outgoing[]
     readonly sent: number
   } | null = null
 
-  const changesOf = (globals: readonly Value[]): Change[] => {
-    const changes: Change[] = []
+  const changesOf = (globals: readonly Value[]): ValueChange[] => {
+    const changes: ValueChange[] = []
     kept = names.map((name, slot) =>
       refresh(kept[slot], globals[slot], name, (change) => changes.push(change)),
     )
@@ -91,12 +91,12 @@ export function createRecording(text: string): Recording {
     dice = []
     open = null
   }
-  const named = (): Step['kept'] =>
+  const named = (): LineStep['kept'] =>
     names.flatMap((name, slot) => {
       const value = kept[slot]
       return value === undefined ? [] : [{ name, value }]
     })
-  const localsOf = ({ names: places, locals }: Moment): Step['locals'] =>
+  const localsOf = ({ names: places, locals }: LineMoment): LineStep['locals'] =>
     places.flatMap((place) => {
       const value = refresh(copies.get(place), locals[place.slot])
       if (value === undefined) return []
@@ -117,7 +117,7 @@ export function createRecording(text: string): Recording {
       close()
       const { at, routine, machine, answer } = moment
       const { start, end } = at
-      const step: Step = {
+      const step: LineStep = {
         start,
         end,
         ...placeOf(text, start),
@@ -148,7 +148,7 @@ export function createRecording(text: string): Recording {
 }
 
 /** Finds out which step called the function of a moment; functions are told apart by their values. */
-function createCallers(): (moment: Moment, last: number) => number {
+function createCallers(): (moment: LineMoment, last: number) => number {
   let outgoing: readonly Outgoing[] = []
   let waiting: readonly { readonly locals: Locals; readonly caller: number }[] = []
   return ({ locals, machine }, last) => {

@@ -4,7 +4,7 @@ import { fail, type Stretch } from './failure.ts'
 import type { Value } from './value.ts'
 
 /** Where the value of a name is kept. */
-export interface Place {
+export interface Binding {
   readonly name: string
   readonly isGlobal: boolean
   readonly slot: number
@@ -15,15 +15,15 @@ export interface Place {
 
 /** The names that can be used at one place of a text. */
 export interface Scope {
-  find(name: string): Place | undefined
+  find(name: string): Binding | undefined
   /** Makes a name known from here to the end of the block. */
-  declare(id: Identifier, isConstant: boolean): Place
+  declare(id: Identifier, isConstant: boolean): Binding
   /** A block within this one. */
   inner(): Scope
   /** What was declared in this very block. */
-  own(): readonly Place[]
+  own(): readonly Binding[]
   /** The names within the function that can be used here, the outermost first. */
-  visible(): readonly Place[]
+  visible(): readonly Binding[]
   /** All names that can be used here. */
   names(): readonly string[]
 }
@@ -48,7 +48,7 @@ export function functionScope(outer: Scope, isTaken: (name: string) => boolean):
 }
 
 function createScope(parent: Scope | null, realm: Realm): Scope {
-  const own = new Map<string, Place>()
+  const own = new Map<string, Binding>()
   const { isGlobal } = realm
   const scope: Scope = {
     find: (name) => own.get(name) ?? parent?.find(name),

@@ -8,7 +8,7 @@ import type {
   VariableDeclaration,
   WhileStatement,
 } from 'acorn'
-import { type Act, BREAK, CONTINUE, type Context, GO_ON, RETURN, type Run } from './compiler.ts'
+import { type Act, BREAK, CONTINUE, type Context, type Evaluate, GO_ON, RETURN } from './compiler.ts'
 import { wrong } from './expected.ts'
 import { compileTest } from './expressions.ts'
 import { fail } from './failure.ts'
@@ -63,7 +63,7 @@ export function compileDeclaration(node: VariableDeclaration, context: Context):
   const parts = node.declarations.map(({ id, init }) => {
     if (id.type !== 'Identifier') return fail(id, 'not-in-language')
     // A name is not known in what it is made of.
-    const value: Run = init ? context.expression(init, context) : () => null
+    const value: Evaluate = init ? context.expression(init, context) : () => null
     return { place: scope.declare(id, node.kind === 'const'), value }
   })
   return (locals) => {
@@ -88,7 +88,7 @@ function block(node: BlockStatement, context: Context): Act {
 
 function returning(node: ReturnStatement, context: Context): Act {
   const { machine } = context
-  const value: Run = node.argument ? context.expression(node.argument, context) : () => null
+  const value: Evaluate = node.argument ? context.expression(node.argument, context) : () => null
   return line(node, context, () => (locals) => {
     machine.answer = value(locals)
     return RETURN

@@ -7,7 +7,7 @@ import type { Registry } from './scenario.ts'
 import { LOSS, withLoss } from './steady-loss.ts'
 
 /** The one thing in which two runs differ. */
-export interface Change {
+export interface Variation {
   /** What `withValue` changes. */
   readonly name: string
   /** What it is instead. */

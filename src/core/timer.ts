@@ -10,10 +10,7 @@ const SLOWEST = 16
 
 /** The first tick at which the clock has gone on by `ms`, if it goes on as it does now. */
 export function tickIn(ms: number, env: Env): number {
-  const { roundMs, ticksPerRound } = env.params as {
-    readonly roundMs: number
-    readonly ticksPerRound: number
-  }
+  const { roundMs, ticksPerRound } = env.params
   const latest = env.tick + Math.ceil((SLOWEST * ms * ticksPerRound) / roundMs)
   return Math.min(NEVER, latest, Math.max(env.tick, env.tickAfterMonotonic(env.monotonicMs + ms - 1)))
 }

@@ -3,7 +3,7 @@ import { densityNow, watchDensity } from './density.ts'
 import type { Size } from './size.ts'
 
 /** What a picture on a canvas is told. */
-export interface Staged {
+export interface StagedPicture {
   /** How large its place is, and how many device pixels a pixel has. */
   resize(size: Size, scale: number): void
   /** The theme's colours have changed, or how large its letters are. */
@@ -11,7 +11,10 @@ export interface Staged {
 }
 
 /** Tells a picture of the size of its place and of the theme, as long as it is on the page. */
-export function useStage(stage: RefObject<HTMLElement | null>, picture: RefObject<Staged | null>): void {
+export function useStage(
+  stage: RefObject<HTMLElement | null>,
+  picture: RefObject<StagedPicture | null>,
+): void {
   useEffect(() => {
     const box = stage.current
     if (!box) return

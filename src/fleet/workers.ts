@@ -6,7 +6,7 @@ import conductorScript from './mesh/conductor.worker.ts?worker&url'
 import { shardScriptOf } from './shard/shard-scripts.ts'
 import { portable, startWorker } from './thread/script-url.ts'
 import { createWatchdog } from './thread/watchdog.ts'
-import type { Answer, FromConductor, ToConductor } from './thread/wire.ts'
+import type { ConductorAnswer, FromConductor, ToConductor } from './thread/wire.ts'
 
 /** A conductor that has said nothing for so long, not even that it is there, has not started or is lost. */
 const PATIENCE_MS = 30_000
@@ -18,13 +18,13 @@ const PATIENCE_MS = 30_000
 export function createWorkerFleet(scenario: Scenario, listener: FleetListener, shards?: number): Fleet {
   const worker = startWorker(conductorScript, 'conductor')
   /** Those that are not answered yet; null answers that the fleet is lost. */
-  const calls = new Map<number, (answer: Answer | null) => void>()
+  const calls = new Map<number, (answer: ConductorAnswer | null) => void>()
   let nextCall = 0
   let lost = false
 
   const tell = (message: ToConductor): void => worker.postMessage(message)
   /** The answer is of the kind of `nothing`, which a lost fleet answers. */
-  const ask = <T extends Answer>(make: (call: number) => ToConductor, nothing: T): Promise<T> =>
+  const ask = <T extends ConductorAnswer>(make: (call: number) => ToConductor, nothing: T): Promise<T> =>
     new Promise((resolve) => {
       if (lost) {
         resolve(nothing)

@@ -1,7 +1,7 @@
 import type { Problem, Result } from '../core/problem.ts'
 
 /** What a program leaves behind. */
-export interface Answer {
+export interface ProgramOutput {
   readonly output: string
   readonly complaint: string
   readonly code: number
@@ -11,13 +11,13 @@ export interface Answer {
 const WRONG = 2
 
 /** What was found, as JSON, or what is wrong. */
-export function answerOf(result: Result<object>): Answer {
+export function answerOf(result: Result<object>): ProgramOutput {
   if (!result.ok) return complain(inWords(result.problem))
   return { output: JSON.stringify(result.value), complaint: '', code: 0 }
 }
 
 /** The answer to a command that cannot be obeyed. */
-export function complain(sentence: string): Answer {
+export function complain(sentence: string): ProgramOutput {
   return { output: '', complaint: `lab: ${sentence}`, code: WRONG }
 }
 

@@ -20,7 +20,7 @@ export interface Command<Options extends readonly Parameter[] = readonly Paramet
   /** What else the usage says, of a command that takes the parameters of a protocol. */
   readonly params?: readonly string[]
   /** Carries the experiment out on the text of its operand; the answer is plain data. */
-  carryOut(
+  run(
     options: Read<Options>,
     text: string,
     params: Readonly<Record<string, string>>,

@@ -3,7 +3,7 @@ import { REASONS } from '../core/event.ts'
 import type { Frame } from '../trace/frame.ts'
 import type { News, Staged } from '../trace/questions/news.ts'
 import { type NewsState, readNews } from '../trace/questions/news-fold.ts'
-import { STAGES, type Stage, tallyOf } from '../trace/questions/news-tally.ts'
+import { type DoubtStage, STAGES, tallyOf } from '../trace/questions/news-tally.ts'
 
 /** A process that ended, and what the others made of it. Ticks are −1 of what did not happen. */
 export interface Death {
@@ -71,7 +71,7 @@ export function createDeathWatch(first: Frame): DeathWatch {
 }
 
 const TICKS: Readonly<
-  Record<Stage, 'firstSuspicionTick' | 'allSuspicionTick' | 'firstDeadTick' | 'allDeadTick'>
+  Record<DoubtStage, 'firstSuspicionTick' | 'allSuspicionTick' | 'firstDeadTick' | 'allDeadTick'>
 > = {
   'first-noticed': 'firstSuspicionTick',
   'all-noticed': 'allSuspicionTick',

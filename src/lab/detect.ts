@@ -84,7 +84,7 @@ export const detect = command({
         `${name}${measured ? `, unless given ${writeParams(measured)}` : ''}: ${parameters.map((parameter) => parameter.name).join(' ')}`,
     ),
   ],
-  carryOut({ protocol, nodes, trials, seed, rounds, quietRounds, loss }, _text, written) {
+  run({ protocol, nodes, trials, seed, rounds, quietRounds, loss }, _text, written) {
     const found = PROTOCOLS.find(({ name }) => name === protocol) as Protocol<NodeState>
     const given = readWritten(found, written)
     if (!given.ok) return given

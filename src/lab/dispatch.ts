@@ -1,6 +1,6 @@
 /** From the words of a command line to what is to be printed. */
 import { bad, good, type Result } from '../core/problem.ts'
-import { type Answer, answerOf, complain, inWords } from './answer.ts'
+import { answerOf, complain, inWords, type ProgramOutput } from './answer.ts'
 import { explain, readArgs } from './args.ts'
 import { type Command, LostNodes, type OpenThreads } from './command.ts'
 import { detect } from './detect.ts'
@@ -24,7 +24,7 @@ export async function dispatch(
   words: readonly string[],
   readText: (path: string) => string,
   openThreads?: OpenThreads,
-): Promise<Answer> {
+): Promise<ProgramOutput> {
   const [name, ...rest] = words
   if (words.includes('--help') || name === 'help') return { output: usage(), complaint: '', code: 0 }
   const command = COMMANDS.find((candidate) => candidate.name === name)
@@ -38,7 +38,7 @@ export async function dispatch(
   const text = fetchText(operands[0], readText)
   if (!text.ok) return complain(inWords(text.problem))
   try {
-    const result = await command.carryOut(options, text.value, params, openThreads)
+    const result = await command.run(options, text.value, params, openThreads)
     const failed = result.ok && command.fails?.(result.value) === true
     return failed ? { ...answerOf(result), code: FAILED } : answerOf(result)
   } catch (error) {

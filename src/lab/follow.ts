@@ -1,5 +1,5 @@
 /** One call of a node, line by line, by the text that tells its protocol. */
-import { type Followed, followCall } from '../code/follow.ts'
+import { type FollowedInvocation, followCall } from '../code/follow.ts'
 import { overhear } from '../code/overhear.ts'
 import { compile } from '../code/program.ts'
 import { codeProtocol } from '../code/protocol.ts'
@@ -22,7 +22,7 @@ export const follow = command({
     number('node', { unit: 'member', default: 0, minimum: 0, maximum: LOCAL_REGISTRY.maximumNodes - 1 }),
     number('tick', { unit: 'ticks', default: 0, minimum: 0, maximum: 1_000_000 }),
   ],
-  carryOut({ node, tick }, text) {
+  run({ node, tick }, text) {
     const raw = readJson(text)
     if (!raw.ok) return raw
     const scenario = readScenario(raw.value, LOCAL_REGISTRY)
@@ -42,7 +42,7 @@ function followIn(scenario: Scenario, { text }: TeachingText, node: number, tick
   const protocol = findProtocol(scenario, LOCAL_REGISTRY)
   const compiled = compile(text, protocol)
   if (!compiled.ok) throw new Error(`the text of ${protocol.name} is no program`)
-  const found: Followed[] = []
+  const found: FollowedInvocation[] = []
   const heard = overhear(codeProtocol(compiled.program, protocol), (call, state, env) => {
     if (found.length === 0 && env.self === node && env.tick >= tick)
       found.push(followCall(text, protocol, call, structuredClone(state), env))
@@ -55,7 +55,7 @@ function followIn(scenario: Scenario, { text }: TeachingText, node: number, tick
 }
 
 /** What was followed, as somebody can read it in a terminal. */
-function readable({ steps, isWhole, complaint }: Followed, text: string): object {
+function readable({ steps, isWhole, complaint }: FollowedInvocation, text: string): object {
   const lines = steps.map(({ line, start, end, locals, answer, changes, dice, sent }) => ({
     line,
     code: text.slice(start, end),

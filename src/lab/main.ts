@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
-import type { Answer } from './answer.ts'
+import type { ProgramOutput } from './answer.ts'
 import { dispatch } from './dispatch.ts'
 import { merge, sweep } from './sweep/command.ts'
 import { openThreads, serveShard } from './threads.ts'
@@ -13,7 +13,7 @@ export { tryInThread } from './sweep/task.ts'
 const STANDARD_INPUT = 0
 const PROGRAM = fileURLToPath(import.meta.url)
 
-async function obey([name, ...rest]: readonly string[]): Promise<Answer> {
+async function obey([name, ...rest]: readonly string[]): Promise<ProgramOutput> {
   if (name === 'sweep') return sweep(rest, PROGRAM)
   if (name === 'merge') return merge(rest)
   return dispatch(

@@ -29,7 +29,7 @@ export const mistake = command({
     number('loss', { unit: 'percent', default: 0, minimum: 0, maximum: 99 }),
     number('tfailRounds', { unit: 'count', default: 20, minimum: 1, maximum: 100_000 }),
   ],
-  carryOut: ({ nodes, failed, loss, tfailRounds }) => reportMistake(nodes, failed, loss, tfailRounds),
+  run: ({ nodes, failed, loss, tfailRounds }) => reportMistake(nodes, failed, loss, tfailRounds),
 })
 
 /** The figures of a cluster in which each member gossips to one other a round. */

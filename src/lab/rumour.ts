@@ -49,7 +49,7 @@ export const rumour = command({
     number('trials', { unit: 'count', default: 200, minimum: 1, maximum: 1_000_000 }),
     SEED_OPTION,
   ],
-  carryOut({ nodes, trials, seed, exchange, k, feedback, blind, counter, coin }) {
+  run({ nodes, trials, seed, exchange, k, feedback, blind, counter, coin }) {
     if (feedback && blind) return bad('not-a-choice', { name: 'blind', choices: 'feedback, blind' })
     if (counter && coin) return bad('not-a-choice', { name: 'coin', choices: 'counter, coin' })
     const params = { exchange, k, feedback: !blind, interest: coin ? 'coin' : 'counter' }

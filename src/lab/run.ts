@@ -16,7 +16,7 @@ export const run = command({
     number('rounds', { unit: 'count', default: 200, minimum: 1, maximum: 1_000_000 }),
     number('shards', { unit: 'count', default: 1, minimum: 1, maximum: 64 }),
   ],
-  async carryOut({ rounds, shards }, text, _params, openThreads) {
+  async run({ rounds, shards }, text, _params, openThreads) {
     const raw = readJson(text)
     if (!raw.ok) return raw
     const scenario = readScenario(raw.value, LOCAL_REGISTRY)

@@ -58,7 +58,7 @@ export const spread = command({
     number('trials', { unit: 'count', default: 400, minimum: 1, maximum: 1_000_000 }),
     SEED_OPTION,
   ],
-  carryOut: ({ nodes, trials, seed, ...params }) => measureSpread(nodes, trials, seed, params),
+  run: ({ nodes, trials, seed, ...params }) => measureSpread(nodes, trials, seed, params),
 })
 
 /** Measures over many trials. */

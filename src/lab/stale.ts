@@ -43,7 +43,7 @@ export const stale = command({
     SEED_OPTION,
     number('loss', { unit: 'percent', default: 0, minimum: 0, maximum: 100 }),
   ],
-  carryOut: ({ nodes, tfailRounds, rounds, seed, loss }) =>
+  run: ({ nodes, tfailRounds, rounds, seed, loss }) =>
     measureStaleness(nodes, tfailRounds, rounds, seed, loss),
 })
 

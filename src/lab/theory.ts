@@ -28,7 +28,7 @@ export const theory = command({
     'The same by exact arithmetic, where all gossip at once and tell what they knew at the start of the round.',
   operand: null,
   options: [CROWD_OPTION, EXCHANGE, FANOUT_OPTION],
-  carryOut: ({ nodes, exchange, fanout }) => good(reportTheory(nodes, exchange, fanout)),
+  run: ({ nodes, exchange, fanout }) => good(reportTheory(nodes, exchange, fanout)),
 })
 
 /** The chain's figures, without the digits that nobody needs. */

@@ -82,7 +82,7 @@ export interface CurveForm {
 /** One number on a slider. */
 export interface NumberForm {
   readonly kind: 'number'
-  readonly unit: Unit
+  readonly unit: FigureUnit
   readonly minimum: number
   readonly maximum: number
   readonly step: number
@@ -108,11 +108,20 @@ export interface OrderForm {
 }
 
 /** What a figure counts. */
-export type Unit = 'rounds' | 'ms' | 'nodes' | 'node' | 'percent' | 'messages' | 'bytes' | 'alarms' | 'count'
+export type FigureUnit =
+  | 'rounds'
+  | 'ms'
+  | 'nodes'
+  | 'node'
+  | 'percent'
+  | 'messages'
+  | 'bytes'
+  | 'alarms'
+  | 'count'
 
 export interface Figure {
   readonly value: number
-  readonly unit: Unit
+  readonly unit: FigureUnit
 }
 
 export type Figures = Readonly<Record<string, Figure>>

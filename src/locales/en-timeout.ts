@@ -55,7 +55,7 @@ export const enTimeout = ({ number, duration }: Format) => ({
         `Measure ${runs} more of each, to know whether it stays below ${goal}`,
     },
     write: 'Configuration',
-    film: 'Open a run with these settings',
+    openRun: 'Open a run with these settings',
     table: {
       setting: 'Setting',
       noticed: 'Until all know: median (range of nine runs in ten)',

@@ -44,7 +44,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       more: (runs, goal) => `每个设置再测 ${runs} 次，以确认是否低于 ${goal}`,
     },
     write: '配置',
-    film: '用这些设置打开一次运行',
+    openRun: '用这些设置打开一次运行',
     table: {
       setting: '设置',
       noticed: '全体得知：中位数（十次运行中九次的范围）',

@@ -40,7 +40,15 @@ import {
   TO_MEET,
 } from './redis/state.ts'
 import { acquit, condemn, hearReport } from './redis/vote.ts'
-import { type Body, type Entry, FAIL, heartbeat, MEET, PONG, REDIS_MESSAGES } from './redis/wire.ts'
+import {
+  FAIL,
+  type GossipEntry,
+  heartbeat,
+  MEET,
+  PONG,
+  REDIS_MESSAGES,
+  type RedisBody,
+} from './redis/wire.ts'
 
 /** A clock may be so much ahead and its owner's word still be taken. */
 const TOLERANCE_MS = 500
@@ -85,7 +93,7 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
   },
 
   onMessage(state, message, env) {
-    const { sender, epoch, entries } = message.body as Body
+    const { sender, epoch, entries } = message.body as RedisBody
     const answers =
       message.kind === PONG || message.kind === FAIL ? [] : [heartbeat(state, sender, PONG, env)]
     if (!isListed(state, sender)) {
@@ -117,7 +125,7 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
  * and answers is in the list. What it says of itself and others counts from its next word on.
  */
 function greet(state: RedisState, { kind, body }: Message, env: RedisEnv): void {
-  const { sender } = body as Body
+  const { sender } = body as RedisBody
   if (kind === MEET && state.met[sender] === 0) state.met[sender] = CALLED
   if (kind !== PONG || state.met[sender] === 0) return
   enlist(state, sender, LIVE)
@@ -135,7 +143,7 @@ function welcome(state: RedisState, member: number, env: RedisEnv): void {
 function hear(
   state: RedisState,
   by: number,
-  { member, belief, answeredMs }: Entry,
+  { member, belief, answeredMs }: GossipEntry,
   { kind }: Message,
   env: RedisEnv,
 ): Outgoing[] {

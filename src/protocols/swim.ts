@@ -49,7 +49,7 @@ import { recall } from './swim/recall.ts'
 import { reconnect } from './swim/reconnect.ts'
 import { help, passAck, sendNacks } from './swim/relay.ts'
 import { isThere } from './swim/roll.ts'
-import { type Settings, SWIM_PARAMETERS } from './swim/settings.ts'
+import { SWIM_PARAMETERS, type SwimSettings } from './swim/settings.ts'
 import { freshState, nodeAt, type PlainState, type SwimState, sizeOf } from './swim/state.ts'
 import { dueAt, firstDeadline } from './swim/suspicion.ts'
 import { accusationOf, aliveOf } from './swim/update.ts'
@@ -58,7 +58,6 @@ import {
   ACK,
   ANYWHERE,
   andThen,
-  type Body,
   byStream,
   GOSSIP,
   garble,
@@ -71,6 +70,7 @@ import {
   PUSH_PULL,
   PUSH_PULL_REPLY,
   SWIM_MESSAGES,
+  type SwimBody,
   VOTE,
 } from './swim/wire.ts'
 
@@ -136,7 +136,7 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
 
   onMessage(state, message, env) {
     const settings = env.params
-    const body = message.body as Body
+    const body = message.body as SwimBody
     const { address, updates } = body
     if (state.quitTick !== undefined) return []
     if (address >= 0 && address !== at(state.addresses, env.self)) return []
@@ -166,18 +166,18 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
 
   onJoin: (state, through, env) => [callAt(state, through, ANYWHERE, env.params, env)],
 
-  garble: (body, subject, bit) => garble(body as Body, subject, bit),
+  garble: (body, subject, bit) => garble(body as SwimBody, subject, bit),
 }
 
 /** The protocol for members whose state is kept in what `stateFor` makes, for one that knows nobody yet. */
 export function swimWith<State extends SwimState>(
-  stateFor: (env: Env<Settings>) => State,
+  stateFor: (env: Env<SwimSettings>) => State,
   members: Protocol<State>['members'],
 ) {
   return {
     ...rules,
-    start: (env: Env<Settings>) => begin(stateFor(env), env),
-    resume(memory: SwimState, env: Env<Settings>) {
+    start: (env: Env<SwimSettings>) => begin(stateFor(env), env),
+    resume(memory: SwimState, env: Env<SwimSettings>) {
       const state = begin(stateFor(env), env)
       recall(state, memory, env.params, env)
       return state
@@ -189,9 +189,9 @@ export function swimWith<State extends SwimState>(
 export const swim = swimWith<PlainState>(freshState, membersOf)
 
 /** What the head of a message asks for; the answer goes out before its updates are heard. */
-function obey(state: SwimState, message: Message, settings: Settings, env: Env): readonly Outgoing[] {
+function obey(state: SwimState, message: Message, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { from, kind } = message
-  const body = message.body as Body
+  const body = message.body as SwimBody
   switch (kind) {
     case PING:
       // It was meant for a process that had another name, and was here before.
@@ -232,19 +232,19 @@ function toOthers(outgoing: readonly Outgoing[], { place }: Env): readonly Outgo
 
 /** A datagram is answered to where its sender says that it is. */
 function replyTo({ from, body }: Message): number {
-  const other = nodeAt((body as Body).sender)
+  const other = nodeAt((body as SwimBody).sender)
   return other < 0 ? from : other
 }
 
 /** The paper's members let whoever pings them in, if they do not list it. */
-function letIn(state: SwimState, from: number, body: Body, settings: Settings, env: Env): void {
+function letIn(state: SwimState, from: number, body: SwimBody, settings: SwimSettings, env: Env): void {
   if (settings.dialect !== 'paper') return
   if (isThere(at(state.statuses, from))) return
   hear(state, aliveOf(from, body.incarnation, body.sender, 0), settings, env)
 }
 
 /** What is due by the clock, but for the probe. */
-function expire(state: SwimState, settings: Settings, env: Env): readonly Outgoing[] {
+function expire(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { tick, self } = env
   for (const member of dueAt(state.suspicions, tick)) {
     const incarnation = at(state.incarnations, member)
@@ -256,7 +256,7 @@ function expire(state: SwimState, settings: Settings, env: Env): readonly Outgoi
   return andThen(outgoing, pushPull(state, settings, env))
 }
 
-function gossipInTime(state: SwimState, settings: Settings, env: Env): readonly Outgoing[] {
+function gossipInTime(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { gossipIntervalMs, gossipNodes } = settings
   if (gossipIntervalMs === 0 || env.tick < state.gossipTick) return NOTHING
   state.gossipTick = strikeFrom(state.gossipTick, ticksOf(gossipIntervalMs, env), env.tick + 1)
@@ -264,7 +264,7 @@ function gossipInTime(state: SwimState, settings: Settings, env: Env): readonly 
 }
 
 /** The member wakes for its period, and for the first of its timers. */
-function plan(state: SwimState, settings: Settings, env: Env): void {
+function plan(state: SwimState, settings: SwimSettings, env: Env): void {
   const { probe, queue, suspicions, relays, vote } = state
   let first = Math.min(
     state.roundTick,

@@ -39,11 +39,11 @@ export interface TimestampsState extends NodeState {
   /** How many members it believes live, itself included. */
   live: number
   /** What was told at the last round's start, when replies are to carry that. */
-  snapshot: Told | null
+  snapshot: OutgoingList | null
 }
 
 /** What a node tells another: a list, and what it weighs. */
-interface Told {
+interface OutgoingList {
   readonly body: Float64Array
   readonly bytes: number
 }
@@ -74,7 +74,7 @@ const PARAMETERS = [
   SNAPSHOT,
 ]
 
-export type Settings = SettingsOf<typeof PARAMETERS>
+export type TimestampsSettings = SettingsOf<typeof PARAMETERS>
 
 export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'timestamps',
@@ -149,7 +149,7 @@ export const timestamps: Protocol<TimestampsState, typeof PARAMETERS> = {
 }
 
 /** Decides anew what is live, stale and removed, by the node's own clock. */
-export function sweep(state: TimestampsState, settings: Settings, env: Env): void {
+export function sweep(state: TimestampsState, settings: TimestampsSettings, env: Env): void {
   const { stamps, beliefs } = state
   const { tFailMs, tCleanupMs } = settings
   const { self, clockMs } = env
@@ -174,7 +174,12 @@ export function sweep(state: TimestampsState, settings: Settings, env: Env): voi
 }
 
 /** Merges a list by maximum; what is stale by the receiver's clock, or too far in its future, is not installed. */
-export function merge(state: TimestampsState, list: Float64Array, settings: Settings, env: Env): void {
+export function merge(
+  state: TimestampsState,
+  list: Float64Array,
+  settings: TimestampsSettings,
+  env: Env,
+): void {
   const { stamps, beliefs } = state
   const { tFailMs } = settings
   const { self, clockMs } = env
@@ -200,7 +205,7 @@ function stampSelf(state: TimestampsState, env: Env): void {
   state.beliefs[env.self] = LIVE
 }
 
-function callOthers(state: TimestampsState, settings: Settings, env: Env): Outgoing[] {
+function callOthers(state: TimestampsState, settings: TimestampsSettings, env: Env): Outgoing[] {
   const live = liveList(state, settings, env)
   if (settings.snapshot) state.snapshot = live
   const { body, bytes } = settings.exchange === 'pull' ? introduction(state, env) : live
@@ -208,7 +213,7 @@ function callOthers(state: TimestampsState, settings: Settings, env: Env): Outgo
   return chooseCalled(state, settings, env).map((to) => ({ to, kind, body, bytes }))
 }
 
-function chooseCalled(state: TimestampsState, settings: Settings, env: Env): readonly number[] {
+function chooseCalled(state: TimestampsState, settings: TimestampsSettings, env: Env): readonly number[] {
   if (state.live === env.nodes && settings.spread === 'gossip') return pickOthers(settings.fanout, env)
   const candidates = callable(state.beliefs, env)
   const everyone = settings.spread === 'broadcast' && candidates.length > 0
@@ -218,7 +223,7 @@ function chooseCalled(state: TimestampsState, settings: Settings, env: Env): rea
 function receive(
   state: TimestampsState,
   message: Message,
-  settings: Settings,
+  settings: TimestampsSettings,
   env: Env,
 ): readonly Outgoing[] {
   const list = message.body as Float64Array
@@ -232,7 +237,7 @@ function receive(
 }
 
 /** What the node may tell others: its list without what is stale by its own clock at this tick. */
-function liveList(state: TimestampsState, settings: Settings, env: Env): Told {
+function liveList(state: TimestampsState, settings: TimestampsSettings, env: Env): OutgoingList {
   const body = env.copyOf?.(state.stamps) ?? state.stamps.slice()
   const oldestMs = env.clockMs - settings.tFailMs
   // Where everyone is live and nobody has been silent for too long since, all of it may be told.
@@ -247,7 +252,7 @@ function liveList(state: TimestampsState, settings: Settings, env: Env): Told {
   return { body, bytes: entries * BYTES_PER_ENTRY }
 }
 
-function introduction(state: TimestampsState, env: Env): Told {
+function introduction(state: TimestampsState, env: Env): OutgoingList {
   const body = new Float64Array(env.nodes).fill(ABSENT)
   body[env.self] = state.stamps[env.self] as number
   return { body, bytes: BYTES_PER_ENTRY }

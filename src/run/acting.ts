@@ -5,7 +5,7 @@ import { type Branch, roomFor, rootBranch } from './branches.ts'
 import { firstDifference } from './divergence.ts'
 import { type ActionEdit, withEdits } from './edit.ts'
 import type { RunParts } from './parts.ts'
-import { afterDeed, type Comparison, comparisonOf, readComparison } from './twin/comparison.ts'
+import { afterRevision, type Comparison, comparisonOf, readComparison } from './twin/comparison.ts'
 import { type ScheduleChange, withoutLast } from './undo.ts'
 
 /** What can be done to the schedule of a run, once its turn has come. */
@@ -56,7 +56,7 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
         screen.remember(change)
         const comparison = comparisonIn(looks.get().twin)
         if (comparison)
-          looks.set({ twin: afterDeed(comparison, { before: scenario, after, edits, added }, registry) })
+          looks.set({ twin: afterRevision(comparison, { before: scenario, after, edits, added }, registry) })
         await become(after, change)
       }
       return good(added)

@@ -58,9 +58,9 @@ export function createRecording(options: RecordingOptions): Recording {
   })
   /** They are read from the first round on, so that nothing is missed, not even what a small budget lets go soon. */
   let readNews: () => readonly News[] = () => []
-  const readsNews = import('../trace/questions/told-news.ts').then(
-    ({ newsTeller }) => {
-      const tell = newsTeller(trace, protocol)
+  const readsNews = import('../trace/questions/run-news.ts').then(
+    ({ createRunNews }) => {
+      const tell = createRunNews(trace, protocol)
       readNews = () => tell(plan)
       readNews()
     },

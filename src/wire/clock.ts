@@ -1,7 +1,7 @@
 /** Real time, in the ticks of a scenario. Here alone, of all that runs a node, a clock is read and a timer is set. */
 import type { Pace } from '../core/clock.ts'
 
-export interface Clock {
+export interface RealClock {
   /** The tick that it is. */
   tick(): number
   /** Calls once, as soon as a tick has come, in place of whatever was to be called before. */
@@ -13,7 +13,7 @@ export interface Clock {
 const LONGEST_MS = 2_147_483_647
 
 /** A clock that begins now, at tick 0. */
-export function createClock({ roundMs, ticksPerRound }: Pace): Clock {
+export function createClock({ roundMs, ticksPerRound }: Pace): RealClock {
   const ms = createStopwatch()
   let timer: NodeJS.Timeout | undefined
   const wakeAt = (tick: number, action: () => void): void => {

@@ -6,7 +6,7 @@
 import { NEVER } from '../core/clock.ts'
 import type { Message } from '../core/protocol.ts'
 import type { Host } from '../fleet/node/host.ts'
-import type { Clock } from './clock.ts'
+import type { RealClock } from './clock.ts'
 import { SELF } from './members/book.ts'
 import type { Heard } from './translate-in.ts'
 
@@ -19,7 +19,7 @@ export interface Drive {
 
 export interface DriveOptions {
   readonly host: Host
-  readonly clock: Clock
+  readonly clock: RealClock
   /** The member through which the node joins; left out, it waits for others to join. */
   readonly through?: number | undefined
   deliver(message: Message): void

@@ -7,7 +7,7 @@ import type { Profile } from './codec/part.ts'
 import { type Member, writePushPull } from './codec/stream.ts'
 import { metaFor } from './serf.ts'
 import { call } from './sockets/call.ts'
-import { fine, type Outcome, trouble } from './sockets/trouble.ts'
+import { fine, type SocketResult, trouble } from './sockets/trouble.ts'
 
 export interface Greeting {
   readonly members: readonly Member[]
@@ -24,7 +24,7 @@ export interface Greeting {
 const NOTHING = new Uint8Array(0)
 
 /** Greets whoever is at an address. */
-export async function greet(at: Address): Promise<Outcome<Greeting>> {
+export async function greet(at: Address): Promise<SocketResult<Greeting>> {
   const reply = await call(at, writePushPull({ join: false, members: [], user: NOTHING }))
   if (!reply.ok) return reply
   const address = writeAddress(at)

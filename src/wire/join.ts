@@ -11,10 +11,10 @@ import { checksum } from './codec/checksum.ts'
 import { greet, namesake } from './greet.ts'
 import { createBook } from './members/book.ts'
 import { INDEXES } from './members/guests.ts'
-import type { News } from './news.ts'
+import type { AgentNews } from './news.ts'
 import { type RealNode, startNode } from './node.ts'
 import { openSockets } from './sockets/sockets.ts'
-import { fine, type Outcome, trouble } from './sockets/trouble.ts'
+import { fine, type SocketResult, trouble } from './sockets/trouble.ts'
 
 /** The settings that memberlist ships with, by their names. */
 export const PROFILES = ['lan', 'wan', 'local'] as const
@@ -34,7 +34,10 @@ const FINEST: Params = { ticksPerRound: 1000, latencyMinTicks: 1, latencyMaxTick
 const EVERYWHERE = new Set(['0.0.0.0', '::'])
 
 /** Joins through a member, and runs until it is told to leave. */
-export async function join(options: JoinOptions, tell: (news: News) => void): Promise<Outcome<RealNode>> {
+export async function join(
+  options: JoinOptions,
+  tell: (news: AgentNews) => void,
+): Promise<SocketResult<RealNode>> {
   const at = await resolve(options.at)
   if (!at.ok) return at
   const greeting = await greet(at.value)
@@ -79,7 +82,7 @@ function usualName(port: number): string {
   return `${machine.slice(0, 100)}-${port}`
 }
 
-async function resolve({ host, port }: Address): Promise<Outcome<Address>> {
+async function resolve({ host, port }: Address): Promise<SocketResult<Address>> {
   try {
     const { address } = await lookup(host)
     return fine({ host: canonical(address), port })

@@ -5,7 +5,7 @@ import { linesOf } from './capture/in-words.ts'
 import { readCapture } from './capture/pcap.ts'
 import { createStopwatch } from './clock.ts'
 import { type JoinOptions, join } from './join.ts'
-import type { News } from './news.ts'
+import type { AgentNews } from './news.ts'
 import { captureInWords, newsInWords, troubleInWords } from './words.ts'
 
 /** The exit codes: something outside went wrong, something was asked for wrongly, it was cut short. */
@@ -42,14 +42,14 @@ function decode(path: string): void {
 
 async function run(options: JoinOptions, json: boolean): Promise<void> {
   const elapsedMs = createStopwatch()
-  const print = (news: News, done?: () => void): void => {
+  const print = (news: AgentNews, done?: () => void): void => {
     const atMs = Math.round(elapsedMs())
     const line = json
       ? JSON.stringify({ atMs, ...news })
       : `${(atMs / 1000).toFixed(3).padStart(9)}  ${newsInWords(news)}`
     process.stdout.write(`${line}\n`, done)
   }
-  const tell = (news: News): void => {
+  const tell = (news: AgentNews): void => {
     print(news)
     if (news.event === 'over') end()
   }

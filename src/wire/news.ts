@@ -3,7 +3,7 @@ import { BELIEFS, type Belief, type Members } from '../core/belief.ts'
 import { writeAddress } from './address.ts'
 import { type Book, MEMBERS, SELF } from './members/book.ts'
 
-export type News =
+export type AgentNews =
   | {
       readonly event: 'joined'
       readonly name: string
@@ -29,7 +29,7 @@ export type News =
   | { readonly event: 'left' }
 
 /** Watches a node's list, and tells what has changed each time that it is called. */
-export function watch(members: () => Members, book: Book, tell: (news: News) => void): () => void {
+export function watch(members: () => Members, book: Book, tell: (news: AgentNews) => void): () => void {
   const told = new Uint8Array(MEMBERS)
   let incarnation = 1
   let isFull = false

@@ -6,7 +6,7 @@ import { LIVE } from '../core/belief.ts'
 import type { Message } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
 import { createHost } from '../fleet/node/host.ts'
-import { ANYWHERE, type Body, PUSH_PULL, PUSH_PULL_REPLY } from '../protocols/swim/wire.ts'
+import { ANYWHERE, PUSH_PULL, PUSH_PULL_REPLY, type SwimBody } from '../protocols/swim/wire.ts'
 import { swim } from '../protocols/swim.ts'
 import type { Address } from './address.ts'
 import { after, createClock } from './clock.ts'
@@ -17,7 +17,7 @@ import { writePart } from './codec/write-part.ts'
 import { drive } from './drive.ts'
 import { type Book, NOBODY, SELF } from './members/book.ts'
 import { createGuests } from './members/guests.ts'
-import { type News, watch } from './news.ts'
+import { type AgentNews, watch } from './news.ts'
 import { isSerf, leaveIntent, timeIn } from './serf.ts'
 import { call } from './sockets/call.ts'
 import type { Ears, Sockets } from './sockets/sockets.ts'
@@ -38,7 +38,7 @@ export interface RealNodeOptions {
   readonly through?: number
   /** What the program at the other end has added to its list so far. */
   readonly user: Uint8Array
-  tell(news: News): void
+  tell(news: AgentNews): void
 }
 
 /** How long Serf has to hear that a member means to leave, before it leaves. */
@@ -48,7 +48,7 @@ const NOTHING = new Uint8Array(0)
 
 /** Starts a node, which joins at once if it knows anybody. */
 export function startNode({ scenario, book, sockets, through, user, tell }: RealNodeOptions): RealNode {
-  const { roundMs, ticksPerRound } = scenario.params as { roundMs: number; ticksPerRound: number }
+  const { roundMs, ticksPerRound } = scenario.params
   const host = createHost({ scenario, faults: [], protocol: swim, node: SELF, records: false })
   const guests = createGuests()
   let serfTime = timeIn(user)
@@ -57,7 +57,7 @@ export function startNode({ scenario, book, sockets, through, user, tell }: Real
     for (const datagram of writeDatagrams(parts.map(writePart), checked)) sockets.send(to, datagram)
   }
   const listIn = ({ body }: Message, join: boolean): Uint8Array =>
-    writePushPull({ join, members: membersOf((body as Body).updates, book), user: NOTHING })
+    writePushPull({ join, members: membersOf((body as SwimBody).updates, book), user: NOTHING })
   const hearList = (from: number, kind: number, { members, user: added }: PushPull): void => {
     serfTime = Math.max(serfTime, timeIn(added))
     driven.hear(from, heardList(kind, members, book))
@@ -77,7 +77,7 @@ export function startNode({ scenario, book, sockets, through, user, tell }: Real
   }
   /** Who does not answer a list is called again when the protocol calls again. */
   const exchange = async (destination: Address, message: Message): Promise<void> => {
-    const isJoin = (message.body as Body).address === ANYWHERE
+    const isJoin = (message.body as SwimBody).address === ANYWHERE
     const reply = await call(destination, listIn(message, isJoin))
     if (reply.ok && reply.value.speech.kind === 'push-pull')
       hearList(message.to, PUSH_PULL_REPLY, reply.value.speech)

@@ -2,7 +2,7 @@
 
 import type { Transport } from '../core/protocol.ts'
 import { accusationOf, aliveOf, type Update } from '../protocols/swim/update.ts'
-import { ACK, ANYWHERE, type Body, GOSSIP, NACK, PING, PING_REQ } from '../protocols/swim/wire.ts'
+import { ACK, ANYWHERE, GOSSIP, NACK, PING, PING_REQ, type SwimBody } from '../protocols/swim/wire.ts'
 import type { Address } from './address.ts'
 import type { Part, Profile } from './codec/part.ts'
 import type { Member } from './codec/stream.ts'
@@ -12,11 +12,11 @@ import type { Guests } from './members/guests.ts'
 /** A message of our protocol, and how it came. */
 export interface Heard {
   readonly kind: number
-  readonly body: Body
+  readonly body: SwimBody
   readonly transport?: Transport
 }
 
-const NOTHING: Body = {
+const NOTHING: SwimBody = {
   address: ANYWHERE,
   ping: 0,
   incarnation: 0,

@@ -1,7 +1,7 @@
 /** From the messages of our own protocol to what real members understand. */
 import type { Outgoing } from '../core/protocol.ts'
 import type { Update } from '../protocols/swim/update.ts'
-import { ACK, type Body, NACK, PING, PING_REQ } from '../protocols/swim/wire.ts'
+import { ACK, NACK, PING, PING_REQ, type SwimBody } from '../protocols/swim/wire.ts'
 import type { Address } from './address.ts'
 import { LARGEST, type Part, type Source } from './codec/part.ts'
 import type { Member } from './codec/stream.ts'
@@ -13,8 +13,8 @@ const CHECKSUM_VERSION = 5
 
 /** What a message says, part by part. */
 export function partsOf({ to, kind, body }: Outgoing, book: Book, guests: Guests): readonly Part[] {
-  const { updates } = body as Body
-  const head = headOf(to, kind, body as Body, book, guests)
+  const { updates } = body as SwimBody
+  const head = headOf(to, kind, body as SwimBody, book, guests)
   const news = updates.flatMap((update) => newsOf(update, book) ?? [])
   return head === null ? news : [head, ...news]
 }
@@ -26,7 +26,7 @@ export function membersOf(updates: readonly Update[], book: Book): readonly Memb
 
 /** Where a message goes; undefined when nobody knows. */
 export function destinationOf({ to, body }: Outgoing, book: Book, guests: Guests): Address | undefined {
-  const { address } = body as Body
+  const { address } = body as SwimBody
   // The protocol knows where those are that it lists. The number 0 is one's own, and none of theirs.
   const listed = address > 0 ? book.addressAt(address) : undefined
   return guests.at(to)?.address ?? listed ?? book.whereIs(to)
@@ -38,7 +38,7 @@ export function wantsChecksum({ to }: Outgoing, book: Book): boolean {
   return most >= CHECKSUM_VERSION
 }
 
-function headOf(to: number, kind: number, body: Body, book: Book, guests: Guests): Part | null {
+function headOf(to: number, kind: number, body: SwimBody, book: Book, guests: Guests): Part | null {
   const seq = wrapped(body.ping)
   const nameOf = (index: number): string => guests.at(index)?.name ?? book.nameOf(index)
   switch (kind) {

@@ -2,7 +2,7 @@
 import type { Belief } from '../core/belief.ts'
 import type { NoCapture } from './capture/pcap.ts'
 import type { Refusal } from './codec/refusal.ts'
-import type { News } from './news.ts'
+import type { AgentNews } from './news.ts'
 import type { Trouble } from './sockets/trouble.ts'
 
 const LONGEST = 200
@@ -80,7 +80,7 @@ export function troubleInWords(trouble: Trouble): string {
 }
 
 /** What there is to tell. */
-export function newsInWords(news: News): string {
+export function newsInWords(news: AgentNews): string {
   switch (news.event) {
     case 'joined':
       return `${news.name} listens at ${news.address} and joins through ${plain(news.through)}`

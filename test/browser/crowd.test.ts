@@ -57,7 +57,7 @@ test('a healing that cannot be seen, since the member is down, is told of', asyn
   await page.goto(
     `/#crowd=${Buffer.from(JSON.stringify({ scenario: { nodes: 300, actions }, member: 7, round: 15 })).toString('base64url')}`,
   )
-  const story = page.locator('.crowd-story')
+  const story = page.locator('.crowd-account')
   await expect(story).toContainText('The partition is over, but n7 no longer runs.', { timeout: 30_000 })
   await page.getByLabel('Member', { exact: true }).fill('8')
   await expect(story).toContainText('n8 is up', { timeout: 30_000 })

@@ -202,11 +202,11 @@ test('a timeout is found, written as its system wants it, and seen in a run', as
   await expect(written).toContainText('suspicion_mult = 8')
   expect(await violations(page)).toEqual([])
   const address = await written.getByRole('link').getAttribute('href')
-  const film = await page.context().newPage()
-  await openPage(film, address ?? '')
+  const opened = await page.context().newPage()
+  await openPage(opened, address ?? '')
   await expect
     // Two hundred rounds come before.
-    .poll(async () => (await call(film, 'state')).nodes.filter(({ truth }) => truth === 'down').length, {
+    .poll(async () => (await call(opened, 'state')).nodes.filter(({ truth }) => truth === 'down').length, {
       timeout: 45_000,
     })
     .toBe(1)

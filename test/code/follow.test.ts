@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Call, type Followed, followCall } from '../../src/code/follow.ts'
+import { type FollowedInvocation, followCall, type Invocation } from '../../src/code/follow.ts'
 import { overhear } from '../../src/code/overhear.ts'
 import { type CodeState, codeProtocol } from '../../src/code/protocol.ts'
 import type { TeachingText } from '../../src/code/texts/registry.ts'
@@ -14,13 +14,13 @@ import { drawTold, programOf, TEACHING_TEXTS } from '../support/told.ts'
 import { type Asked, type Kept, type Watched, watchCall } from './oracle.ts'
 
 interface Both {
-  readonly followed: Followed
+  readonly followed: FollowedInvocation
   readonly watched: Watched
 }
 
 /** Which functions a call of the node comes down to, by what it keeps, as the README of the language says. */
 function askedBy(
-  call: Call,
+  call: Invocation,
   { roundTick }: CodeState,
   kept: Kept,
   env: Env,

@@ -5,12 +5,12 @@ import { ALIVE, BURIED, GONE, SUSPECTED } from '../../src/protocols/swim/state.t
 import { confirm, isNews, suspicionOf, timeoutMs } from '../../src/protocols/swim/suspicion.ts'
 import { pickHelpers } from '../../src/protocols/swim/targets.ts'
 import { accusationOf } from '../../src/protocols/swim/update.ts'
-import { ACK, ANYWHERE, type Body, GOSSIP, PING } from '../../src/protocols/swim/wire.ts'
+import { ACK, ANYWHERE, GOSSIP, PING, type SwimBody } from '../../src/protocols/swim/wire.ts'
 import { knows, memberOf } from '../support/member.ts'
 import { claim, dialectOf, milliseconds, paramsOf } from './swim-case.ts'
 import { type Fields, type Reader, readFields, readInitial, type Vector } from './vector.ts'
 
-const EMPTY: Body = {
+const EMPTY: SwimBody = {
   address: ANYWHERE,
   ping: 0,
   incarnation: 0,
@@ -273,7 +273,7 @@ function compareGaps(dialect: string, fields: Reader, rounds: number, wanted: Re
     for (const { to, body } of member.beginPeriod().filter(({ kind }) => kind === PING)) {
       most = Math.max(most, round - (last.get(to) ?? round))
       last.set(to, round)
-      member.hear(to, ACK, { ...EMPTY, ping: (body as Body).ping })
+      member.hear(to, ACK, { ...EMPTY, ping: (body as SwimBody).ping })
     }
   }
   claim(last.size === others, `only ${last.size} were pinged`)

@@ -4,7 +4,7 @@ import { NEVER } from '../../src/core/clock.ts'
 import type { Outgoing } from '../../src/core/protocol.ts'
 import { scaled, scoreAfter } from '../../src/protocols/swim/awareness.ts'
 import { BURIED, SUSPECTED } from '../../src/protocols/swim/state.ts'
-import { ACK, ANYWHERE, type Body, NACK, PING, PING_REQ } from '../../src/protocols/swim/wire.ts'
+import { ACK, ANYWHERE, NACK, PING, PING_REQ, type SwimBody } from '../../src/protocols/swim/wire.ts'
 import { knows, type Member, memberOf } from '../support/member.ts'
 import { indexOf } from './names.ts'
 import {
@@ -140,7 +140,7 @@ function caseOf(cases: ReadonlyMap<string, SwimCase>, name: string): SwimCase {
 function compareSent(fields: Reader, sent: readonly Outgoing[], names: readonly string[]): void {
   const found = sent.flatMap(({ to, kind, body }) => {
     const name = kind === PING ? 'ping' : kind === PING_REQ ? 'ping-req' : 'other'
-    const updates = (body as Body).updates.map(
+    const updates = (body as SwimBody).updates.map(
       ({ word, member, incarnation }) => `${word}:${names[member]}@${incarnation}`,
     )
     return [`${name}:${names[to]}`, ...updates]
@@ -156,7 +156,7 @@ function compareSent(fields: Reader, sent: readonly Outgoing[], names: readonly 
     )
 }
 
-function letter(fields: Partial<Body>): Body {
+function letter(fields: Partial<SwimBody>): SwimBody {
   const empty = { ping: 0, incarnation: 0, sender: 0, target: 0, nack: false, updates: [] }
   return { address: ANYWHERE, ...empty, ...fields }
 }

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { FOR_TICKS, fault, NODE_FIELD } from '../../src/core/fault.ts'
 import { choice, number, onOrOff, type Read, readParams, valueIn } from '../../src/core/parameter.ts'
 import type { Env } from '../../src/core/protocol.ts'
-import { type Settings, timestamps } from '../../src/protocols/timestamps.ts'
+import { type TimestampsSettings, timestamps } from '../../src/protocols/timestamps.ts'
 import { observer } from '../support/observer.ts'
 
 const PERIOD = number('periodMs', { unit: 'ms', default: 100, minimum: 1, maximum: 1000 })
@@ -73,7 +73,7 @@ test('a fault is asked by the fields that it declares', () => {
 
 test('a protocol is told its own settings, and those that all protocols share', () => {
   const { env } = observer({ nodes: 2, params: { fanout: 2 } })
-  const told = ({ params }: Env<Settings>): readonly number[] => [params.fanout, params.roundMs]
+  const told = ({ params }: Env<TimestampsSettings>): readonly number[] => [params.fanout, params.roundMs]
   expect(told(env)).toEqual([2, 250])
   // @ts-expect-error another protocol has that
   expect(env.params.probeTimeoutMs).toBe(undefined)

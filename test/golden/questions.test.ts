@@ -28,10 +28,10 @@ import { outagesAt } from '../../src/trace/questions/outages.ts'
 import { outcomeOf } from '../../src/trace/questions/outcome.ts'
 import { partingOf } from '../../src/trace/questions/parting.ts'
 import { pathTo } from '../../src/trace/questions/path.ts'
+import { createRunNews } from '../../src/trace/questions/run-news.ts'
 import { sharedDeliveries } from '../../src/trace/questions/shared.ts'
 import { sidesOf, sizesOf } from '../../src/trace/questions/sides.ts'
 import { summaryOf } from '../../src/trace/questions/summary.ts'
-import { newsTeller } from '../../src/trace/questions/told-news.ts'
 import type { Trace } from '../../src/trace/trace.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { expectKept } from './kept.ts'
@@ -163,7 +163,7 @@ test.each(Object.entries(QUESTIONS))('the answer to %s is what it has always bee
 test('news are what they have always been', () => {
   const told = opened.map(({ name, scenario, trace }) => {
     const plan = planOf(scenario, LOCAL_REGISTRY.faults)
-    const news = newsTeller(trace, findProtocol(scenario, LOCAL_REGISTRY))(plan)
+    const news = createRunNews(trace, findProtocol(scenario, LOCAL_REGISTRY))(plan)
     return `${name}:\n${written(linesOf(merged(faultNewsOf(plan.spans), news)))}\n`
   })
   expectKept('question-news', told.join('\n'))

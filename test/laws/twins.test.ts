@@ -7,7 +7,7 @@ import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { type Difference, NO_DIFFERENCE, twinOf } from '../../src/run/twin/difference.ts'
 import { type Parting, partingOf } from '../../src/trace/questions/parting.ts'
-import type { Told } from '../../src/trace/questions/told-events.ts'
+import type { PlainEvent } from '../../src/trace/questions/plain-events.ts'
 import { PATIENCE_MS, share, someOf } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { digestOf, endTick, hear, play, traceOf } from '../support/play.ts'
@@ -69,7 +69,10 @@ const changing =
 
 /** What is different, and what a run does first for which it matters. */
 const TOUCHED: Readonly<
-  Record<string, { difference: (scenario: Scenario) => Partial<Difference>; kinds: readonly Told['kind'][] }>
+  Record<
+    string,
+    { difference: (scenario: Scenario) => Partial<Difference>; kinds: readonly PlainEvent['kind'][] }
+  >
 > = {
   'how long a silent member is believed': {
     difference: ({ params }) => ({

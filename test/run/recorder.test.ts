@@ -15,6 +15,30 @@ describe('what happened', () => {
   })
 })
 
+describe('the news of a fork', () => {
+  test('are those of the new future, also for whoever has read them while it was computed', async () => {
+    const run = openLocalRun(scenario, {
+      startFleet(next) {
+        const fleet = createLocalRun(next, WORKER_REGISTRY)
+        return {
+          ...fleet,
+          fork(...where) {
+            // The page draws on meanwhile.
+            void run.news
+            return fleet.fork(...where)
+          },
+        }
+      },
+    })
+    await run.act({ kind: 'partition', members: '0,1', at: 5, forTicks: 10 })
+    await run.player.seek(400)
+    const { rounds } = run.trace
+    await run.act({ kind: 'kill', node: 2, at: 100 })
+    expect(run.trace.rounds).toBe(rounds)
+    expect(run.news).toContainEqual(expect.objectContaining({ kind: 'down', node: 2 }))
+  })
+})
+
 describe('rounds that were let go', () => {
   test('are computed again when somebody goes back to them, and are as they were', async () => {
     const [{ run: roomy }, { run: tight }] = [openSmallRun(), openSmallRun(scenario, 5_000)]

@@ -5,7 +5,7 @@ import { readParams } from '../../src/core/parameter.ts'
 import type { Env, Outgoing, Transport } from '../../src/core/protocol.ts'
 import { patienceAmong } from '../../src/protocols/swim/limits.ts'
 import { note } from '../../src/protocols/swim/roll.ts'
-import type { Settings } from '../../src/protocols/swim/settings.ts'
+import type { SwimSettings } from '../../src/protocols/swim/settings.ts'
 import { ALIVE, type PlainState, SUSPECTED } from '../../src/protocols/swim/state.ts'
 import { suspicionOf } from '../../src/protocols/swim/suspicion.ts'
 import { swim } from '../../src/protocols/swim.ts'
@@ -13,8 +13,8 @@ import { swim } from '../../src/protocols/swim.ts'
 /** One member of a SWIM cluster by itself: a tick is a millisecond, and it moves only when it is told to. */
 export interface Member {
   readonly state: PlainState
-  readonly settings: Settings
-  readonly env: Env<Settings>
+  readonly settings: SwimSettings
+  readonly env: Env<SwimSettings>
   /** Lets time pass up to a tick, and answers with what the member sent. */
   advance(tick: number): Outgoing[]
   /** Lets it begin a protocol period now. */
@@ -28,7 +28,7 @@ export interface MemberOptions {
   readonly self?: number
   readonly tick?: number
   /** Taken as they are, even out of the bounds of a scenario. */
-  readonly params?: Partial<Settings>
+  readonly params?: Partial<SwimSettings>
 }
 
 /** A member that has just started, with an empty queue, and with no gossip and no push-pull unless they are asked for. */
@@ -43,7 +43,7 @@ export function memberOf({ nodes, self = 0, tick = 0, params = {} }: MemberOptio
     probeTimeoutMs: params.probeTimeoutMs ?? Math.floor(given.roundMs / 2),
     ticksPerRound: given.roundMs,
   }
-  const envAt = (now: number): Env<Settings> => ({
+  const envAt = (now: number): Env<SwimSettings> => ({
     self,
     place: self,
     postedAt: self,

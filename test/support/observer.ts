@@ -3,11 +3,11 @@ import { parametersOf } from '../../src/core/cluster-parameters.ts'
 import { openDice } from '../../src/core/dice.ts'
 import { readParams } from '../../src/core/parameter.ts'
 import type { Env, Message } from '../../src/core/protocol.ts'
-import { type Settings, type TimestampsState, timestamps } from '../../src/protocols/timestamps.ts'
+import { type TimestampsSettings, type TimestampsState, timestamps } from '../../src/protocols/timestamps.ts'
 
 /** One node by itself, with a clock that is set by hand: a tick is a millisecond. */
 export interface Observer {
-  env: Env<Settings>
+  env: Env<TimestampsSettings>
   readonly state: TimestampsState
   /** Sets the clock; the node's next round begins then. */
   at(clockMs: number): void
@@ -28,7 +28,7 @@ export function observer(options: ObserverOptions): Observer {
   const { nodes, self = 0, clockMs = 0, seeds = [], params = {}, knows = {} } = options
   const read = readParams(parametersOf(timestamps), params)
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
-  const envAt = (tick: number): Env<Settings> => ({
+  const envAt = (tick: number): Env<TimestampsSettings> => ({
     self,
     place: self,
     postedAt: self,

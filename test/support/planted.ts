@@ -8,7 +8,7 @@ import { createConductor } from '../../src/fleet/conductor/conductor.ts'
 import { createHost, type Host } from '../../src/fleet/node/host.ts'
 import type { FleetRegistry } from '../../src/fleet/registry.ts'
 import type { Account, Opening, TickWindow } from '../../src/fleet/tick-window.ts'
-import type { Played } from '../../src/lab/laws/law.ts'
+import type { FinishedRun } from '../../src/lab/laws/law.ts'
 import type { Schedule } from '../../src/lab/storm/draw.ts'
 
 /** What goes wrong; what is left out goes as it should. */
@@ -29,7 +29,7 @@ export interface Bug {
 }
 
 /** Plays a schedule with a bug in it. */
-export function playPlanted({ scenario, rounds }: Schedule, registry: FleetRegistry, bug: Bug): Played {
+export function playPlanted({ scenario, rounds }: Schedule, registry: FleetRegistry, bug: Bug): FinishedRun {
   const real = findProtocol(scenario, registry)
   const protocol = bug.protocol?.(real) ?? real
   const faults = bug.faults?.(registry.faults) ?? registry.faults

@@ -10,7 +10,7 @@ import { readStream, writePushPull } from '../../src/wire/codec/stream.ts'
 import { writePart } from '../../src/wire/codec/write-part.ts'
 import { join, scenarioOf } from '../../src/wire/join.ts'
 import { createBook } from '../../src/wire/members/book.ts'
-import type { News } from '../../src/wire/news.ts'
+import type { AgentNews } from '../../src/wire/news.ts'
 import { type RealNode, startNode } from '../../src/wire/node.ts'
 import { openSockets } from '../../src/wire/sockets/sockets.ts'
 import { troubleInWords } from '../../src/wire/words.ts'
@@ -30,19 +30,19 @@ async function found(name: string) {
   })
   if (!sockets.ok) throw new Error(troubleInWords(sockets.trouble))
   const { address } = sockets.value
-  const news: News[] = []
+  const news: AgentNews[] = []
   node = startNode({
     scenario: scenarioOf('lan', name),
     book: createBook(name, address, profile),
     sockets: sockets.value,
     user: NOTHING,
-    tell: (item: News) => news.push(item),
+    tell: (item: AgentNews) => news.push(item),
   })
   return { node, address, news }
 }
 
 async function joined(at: Address, name: string, bind: Address | null = null) {
-  const news: News[] = []
+  const news: AgentNews[] = []
   const node = await join({ at, name, bind, profile: 'lan' }, (item) => news.push(item))
   if (!node.ok) throw new Error(troubleInWords(node.trouble))
   return { node: node.value, news }
@@ -55,7 +55,7 @@ const sentence = async (at: Address, options: { name?: string; bind?: Address } 
 }
 
 /** What a node believes of another at last. */
-const believed = (news: readonly News[], member: string) =>
+const believed = (news: readonly AgentNews[], member: string) =>
   news.flatMap((item) => (item.event === 'belief' && item.member === member ? [item.belief] : [])).at(-1)
 
 let first: Awaited<ReturnType<typeof found>>

@@ -4,12 +4,12 @@ import { accusationOf, aliveOf } from '../../src/protocols/swim/update.ts'
 import {
   ACK,
   ANYWHERE,
-  type Body,
   GOSSIP,
   NACK,
   PING,
   PING_REQ,
   PUSH_PULL,
+  type SwimBody,
 } from '../../src/protocols/swim/wire.ts'
 import type { Alive, Part } from '../../src/wire/codec/part.ts'
 import type { Member } from '../../src/wire/codec/stream.ts'
@@ -36,13 +36,13 @@ function cluster() {
   const guests = createGuests()
   const hear = (...parts: readonly Part[]) => heardIn(parts, book, guests)
   hear(alive('s1', 7951), alive('s2', 7952))
-  const say = (kind: number, to: number, body: Partial<Body> = {}): Outgoing => ({
+  const say = (kind: number, to: number, body: Partial<SwimBody> = {}): Outgoing => ({
     to,
     kind,
     bytes: 0,
     body: { ...nothing, ...body },
   })
-  const parts = (kind: number, to: number, body: Partial<Body> = {}) =>
+  const parts = (kind: number, to: number, body: Partial<SwimBody> = {}) =>
     partsOf(say(kind, to, body), book, guests)
   return { book, guests, hear, say, parts, s1: book.find('s1'), s2: book.find('s2') }
 }

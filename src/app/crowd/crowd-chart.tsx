@@ -2,10 +2,10 @@ import type { Scenario } from '../../core/scenario.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { Chart, fieldOf } from '../../views/spread/chart.tsx'
 import { Expected } from '../../views/spread/curve-chart.tsx'
-import type { Account } from './account/account.ts'
+import type { CrowdSummary } from './account/account.ts'
 
 interface Props {
-  readonly account: Account
+  readonly account: CrowdSummary
   readonly scenario: Scenario
   readonly width: number
 }

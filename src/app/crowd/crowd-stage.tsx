@@ -5,7 +5,7 @@ import { useWidth } from '../../ui/use-width.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { CopyLine } from '../share/copy-line.tsx'
 import { accountOf, MOST_NAMED } from './account/account.ts'
-import { CrowdStory } from './account/crowd-account.tsx'
+import { CrowdAccount } from './account/crowd-account.tsx'
 import { CrowdActs } from './acts/crowd-acts.tsx'
 import { useCrowdAddress } from './crowd-address.ts'
 import { CrowdBeside } from './crowd-beside.tsx'
@@ -69,7 +69,7 @@ export function CrowdStage({ state, now }: Props) {
         />
       </div>
       <div className="crowd-aside" ref={aside}>
-        <CrowdStory state={state} now={now} account={account} />
+        <CrowdAccount state={state} now={now} account={account} />
         <CrowdTransport state={state} now={now} />
         <CrowdActs state={state} now={now} condition={account.condition} isCut={!isOpen} />
         <CrowdLens state={state} now={now} />

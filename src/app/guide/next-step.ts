@@ -2,10 +2,10 @@ import type { Run } from '../../run/run.ts'
 import { isConverged, noticeOf } from '../../trace/questions/notice.ts'
 
 /** The way of a newcomer, from the first click to a death that all have noticed. */
-export type Step = 'play' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
+export type GuideStep = 'play' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
 
 /** Where a newcomer is, and whom he has killed; null for who goes a way of his own. */
-export function stepOf(run: Run): { readonly step: Step; readonly node: number } | null {
+export function stepOf(run: Run): { readonly step: GuideStep; readonly node: number } | null {
   const { frame } = run
   const { cursorTick, playing } = run.player.store.get()
   const [first, ...others] = run.store.get().scenario.actions

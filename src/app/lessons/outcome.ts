@@ -1,7 +1,7 @@
 import type { Answer, Figures, Played, Question } from '../../lessons/lesson.ts'
 
 /** What the run has said. */
-export interface Outcome {
+export interface QuestionOutcome {
   /** Whether it happened at all; a teacher may have asked for what never does. */
   readonly didHappen: boolean
   /** Where it happened, or where nobody waits for it any longer. */
@@ -12,7 +12,7 @@ export interface Outcome {
 }
 
 /** What a run says to a question; null while it has neither happened nor come as far as anybody waits for it. */
-export function outcomeOf(question: Question, played: Played): Outcome | null {
+export function outcomeOf(question: Question, played: Played): QuestionOutcome | null {
   const { rounds, ticksPerRound } = played.trace
   const tick = question.end(played)
   if (tick !== null)

@@ -13,7 +13,7 @@ import { PRESET, PROTOCOL } from '../../views/compare/value-words.ts'
 import { amplePatience, patienceOf, withPatience } from '../crowd/patience.ts'
 import { typedNumbers } from './typed-numbers.ts'
 
-export interface Draft {
+export interface PlanDraft {
   readonly measure: string
   readonly across: string
   /** As typed, for an axis of numbers. */
@@ -29,7 +29,7 @@ export const MOST_LINES = 7
 const MOST_VALUES = 12
 
 /** The cluster on the page, and what it may speak of. */
-export interface Cluster {
+export interface PageCluster {
   readonly scenario: Scenario
   readonly registry: Registry
 }
@@ -37,7 +37,7 @@ export interface Cluster {
 const NODES = 'nodes'
 
 /** What can be changed from cluster to cluster: the network, the protocol's parameters, and for lines the protocol itself. */
-export function axesOf({ scenario, registry }: Cluster): readonly Parameter[] {
+export function axesOf({ scenario, registry }: PageCluster): readonly Parameter[] {
   const { protocol, params } = scenario
   const nodes = number(NODES, { unit: 'count', default: 12, minimum: 2, maximum: registry.maximumNodes })
   const declared = DECLARATIONS.find(({ name }) => name === protocol)
@@ -61,13 +61,13 @@ const CAN_BE_ASKED: Readonly<Record<string, (protocol: Declaration) => boolean>>
 }
 
 /** What can be asked of a cluster. */
-export function measuresOf({ scenario, registry }: Cluster): readonly Measure[] {
+export function measuresOf({ scenario, registry }: PageCluster): readonly Measure[] {
   const protocol = findProtocol(scenario, registry)
   return MEASURES.filter(({ name }) => CAN_BE_ASKED[name]?.(protocol) ?? true)
 }
 
 /** Values that one would try first: around the one that is set, or powers of two. */
-export function firstValues(parameter: Parameter, { scenario }: Cluster): string {
+export function firstValues(parameter: Parameter, { scenario }: PageCluster): string {
   if (parameter.name === NODES) return nodesAround(scenario.nodes)
   if (parameter.name === LOSS.name) return '0 10 30'
   if (parameter.kind !== 'number') return ''
@@ -95,14 +95,14 @@ export function valuesOf(parameter: Parameter, typed: string): readonly Paramete
 }
 
 /** What one would ask first of a cluster. */
-export function firstDraft(cluster: Cluster): Draft {
+export function firstDraft(cluster: PageCluster): PlanDraft {
   const measure = measuresOf(cluster)[0]?.name ?? ''
   const acrossValues = nodesAround(cluster.scenario.nodes)
   return { measure, across: NODES, acrossValues, lines: '', lineValues: '', trials: 20 }
 }
 
 /** Whether what was filled in for one cluster can be asked of another: some settings belong to a protocol. */
-export function fits({ measure, across, lines }: Draft, cluster: Cluster): boolean {
+export function fits({ measure, across, lines }: PlanDraft, cluster: PageCluster): boolean {
   const names = ['', ...otherLines(cluster), ...axesOf(cluster).map(({ name }) => name)]
   const canBeAsked = measuresOf(cluster).some(({ name }) => name === measure)
   return canBeAsked && names.includes(across) && names.includes(lines)
@@ -115,7 +115,7 @@ const SAY_TIMEOUTS = ['tFailMs', 'tCleanupMs', PRESET, PROTOCOL]
  * The cluster that is measured. While news spreads nobody fails, and whoever is given up by mistake is called no more: so members
  * are waited for as long as the cluster needs that takes longest, unless it is this that is asked about.
  */
-export function measuredScenario(draft: Draft, { scenario, registry }: Cluster): Scenario {
+export function measuredScenario(draft: PlanDraft, { scenario, registry }: PageCluster): Scenario {
   const rounds = patienceOf(scenario)
   const saysTimeouts = SAY_TIMEOUTS.some((name) => [draft.across, draft.lines].includes(name))
   if (draft.measure !== 'spreading' || rounds === null || saysTimeouts) return scenario
@@ -127,11 +127,11 @@ export function measuredScenario(draft: Draft, { scenario, registry }: Cluster):
 }
 
 /** The plan as anybody can have it; null while a value is wrong. What is scheduled is left out, but for steady loss. */
-export function planOfDraft(draft: Draft, cluster: Cluster): object | null {
+export function planOfDraft(draft: PlanDraft, cluster: PageCluster): object | null {
   return planIn(draft, { ...cluster, scenario: measuredScenario(draft, cluster) })
 }
 
-function planIn(draft: Draft, cluster: Cluster): object | null {
+function planIn(draft: PlanDraft, cluster: PageCluster): object | null {
   const { scenario, registry } = cluster
   const across = axisOf(draft.across, draft.acrossValues, cluster)
   const lines = draft.lines === '' ? null : axisOf(draft.lines, draft.lineValues, cluster)
@@ -143,7 +143,7 @@ function planIn(draft: Draft, cluster: Cluster): object | null {
 }
 
 /** By what lines can be told apart that is no parameter. */
-export function otherLines({ scenario }: Cluster): readonly string[] {
+export function otherLines({ scenario }: PageCluster): readonly string[] {
   return presetsOf(scenario).length > 1 ? [PROTOCOL, PRESET] : [PROTOCOL]
 }
 
@@ -155,7 +155,7 @@ function presetsOf({ protocol }: Scenario): readonly string[] {
 function axisOf(
   name: string,
   typed: string,
-  cluster: Cluster,
+  cluster: PageCluster,
 ): { readonly name: string; readonly values: readonly ParameterValue[] } | null {
   if (name === PROTOCOL) {
     const values = DECLARATIONS.filter(detectsFailures).map((protocol) => protocol.name)

@@ -5,13 +5,13 @@
 import { steadyLoss } from '../../core/steady-loss.ts'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
 import { createStore } from '../../run/store.ts'
-import { type Cluster, type Draft, planOfDraft } from './draft.ts'
-import { planOf, type Question, settingOf } from './timeout/question.ts'
+import { type PageCluster, type PlanDraft, planOfDraft } from './draft.ts'
+import { planOf, settingOf, type TimeoutQuestion } from './timeout/question.ts'
 
 interface Inputs {
   /** Null until somebody has typed, or something was measured. */
-  readonly draft: Draft | null
-  readonly question: Question | null
+  readonly draft: PlanDraft | null
+  readonly question: TimeoutQuestion | null
 }
 
 export const inputs = createStore<Inputs>({ draft: null, question: null })
@@ -34,7 +34,7 @@ export function asksOther(
   { draft, question }: Inputs,
   form: 'cluster' | 'timeout',
   plan: SweepPlan,
-  cluster: Cluster,
+  cluster: PageCluster,
 ): boolean {
   if ((form === 'timeout') !== (plan.measure.name === 'weighing')) return true
   const typed = form === 'timeout' ? question : draft
@@ -46,7 +46,7 @@ export function asksOther(
 }
 
 /** A plan as it would be filled in. */
-export function draftOf({ measure, across, lines, trials }: SweepPlan): Draft {
+export function draftOf({ measure, across, lines, trials }: SweepPlan): PlanDraft {
   return {
     measure: measure.name,
     across: across.name,
@@ -58,7 +58,7 @@ export function draftOf({ measure, across, lines, trials }: SweepPlan): Draft {
 }
 
 /** What was asked by a plan that weighs timeouts; latencies are what was measured, in whole ticks. */
-export function questionOf({ cells, across, trials }: SweepPlan): Question | null {
+export function questionOf({ cells, across, trials }: SweepPlan): TimeoutQuestion | null {
   const scenario = cells[0]?.scenario
   const systems = new Set(across.values.flatMap((name) => settingOf(name)?.system.name ?? []))
   if (scenario === undefined || systems.size === 0) return null

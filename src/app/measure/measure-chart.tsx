@@ -4,7 +4,7 @@ import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import type { Row } from '../../lab/sweep/table.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { fieldOf } from '../../views/spread/chart.tsx'
-import { evenScale, placesOf, powerScale, type Scale } from './places.ts'
+import { type ChartScale, evenScale, placesOf, powerScale } from './places.ts'
 import { SeriesSign, seriesClass } from './series.tsx'
 import { placeInWords } from './value-words.ts'
 
@@ -45,7 +45,7 @@ function isWide(seen: readonly number[]): boolean {
   return seen.length > 1 && Math.max(...seen) / Math.min(...seen) >= WIDE
 }
 
-function scaleOf(seen: readonly number[]): Scale {
+function scaleOf(seen: readonly number[]): ChartScale {
   return isWide(seen) ? powerScale(seen) : evenScale(seen.length > 0 ? Math.max(...seen) : 1, STEPS)
 }
 

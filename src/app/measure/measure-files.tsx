@@ -4,11 +4,11 @@ import { useLaterWords } from '../../ui/words.ts'
 import { CopyLine } from '../share/copy-line.tsx'
 import { download } from '../share/download.ts'
 import { chartPicture } from './chart-picture.ts'
-import type { Progress } from './measurement.ts'
+import type { MeasurementProgress } from './measurement.ts'
 import { planAddress } from './plan-link.ts'
 
 /** What was found, to take along: for a spreadsheet, for a program, as a picture; and the plan, which is in all of them. */
-export function MeasureFiles({ progress }: { readonly progress: Progress }) {
+export function MeasureFiles({ progress }: { readonly progress: MeasurementProgress }) {
   const { measure, recording } = useLaterWords()
   const { plan, found, text } = progress
   const savePicture = ({ currentTarget }: MouseEvent): void => {

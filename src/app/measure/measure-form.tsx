@@ -4,21 +4,21 @@ import { useStore } from '../../ui/use-store.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import {
   axesOf,
-  type Cluster,
-  type Draft,
   firstDraft,
   firstValues,
   fits,
   measuredScenario,
   measuresOf,
   otherLines,
+  type PageCluster,
+  type PlanDraft,
   planOfDraft,
 } from './draft.ts'
 import { inputs } from './inputs.ts'
 import { axisInWords } from './value-words.ts'
 
 interface Props {
-  readonly cluster: Cluster
+  readonly cluster: PageCluster
   start(text: string, plan: SweepPlan): void
 }
 
@@ -33,7 +33,7 @@ export function MeasureForm({ cluster, start }: Props) {
   const typed = useStore(inputs, ({ draft }) => draft)
   const draft = typed !== null && fits(typed, cluster) ? typed : firstDraft(cluster)
   const [isWrong, setWrong] = useState(false)
-  const change = (part: Partial<Draft>): void => {
+  const change = (part: Partial<PlanDraft>): void => {
     setWrong(false)
     inputs.set({ draft: { ...draft, ...part } })
   }

@@ -1,8 +1,8 @@
 import { useLaterWords } from '../../ui/words.ts'
-import { measurement, type Progress, runsOf } from './measurement.ts'
+import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
 
 interface Props {
-  readonly progress: Progress
+  readonly progress: MeasurementProgress
 }
 
 /** How far it is, how long it will take, how to stop it, and how to throw away what was found. */

@@ -15,13 +15,13 @@ import { Choice } from './measure-form.tsx'
 import { MeasureLegend } from './measure-legend.tsx'
 import { MeasureProgress } from './measure-progress.tsx'
 import { MeasureTable } from './measure-table.tsx'
-import type { Progress } from './measurement.ts'
+import type { MeasurementProgress } from './measurement.ts'
 import { isLogarithmic } from './places.ts'
 import { trialAddress } from './trial-link.ts'
 import { axisInWords, clusterInWords } from './value-words.ts'
 
 interface Props {
-  readonly progress: Progress
+  readonly progress: MeasurementProgress
   readonly registry: Registry
 }
 

@@ -13,7 +13,7 @@ import { createStore, type Watched } from '../../run/store.ts'
 import { keepMeasured, readMeasured } from './kept.ts'
 import { createTimeLeft, type TimeLeft } from './time-left.ts'
 
-export interface Progress {
+export interface MeasurementProgress {
   readonly plan: SweepPlan
   /** The plan as it was given, for whoever wants to do the same elsewhere. */
   readonly text: string
@@ -25,7 +25,7 @@ export interface Progress {
   readonly leftMs: number | null
 }
 
-export interface Measurement extends Watched<{ readonly progress: Progress | null }> {
+export interface Measurement extends Watched<{ readonly progress: MeasurementProgress | null }> {
   start(text: string, plan: SweepPlan): void
   /** Goes on to so many runs of each cluster; those that are done count. */
   extend(trials: number, registry: Registry): void
@@ -49,13 +49,13 @@ export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): 
 
 /** Nothing is measured yet. */
 function createMeasurement(): Measurement {
-  const store = createStore<{ readonly progress: Progress | null }>({ progress: null })
+  const store = createStore<{ readonly progress: MeasurementProgress | null }>({ progress: null })
   let measuring: Measuring | null = null
   let gathered: Gathered | null = null
   let timeLeft: TimeLeft = createTimeLeft()
   let isScheduled = false
 
-  const change = (part: Partial<Progress>): void => {
+  const change = (part: Partial<MeasurementProgress>): void => {
     const { progress } = store.get()
     if (progress) store.set({ progress: { ...progress, ...part } })
   }
@@ -82,7 +82,7 @@ function createMeasurement(): Measurement {
     isScheduled = true
   }
   /** Makes the trials of the plan that are missing. */
-  const measure = ({ text, plan }: Progress, { has }: Gathered): void => {
+  const measure = ({ text, plan }: MeasurementProgress, { has }: Gathered): void => {
     measuring = startMeasuring(text, turnsOf(plan, has), {
       tried: hear,
       failed: () => change({ state: 'failed', leftMs: null }),

@@ -27,7 +27,7 @@ export function placesOf(values: readonly ParameterValue[]): readonly number[] {
 }
 
 /** How high a chart's values stand. */
-export interface Scale {
+export interface ChartScale {
   /** The values that are written beside it. */
   readonly steps: readonly number[]
   /** From 0 to 1. */
@@ -35,7 +35,7 @@ export interface Scale {
 }
 
 /** From 0 to a round number that is at least `most`, in about so many steps. */
-export function evenScale(most: number, count: number): Scale {
+export function evenScale(most: number, count: number): ChartScale {
   const rough = most / count
   const power = 10 ** Math.floor(Math.log10(rough))
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= rough) ?? rough
@@ -45,7 +45,7 @@ export function evenScale(most: number, count: number): Scale {
 }
 
 /** In powers of ten around what was seen. What never was, 0, stands on the ground, a step below all that was. */
-export function powerScale(values: readonly number[]): Scale {
+export function powerScale(values: readonly number[]): ChartScale {
   const logs = values.filter((value) => value > 0).map(Math.log10)
   const ground = Math.floor(Math.min(...logs)) - 1
   const last = Math.ceil(Math.max(...logs)) - ground

@@ -7,8 +7,8 @@ import { workersFor } from '../../core/shards.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { patienceAmong, retransmitLimit } from '../../protocols/swim/limits.ts'
-import { type Settings, SWIM_PARAMETERS } from '../../protocols/swim/settings.ts'
-import { type Draft, nodesUpTo, numberIn, problemWith } from './settings-draft.ts'
+import { SWIM_PARAMETERS, type SwimSettings } from '../../protocols/swim/settings.ts'
+import { nodesUpTo, numberIn, problemWith, type SettingsDraft } from './settings-draft.ts'
 
 /** DefaultLANConfig in memberlist's config.go. */
 const MEMBERLIST_PROBE_TIMEOUT_MS = 500
@@ -16,7 +16,7 @@ const MEMBERLIST_PROBE_TIMEOUT_MS = 500
 /** A time in the unit that says more: ms as seconds and rounds, ticks as ms. */
 export function asideOf(
   parameter: Parameter,
-  draft: Draft,
+  draft: SettingsDraft,
   values: Params,
   mostNodes: number,
   words: LaterMessages,
@@ -41,7 +41,7 @@ export function asideOf(
 
 /** In how many workers the nodes would run. */
 export function workersOf(
-  { nodes }: Draft,
+  { nodes }: SettingsDraft,
   mostNodes: number,
   { settings }: LaterMessages,
 ): string | undefined {
@@ -53,7 +53,7 @@ export function workersOf(
 /** What the real system sets where ours differs: swim/premise.ts says why. */
 export function noteOn(
   { name }: Parameter,
-  { protocol, own }: Draft,
+  { protocol, own }: SettingsDraft,
   { settings, format }: LaterMessages,
 ): string | undefined {
   const isUsual = own.roundMs === undefined && own.probeTimeoutMs === undefined
@@ -64,7 +64,7 @@ export function noteOn(
 
 /** What follows from SWIM's multipliers in a cluster of so many nodes. */
 const SWIM_ASIDES: Readonly<
-  Record<string, (nodes: number, values: Settings, words: LaterMessages) => string>
+  Record<string, (nodes: number, values: SwimSettings, words: LaterMessages) => string>
 > = {
   suspicionMult(nodes, values, { settings, format }) {
     const { leastMs, mostMs, confirmations } = patienceAmong(nodes, values)
@@ -82,7 +82,7 @@ const SWIM_ASIDES: Readonly<
 
 /** How likely a healthy member is failed under these settings, where the protocol has a theory of that. */
 function mistakeIn(
-  draft: Draft,
+  draft: SettingsDraft,
   values: Params,
   mostNodes: number,
   { mistake }: LaterMessages,

@@ -24,7 +24,7 @@ import { DECLARATIONS } from '../../protocols/registry.ts'
 
 export type DraftValue = string | boolean
 
-export interface Draft {
+export interface SettingsDraft {
   readonly protocol: string
   /** The text that its nodes live by, if there is one. */
   readonly code?: Code | undefined
@@ -44,19 +44,19 @@ export function nodesUpTo(maximum: number): NumberParameter {
 }
 
 /** What is declared of the protocol that a draft names. */
-function declaredIn({ protocol, code }: Pick<Draft, 'protocol' | 'code'>): Declaration | undefined {
+function declaredIn({ protocol, code }: Pick<SettingsDraft, 'protocol' | 'code'>): Declaration | undefined {
   if (protocol === OWN) return code?.declares && declarationOf(code.declares)
   return DECLARATIONS.find(({ name }) => name === protocol)
 }
 
 /** The declarations that a draft fills in. */
-export function declarationsOf(draft: Pick<Draft, 'protocol' | 'code'>): readonly Parameter[] {
+export function declarationsOf(draft: Pick<SettingsDraft, 'protocol' | 'code'>): readonly Parameter[] {
   const found = declaredIn(draft)
   return found ? parametersOf(found) : []
 }
 
 /** A scenario, to be changed. */
-export function draftOf(scenario: Scenario): Draft {
+export function draftOf(scenario: Scenario): SettingsDraft {
   const { protocol, nodes, seed, params, code } = scenario
   const own: Record<string, DraftValue> = {}
   for (const parameter of declarationsOf(scenario)) {
@@ -69,14 +69,14 @@ export function draftOf(scenario: Scenario): Draft {
 }
 
 /** Values as they would have been typed. */
-export function ownOf(params: Params): Draft['own'] {
+export function ownOf(params: Params): SettingsDraft['own'] {
   return Object.fromEntries(
     Object.entries(params).map(([name, value]) => [name, typeof value === 'number' ? String(value) : value]),
   )
 }
 
 /** The values as the run would get them: what was typed, and the defaults for the rest. */
-export function valuesOf(draft: Draft): Params {
+export function valuesOf(draft: SettingsDraft): Params {
   const values: Record<string, ParameterValue> = {}
   for (const parameter of declarationsOf(draft)) {
     const typed = draft.own[parameter.name]
@@ -104,7 +104,7 @@ export function problemWith(parameter: Parameter, typed: DraftValue): Problem | 
 }
 
 /** What the protocol takes for granted and these values break; null while all is well. */
-export function brokenPremise(draft: Draft, values: Params): Problem | null {
+export function brokenPremise(draft: SettingsDraft, values: Params): Problem | null {
   const found = declaredIn(draft)
   return found?.premise && isReadBy(values, parametersOf(found)) ? found.premise(values) : null
 }
@@ -117,7 +117,7 @@ export interface Replanned {
 }
 
 /** The actions of a run under a draft: each in the round in which it was, however many ticks that has now. */
-export function replan(draft: Draft, { actions, params }: Scenario): Replanned {
+export function replan(draft: SettingsDraft, { actions, params }: Scenario): Replanned {
   const nodes = numberIn(draft.nodes)
   const scale = valueIn(valuesOf(draft), TICKS_PER_ROUND) / params.ticksPerRound
   const stay: Action[] = []
@@ -133,7 +133,7 @@ export function replan(draft: Draft, { actions, params }: Scenario): Replanned {
 }
 
 /** The scenario as it would be loaded. What is scheduled stays, as far as it still makes sense. */
-export function scenarioOf(draft: Draft, scenario: Scenario): unknown {
+export function scenarioOf(draft: SettingsDraft, scenario: Scenario): unknown {
   const params: Record<string, unknown> = {}
   for (const parameter of declarationsOf(draft)) {
     const typed = draft.own[parameter.name]

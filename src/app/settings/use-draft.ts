@@ -5,10 +5,10 @@ import type { Run } from '../../run/run.ts'
 import { sameScenario } from '../../run/same.ts'
 import { compareWithScenario } from '../../views/compare/begin.ts'
 import { useRun } from '../../views/use-run.ts'
-import { type Draft, draftOf, scenarioOf } from './settings-draft.ts'
+import { draftOf, type SettingsDraft, scenarioOf } from './settings-draft.ts'
 
 export interface DraftInForm {
-  readonly draft: Draft
+  readonly draft: SettingsDraft
   /** The scenario on the page. */
   readonly scenario: Scenario
   /** Whether the draft is a scenario, and another than that on the page. */
@@ -16,7 +16,7 @@ export interface DraftInForm {
   /** What was wrong with the draft when it was to be opened; null again once it is changed. */
   readonly refused: Problem | null
   readonly isStarting: boolean
-  change(part: Partial<Draft>): void
+  change(part: Partial<SettingsDraft>): void
   /** Opens the scenario in the place of that on the page, unless it is refused. */
   apply(): Promise<void>
   /** Opens it beside that on the page. */

@@ -1,13 +1,13 @@
 import { clockAt, roundOf } from '../../core/clock.ts'
 import type { Run } from '../../run/run.ts'
 import { useLaterWords } from '../../ui/words.ts'
-import { toldInWords } from '../../views/compare/parting-words.ts'
+import { eventInWords } from '../../views/compare/parting-words.ts'
 import { paceOf } from '../../views/moment.ts'
-import type { Broken } from './use-example.ts'
+import type { ExampleLaw } from './use-example.ts'
 
 interface Props {
   readonly run: Run
-  readonly broken: Broken
+  readonly broken: ExampleLaw
 }
 
 /** What there is to see in a run in which a law falls, while it is on the page. */
@@ -16,7 +16,7 @@ export function ShownRun({ run, broken: { tick, parting } }: Props) {
   const { ownText, transport } = words
   const when = (at: number): string =>
     transport.positionOf(roundOf(at, paceOf(run)), clockAt(at, paceOf(run)))
-  const [here, there] = [parting?.first, parting?.second].map((told) => told && toldInWords(told, words))
+  const [here, there] = [parting?.first, parting?.second].map((told) => told && eventInWords(told, words))
   if (!parting) return null
   return (
     <div className="own-text-shown" role="status">

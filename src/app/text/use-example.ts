@@ -1,15 +1,15 @@
 import { useState } from 'react'
-import type { Verdict } from '../../lab/page/trying-text.ts'
+import type { TextVerdict } from '../../lab/page/trying-text.ts'
 import type { Run } from '../../run/run.ts'
 import { useRun } from '../../views/use-run.ts'
 
-export type Broken = Verdict['broken'][number]
+export type ExampleLaw = TextVerdict['broken'][number]
 
 /** A run in which one sees how a law falls; it stands in the place of one's own until one goes back. */
 export interface Example {
   /** The law that falls in it; null while one's own run is on the page. */
   readonly law: string | null
-  show(broken: Broken): Promise<void>
+  show(broken: ExampleLaw): Promise<void>
   leave(): Promise<void>
 }
 

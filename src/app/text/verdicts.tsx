@@ -1,4 +1,4 @@
-import type { Verdict } from '../../lab/page/trying-text.ts'
+import type { TextVerdict } from '../../lab/page/trying-text.ts'
 import { wordOf } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { useLaterWords } from '../../ui/words.ts'
@@ -7,7 +7,7 @@ import type { Example } from './use-example.ts'
 
 interface Props {
   readonly run: Run
-  readonly verdict: Verdict
+  readonly verdict: TextVerdict
   readonly example: Example
 }
 

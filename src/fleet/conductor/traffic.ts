@@ -3,7 +3,7 @@
  * whose receiver cannot read it when it is due, because it is frozen or slow, waits.
  */
 /** A message that is not yet read. */
-export interface Row {
+export interface Unread {
   readonly from: number
   readonly seq: number
   readonly to: number
@@ -20,18 +20,18 @@ export interface TrafficSnapshot {
 }
 
 export interface Traffic {
-  post(dueTick: number, row: Row): void
+  post(dueTick: number, row: Unread): void
   dueTicks(): IterableIterator<number>
   /** Every message due before a tick. */
-  eachBefore(until: number, see: (row: Row, dueTick: number) => void): void
+  eachBefore(until: number, see: (row: Unread, dueTick: number) => void): void
   /** Forgets what is due before a tick. */
   forgetBefore(until: number): void
   has(from: number, seq: number): boolean
   /** Takes out one message that is not due yet; null when there is none of that name. */
-  take(from: number, seq: number): { readonly dueTick: number; readonly row: Row } | null
+  take(from: number, seq: number): { readonly dueTick: number; readonly row: Unread } | null
   /** Takes out all streams under way that a node sent, but for those that get lost anyway. */
-  takeStreams(from: number): readonly Row[]
-  wait(row: Row, dueTick: number): void
+  takeStreams(from: number): readonly Unread[]
+  wait(row: Unread, dueTick: number): void
   /** The nodes at which something waits. */
   waiters(): readonly number[]
   /** Forgets what waits at a node for which `isRead` says so. */
@@ -93,7 +93,7 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
     has: (from, seq) => find(from, seq) !== null,
     take,
     takeStreams(sender) {
-      const taken: Row[] = []
+      const taken: Unread[] = []
       for (const rows of pending.values())
         for (let at = 0; at < rows.length; at += WIDTH)
           if (rows[at] === sender && rows[at + 4] === 1 && (rows[at + 3] as number) >= NO_LIFE)
@@ -128,7 +128,11 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
   }
 }
 
-function readRow(rows: readonly number[], at: number, into: { -readonly [key in keyof Row]: number }): Row {
+function readRow(
+  rows: readonly number[],
+  at: number,
+  into: { -readonly [key in keyof Unread]: number },
+): Unread {
   into.from = rows[at] as number
   into.seq = rows[at + 1] as number
   into.to = rows[at + 2] as number

@@ -35,7 +35,7 @@ export interface TheoryOrder {
 }
 
 /** There is no memory for so many nodes, but for these. */
-export interface Refusal {
+export interface MemoryRefusal {
   readonly fits: number
 }
 
@@ -43,7 +43,7 @@ export interface Refusal {
 export type ToCrowd = CrowdOrder | TheoryOrder | { readonly ports: Ports }
 
 /** After what it has thrown, the thread is of no use any more. */
-export type CrowdAnswer = Column | SpreadTheory | Refusal | { readonly thrown: string }
+export type CrowdAnswer = Column | SpreadTheory | MemoryRefusal | { readonly thrown: string }
 
 /** Begins to listen to the page. */
 export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {

@@ -2,7 +2,7 @@ import type { Manner, SpreadTheory } from '../../core/theory.ts'
 import type { Thread } from '../thread/wire.ts'
 import type { Column } from './column.ts'
 import { connect } from './crowd-mesh.ts'
-import type { CrowdAnswer, CrowdOrder, Refusal, TheoryOrder, ToCrowd } from './crowd-thread.ts'
+import type { CrowdAnswer, CrowdOrder, MemoryRefusal, TheoryOrder, ToCrowd } from './crowd-thread.ts'
 import { joinColumns } from './whole-column.ts'
 
 /** One of so many workers has ended unasked, as it does when memory does not suffice. */
@@ -16,7 +16,7 @@ export interface LostShard {
 /** The workers of a crowd, asked as one. One order is given at a time. */
 export interface CrowdWorkers {
   /** When one of them is lost or refuses, all are ended, and that is the answer from then on. */
-  run(order: CrowdOrder): Promise<Column | Refusal | LostShard>
+  run(order: CrowdOrder): Promise<Column | MemoryRefusal | LostShard>
   /** How news should spread among so many, or null if the worker is lost; one that reckons runs nobody. */
   reckon(nodes: number, manner: Manner): Promise<SpreadTheory | null>
   dispose(): void
@@ -30,13 +30,13 @@ export interface CrowdWorker extends Thread<CrowdAnswer, ToCrowd> {
 
 /** Launches and connects them. More than one can run only what `isLean`. */
 export function createCrowdWorkers(shards: number, launch: (shard: number) => CrowdWorker): CrowdWorkers {
-  let end: Refusal | LostShard | null = null
-  let tellEnd = (_: Refusal | LostShard): void => undefined
+  let end: MemoryRefusal | LostShard | null = null
+  let tellEnd = (_: MemoryRefusal | LostShard): void => undefined
   const dispose = (): void => {
     for (const worker of workers) worker.terminate()
   }
   /** The others would wait for that one for ever, and keep their memory. */
-  const giveUp = (reason: Refusal | LostShard): void => {
+  const giveUp = (reason: MemoryRefusal | LostShard): void => {
     end ??= reason
     dispose()
     tellEnd(end)
@@ -55,7 +55,7 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
     return worker
   })
   const ask = <Answer extends Column | SpreadTheory>(order: CrowdOrder | TheoryOrder) =>
-    new Promise<Answer[] | Refusal | LostShard>((resolve) => {
+    new Promise<Answer[] | MemoryRefusal | LostShard>((resolve) => {
       if (end) return resolve(end)
       tellEnd = resolve
       const answers: Answer[] = []

@@ -1,4 +1,4 @@
-import { type Followed, followCall, watchLine } from '../../code/follow.ts'
+import { type FollowedInvocation, followCall, watchLine } from '../../code/follow.ts'
 import { declarationIn } from '../../core/own-protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { FleetRegistry } from '../registry.ts'
@@ -7,7 +7,7 @@ import { type CallName, createReplay } from './replay.ts'
 /** The calls of a run whose nodes do what a text says. */
 export interface FollowedRun {
   /** Follows a call; null when none of the text ran then. */
-  follow(call: CallName): Followed | null
+  follow(call: CallName): FollowedInvocation | null
   /** The next call after one in which a line runs, numbered from 1; null when it does not soon. */
   find(after: CallName, line: number): CallName | null
 }
@@ -20,19 +20,19 @@ const FURTHEST_ROUNDS = 100
  * found at once.
  */
 export function followRun(scenario: Scenario, text: string, registry: FleetRegistry): FollowedRun {
-  const told = declarationIn(scenario, registry)
+  const base = declarationIn(scenario, registry)
   const coded = { ...scenario, code: { members: '', ...scenario.code, text } }
   const replay = createReplay(coded, registry)
   return {
     follow(name) {
-      let followed: Followed | null = null
+      let followed: FollowedInvocation | null = null
       replay.meet(name, (call, state, env) => {
-        if (!followed?.complaint) followed = followCall(text, told, call, structuredClone(state), env)
+        if (!followed?.complaint) followed = followCall(text, base, call, structuredClone(state), env)
       })
       return followed
     },
     find(after, line) {
-      const runs = watchLine(text, told, line)
+      const runs = watchLine(text, base, line)
       const beforeTick = after.tick + FURTHEST_ROUNDS * scenario.params.ticksPerRound
       return replay.find(after, beforeTick, (call, state, env) => runs(call, structuredClone(state), env))
     },

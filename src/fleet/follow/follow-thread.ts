@@ -1,5 +1,5 @@
 /** Follows calls line by line in a thread of its own, so that neither the page nor its cluster waits for it. */
-import type { Followed } from '../../code/follow.ts'
+import type { FollowedInvocation } from '../../code/follow.ts'
 import { tell } from '../../code/told.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { WORKER_REGISTRY } from '../browser-registry.ts'
@@ -17,7 +17,7 @@ export interface FollowOrder {
 }
 
 /** What ran in a call, and which it was. */
-export interface FollowedCall extends Followed {
+export interface FollowedCall extends FollowedInvocation {
   readonly call: CallName
 }
 

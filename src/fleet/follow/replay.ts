@@ -2,7 +2,7 @@
  * A run once more, on one thread and beside the page, up to one call of one node. Nothing was recorded for it: the cluster
  * is brought to the moment before the call, and whoever asked looks at the node as it is then.
  */
-import type { Call } from '../../code/follow.ts'
+import type { Invocation } from '../../code/follow.ts'
 import { type Listener, overhear } from '../../code/overhear.ts'
 import type { Env } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -103,7 +103,7 @@ export function createReplay(scenario: Scenario, { tell, ...registry }: FleetReg
 }
 
 /** What the trace calls it. */
-function nameOf(call: Call, { self: node, tick }: Env): CallName {
+function nameOf(call: Invocation, { self: node, tick }: Env): CallName {
   if (call.does === 'message') {
     const { from, seq } = call.message
     return { kind: 'deliver', node, tick, from, seq }
@@ -112,7 +112,7 @@ function nameOf(call: Call, { self: node, tick }: Env): CallName {
   return { kind: isStart ? 'up' : 'wake', node, tick, from: -1, seq: -1 }
 }
 
-function isMeant(name: CallName, call: Call, env: Env): boolean {
+function isMeant(name: CallName, call: Invocation, env: Env): boolean {
   const { kind, node, tick, from, seq } = nameOf(call, env)
   if (name.kind === 'down') return name.node === node
   const isThen = name.node === node && name.tick === tick

@@ -1,11 +1,11 @@
 import type { HostSnapshot } from '../node/host.ts'
-import { type Call, unpackReports } from '../shard/parcel.ts'
+import { type CalledShard, unpackReports } from '../shard/parcel.ts'
 import type { Account } from '../tick-window.ts'
 
 /** What the shards answer in a window, whoever is quicker, and how many blocks of messages they have posted to one another. */
 export interface Answers {
   /** Takes a shard's report, and answers with those that it dialled, in the order of the ports that came along. */
-  report(parcel: Uint32Array): readonly Call[]
+  report(parcel: Uint32Array): readonly CalledShard[]
   /** Takes copies of nodes. */
   copy(hosts: ReadonlyMap<number, HostSnapshot>): void
   /** How many blocks were posted to a shard in the windows that are over, since its worker began or was put back. */
@@ -21,7 +21,7 @@ export interface Answers {
 export function createAnswers(shards: number): Answers {
   const posted: number[] = Array.from({ length: shards }, () => 0)
   let accounts: Account[] = []
-  let calls: Call[] = []
+  let calls: CalledShard[] = []
   let copies = new Map<number, HostSnapshot>()
   return {
     report(parcel) {

@@ -8,7 +8,7 @@ import type { Chunk } from '../conductor/ledger.ts'
 import type { Crash, Fleet } from '../fleet.ts'
 import { recallCheckpoint, recallMemories, recallRounds } from '../recall.ts'
 import type { FleetRegistry } from '../registry.ts'
-import type { Loss } from './losses.ts'
+import type { NodeLoss } from './losses.ts'
 import { createMesh, type MeshOptions } from './mesh.ts'
 
 export type ConductedRun = Omit<Fleet, 'dispose'>
@@ -33,7 +33,7 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
   const mesh = createMesh({ ...options, crashed: noteCrashes })
 
   /** What nobody had planned has happened all the same: from now on it belongs to the scenario. */
-  function noteCrashes(lost: readonly Loss[]): void {
+  function noteCrashes(lost: readonly NodeLoss[]): void {
     const tick = conductor.now
     const crashes = lost.map((loss) => crashOf(loss, tick))
     // All of it, before anything is computed again: whoever threw an exception would throw it once more.
@@ -101,7 +101,7 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
 }
 
 /** A text ends its node each time that it is run, and needs no scenario to say so. */
-function crashOf(loss: Loss, tick: number): Crash {
+function crashOf(loss: NodeLoss, tick: number): Crash {
   return unpackComplaint(loss.message) === null ? { ...loss, tick } : { ...loss, tick, recurs: true }
 }
 

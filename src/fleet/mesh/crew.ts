@@ -6,7 +6,7 @@ import type { FromShard } from '../thread/wire.ts'
 import { type Answers, createAnswers } from './answers.ts'
 import { createErrands } from './errands.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
-import { createLosses, type Loss } from './losses.ts'
+import { createLosses, type NodeLoss } from './losses.ts'
 import type { Placement } from './placement.ts'
 import { createShardWorkers, type ShardWorker, type ShardWorkers } from './shard-workers.ts'
 
@@ -29,7 +29,7 @@ export interface CrewOptions {
   /** Hears what a process left behind. */
   remember(node: number, memory: NodeState | null): void
   /** Hears of all that were lost in one window, in the order of the nodes. */
-  crashed(lost: readonly Loss[]): void
+  crashed(lost: readonly NodeLoss[]): void
 }
 
 const PATIENCE_MS = 15_000
@@ -72,7 +72,7 @@ export function createCrew({ scenario, shards, launch, placement, remember, cras
     patienceMs: PATIENCE_MS,
     isThere: workers.isThere,
     silent(silent) {
-      const absent = silent.find((shard) => !workers.hasSpoken(shard))
+      const absent = silent.find((shard) => !workers.hasAnswered(shard))
       if (absent !== undefined) giveUp(absent)
       else for (const shard of silent) lifecycle.lose(shard, 'no answer')
     },

@@ -1,18 +1,18 @@
 /** Nodes that ended together: one by an exception nobody had planned, or all whose worker was lost. */
-export interface Loss {
+export interface NodeLoss {
   readonly nodes: readonly number[]
   readonly message: string
 }
 
 /** Those of whom nobody was told yet: which thread is quicker must not decide in which order they ended. */
 export interface Losses {
-  add(loss: Loss): void
+  add(loss: NodeLoss): void
   tell(): void
 }
 
 /** Nobody is lost; `crashed` hears of all at once, in the order of the nodes. */
-export function createLosses(crashed: (lost: readonly Loss[]) => void): Losses {
-  let lost: Loss[] = []
+export function createLosses(crashed: (lost: readonly NodeLoss[]) => void): Losses {
+  let lost: NodeLoss[] = []
   return {
     add: (loss) => lost.push(loss),
     tell() {

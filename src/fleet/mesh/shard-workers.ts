@@ -15,7 +15,7 @@ export interface ShardWorkers {
   /** All shards that have a worker. */
   there(): number[]
   /** Whether a shard's worker has ever said anything: one that has not may never have begun. */
-  hasSpoken(shard: number): boolean
+  hasAnswered(shard: number): boolean
   /** Says something to a shard; to one that has no worker, nothing. */
   tell(shard: number, message: ToShard): void
   tellAll(message: ToShard): void
@@ -41,7 +41,7 @@ export interface ShardWorkersOptions {
 /** No worker yet. */
 export function createShardWorkers({ shards, launch, heard, threw }: ShardWorkersOptions): ShardWorkers {
   const workers: (ShardWorker | null)[] = Array.from({ length: shards }, () => null)
-  const spoken = new Set<number>()
+  const answered = new Set<number>()
   /** By shard that is not there: who called it meanwhile, and holds a channel that leads nowhere. */
   const inVain = new Map<number, number[]>()
 
@@ -53,7 +53,7 @@ export function createShardWorkers({ shards, launch, heard, threw }: ShardWorker
   return {
     isThere: (shard) => Boolean(workers[shard]),
     there: () => [...workers.keys()].filter((shard) => workers[shard]),
-    hasSpoken: (shard) => spoken.has(shard),
+    hasAnswered: (shard) => answered.has(shard),
     tell,
     tellAll(message) {
       for (let shard = 0; shard < shards; shard++) tell(shard, message)
@@ -65,7 +65,7 @@ export function createShardWorkers({ shards, launch, heard, threw }: ShardWorker
       const isThere = (): boolean => workers[shard] === worker
       worker.onmessage = (event: MessageEvent<FromShard>) => {
         if (!isThere()) return
-        spoken.add(shard)
+        answered.add(shard)
         heard(shard, event)
       }
       worker.whenThrown((message) => {
@@ -81,7 +81,7 @@ export function createShardWorkers({ shards, launch, heard, threw }: ShardWorker
       const ended = ending.filter((shard) => workers[shard])
       for (const shard of ended) {
         workers[shard]?.terminate()
-        spoken.delete(shard)
+        answered.delete(shard)
         workers[shard] = null
       }
       for (let peer = 0; peer < shards; peer++)

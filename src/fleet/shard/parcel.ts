@@ -15,7 +15,7 @@ import type { Account } from '../tick-window.ts'
 import type { Room } from './room.ts'
 
 /** A shard that got a block of messages. */
-export interface Call {
+export interface CalledShard {
   readonly shard: number
   /** Whether the end of a new channel to it travels along. */
   readonly isFirst: boolean
@@ -28,7 +28,7 @@ const STEP = 256
 /** Packs what the nodes of a shard report, and whom the shard called. */
 export function packReports(
   accounts: readonly Account[],
-  calls: readonly Call[],
+  calls: readonly CalledShard[],
   room: Room<Uint32Array>,
 ): Uint32Array {
   let length = 2 + calls.length
@@ -41,7 +41,7 @@ export function packReports(
   parcel[at++] = length
   parcel[at++] = calls.length
   for (let i = 0; i < calls.length; i++) {
-    const { shard, isFirst } = calls[i] as Call
+    const { shard, isFirst } = calls[i] as CalledShard
     parcel[at++] = 2 * shard + (isFirst ? 1 : 0)
   }
   for (let i = 0; i < accounts.length; i++) {
@@ -60,8 +60,8 @@ export function packReports(
 }
 
 /** What is in a shard's parcel. */
-export function unpackReports(parcel: Uint32Array): { accounts: Account[]; calls: Call[] } {
-  const calls: Call[] = []
+export function unpackReports(parcel: Uint32Array): { accounts: Account[]; calls: CalledShard[] } {
+  const calls: CalledShard[] = []
   const accounts: Account[] = []
   const read = (at: number): number => parcel[at] as number
   let at = 2 + read(1)

@@ -3,7 +3,7 @@ import type { Report } from '../node/host.ts'
 import type { FromShard } from '../thread/wire.ts'
 import type { Opening } from '../tick-window.ts'
 import { packBlock } from './block.ts'
-import { type Call, packReports } from './parcel.ts'
+import { type CalledShard, packReports } from './parcel.ts'
 import type { Peers } from './peers.ts'
 import type { Room } from './room.ts'
 import type { Shard } from './shard.ts'
@@ -38,7 +38,7 @@ export function workInShard(options: ShardWorkOptions, work: Work): void {
     }
   }
 
-  const calls: Call[] = []
+  const calls: CalledShard[] = []
   const ends: MessagePort[] = []
   sortMessages(reports, shard, homeOf).forEach((messages, peer) => {
     const end = peers.post(peer, packBlock(work.window, messages, blockRoom))

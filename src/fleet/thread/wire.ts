@@ -63,13 +63,13 @@ export type ToConductor =
   | { readonly type: 'recall'; readonly call: number; readonly from: number; readonly to: number }
 
 /** What a call is answered with: rounds, or from which round on they are settled anew. */
-export type Answer = readonly Chunk[] | number
+export type ConductorAnswer = readonly Chunk[] | number
 
 /** From the conductor to the page. */
 export type FromConductor =
   /** It is there: said at first, and then again and again, so that the page notices when it is not. */
   | { readonly type: 'alive' }
-  | { readonly type: 'answer'; readonly call: number; readonly answer: Answer }
+  | { readonly type: 'answer'; readonly call: number; readonly answer: ConductorAnswer }
   | { readonly type: 'crashed'; readonly crash: Crash }
   | { readonly type: 'failed'; readonly message: string }
 

@@ -6,7 +6,7 @@ import { isReadBy, type Read } from '../../core/parameter.ts'
 import type { Stride } from '../../core/stride.ts'
 import { timestamps } from '../../protocols/timestamps.ts'
 import { type Frame, foldFrame, isRunning } from '../../trace/frame.ts'
-import { endOf, firstFrameOf, hearAll, insist, type Law, type Played, planIn } from './law.ts'
+import { endOf, type FinishedRun, firstFrameOf, hearAll, insist, type Law, planIn } from './law.ts'
 
 const PROTOCOLS = ['timestamps']
 
@@ -200,7 +200,7 @@ const called: Law = {
 }
 
 /** The settings of a run of this protocol. */
-function settingsIn({ scenario: { params } }: Played): Read<typeof timestamps.parameters> {
+function settingsIn({ scenario: { params } }: FinishedRun): Read<typeof timestamps.parameters> {
   if (!isReadBy(params, timestamps.parameters)) throw new Error('these are laws of another protocol')
   return params
 }
@@ -212,13 +212,13 @@ function latestReading(clock: NodeClock, tick: number): number {
   return latest
 }
 
-function stridesIn(played: Played): readonly (Stride | null)[] {
+function stridesIn(played: FinishedRun): readonly (Stride | null)[] {
   const { strideOf } = planIn(played)
   return Array.from({ length: played.scenario.nodes }, (_, node) => strideOf(node))
 }
 
 /** Shows the frame at the end of each tick. */
-function eachTick(played: Played, see: (frame: Frame, tick: number) => void): void {
+function eachTick(played: FinishedRun, see: (frame: Frame, tick: number) => void): void {
   const { scenario, chunks } = played
   const ticksPerRound = scenario.params.ticksPerRound
   const frame = firstFrameOf(played)

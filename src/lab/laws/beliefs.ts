@@ -1,6 +1,6 @@
 /** What a node may believe, whatever happens. */
 import { DEAD, LIVE, REMOVED } from '../../core/belief.ts'
-import { guisesIn, hearAll, insist, type Law, type Played, planIn } from './law.ts'
+import { type FinishedRun, guisesIn, hearAll, insist, type Law, planIn } from './law.ts'
 
 const selfish: Law = {
   name: 'selfish',
@@ -126,7 +126,7 @@ function isOneBit(value: number): boolean {
   return rest === 1
 }
 
-function nodesWithWrongClocks(played: Played): ReadonlySet<number> {
+function nodesWithWrongClocks(played: FinishedRun): ReadonlySet<number> {
   return new Set(
     planIn(played).spans.flatMap(({ action, fault }) =>
       fault.question === 'clock' ? [fault.node(action)] : [],
@@ -135,7 +135,7 @@ function nodesWithWrongClocks(played: Played): ReadonlySet<number> {
 }
 
 /** When and who comes back with its memory. */
-function rebornIn(played: Played): ReadonlySet<string> {
+function rebornIn(played: FinishedRun): ReadonlySet<string> {
   return new Set(
     planIn(played).spans.flatMap(({ action, fault }) => {
       const change = fault.question === 'life' ? fault.change(action) : null

@@ -1,6 +1,6 @@
 /** What a cluster decides together: who is dead, and who bears a name. */
 import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
-import { guisesIn, hearAll, insist, type Law, type Played, planIn } from './law.ts'
+import { type FinishedRun, guisesIn, hearAll, insist, type Law, planIn } from './law.ts'
 
 const voted: Law = {
   name: 'voted',
@@ -47,7 +47,7 @@ const unique: Law = {
 }
 
 /** Who came up for the first time with a name that its owner has always borne, and that owner. */
-function namesakesIn(played: Played): readonly (readonly [number, number])[] {
+function namesakesIn(played: FinishedRun): readonly (readonly [number, number])[] {
   const { absent } = planIn(played)
   const guises = guisesIn(played)
   const isRenamed = (node: number): boolean => guises.some((guise) => guise.node === node)

@@ -7,7 +7,7 @@ import { emptyFrame, type Frame } from '../../trace/frame.ts'
 import { type EventListener, readEvents } from '../../trace/reader.ts'
 
 /** A run that is over. */
-export interface Played {
+export interface FinishedRun {
   readonly scenario: Scenario
   readonly rounds: number
   readonly chunks: readonly Chunk[]
@@ -16,7 +16,7 @@ export interface Played {
 }
 
 /** The frame before anything happened: whoever joins later is not there yet. */
-export function firstFrameOf({ scenario, faults }: Played): Frame {
+export function firstFrameOf({ scenario, faults }: FinishedRun): Frame {
   return emptyFrame(scenario.nodes, 0, planOf(scenario, faults).absent)
 }
 
@@ -27,7 +27,7 @@ export interface Law {
   /** The protocols that promise it; left out, all do. */
   readonly protocols?: readonly string[]
   /** Throws a BrokenLaw where it does not hold. */
-  check(played: Played): void
+  check(played: FinishedRun): void
 }
 
 /** A law does not hold, and since when. */
@@ -45,22 +45,22 @@ export function insist(holds: boolean, tick: number, otherwise: () => string): v
 }
 
 /** Reads the events of all rounds in their order. */
-export function hearAll({ chunks }: Played, listener: EventListener): void {
+export function hearAll({ chunks }: FinishedRun, listener: EventListener): void {
   for (const { words } of chunks) readEvents(words, listener)
 }
 
 /** The first tick after the run. */
-export function endOf({ scenario, rounds }: Played): number {
+export function endOf({ scenario, rounds }: FinishedRun): number {
   return rounds * scenario.params.ticksPerRound
 }
 
 /** What was done, for how long and to whom. */
-export function planIn({ scenario, faults }: Played): Plan {
+export function planIn({ scenario, faults }: FinishedRun): Plan {
   return planOf(scenario, faults)
 }
 
 /** Who came up with another's name or address. */
-export function guisesIn(played: Played): readonly { readonly node: number; readonly as: Guise }[] {
+export function guisesIn(played: FinishedRun): readonly { readonly node: number; readonly as: Guise }[] {
   return planIn(played).spans.flatMap(({ action, fault }) => {
     const change = fault.question === 'life' ? fault.change(action) : null
     return change?.does === 'pose' ? [change] : []

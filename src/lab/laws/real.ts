@@ -1,7 +1,7 @@
 /** What real systems keep, and a simulation easily forgets. */
 import { LIVE, REMOVED } from '../../core/belief.ts'
 import { LINK_COPY } from '../../core/event.ts'
-import { guisesIn, hearAll, insist, type Law, type Played, planIn } from './law.ts'
+import { type FinishedRun, guisesIn, hearAll, insist, type Law, planIn } from './law.ts'
 
 const carried: Law = {
   name: 'carried',
@@ -182,7 +182,7 @@ const quarantined: Law = {
   },
 }
 
-function driftingNodes(played: Played): ReadonlySet<number> {
+function driftingNodes(played: FinishedRun): ReadonlySet<number> {
   return new Set(
     planIn(played).spans.flatMap(({ action, fault }) =>
       fault.question === 'clock' && fault.drift ? [fault.node(action)] : [],

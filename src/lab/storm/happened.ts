@@ -6,14 +6,14 @@ import type { Action } from '../../core/scenario.ts'
 import type { Span } from '../../core/span.ts'
 import { type Frame, foldFrame, isRunning } from '../../trace/frame.ts'
 import { isConverged } from '../../trace/questions/notice.ts'
-import { endOf, firstFrameOf, hearAll, type Played, planIn } from '../laws/law.ts'
+import { endOf, type FinishedRun, firstFrameOf, hearAll, planIn } from '../laws/law.ts'
 
 export const FALSE_ALARM = 'false alarm'
 export const RECOVERY = 'recovery'
 export const HEALED = 'healed partition'
 
 /** The kinds of faults that took hold in a run, and the outcomes above. */
-export function happenedIn(played: Played): ReadonlySet<string> {
+export function happenedIn(played: FinishedRun): ReadonlySet<string> {
   const happened = new Set<string>()
   const spans = planIn(played).spans
   const traces = tracesOf(played, happened)
@@ -33,7 +33,7 @@ interface Traces {
   readonly garbled: boolean
 }
 
-function tracesOf(played: Played, happened: Set<string>): Traces {
+function tracesOf(played: FinishedRun, happened: Set<string>): Traces {
   const events = new Set<string>()
   const sends: { tick: number; from: number; to: number }[] = []
   const dropReasons = new Set<number>()
@@ -130,9 +130,9 @@ function concerns(action: Action, { from, to }: { readonly from: number; readonl
 }
 
 /** Whether two sides had begun to give each other up when a partition ended, and all agree again in the end. */
-function isHealed({ action, fault, until }: Span, played: Played): boolean {
+function isHealed({ action, fault, until }: Span, played: FinishedRun): boolean {
   if (fault.kind !== 'partition' || until >= endOf(played)) return false
-  const members = action.members as string
+  const members = String(action.members)
   if (!hasDoubtAcross(frameAt(played, until), members)) return false
   const last = frameAt(played, endOf(played))
   return isConverged(last) && !hasDoubtAcross(last, members)
@@ -152,7 +152,7 @@ function hasDoubtAcross(frame: Frame, members: string): boolean {
   return false
 }
 
-function frameAt(played: Played, tick: number): Frame {
+function frameAt(played: FinishedRun, tick: number): Frame {
   const { scenario, chunks } = played
   const ticksPerRound = scenario.params.ticksPerRound
   const frame = firstFrameOf(played)

@@ -6,14 +6,14 @@ import type { Scenario } from '../../core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
 import { type Parting, partingOf } from '../../trace/questions/parting.ts'
 import { createTrace, type Trace } from '../../trace/trace.ts'
-import { BrokenLaw, endOf, hearAll, insist, type Law, type Played, planIn } from '../laws/law.ts'
+import { BrokenLaw, endOf, type FinishedRun, hearAll, insist, type Law, planIn } from '../laws/law.ts'
 import { LAWS } from '../laws/registry.ts'
 import { drawSchedule, type Schedule } from './draw.ts'
 import { type TellingLine, tellingLineOf } from './telling-line.ts'
 import { playSchedule, shrink } from './trial.ts'
 
 /** A law that some runs break. */
-export interface Broken {
+export interface LawBreach {
   readonly law: string
   /** How many of the runs break it. */
   readonly runs: number
@@ -27,7 +27,7 @@ export interface Broken {
 }
 
 /** The same, with the schedule in which it was found. */
-interface Found extends Broken {
+interface Found extends LawBreach {
   readonly schedule: Schedule
 }
 
@@ -41,9 +41,9 @@ export interface TryOrder {
 }
 
 /** What is known of a text after some runs. */
-export interface Verdict {
+export interface TextVerdict {
   readonly runs: number
-  readonly broken: readonly Broken[]
+  readonly broken: readonly LawBreach[]
   readonly isOver: boolean
 }
 
@@ -63,7 +63,7 @@ const alive: Law = {
 }
 
 /** The same without the text. */
-function playAsItIs({ scenario: { code: _, ...scenario }, rounds }: Schedule): Played {
+function playAsItIs({ scenario: { code: _, ...scenario }, rounds }: Schedule): FinishedRun {
   return playSchedule({ scenario, rounds }, LOCAL_REGISTRY)
 }
 
@@ -99,7 +99,7 @@ function drawForText(about: Scenario, number: number, hasTrueClocks: boolean): S
 }
 
 /** Holds the text of a scenario to the laws, run after run, and says after each what is known. */
-export function* tryText({ scenario, runs, hasTrueClocks }: TryOrder): Generator<Verdict> {
+export function* tryText({ scenario, runs, hasTrueClocks }: TryOrder): Generator<TextVerdict> {
   const broken = new Map<string, Found>()
   for (let number = 0; number < runs; number++) {
     const schedule = drawForText(scenario, number, hasTrueClocks)
@@ -120,7 +120,7 @@ export function* tryText({ scenario, runs, hasTrueClocks }: TryOrder): Generator
 }
 
 /** The plainest first. */
-function inOrder(broken: ReadonlyMap<string, Found>): readonly Broken[] {
+function inOrder(broken: ReadonlyMap<string, Found>): readonly LawBreach[] {
   return TEXT_LAWS.flatMap(({ name }) => {
     const found = broken.get(name)
     if (!found) return []
@@ -132,7 +132,7 @@ function inOrder(broken: ReadonlyMap<string, Found>): readonly Broken[] {
 const NO_PARTING = { parting: null, line: null }
 
 /** Where a run parts from the same by the protocol as it is, and by which line. */
-function partingIn(schedule: Schedule): Pick<Broken, 'parting' | 'line'> {
+function partingIn(schedule: Schedule): Pick<LawBreach, 'parting' | 'line'> {
   if (schedule.scenario.code?.declares) return NO_PARTING
   const played = playSchedule(schedule, LOCAL_REGISTRY)
   const trace = traceOf(played)
@@ -140,7 +140,7 @@ function partingIn(schedule: Schedule): Pick<Broken, 'parting' | 'line'> {
   return { parting, line: parting && tellingLineOf(schedule.scenario, trace, parting) }
 }
 
-function traceOf(played: Played): Trace {
+function traceOf(played: FinishedRun): Trace {
   const { scenario, protocol, chunks } = played
   const trace = createTrace({
     nodes: scenario.nodes,

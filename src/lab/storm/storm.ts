@@ -13,7 +13,7 @@ import { FALSE_ALARM, HEALED, happenedIn, RECOVERY } from './happened.ts'
 import { shrink, tryOut } from './trial.ts'
 
 /** A law that was broken, by the fewest faults that break it. */
-export interface Broken {
+export interface Counterexample {
   readonly law: string
   readonly message: string
   /** The number of the schedule that broke it first. */
@@ -32,7 +32,7 @@ export interface StormReport {
   readonly happened: Readonly<Record<string, number>>
   /** What never happened and should have: then the storm has tested too little. */
   readonly missing: readonly string[]
-  readonly broken: readonly Broken[]
+  readonly broken: readonly Counterexample[]
 }
 
 /** More broken laws than this say nothing new. */
@@ -46,7 +46,7 @@ export const storm = command({
     number('schedules', { unit: 'count', default: 2000, minimum: 1, maximum: 10_000_000 }),
     SEED_OPTION,
   ],
-  carryOut: (options) => good(blow(options.seed, options.schedules)),
+  run: (options) => good(blow(options.seed, options.schedules)),
   fails: (report) => !holds(report as StormReport),
 })
 
@@ -64,7 +64,7 @@ export function blow(
 ): StormReport {
   const wanted = [...registry.faults.map(({ kind }) => kind), FALSE_ALARM, RECOVERY, HEALED]
   const happened = new Map(wanted.map((what) => [what, 0]))
-  const broken: Broken[] = []
+  const broken: Counterexample[] = []
   let digest = EMPTY_DIGEST
   for (let number = 0; number < schedules && broken.length < MOST_BROKEN; number++) {
     const schedule = drawSchedule(seed, number, registry)
@@ -93,7 +93,7 @@ function describe(
   number: number,
   schedule: Schedule,
   { law, message, tick }: { readonly law: string; readonly message: string; readonly tick: number },
-): Broken {
+): Counterexample {
   return {
     law,
     message,

@@ -1,7 +1,7 @@
 import { declarationIn } from '../../core/own-protocol.ts'
 import { createLocalFleet } from '../../fleet/local.ts'
 import type { FleetRegistry } from '../../fleet/registry.ts'
-import { BrokenLaw, type Law, type Played } from '../laws/law.ts'
+import { BrokenLaw, type FinishedRun, type Law } from '../laws/law.ts'
 import type { Schedule } from './draw.ts'
 
 /** What broke in a run. */
@@ -17,7 +17,7 @@ export interface Breach {
 export const EXCEPTION = 'exception'
 
 /** Runs a schedule. */
-export function playSchedule({ scenario, rounds }: Schedule, registry: FleetRegistry): Played {
+export function playSchedule({ scenario, rounds }: Schedule, registry: FleetRegistry): FinishedRun {
   const fleet = createLocalFleet({ scenario, registry })
   const chunks = fleet.run(rounds * scenario.params.ticksPerRound)
   return { scenario, rounds, chunks, faults: registry.faults, protocol: declarationIn(scenario, registry) }
@@ -32,7 +32,9 @@ export function tryOut(
   registry: FleetRegistry,
   laws: readonly Law[],
   play: Play = playSchedule,
-): { readonly played: Played; readonly breach: null } | { readonly played: null; readonly breach: Breach } {
+):
+  | { readonly played: FinishedRun; readonly breach: null }
+  | { readonly played: null; readonly breach: Breach } {
   let law = EXCEPTION
   try {
     const played = play(schedule, registry)

@@ -11,13 +11,13 @@ import type { SweepPlan } from './plan.ts'
 /** How many trials are made, and told, together. */
 export const TRIALS_A_BLOCK = 10
 
-export interface Block {
+export interface TrialBlock {
   readonly cell: number
   readonly block: number
 }
 
 /** What was found in a block: a line of a file, from which a table is made. */
-export interface Found extends Block {
+export interface Found extends TrialBlock {
   readonly plan: string
   readonly rules: number
   /** By the measure's outcomes, for each trial in its turn; null is what never happened. */
@@ -28,7 +28,7 @@ export interface Found extends Block {
 export type Outcomes = Readonly<Record<string, number | null>>
 
 /** What the trials of a block found, put together. */
-export function foundIn(plan: SweepPlan, { cell, block }: Block, trials: readonly Outcomes[]): Found {
+export function foundIn(plan: SweepPlan, { cell, block }: TrialBlock, trials: readonly Outcomes[]): Found {
   const names = Object.keys(plan.measure.outcomes)
   const values = Object.fromEntries(names.map((name) => [name, trials.map((one) => one[name] ?? null)]))
   return { plan: plan.key, rules: RULES, cell, block, values }
@@ -43,7 +43,10 @@ export function blocksInCell({ trials }: Pick<SweepPlan, 'trials'>): number {
  * All blocks of a plan, or those of one of several machines: `shard` counts from 1. They are dealt across the cells too, for
  * these take unlike times, and may have fewer blocks than there are machines.
  */
-export function blocksOf(plan: SweepPlan, { shard, shards } = { shard: 1, shards: 1 }): readonly Block[] {
+export function blocksOf(
+  plan: SweepPlan,
+  { shard, shards } = { shard: 1, shards: 1 },
+): readonly TrialBlock[] {
   const blocks = Array.from({ length: blocksInCell(plan) }, (_, block) => block)
   return blocks
     .flatMap((block) => plan.cells.map((_, cell) => ({ cell, block })))

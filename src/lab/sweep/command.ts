@@ -6,7 +6,7 @@ import { RULES } from '../../core/digest.ts'
 import { readWhole } from '../../core/parameter.ts'
 import { bad, good, type Result } from '../../core/problem.ts'
 import { CROWD_REGISTRY } from '../../fleet/registry.ts'
-import { type Answer, answerOf } from '../answer.ts'
+import { answerOf, type ProgramOutput } from '../answer.ts'
 import { readJson } from '../read-json.ts'
 import { blocksOf, type Found } from './block.ts'
 import { readPlan, type SweepPlan } from './plan.ts'
@@ -24,7 +24,7 @@ interface Wish {
 }
 
 /** Carries out a sweep; `program` is what further threads run. */
-export async function sweep(words: readonly string[], program: string): Promise<Answer> {
+export async function sweep(words: readonly string[], program: string): Promise<ProgramOutput> {
   const read = readWish(words)
   if (!read.ok) return answerOf(read)
   const { text, plan, jobs, shard, shards, out } = read.value
@@ -52,7 +52,7 @@ export async function sweep(words: readonly string[], program: string): Promise<
 }
 
 /** The table of what lies in several files. */
-export function merge(words: readonly string[]): Answer {
+export function merge(words: readonly string[]): ProgramOutput {
   const { values, positionals } = parseArgs({
     args: [...words],
     allowPositionals: true,
@@ -73,12 +73,12 @@ export function merge(words: readonly string[]): Answer {
 }
 
 /** The table as the page saves it. */
-function tableIn(rows: Result<readonly Row[]>, plan: string, isCsv: boolean): Answer {
+function tableIn(rows: Result<readonly Row[]>, plan: string, isCsv: boolean): ProgramOutput {
   if (!rows.ok) return answerOf(rows)
   return say(isCsv ? asCsv(rows.value, plan) : asJson(rows.value, plan))
 }
 
-function say(output: string): Answer {
+function say(output: string): ProgramOutput {
   return { output, complaint: '', code: 0 }
 }
 

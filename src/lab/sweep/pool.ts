@@ -1,9 +1,9 @@
 import { Tinypool } from 'tinypool'
-import type { Block, Found } from './block.ts'
+import type { Found, TrialBlock } from './block.ts'
 import { tryInThread } from './task.ts'
 
 /** Makes blocks, several at a time, and hands on each as soon as it is there. */
-export type Pool = (blocks: readonly Block[], done: (found: Found) => void) => Promise<void>
+export type Pool = (blocks: readonly TrialBlock[], done: (found: Found) => void) => Promise<void>
 
 /** So many threads that each run `program`, which hands on `tryInThread`; one is this very thread. */
 export function openPool(text: string, jobs: number, program: string): Pool {

@@ -4,16 +4,16 @@ import type { ParameterValue } from '../../core/parameter.ts'
 import { bad, good, type Result } from '../../core/problem.ts'
 import { intervalOfCounts, intervalOfMean } from '../interval.ts'
 import { rounded, summarize } from '../statistics.ts'
-import { type Block, blocksOf, type Found } from './block.ts'
+import { blocksOf, type Found, type TrialBlock } from './block.ts'
 import type { Counted } from './measure.ts'
 import type { Cell, SweepPlan } from './plan.ts'
-import { type Unit, unitOf } from './unit.ts'
+import { type TableUnit, unitOf } from './unit.ts'
 
 export interface Row {
   readonly line: ParameterValue | null
   readonly across: ParameterValue
   readonly outcome: string
-  readonly unit: Unit
+  readonly unit: TableUnit
   readonly trials: number
   /** In how many of them it happened at all. */
   readonly happened: number
@@ -83,7 +83,7 @@ const RARE: readonly Counted[] = ['alarms', 'pauses', 'pairs', 'missed']
 
 const NOTHING = { mean: null, low: null, high: null, sd: null, p05: null, p50: null, p95: null }
 
-function nameOf({ cell, block }: Block): string {
+function nameOf({ cell, block }: TrialBlock): string {
   return `cell ${cell}, block ${block}`
 }
 

@@ -1,17 +1,17 @@
 import { CROWD_REGISTRY } from '../../fleet/registry.ts'
-import { type Block, type Found, foundIn, type Outcomes, TRIALS_A_BLOCK, trialOf } from './block.ts'
+import { type Found, foundIn, type Outcomes, TRIALS_A_BLOCK, type TrialBlock, trialOf } from './block.ts'
 import { FINDING } from './finding/registry.ts'
 import { readPlan, type SweepPlan } from './plan.ts'
 
 /** What a thread is given: a plan as text, which it reads once, and a block of it. */
-export interface Task extends Block {
+export interface SweepTask extends TrialBlock {
   readonly text: string
 }
 
 let last: { readonly text: string; readonly plan: SweepPlan } | null = null
 
 /** What a thread does with it. */
-export function tryInThread({ text, ...block }: Task): Found {
+export function tryInThread({ text, ...block }: SweepTask): Found {
   return tryBlock(planInThread(text), block)
 }
 
@@ -33,7 +33,7 @@ export function tryOne(plan: SweepPlan, cell: number, trial: number): Outcomes {
 }
 
 /** Makes the trials of a block. */
-export function tryBlock(plan: SweepPlan, { cell, block }: Block): Found {
+export function tryBlock(plan: SweepPlan, { cell, block }: TrialBlock): Found {
   const first = block * TRIALS_A_BLOCK
   const trials = Math.min(TRIALS_A_BLOCK, plan.trials - first)
   const found = Array.from({ length: trials }, (_, i) => tryOne(plan, cell, first + i))

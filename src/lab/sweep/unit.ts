@@ -2,7 +2,7 @@ import type { Scenario } from '../../core/scenario.ts'
 import { CALM_ROUNDS, type Counted } from './measure.ts'
 
 /** What a table says. Clusters of other sizes and paces can only be compared by node and time. */
-export type Unit =
+export type TableUnit =
   | 'ms'
   | 'rounds'
   | 'times'
@@ -19,7 +19,7 @@ const MS_PER_HOUR = 3_600_000
 export function unitOf(
   counted: Counted | undefined,
   { nodes, params }: Scenario,
-): { readonly unit: Unit; readonly factor: number } {
+): { readonly unit: TableUnit; readonly factor: number } {
   const { roundMs, ticksPerRound } = params
   const nodeMs = nodes * CALM_ROUNDS * roundMs
   switch (counted) {

@@ -1,4 +1,4 @@
-import type { Table } from '../table.ts'
+import type { WordTable } from '../table.ts'
 
 export interface ChallengeWords {
   readonly title: string
@@ -12,7 +12,7 @@ export interface ChallengeWords {
 }
 
 /** What the challenges say. */
-export const CHALLENGE_WORDS: Table<ChallengeWords> = {
+export const CHALLENGE_WORDS: WordTable<ChallengeWords> = {
   liar: {
     en: {
       title: 'The watchman lies',

@@ -1,5 +1,5 @@
 /** The names that mean something in a text, as somebody may write them, and what they mean. */
-import type { Table } from '../table.ts'
+import type { WordTable } from '../table.ts'
 
 export interface Meaning {
   readonly written: string
@@ -7,7 +7,7 @@ export interface Meaning {
 }
 
 /** By the name itself. */
-export const CODE_NAMES: Table<Meaning> = {
+export const CODE_NAMES: WordTable<Meaning> = {
   start: {
     en: { written: 'function start()', means: 'The node has come up.' },
     zh: { written: 'function start()', means: '节点已启动。' },

@@ -1,9 +1,9 @@
 /** What stands in a text beside the functions of the language, for whoever has learned to program in Python. */
-import type { Table } from '../table.ts'
+import type { WordTable } from '../table.ts'
 import type { Meaning } from './code-names.ts'
 
 /** By the word or the sign itself. */
-export const CODE_WORDS: Table<Meaning> = {
+export const CODE_WORDS: WordTable<Meaning> = {
   self: {
     en: { written: 'self', means: 'The number of the node that runs this text.' },
     zh: { written: 'self', means: '运行这段代码的节点的编号。' },

@@ -1,5 +1,5 @@
 /** The words that a newcomer does not know: the one place where they are explained. */
-import type { Table } from '../table.ts'
+import type { WordTable } from '../table.ts'
 
 export interface TermWords {
   readonly word: string
@@ -8,7 +8,7 @@ export interface TermWords {
   readonly means: string
 }
 
-export const GLOSSARY: Table<TermWords> = {
+export const GLOSSARY: WordTable<TermWords> = {
   round: {
     en: {
       word: 'round',

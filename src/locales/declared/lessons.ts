@@ -1,8 +1,8 @@
 import type { LessonTitle } from '../lesson-words.ts'
-import type { Table } from '../table.ts'
+import type { WordTable } from '../table.ts'
 
 /** What the lessons are called. */
-export const LESSON_TITLES: Table<LessonTitle> = {
+export const LESSON_TITLES: WordTable<LessonTitle> = {
   rumour: {
     en: {
       title: 'A rumour reaches everybody',

@@ -1,4 +1,4 @@
-import type { Table } from '../table.ts'
+import type { WordTable } from '../table.ts'
 
 export interface TaskWords {
   readonly title: string
@@ -8,7 +8,7 @@ export interface TaskWords {
 }
 
 /** What the tasks on the protocol's text say. */
-export const TASK_WORDS: Table<TaskWords> = {
+export const TASK_WORDS: WordTable<TaskWords> = {
   mute: {
     en: {
       title: 'Nobody says anything',

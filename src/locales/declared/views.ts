@@ -1,7 +1,7 @@
-import type { Table } from '../table.ts'
+import type { WordTable } from '../table.ts'
 
 /** What the views are called. */
-export const VIEW_NAMES: Table<string> = {
+export const VIEW_NAMES: WordTable<string> = {
   graph: { en: 'Graph', zh: '拓扑图' },
   matrix: { en: 'Matrix', zh: '矩阵' },
   'space-time': { en: 'Space–time', zh: '时空图' },

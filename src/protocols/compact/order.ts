@@ -1,7 +1,7 @@
 import type { NodeRange } from '../../core/shards.ts'
-import type { Order } from '../swim/by-member.ts'
+import type { ProbeOrder } from '../swim/by-member.ts'
 import { placeWith } from '../swim/roll.ts'
-import type { Turn } from './turn.ts'
+import type { RowTurn } from './turn.ts'
 
 /** Whoever leaves out more members than these has the rest written down. */
 const MOST_GAPS = 32
@@ -13,9 +13,9 @@ const NO_GAPS: readonly number[] = []
  */
 export function createOrders(
   nodes: number,
-  turn: Turn,
+  turn: RowTurn,
   range: NodeRange = { first: 0, end: nodes },
-): Required<Order> {
+): Required<ProbeOrder> {
   const places = new Uint16Array((range.end - range.first) * nodes)
   const startOf = (row: number): number => (row - range.first) * nodes
   /** By row: how many there are, who is first, how far it is to the next, 0 when they are written down; and how far back. */

@@ -1,7 +1,7 @@
 /** The suspicions of thousands. */
 import { NEVER } from '../../core/clock.ts'
 import { at, type ByMember, put } from '../swim/by-member.ts'
-import type { Patience } from '../swim/limits.ts'
+import type { SuspicionBounds } from '../swim/limits.ts'
 import type { PackedSuspicions, Suspicion } from '../swim/suspicion.ts'
 import {
   accusersAt,
@@ -17,7 +17,7 @@ import {
   strikeOut,
   WIDTH,
 } from './suspicion-columns.ts'
-import type { Turn } from './turn.ts'
+import type { RowTurn } from './turn.ts'
 
 /** The suspicions of all members, as those of whose turn it is. */
 export interface TurnedSuspicions extends PackedSuspicions {
@@ -32,13 +32,13 @@ const UNKNOWN = -1
  * Nobody is suspected yet. In `settled` is written down whom it is no use to accuse again, since that is what is heard most
  * of all; and when the first of them has lasted long enough is looked up without any of the rest, since that is asked most.
  */
-export function createSuspicions(nodes: number, turn: Turn, settled: ByMember): TurnedSuspicions {
+export function createSuspicions(nodes: number, turn: RowTurn, settled: ByMember): TurnedSuspicions {
   /** By row; most members suspect nobody, most of the time. */
   const rows: (Columns | undefined)[] = new Array(nodes).fill(undefined)
   const firsts = new Int32Array(nodes).fill(NEVER)
   /** Patience of one kind is written down once. */
-  const kinds: Patience[] = []
-  const kindOf = new Map<Patience, number>()
+  const kinds: SuspicionBounds[] = []
+  const kindOf = new Map<SuspicionBounds, number>()
   let most = 1
 
   const write = (columns: Columns, place: number, suspicion: Suspicion): void => {
@@ -85,7 +85,7 @@ export function createSuspicions(nodes: number, turn: Turn, settled: ByMember): 
       const { numbers, accusers } = columns
       return {
         member,
-        patience: kinds[numbers[WIDTH * place + KIND] as number] as Patience,
+        patience: kinds[numbers[WIDTH * place + KIND] as number] as SuspicionBounds,
         startTick: numbers[WIDTH * place + START] as number,
         deadlineTick: numbers[WIDTH * place + DEADLINE] as number,
         accusers: accusersAt(accusers, place * most, most),

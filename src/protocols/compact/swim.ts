@@ -2,16 +2,16 @@
 import { ABSENT, type Members, UNKNOWN } from '../../core/belief.ts'
 import { type Env, glanceIn, type NodeState, type Outgoing, type Protocol } from '../../core/protocol.ts'
 import type { NodeRange } from '../../core/shards.ts'
-import { at, type ByMember, type Kept } from '../swim/by-member.ts'
+import { at, type ByMember, type RowField } from '../swim/by-member.ts'
 import { patienceAmong } from '../swim/limits.ts'
 import { membersOf } from '../swim/namesakes.ts'
-import type { Settings, SWIM_PARAMETERS } from '../swim/settings.ts'
-import { freshRest, type Lists, NOT_LISTED, plainLists, type SwimState } from '../swim/state.ts'
+import type { SWIM_PARAMETERS, SwimSettings } from '../swim/settings.ts'
+import { freshRest, NOT_LISTED, plainLists, type SwimLists, type SwimState } from '../swim/state.ts'
 import { swimDeclaration, swimWith } from '../swim.ts'
 import { createOrders } from './order.ts'
 import { createRows } from './rows.ts'
 import { createSuspicions } from './suspicions.ts'
-import { createTurned, type Turn } from './turn.ts'
+import { createTurned, type RowTurn } from './turn.ts'
 
 /** What a list holds of whoever was never heard of: status, incarnation, … in the order of the fields below. */
 const STRANGER = [NOT_LISTED, 0, ABSENT, 0, 0, ABSENT, UNKNOWN, 0, 0, 0, 0, 0]
@@ -21,12 +21,12 @@ export function createCompactSwim(
   nodes: number,
   range?: NodeRange,
 ): Protocol<NodeState, typeof SWIM_PARAMETERS> {
-  const turn: Turn = { row: 0 }
+  const turn: RowTurn = { row: 0 }
   const turnTo = ({ place }: Pick<Env, 'place'>): void => {
     turn.row = place
   }
   const rows = createRows(nodes, STRANGER, range)
-  const field = (number: number): Kept => ({
+  const field = (number: number): RowField => ({
     rows,
     get row() {
       return turn.row
@@ -50,7 +50,7 @@ export function createCompactSwim(
   const rest = createTurned({ ...freshRest({ nextRoundTick: 0 }), quitTick: undefined }, nodes, turn)
   const state: SwimState = Object.assign(rest, lists)
   /** Turns it into that of a process which has just come up. */
-  const stateFor = (env: Env<Settings>): SwimState => {
+  const stateFor = (env: Env<SwimSettings>): SwimState => {
     rows.clear(env.place)
     lists.order.splice(0, lists.order.length)
     lists.suspicions.clear(1 + patienceAmong(nodes, env.params).confirmations)
@@ -135,7 +135,7 @@ function tell(plan: NodeState, { wakeTick, sendTick, quitTick }: NodeState): Nod
 }
 
 /** The same lists as arrays. */
-function copyOf(lists: Lists, nodes: number): Lists {
+function copyOf(lists: SwimLists, nodes: number): SwimLists {
   const copy = plainLists({ nodes })
   take(copy.statuses, lists.statuses)
   take(copy.incarnations, lists.incarnations)

@@ -11,7 +11,7 @@ import type { Lists } from './lists.ts'
 import { NEVER_HEARD, type Numbering } from './numbering.ts'
 import { type CompactState, createBeliefs } from './timestamps/beliefs.ts'
 import { createCalls } from './timestamps/calls.ts'
-import { type Body, createMerging } from './timestamps/merging.ts'
+import { type CompactBody, createMerging } from './timestamps/merging.ts'
 
 /** The protocol for the nodes whose lists these are; in `held` stand those lists that are in use beside them. */
 export function createCompactTimestamps(
@@ -57,12 +57,12 @@ export function createCompactTimestamps(
       const isKnown = asks && beliefs.of(env.place, from, state.clockMs, env.params) === LIVE
       // What grows stale at this very tick does so when all messages are read.
       if (env.clockMs < state.clockMs) beliefs.lookAtClock(state, env)
-      if (!isKnown) merge(body as Body, env)
+      if (!isKnown) merge(body as CompactBody, env)
       return kind === REQUEST ? [calls.reply(from, env)] : []
     },
 
     elapse: beliefs.lookAtClock,
-    garble: (body, subject, bit) => garble(body as Body, subject, bit),
+    garble: (body, subject, bit) => garble(body as CompactBody, subject, bit),
     glance: beliefs.glance,
     members: beliefs.members,
   }

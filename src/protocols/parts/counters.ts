@@ -17,7 +17,7 @@ export interface Counters {
 }
 
 /** How long a member may be silent; without a second bound it is never forgotten. */
-export interface Bounds {
+export interface SilenceBounds {
   readonly tFailMs: number
   readonly tCleanupMs?: number
   /** How far ahead of the own wall clock a count may be. */
@@ -87,7 +87,13 @@ export function planBeat(state: Beating, env: Env): void {
 }
 
 /** A member is said to have counted so far: if that is news, it was heard now. */
-export function hear(counters: Counters, member: number, count: number, bounds: Bounds, env: Env): boolean {
+export function hear(
+  counters: Counters,
+  member: number,
+  count: number,
+  bounds: SilenceBounds,
+  env: Env,
+): boolean {
   const { stamps, heardMs, beliefs } = counters
   if (member === env.self || !(count > (stamps[member] as number))) return false
   if (count > newestStamp(bounds, env)) return false
@@ -106,7 +112,7 @@ export function dismiss(
   { stamps, heardMs, beliefs }: Counters,
   member: number,
   count: number,
-  bounds: Bounds,
+  bounds: SilenceBounds,
   { monotonicMs }: Env,
 ): boolean {
   if (count < (stamps[member] as number)) return false
@@ -116,7 +122,7 @@ export function dismiss(
 }
 
 /** Decides anew who is stale and who is forgotten. */
-export function sweep(counters: Counters, bounds: Bounds, { self, monotonicMs }: Env): void {
+export function sweep(counters: Counters, bounds: SilenceBounds, { self, monotonicMs }: Env): void {
   const { stamps, heardMs, beliefs } = counters
   const { tFailMs, tCleanupMs = Number.POSITIVE_INFINITY } = bounds
   counters.deadlineMs = Number.POSITIVE_INFINITY

@@ -38,4 +38,4 @@ export const PHI_SETTINGS = [
   }),
 ]
 
-export type Settings = SettingsOf<typeof PHI_SETTINGS>
+export type PhiSettings = SettingsOf<typeof PHI_SETTINGS>

@@ -3,9 +3,9 @@ import { ABSENT, LIVE, UNKNOWN } from '../../core/belief.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { type Arrivals, noArrivals } from '../parts/arrivals.ts'
 import type { Pause } from '../parts/pause.ts'
-import type { Settings } from './settings.ts'
+import type { PhiSettings } from './settings.ts'
 
-export type PhiEnv = Env<Settings>
+export type PhiEnv = Env<PhiSettings>
 
 export interface PhiState extends NodeState, Pause {
   /** When the node begins its next round. */

@@ -20,14 +20,14 @@ export const REDIS_PARAMETERS = [
   },
 ]
 
-export type Settings = SettingsOf<typeof REDIS_PARAMETERS>
-export type RedisEnv = Env<Settings>
+export type RedisSettings = SettingsOf<typeof REDIS_PARAMETERS>
+export type RedisEnv = Env<RedisSettings>
 
 export const CALLED = 1
 export const TO_MEET = 2
 
 /** Somebody else's word that a member does not answer, and when it came. */
-export interface Report {
+export interface FailureReport {
   readonly by: number
   heardMs: number
 }
@@ -53,7 +53,7 @@ export interface RedisState extends NodeState {
   readonly failedMs: Float64Array
   /** When an operator had it forgotten. */
   readonly forgottenMs: Float64Array
-  readonly reports: Report[][]
+  readonly reports: FailureReport[][]
   lookedMs: number
   /** The node was late and has not read yet what came in the meantime. */
   isBehind: boolean

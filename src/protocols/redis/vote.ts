@@ -1,7 +1,7 @@
 /** How doubt becomes a verdict: the reports of others are counted, and most masters decide. */
 import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
-import { isServing, listed, type RedisEnv, type RedisState, type Report } from './state.ts'
+import { type FailureReport, isServing, listed, type RedisEnv, type RedisState } from './state.ts'
 import { verdict } from './wire.ts'
 
 /** Reports count, and verdicts stand, for so many time-outs. */
@@ -15,7 +15,7 @@ export function hearReport(
   fails: boolean,
   env: RedisEnv,
 ): Outgoing[] {
-  const reports = (state.reports[member] as Report[]).filter(
+  const reports = (state.reports[member] as FailureReport[]).filter(
     (report) => report.by !== by && isFresh(report.heardMs, env),
   )
   if (fails) reports.push({ by, heardMs: env.clockMs })

@@ -26,7 +26,7 @@ const FEWEST = 3
 const MS_PER_S = 1000
 
 /** What a message says of a member. */
-export interface Entry {
+export interface GossipEntry {
   readonly member: number
   /** What the sender believes of it. */
   readonly belief: number
@@ -34,10 +34,10 @@ export interface Entry {
   readonly answeredMs: number
 }
 
-export interface Body {
+export interface RedisBody {
   readonly sender: number
   readonly epoch: number
-  readonly entries: readonly Entry[]
+  readonly entries: readonly GossipEntry[]
 }
 
 /** A ping, or the answer to one: with it goes news of some others by chance, and of all that the sender doubts. */
@@ -59,11 +59,11 @@ export function verdict(state: RedisState, member: number, { self }: RedisEnv): 
   return listed(state, self).map((to) => ({ to, kind: FAIL, body, bytes, transport: 'stream' }))
 }
 
-function bodyOf({ stamps }: RedisState, sender: number, entries: readonly Entry[]): Body {
+function bodyOf({ stamps }: RedisState, sender: number, entries: readonly GossipEntry[]): RedisBody {
   return { sender, epoch: stamps[sender] as number, entries }
 }
 
-function entryOf({ beliefs, answeredMs }: RedisState, member: number): Entry {
+function entryOf({ beliefs, answeredMs }: RedisState, member: number): GossipEntry {
   const heardMs = Math.floor((answeredMs[member] as number) / MS_PER_S) * MS_PER_S
   return { member, belief: beliefs[member] as number, answeredMs: heardMs }
 }

@@ -4,7 +4,7 @@
  */
 import { ABSENT, LIVE, UNKNOWN } from '../../core/belief.ts'
 import type { Env } from '../../core/protocol.ts'
-import { fill, type Order, put } from './by-member.ts'
+import { fill, type ProbeOrder, put } from './by-member.ts'
 import { ALIVE, NOT_LISTED, type SwimState } from './state.ts'
 
 /** Lists all that are there from the start. */
@@ -29,7 +29,7 @@ export function acquaint(state: SwimState, incarnation: number, env: Env): void 
  * Lists those that are there, in another order for each member. It goes on by the same stride from one to the next, which is
  * as good as a shuffled one for whoever waits to be probed by all the others, and is had in no time.
  */
-function list(order: Order, { nodes, absent, dice }: Env): void {
+function list(order: ProbeOrder, { nodes, absent, dice }: Env): void {
   const thrown = dice('order')
   const first = thrown.below(nodes)
   let stride: number

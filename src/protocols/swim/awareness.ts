@@ -2,9 +2,9 @@
  * Local health awareness (Lifeguard, section IV-A): a member that hears too little takes itself for slow before it takes
  * others for dead. The score is 0 while all is well; a probe takes 1 + score times as long.
  */
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 
-type Scoring = Pick<Settings, 'dialect' | 'awarenessMax'>
+type Scoring = Pick<SwimSettings, 'dialect' | 'awarenessMax'>
 
 /** A score after a change. The Lifeguard paper lets it reach the maximum, memberlist stops one short of it. */
 export function scoreAfter(score: number, delta: number, { dialect, awarenessMax }: Scoring): number {

@@ -7,19 +7,19 @@ import { pushPullScale } from './limits.ts'
 import { settle } from './namesakes.ts'
 import { sayAlive } from './refutation.ts'
 import { note } from './roll.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import { ALIVE, foreignAddress, type SwimState, sizeOf } from './state.ts'
 
 /** Ports to choose from. */
 const ADDRESSES = 65_535
 
 /** The incarnation in which a process begins. */
-export function firstIncarnation({ dialect }: Settings): number {
+export function firstIncarnation({ dialect }: SwimSettings): number {
   return dialect === 'paper' ? 0 : 1
 }
 
 /** Lets a process come up that knows nobody yet. */
-export function begin<State extends SwimState>(state: State, env: Env<Settings>): State {
+export function begin<State extends SwimState>(state: State, env: Env<SwimSettings>): State {
   const settings = env.params
   const incarnation = firstIncarnation(settings)
   // Whoever comes up as somebody else is none of those that know each other.

@@ -4,10 +4,10 @@
  */
 
 /** A number for each member. */
-export type ByMember = Uint8Array | Int32Array | Float64Array | Kept
+export type ByMember = Uint8Array | Int32Array | Float64Array | RowField
 
 /** One field of one of many rows. */
-export interface Kept {
+export interface RowField {
   readonly rows: Rows
   readonly row: number
   readonly field: number
@@ -21,7 +21,7 @@ export interface Rows {
 }
 
 /** The members that are listed, in the order in which they are probed: an array, or what does the same. */
-export interface Order extends Iterable<number> {
+export interface ProbeOrder extends Iterable<number> {
   readonly length: number
   at(place: number): number | undefined
   indexOf(member: number): number

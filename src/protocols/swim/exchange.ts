@@ -7,16 +7,16 @@ import { entriesFor, type List, listOf } from './list.ts'
 import { hasHeardOf } from './namesakes.ts'
 import { hear } from './news.ts'
 import { isThere, pickOthers } from './roll.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import { ALIVE, type SwimState } from './state.ts'
 import { accusationOf } from './update.ts'
-import { ANYWHERE, type Body, byStream, listTo, NOTHING, PUSH_PULL, PUSH_PULL_REPLY } from './wire.ts'
+import { ANYWHERE, byStream, listTo, NOTHING, PUSH_PULL, PUSH_PULL_REPLY, type SwimBody } from './wire.ts'
 
 /**
  * Calls one of the seeds that the member has never heard of, so that two halves that grew around a seed each must meet.
  * In the paper's dialect a member that knows of nobody alive calls any seed; in memberlist nobody joins again by himself.
  */
-export function join(state: SwimState, settings: Settings, env: Env): readonly Outgoing[] {
+export function join(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { seeds } = env
   const strangers: number[] = []
   for (const seed of seeds) if (!hasHeardOf(state, seed, env)) strangers.push(seed)
@@ -35,14 +35,14 @@ function isAlone({ order, statuses }: SwimState, { self }: Env): boolean {
 }
 
 /** Calls somebody who is believed alive. */
-export function pushPull(state: SwimState, settings: Settings, env: Env): Outgoing[] {
+export function pushPull(state: SwimState, settings: SwimSettings, env: Env): Outgoing[] {
   return pickOthers(state, 1, 'push-pull', (status) => status === ALIVE, env).map((to) =>
     callAt(state, to, at(state.addresses, to), settings, env),
   )
 }
 
 /** Answers with one's own list, as it was before the other's is merged. */
-export function answer(state: SwimState, to: number, settings: Settings, env: Env): Outgoing {
+export function answer(state: SwimState, to: number, settings: SwimSettings, env: Env): Outgoing {
   return listFor(state, to, PUSH_PULL_REPLY, {}, settings, env)
 }
 
@@ -50,7 +50,7 @@ export function answer(state: SwimState, to: number, settings: Settings, env: En
  * Merges the list of another. Whom the other takes for dead one only suspects, so that it may defend itself; who left is
  * believed.
  */
-export function merge(state: SwimState, list: List, settings: Settings, env: Env): void {
+export function merge(state: SwimState, list: List, settings: SwimSettings, env: Env): void {
   for (const entry of entriesFor(list, state)) {
     const { word, member, incarnation, from } = entry
     const isHearsay = word !== 'alive' && from !== member
@@ -63,7 +63,7 @@ export function callAt(
   state: SwimState,
   to: number,
   address: number,
-  settings: Settings,
+  settings: SwimSettings,
   env: Env,
 ): Outgoing {
   return listFor(state, to, PUSH_PULL, { address }, settings, env)
@@ -74,8 +74,8 @@ function listFor(
   state: SwimState,
   to: number,
   kind: number,
-  fields: Partial<Body>,
-  settings: Settings,
+  fields: Partial<SwimBody>,
+  settings: SwimSettings,
   env: Env,
 ): Outgoing {
   const list = listTo(state, to, kind, fields, listOf(state, firstIncarnation(settings), env), settings)

@@ -12,17 +12,17 @@ import type { Env } from '../../core/protocol.ts'
 import { at, put } from './by-member.ts'
 import { enqueue } from './queue.ts'
 import { beginAnew } from './refutation.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import type { SwimState } from './state.ts'
 import { leftOf, type Update, weightOf } from './update.ts'
 
 /** Carries the operator's command out. */
-export function forceLeave(state: SwimState, member: number, settings: Settings, env: Env): void {
+export function forceLeave(state: SwimState, member: number, settings: SwimSettings, env: Env): void {
   hearLeft(state, leftOf(member, incarnationOf(state, member)), settings, env)
 }
 
 /** Hears that a member has left by an operator's word, and has it passed on where that is news. */
-export function hearLeft(state: SwimState, update: Update, settings: Settings, env: Env): void {
+export function hearLeft(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { member, incarnation } = update
   if (incarnation < incarnationOf(state, member)) return
   if (member === env.self) {

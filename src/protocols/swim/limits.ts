@@ -1,16 +1,16 @@
 /** What grows with the logarithm of the cluster: how long a suspect has, and how often an update is passed on. */
 import { ln, log10 } from '../../core/logarithm.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 
 /** The Lifeguard paper waits for three that accuse independently. */
 const LIFEGUARD_ACCUSERS = 3
 /** From here on memberlist exchanges whole lists less often, each time the cluster doubles. */
 const PUSH_PULL_NODES = 32
 
-type Dialect = Pick<Settings, 'dialect'>
+type Dialect = Pick<SwimSettings, 'dialect'>
 
 /** How long a suspicion lasts at least and at most, and how many confirmations bring it from the most to the least. */
-export interface Patience {
+export interface SuspicionBounds {
   readonly confirmations: number
   readonly leastMs: number
   readonly mostMs: number
@@ -21,8 +21,8 @@ export interface Patience {
  * which base; this is the natural logarithm, that of its analysis. memberlist waits suspicionMult · max(1, log10 n), of
  * which it keeps three decimals; where too few could confirm, it waits for none.
  */
-export function patienceAmong(nodes: number, settings: Settings): Patience {
-  const bySize = known.get(settings) ?? new Map<number, Patience>()
+export function patienceAmong(nodes: number, settings: SwimSettings): SuspicionBounds {
+  const bySize = known.get(settings) ?? new Map<number, SuspicionBounds>()
   known.set(settings, bySize)
   const patience = bySize.get(nodes) ?? reckon(nodes, settings)
   bySize.set(nodes, patience)
@@ -30,9 +30,9 @@ export function patienceAmong(nodes: number, settings: Settings): Patience {
 }
 
 /** In a large cluster thousands are suspected at a time, by thousands. */
-const known = new WeakMap<Settings, Map<number, Patience>>()
+const known = new WeakMap<SwimSettings, Map<number, SuspicionBounds>>()
 
-function reckon(nodes: number, settings: Settings): Patience {
+function reckon(nodes: number, settings: SwimSettings): SuspicionBounds {
   const { dialect, suspicionMult, suspicionMaxMult, roundMs, dynamicSuspicion } = settings
   const leastMs =
     dialect === 'paper'

@@ -9,7 +9,7 @@ import { verdictOn } from './order.ts'
 import { enqueue } from './queue.ts'
 import { refute } from './refutation.ts'
 import { dropFromOrder, note } from './roll.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import {
   ALIVE,
   BURIED,
@@ -28,7 +28,7 @@ import type { Age, Held } from './verdict.ts'
 import { callVote } from './vote.ts'
 
 /** Hears an update, from others or from oneself, and has it passed on where it is news. */
-export function hear(state: SwimState, update: Update, settings: Settings, env: Env): void {
+export function hear(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { word, member, incarnation, from } = update
   const stored = at(state.incarnations, member)
   if (word === 'whose') return
@@ -117,7 +117,7 @@ function ageOf(state: SwimState, update: Update): Age {
  * Another process bears a member's name. That a single one has moved to another address is no news of two, but that one
  * cannot know it: it hears of itself at the old address.
  */
-function hearConflict(state: SwimState, { member, place }: Update, settings: Settings, env: Env): void {
+function hearConflict(state: SwimState, { member, place }: Update, settings: SwimSettings, env: Env): void {
   if (place !== placeOf(state, member)) {
     const conflicts = state.notes[CONFLICTS]
     put(conflicts, member, at(conflicts, member) + 1)
@@ -126,7 +126,7 @@ function hearConflict(state: SwimState, { member, place }: Update, settings: Set
   if (member === env.self) callVote(state, settings, env)
 }
 
-function enter(state: SwimState, update: Update, settings: Settings, env: Env): void {
+function enter(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { member, incarnation, address, meta, place } = update
   insertTarget(state, member, settings, env)
   settle(state, member, place, env)
@@ -141,7 +141,7 @@ function enter(state: SwimState, update: Update, settings: Settings, env: Env): 
   put(state.changedTicks, member, Number.NEGATIVE_INFINITY)
 }
 
-function revive(state: SwimState, update: Update, settings: Settings, env: Env): void {
+function revive(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { member, incarnation, address, meta, place } = update
   dropSuspicion(state, member)
   put(state.dismissed, member, 0)
@@ -155,13 +155,13 @@ function revive(state: SwimState, update: Update, settings: Settings, env: Env):
 function isReclaimable(
   { changedTicks }: SwimState,
   member: number,
-  { deadReclaimMs }: Settings,
+  { deadReclaimMs }: SwimSettings,
   env: Env,
 ): boolean {
   return deadReclaimMs > 0 && env.tick - at(changedTicks, member) > ticksOf(deadReclaimMs, env)
 }
 
-function passOn(state: SwimState, update: Update, settings: Settings): void {
+function passOn(state: SwimState, update: Update, settings: SwimSettings): void {
   enqueue(state.queue, update.member, update, weightOf(update, settings))
 }
 

@@ -4,13 +4,18 @@
  */
 import { memberlistOrder } from './memberlist-order.ts'
 import { paperOrder } from './paper-order.ts'
-import type { Settings } from './settings.ts'
-import type { Age, Held, Verdict, Word } from './verdict.ts'
+import type { SwimSettings } from './settings.ts'
+import type { Age, Held, UpdateVerdict, Word } from './verdict.ts'
 
 const COLUMNS: Readonly<Record<Age, number>> = { older: 0, same: 1, newer: 2, elsewhere: 3 }
 
 /** Looks a verdict up. */
-export function verdictOn({ dialect }: Pick<Settings, 'dialect'>, word: Word, held: Held, age: Age): Verdict {
+export function verdictOn(
+  { dialect }: Pick<SwimSettings, 'dialect'>,
+  word: Word,
+  held: Held,
+  age: Age,
+): UpdateVerdict {
   const order = dialect === 'paper' ? paperOrder : memberlistOrder
-  return order[word][held][COLUMNS[age]] as Verdict
+  return order[word][held][COLUMNS[age]] as UpdateVerdict
 }

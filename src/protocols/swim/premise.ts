@@ -14,18 +14,18 @@
  */
 import { latencyMs } from '../../core/premise.ts'
 import { bad, type Problem } from '../../core/problem.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 
 /** Whoever asks for a nack gets it when so many hundredths of the time for an answer are over, says Lifeguard. */
 const NACK_PERCENT = 80
 
 /** How long a helper waits for an answer before it says that there was none. */
-export function nackMs({ probeTimeoutMs, dialect }: Settings): number {
+export function nackMs({ probeTimeoutMs, dialect }: SwimSettings): number {
   return dialect === 'paper' ? Math.floor((probeTimeoutMs * NACK_PERCENT) / 100) : probeTimeoutMs
 }
 
 /** Which of these the settings break, if any. */
-export function probePremise(settings: Settings): Problem | null {
+export function probePremise(settings: SwimSettings): Problem | null {
   const { roundMs, probeTimeoutMs: timeoutMs, indirectChecks, awareness } = settings
   const wayMs = latencyMs(settings)
   if (2 * wayMs > timeoutMs)

@@ -11,14 +11,14 @@ import { hear } from './news.ts'
 import { after } from './number.ts'
 import type { Probe } from './question.ts'
 import { changeScore } from './refutation.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import { SUSPECTED, type SwimState } from './state.ts'
 import { NOBODY, nextTarget, pickHelpers } from './targets.ts'
 import { accusationOf } from './update.ts'
 import { byStream, laden, letterTo, NOTHING, PING, PING_REQ } from './wire.ts'
 
 /** Begins to probe the next target, if there is one. */
-export function beginProbe(state: SwimState, settings: Settings, env: Env): Outgoing[] {
+export function beginProbe(state: SwimState, settings: SwimSettings, env: Env): Outgoing[] {
   const target = nextTarget(state, settings, env)
   if (target === NOBODY) return []
   const score = settings.awareness ? state.score : 0
@@ -39,7 +39,7 @@ export function beginProbe(state: SwimState, settings: Settings, env: Env): Outg
 }
 
 /** A ping of one's own; whom one suspects learns it from its ping, if the buddy system is on. */
-function pingOf(state: SwimState, target: number, ping: number, settings: Settings, env: Env): Outgoing {
+function pingOf(state: SwimState, target: number, ping: number, settings: SwimSettings, env: Env): Outgoing {
   const { self } = env
   const fields = introduction(state, target, ping, env)
   if (!settings.buddy || at(state.statuses, target) !== SUSPECTED)
@@ -61,7 +61,7 @@ export function introduction(state: SwimState, target: number, ping: number, { s
  * Asks others to ping the target, when it has not answered in time. memberlist also pings it by a stream, which gets through
  * where datagrams do not.
  */
-function askHelpers(state: SwimState, probe: Probe, settings: Settings, env: Env): Outgoing[] {
+function askHelpers(state: SwimState, probe: Probe, settings: SwimSettings, env: Env): Outgoing[] {
   const { target, ping } = probe
   probe.timeoutTick = NEVER
   const helpers = pickHelpers(state, settings.indirectChecks, target, settings, env)
@@ -82,7 +82,7 @@ function askHelpers(state: SwimState, probe: Probe, settings: Settings, env: Env
  * What is due in a probe. A member of memberlist that was stopped for all of it asks for help all the same, and then finds
  * in that very moment that nobody has answered: it takes itself for slow, as it was.
  */
-export function goOn(state: SwimState, probe: Probe, settings: Settings, env: Env): readonly Outgoing[] {
+export function goOn(state: SwimState, probe: Probe, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const isOver = env.tick >= probe.endTick
   const asks = env.tick >= probe.timeoutTick && (!isOver || settings.dialect !== 'paper')
   const asked = asks ? askHelpers(state, probe, settings, env) : NOTHING
@@ -91,13 +91,13 @@ export function goOn(state: SwimState, probe: Probe, settings: Settings, env: En
 }
 
 /** The target has answered, to oneself or to another. */
-export function succeed(state: SwimState, settings: Settings, env: Env): void {
+export function succeed(state: SwimState, settings: SwimSettings, env: Env): void {
   state.probe = null
   if (settings.awareness) changeScore(state, -1, settings, env)
 }
 
 /** The time for a probe is over, and no datagram has brought an answer from the target. */
-function conclude(state: SwimState, probe: Probe, settings: Settings, env: Env): void {
+function conclude(state: SwimState, probe: Probe, settings: SwimSettings, env: Env): void {
   const { target, incarnation, isReached, expectedNacks, nacks } = probe
   if (isReached) {
     succeed(state, settings, env)

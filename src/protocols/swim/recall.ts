@@ -5,14 +5,14 @@ import { placeOf, settle } from './namesakes.ts'
 import { after } from './number.ts'
 import { sayAlive } from './refutation.ts'
 import { note } from './roll.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import { ALIVE, SUSPECTED, type SwimState } from './state.ts'
 
 /**
  * Puts those that the last process knew into the list of a fresh one, which goes on in a newer incarnation. A suspicion
  * whose timer nobody has kept is none.
  */
-export function recall(state: SwimState, memory: SwimState, settings: Settings, env: Env): void {
+export function recall(state: SwimState, memory: SwimState, settings: SwimSettings, env: Env): void {
   const { self } = env
   for (const member of memory.order) {
     if (member === self) continue

@@ -9,12 +9,12 @@ import type { Env, Outgoing } from '../../core/protocol.ts'
 import { tickIn, ticksOf } from '../../core/timer.ts'
 import { at, put } from './by-member.ts'
 import { callAt } from './exchange.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import { NOT_LISTED, type SwimState } from './state.ts'
 import { NOTHING } from './wire.ts'
 
 /** Tries to join somebody who has failed, when it is time to. */
-export function reconnect(state: SwimState, settings: Settings, env: Env): readonly Outgoing[] {
+export function reconnect(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   if (env.tick < state.reconnectTick) return NOTHING
   state.reconnectTick = tickIn(settings.reconnectMs, env)
   giveUp(state, settings, env)
@@ -33,7 +33,7 @@ export function reconnect(state: SwimState, settings: Settings, env: Env): reado
 }
 
 /** Forgets those that memberlist has forgotten already, when they have been gone for too long. */
-function giveUp(state: SwimState, { reconnectTimeoutMs }: Settings, env: Env): void {
+function giveUp(state: SwimState, { reconnectTimeoutMs }: SwimSettings, env: Env): void {
   const mostTicks = ticksOf(reconnectTimeoutMs, env)
   for (let member = 0; member < env.nodes; member++) {
     const isForgotten = at(state.beliefs, member) === DEAD && at(state.statuses, member) === NOT_LISTED

@@ -5,16 +5,16 @@ import { tickIn } from '../../core/timer.ts'
 import { after } from './number.ts'
 import { nackMs } from './premise.ts'
 import { introduction } from './probe.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import type { SwimState } from './state.ts'
-import { ACK, type Body, laden, NACK, NOTHING, PING } from './wire.ts'
+import { ACK, laden, NACK, NOTHING, PING, type SwimBody } from './wire.ts'
 
 /** Pings a member for another. */
 export function help(
   state: SwimState,
   origin: number,
-  asked: Body,
-  settings: Settings,
+  asked: SwimBody,
+  settings: SwimSettings,
   env: Env,
 ): Outgoing[] {
   const { probeTimeoutMs, roundMs, dialect } = settings
@@ -31,7 +31,7 @@ export function help(
 }
 
 /** Passes an answer on to whom it is for. */
-export function passAck(state: SwimState, ping: number, settings: Settings, { tick }: Env): Outgoing[] {
+export function passAck(state: SwimState, ping: number, settings: SwimSettings, { tick }: Env): Outgoing[] {
   const at = state.relays.findIndex((relay) => relay.ping === ping)
   const relay = state.relays[at]
   if (relay === undefined) return []
@@ -41,7 +41,7 @@ export function passAck(state: SwimState, ping: number, settings: Settings, { ti
 }
 
 /** Says for which pings there was no answer, and forgets those that nobody waits for any more. */
-export function sendNacks(state: SwimState, settings: Settings, { tick }: Env): readonly Outgoing[] {
+export function sendNacks(state: SwimState, settings: SwimSettings, { tick }: Env): readonly Outgoing[] {
   if (state.relays.length === 0) return NOTHING
   const outgoing: Outgoing[] = []
   let kept = 0

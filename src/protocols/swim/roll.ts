@@ -2,7 +2,7 @@
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
 import { pickPlaces } from '../../core/dice.ts'
 import type { Env } from '../../core/protocol.ts'
-import { at, type Order, put } from './by-member.ts'
+import { at, type ProbeOrder, put } from './by-member.ts'
 import { placeOf } from './namesakes.ts'
 import { ALIVE, BURIED, GONE, NOT_LISTED, SUSPECTED, type SwimState } from './state.ts'
 import { aliveOf, type Update } from './update.ts'
@@ -117,7 +117,7 @@ export function pickOthers(
   return picked
 }
 
-function allBut(order: Order, members: readonly number[], { nodes }: Env): number[] {
+function allBut(order: ProbeOrder, members: readonly number[], { nodes }: Env): number[] {
   const isOut = new Uint8Array(nodes)
   for (const member of members) isOut[member] = 1
   const others: number[] = []
@@ -129,7 +129,7 @@ function allBut(order: Order, members: readonly number[], { nodes }: Env): numbe
 }
 
 /** Where some members stand in an order, from the first place to the last. */
-function placesOf(order: Order, members: readonly number[]): number[] {
+function placesOf(order: ProbeOrder, members: readonly number[]): number[] {
   const places: number[] = []
   for (const member of members) {
     const place = order.indexOf(member)

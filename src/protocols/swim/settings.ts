@@ -114,4 +114,4 @@ export const SWIM_PARAMETERS = [
   },
 ]
 
-export type Settings = SettingsOf<typeof SWIM_PARAMETERS>
+export type SwimSettings = SettingsOf<typeof SWIM_PARAMETERS>

@@ -2,7 +2,7 @@
 import { ABSENT, UNKNOWN } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
-import type { ByMember, Order } from './by-member.ts'
+import type { ByMember, ProbeOrder } from './by-member.ts'
 import type { Namesakes } from './namesakes.ts'
 import type { Probe, Relay, Vote } from './question.ts'
 import { emptyQueue, type Queue } from './queue.ts'
@@ -39,7 +39,7 @@ export interface SwimState extends NodeState {
   readonly beliefs: ByMember
   readonly notes: readonly [confirmations: ByMember, health: ByMember, conflicts: ByMember]
   /** Who is probed, in this order; oneself is skipped. */
-  readonly order: Order
+  readonly order: ProbeOrder
   /** Those in the order that are dead or have left. */
   readonly departed: number[]
   /** Who in the order is next. */
@@ -69,14 +69,14 @@ export interface SwimState extends NodeState {
 }
 
 /** The parts of it that hold something of each member. */
-export type Lists = Pick<
+export type SwimLists = Pick<
   SwimState,
   | ('statuses' | 'incarnations' | 'changedTicks' | 'addresses' | 'metas' | 'stamps' | 'beliefs')
   | ('notes' | 'order' | 'dismissed' | 'suspicions')
 >
 
 /** All the rest of it. */
-export type Rest = Omit<SwimState, keyof Lists>
+export type Rest = Omit<SwimState, keyof SwimLists>
 
 /** A state that is plain data: its lists are arrays. */
 export type PlainState = Rest & ReturnType<typeof plainLists>

@@ -6,11 +6,11 @@ import { NEVER } from '../../core/clock.ts'
 import { ln } from '../../core/logarithm.ts'
 import type { Env } from '../../core/protocol.ts'
 import { tickIn, ticksOf } from '../../core/timer.ts'
-import type { Patience } from './limits.ts'
+import type { SuspicionBounds } from './limits.ts'
 
 export interface Suspicion {
   readonly member: number
-  readonly patience: Patience
+  readonly patience: SuspicionBounds
   readonly startTick: number
   /** When it has lasted long enough. */
   readonly deadlineTick: number
@@ -39,7 +39,7 @@ export interface PackedSuspicions {
 }
 
 /** A suspicion of a member that was raised now. */
-export function suspicionOf(member: number, accuser: number, patience: Patience, env: Env): Suspicion {
+export function suspicionOf(member: number, accuser: number, patience: SuspicionBounds, env: Env): Suspicion {
   const deadlineTick = tickIn(timeoutMs(patience, 0), env)
   return { member, patience, startTick: env.tick, deadlineTick, accusers: [accuser] }
 }
@@ -90,7 +90,10 @@ export function dueAt(suspicions: Suspicions, tick: number): readonly number[] {
 const NOBODY: readonly number[] = []
 
 /** How long a suspicion lasts that so many have confirmed. */
-export function timeoutMs({ confirmations: wanted, leastMs, mostMs }: Patience, confirmed: number): number {
+export function timeoutMs(
+  { confirmations: wanted, leastMs, mostMs }: SuspicionBounds,
+  confirmed: number,
+): number {
   if (wanted < 1) return leastMs
   const share = ln(confirmed + 1) / ln(wanted + 1)
   return Math.max(leastMs, Math.floor(mostMs - (mostMs - leastMs) * share))

@@ -6,15 +6,15 @@ import { DEAD } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
 import type { Env } from '../../core/protocol.ts'
 import { ticksOf } from '../../core/timer.ts'
-import { at, type Order } from './by-member.ts'
+import { at, type ProbeOrder } from './by-member.ts'
 import { isThere, pickOthers, retire, strike } from './roll.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import { ALIVE, BURIED, SUSPECTED, type SwimState } from './state.ts'
 
 export const NOBODY = -1
 
 /** The next to be probed, or nobody. */
-export function nextTarget(state: SwimState, settings: Settings, env: Env): number {
+export function nextTarget(state: SwimState, settings: SwimSettings, env: Env): number {
   if (settings.targets === 'random') {
     const [target = NOBODY] = pickOthers(state, 1, 'target', isThere, env)
     return target
@@ -35,13 +35,13 @@ export function nextTarget(state: SwimState, settings: Settings, env: Env): numb
 }
 
 /** Makes the list ready for its next turn: without the long dead, and in another order. */
-export function renewOrder(state: SwimState, settings: Settings, env: Env): void {
+export function renewOrder(state: SwimState, settings: SwimSettings, env: Env): void {
   reap(state, settings, env)
   shuffle(state.order, env)
 }
 
 /** Puts a new member at a random place of the order. */
-export function insertTarget(state: SwimState, member: number, { dialect }: Settings, env: Env): void {
+export function insertTarget(state: SwimState, member: number, { dialect }: SwimSettings, env: Env): void {
   const { order } = state
   if (order.indexOf(member) >= 0) return
   if (dialect !== 'paper') {
@@ -61,7 +61,7 @@ export function pickHelpers(
   state: SwimState,
   count: number,
   except: number,
-  { dialect }: Settings,
+  { dialect }: SwimSettings,
   env: Env,
 ): number[] {
   const fits = (status: number): boolean => status === ALIVE || (dialect === 'paper' && status === SUSPECTED)
@@ -72,7 +72,7 @@ export function pickHelpers(
  * Forgets those that have been dead for as long as gossip goes to the dead. Who has left stays in memberlist's list for ever,
  * and counts wherever the size of the cluster does: that was mended after 0.2.2.
  */
-function reap(state: SwimState, { gossipToDeadMs, dialect }: Settings, env: Env): void {
+function reap(state: SwimState, { gossipToDeadMs, dialect }: SwimSettings, env: Env): void {
   const leastTicks = ticksOf(gossipToDeadMs, env)
   const { order, statuses, changedTicks } = state
   const isOld = (member: number): boolean =>
@@ -82,6 +82,6 @@ function reap(state: SwimState, { gossipToDeadMs, dialect }: Settings, env: Env)
     else strike(state, member, env)
 }
 
-function shuffle(order: Order, env: Env): void {
+function shuffle(order: ProbeOrder, env: Env): void {
   order.splice(0, order.length, ...pickSome([...order], order.length, env.dice('order')))
 }

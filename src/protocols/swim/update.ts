@@ -1,6 +1,6 @@
 /** What members tell of each other, and what it weighs. */
 
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import type { Word } from './verdict.ts'
 
 /** One piece of news about a member. Plain data, never changed. */
@@ -56,7 +56,7 @@ export function questionOf(member: number, asked: number, place: number, address
 }
 
 /** What an update weighs. */
-export function weightOf({ word }: Update, { dialect }: Pick<Settings, 'dialect'>): number {
+export function weightOf({ word }: Update, { dialect }: Pick<SwimSettings, 'dialect'>): number {
   if (dialect === 'paper') return PAPER_BYTES
   return word === 'alive' ? ALIVE_BYTES : ACCUSATION_BYTES
 }

@@ -7,7 +7,7 @@ export type Word = 'alive' | 'suspect' | 'dead'
 export type Held = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | 'self' | 'leaving' | 'gone'
 
 /** What is made of it; all but ignoring, refuting and refusing passes the update on. */
-export type Verdict =
+export type UpdateVerdict =
   | 'ignore'
   /** A member that was not in the list enters it. */
   | 'enter'
@@ -26,11 +26,11 @@ export type Verdict =
   /** Refuted, unless it is just what one says oneself. */
   | 'dispute'
 
-export type Verdicts = readonly [older: Verdict, same: Verdict, newer: Verdict]
+export type Verdicts = readonly [older: UpdateVerdict, same: UpdateVerdict, newer: UpdateVerdict]
 
 /** An exhaustive table; of an alive that comes from another address the last column speaks. */
 export interface Order {
-  readonly alive: Readonly<Record<Held, readonly [...Verdicts, elsewhere: Verdict]>>
+  readonly alive: Readonly<Record<Held, readonly [...Verdicts, elsewhere: UpdateVerdict]>>
   readonly suspect: Readonly<Record<Held, Verdicts>>
   readonly dead: Readonly<Record<Held, Verdicts>>
 }

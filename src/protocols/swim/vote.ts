@@ -11,7 +11,7 @@ import { at } from './by-member.ts'
 import { placeOf } from './namesakes.ts'
 import { enqueue } from './queue.ts'
 import { isThere } from './roll.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import type { SwimState } from './state.ts'
 import { questionOf, type Update, weightOf } from './update.ts'
 import { letterTo, VOTE } from './wire.ts'
@@ -21,7 +21,7 @@ const INTERVALS = 16
 const NOBODY = -1
 
 /** Asks everybody whom they mean by the member's own name. */
-export function callVote(state: SwimState, settings: Settings, env: Env): void {
+export function callVote(state: SwimState, settings: SwimSettings, env: Env): void {
   if (settings.dialect !== 'serf' || state.vote !== null) return
   const there = [...state.order].filter((member) => isThere(at(state.statuses, member))).length
   const endTick = tickIn(INTERVALS * settings.gossipIntervalMs * Math.ceil(log10(there + 1)), env)
@@ -35,7 +35,7 @@ export function callVote(state: SwimState, settings: Settings, env: Env): void {
 }
 
 /** Answers a question that was not heard before, unless it is about oneself, and has it passed on. */
-export function answerVote(state: SwimState, question: Update, settings: Settings, env: Env): Outgoing[] {
+export function answerVote(state: SwimState, question: Update, settings: SwimSettings, env: Env): Outgoing[] {
   const { member, incarnation: asked, place, address } = question
   if (place === env.place || asked <= (state.heardVotes[place] ?? NOBODY)) return []
   state.heardVotes[place] = asked
@@ -62,7 +62,7 @@ export function closeVote(state: SwimState, env: Env): void {
   if (vote.agreeing < majority) state.quitTick = env.tick + env.params.latencyMinTicks
 }
 
-function passQuestionOn(state: SwimState, question: Update, settings: Settings, env: Env): void {
+function passQuestionOn(state: SwimState, question: Update, settings: SwimSettings, env: Env): void {
   // It stands beside whatever else is passed on, and there is one for each who asks.
   enqueue(state.queue, 2 * env.nodes + question.place, question, weightOf(question, settings))
 }

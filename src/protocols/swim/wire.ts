@@ -7,7 +7,7 @@ import { entriesFor, type List } from './list.ts'
 import { placeOf } from './namesakes.ts'
 import { hasBit } from './number.ts'
 import { type Allowance, take } from './queue.ts'
-import type { Settings } from './settings.ts'
+import type { SwimSettings } from './settings.ts'
 import { nodeAt, type SwimState, sizeOf } from './state.ts'
 import { type Update, weightOf } from './update.ts'
 
@@ -35,7 +35,7 @@ export const SWIM_MESSAGES: readonly MessageKind[] = [
 export const ANYWHERE = -1
 
 /** What every message carries. */
-export interface Body extends List {
+export interface SwimBody extends List {
   /** The address that it was sent to; a process that has another never gets it. */
   readonly address: number
   /** The number of the ping that it is or answers; 0 where there is none. */
@@ -72,9 +72,9 @@ export function letterTo(
   state: SwimState,
   to: number,
   kind: number,
-  fields: Partial<Body>,
+  fields: Partial<SwimBody>,
   updates: readonly Update[],
-  settings: Settings,
+  settings: SwimSettings,
 ): Outgoing {
   const isAnswer = kind === ACK || kind === NACK || kind === PUSH_PULL_REPLY || kind === VOTE
   const known = fields.address ?? (isAnswer ? ANYWHERE : at(state.addresses, to))
@@ -91,29 +91,29 @@ export function listTo(
   state: SwimState,
   to: number,
   kind: number,
-  fields: Partial<Body>,
+  fields: Partial<SwimBody>,
   { updates, baseline }: List,
-  settings: Settings,
+  settings: SwimSettings,
 ): Outgoing {
   const letter = letterTo(state, to, kind, fields, updates, settings)
   if (baseline === undefined) return letter
   return {
     ...letter,
-    body: { ...(letter.body as Body), baseline },
+    body: { ...(letter.body as SwimBody), baseline },
     bytes: letter.bytes + ENTRY_BYTES * baseline.count,
   }
 }
 
 /** By kind: what was said last. */
-const said: Body[] = []
+const said: SwimBody[] = []
 
 /** Thousands say the same at a time, and then share it: so it is found again where it was read before. */
 function bodyOf(
   kind: number,
   address: number,
-  { ping = 0, incarnation = 0, sender = 0, target = 0, nack = false }: Partial<Body>,
+  { ping = 0, incarnation = 0, sender = 0, target = 0, nack = false }: Partial<SwimBody>,
   updates: readonly Update[],
-): Body {
+): SwimBody {
   const last = said[kind]
   const isSaid =
     last !== undefined &&
@@ -155,8 +155,8 @@ export function laden(
   state: SwimState,
   to: number,
   kind: number,
-  fields: Partial<Body>,
-  settings: Settings,
+  fields: Partial<SwimBody>,
+  settings: SwimSettings,
   first: readonly Update[] = [],
 ): Outgoing {
   // Most of the time there is no news.
@@ -166,7 +166,7 @@ export function laden(
 }
 
 /** A copy of a body in which one bit of a member's incarnation is turned over; the same body if it has no news of it. */
-export function garble(body: Body, subject: number, bit: number): Body {
+export function garble(body: SwimBody, subject: number, bit: number): SwimBody {
   if (!hasBit(bit)) return body
   const updates = entriesFor(body)
   const at = updates.findIndex(({ member }) => member === subject)
@@ -177,7 +177,7 @@ export function garble(body: Body, subject: number, bit: number): Body {
   return { ...head, updates: updates.with(at, { ...update, incarnation }) }
 }
 
-function allowanceFor(state: SwimState, kind: number, reserved: number, settings: Settings): Allowance {
+function allowanceFor(state: SwimState, kind: number, reserved: number, settings: SwimSettings): Allowance {
   const { retransmitMult, updatesPerMessage } = settings
   const count = (updatesPerMessage === 0 ? Number.POSITIVE_INFINITY : updatesPerMessage) - reserved
   const transmits = retransmitLimit(retransmitMult, sizeOf(state), settings)
@@ -186,7 +186,7 @@ function allowanceFor(state: SwimState, kind: number, reserved: number, settings
   return { transmits, count, bytes, overhead: PART_BYTES }
 }
 
-function bytesOf(kind: number, updates: readonly Update[], settings: Settings): number {
+function bytesOf(kind: number, updates: readonly Update[], settings: SwimSettings): number {
   if (kind === PUSH_PULL || kind === PUSH_PULL_REPLY) return LIST_BYTES + ENTRY_BYTES * updates.length
   let bytes = 0
   for (const update of updates) bytes += weightOf(update, settings)

@@ -8,7 +8,7 @@ import { shardsFor } from './shards.ts'
 import { type CrowdState, hasStopped } from './state.ts'
 
 /** What a person wants to do, and when. */
-export interface Deed {
+export interface CrowdAct {
   /** The action as a stranger wrote it. */
   readonly raw: object
   /** Null for the end of the round that is shown, or the next at which something can be done. */
@@ -33,7 +33,7 @@ export interface Done {
 const FLEET = { faults: FAULTS }
 
 /** Does it: what was seen after it is undone, and what is still to come stays. */
-export function doneTo(state: CrowdState, { raw, tick, now, reached, isUnderWay }: Deed): Result<Done> {
+export function doneTo(state: CrowdState, { raw, tick, now, reached, isUnderWay }: CrowdAct): Result<Done> {
   const { nodes, actions, params } = state.scenario
   const isLast = state.shown === state.columns.length - 1
   const seen = Math.max(state.columns.at(-1)?.round ?? now.round, reached) + (isUnderWay ? 1 : 0)

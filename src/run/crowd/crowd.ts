@@ -11,7 +11,7 @@ import { startCrowdWorkers } from '../../fleet/crowd/crowd.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
 import type { Watched } from '../store.ts'
 import { doneTo } from './act.ts'
-import { createCrowdCourse } from './drive.ts'
+import { createCrowdDrive } from './drive.ts'
 import { shardsFor } from './shards.ts'
 import { type CrowdState, type CrowdView, hasStopped, shownOf, withMark } from './state.ts'
 import { createCrowdStore } from './store.ts'
@@ -55,7 +55,7 @@ const USUAL_PER_SECOND = 4
 export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrowdWorkers): Crowd {
   const store = createCrowdStore()
   const { state: current, change } = store
-  const { runner, beat, past, theory, step } = createCrowdCourse(store, start)
+  const { runner, beat, past, theory, step } = createCrowdDrive(store, start)
   /** What is told with each round is told at once of a crowd that stands still. */
   const askNow = (): void => {
     if (!current()?.playing) void runner.run(0)

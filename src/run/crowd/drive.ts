@@ -8,7 +8,7 @@ import type { CrowdStore } from './store.ts'
 import { type CrowdTheory, createCrowdTheory } from './theory.ts'
 
 /** All that is at work for a crowd, and how one part hears of another. */
-export interface CrowdCourse {
+export interface CrowdDrive {
   readonly runner: CrowdRunner
   readonly beat: CrowdBeat
   readonly past: CrowdPast
@@ -18,7 +18,7 @@ export interface CrowdCourse {
 }
 
 /** Nothing is at work yet. */
-export function createCrowdCourse(store: CrowdStore, start: (shards?: number) => CrowdWorkers): CrowdCourse {
+export function createCrowdDrive(store: CrowdStore, start: (shards?: number) => CrowdWorkers): CrowdDrive {
   const theory = createCrowdTheory(store, start)
   const past = createCrowdPast(store, start)
   /** Keeps what was told, if it is of the member that is still looked at, and shows it. */

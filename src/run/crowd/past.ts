@@ -1,6 +1,6 @@
 import type { Column } from '../../fleet/crowd/column.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
-import { type CrowdView, MOST_COLUMNS, type Progress } from './state.ts'
+import { type CrowdProgress, type CrowdView, MOST_COLUMNS } from './state.ts'
 import type { CrowdStore } from './store.ts'
 
 /** Finds out beside a crowd what was believed of a member before it was looked at. */
@@ -53,7 +53,7 @@ export async function recall(
   worker: CrowdWorkers,
   { scenario, member }: CrowdView,
   { first, until }: { readonly first: number; readonly until: number },
-  tell: (progress: Progress) => void,
+  tell: (progress: CrowdProgress) => void,
 ): Promise<readonly Column[]> {
   const columns: Column[] = []
   for (let rounds = first; rounds < until; rounds++) {

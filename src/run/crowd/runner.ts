@@ -33,7 +33,7 @@ const STRIDE = 5
 const PATIENCE_MS = 2000
 
 /** A runner without a worker. */
-export function createCrowdRunner({ store, start, ...hands }: CrowdRunnerOptions): CrowdRunner {
+export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOptions): CrowdRunner {
   let worker: CrowdWorkers | null = null
   let isUnderWay = false
   let reached = 0
@@ -63,14 +63,14 @@ export function createCrowdRunner({ store, start, ...hands }: CrowdRunnerOptions
     reached = rounds
     const until = Math.max(seen, wanted)
     store.change({ awaited: reached < until ? { round: reached, until } : null, slowRound: null })
-    if (rounds > seen) hands.take(answer)
-    else if (rounds === seen) hands.retake(answer)
+    if (rounds > seen) listener.take(answer)
+    else if (rounds === seen) listener.retake(answer)
     const state = store.state()
     if (state === null) return
     if (state.columns.length === 0) return run(0)
     if (rounds < seen + more) return run(more)
     if (rounds < wanted) return run(1)
-    if (state.playing) hands.playOn(performance.now() - beganMs)
+    if (state.playing) listener.playOn(performance.now() - beganMs)
     // Something else was asked while this was under way.
     else if (state.close !== close || state.block !== block) return run(0)
   }

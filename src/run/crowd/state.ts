@@ -17,7 +17,7 @@ export interface CrowdView {
 }
 
 /** How far a crowd has come on its way to a round. */
-export interface Progress {
+export interface CrowdProgress {
   readonly round: number
   readonly until: number
 }
@@ -34,11 +34,11 @@ export interface CrowdState extends CrowdView {
   /** Whether it came after the one before it, and did not take the place of any other. */
   readonly isNext: boolean
   /** On the way to the round that is wanted; null when it is there. */
-  readonly awaited: Progress | null
+  readonly awaited: CrowdProgress | null
   /** The new round that is under way, once it has taken longer than anybody waits without a word; null otherwise. */
   readonly slowRound: number | null
   /** What is being found out of the time before the member was looked at. */
-  readonly past: Progress | null
+  readonly past: CrowdProgress | null
   /** How news should spread; null while that is not reckoned, or not known. */
   readonly theory: SpreadTheory | null
   readonly playing: boolean

@@ -2,7 +2,7 @@
  * A run is compared with its twin: what is different in that, how the two are looked at, and whether what is done is done to
  * both. It stands in links and files, and is a stranger's data until it was read.
  */
-import type { Change } from '../../core/change.ts'
+import type { Variation } from '../../core/change.ts'
 import {
   type Action,
   isRecord,
@@ -13,7 +13,7 @@ import {
 } from '../../core/scenario.ts'
 import type { ActionEdit } from '../edit.ts'
 import { keyOf } from '../same.ts'
-import { type Difference, deedsApart, NO_DIFFERENCE, translated, twinOf } from './difference.ts'
+import { actionsApart, type Difference, NO_DIFFERENCE, translated, twinOf } from './difference.ts'
 
 export interface Comparison extends Difference {
   /** Whether what is done to one of them is done to both. */
@@ -50,7 +50,7 @@ export function readComparison(
   }
 }
 
-function readChange(raw: unknown): readonly Change[] {
+function readChange(raw: unknown): readonly Variation[] {
   if (!isRecord(raw)) return []
   const { name, value } = raw
   const isValue = typeof value === 'number' || typeof value === 'boolean' || typeof value === 'string'
@@ -69,7 +69,7 @@ function listOf(raw: unknown, most: number): readonly unknown[] {
 }
 
 /** What was done to a run, and is to be done to its twin. */
-export interface Deed {
+export interface Revision {
   readonly before: Scenario
   readonly after: Scenario
   readonly edits: readonly ActionEdit[]
@@ -78,9 +78,9 @@ export interface Deed {
 }
 
 /** The comparison after something was done to the run, and to its twin if it is done to both. */
-export function afterDeed(
+export function afterRevision(
   comparison: Comparison,
-  { before, after, edits, added }: Deed,
+  { before, after, edits, added }: Revision,
   registry: Registry,
 ): Comparison {
   const twin = twinOf(before, comparison, registry)
@@ -96,7 +96,7 @@ export function afterDeed(
     if (old !== null && at < 0) continue
     done = [...done.filter((_, i) => i !== at), ...(put ? [put] : [])]
   }
-  return { ...comparison, ...deedsApart(after, twin.value, done, registry) }
+  return { ...comparison, ...actionsApart(after, twin.value, done, registry) }
 }
 
 /** Where an action stands among others that may say the same; −1 where none does. */

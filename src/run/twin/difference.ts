@@ -2,7 +2,7 @@
  * What is different in the twin of a run. Only that is named: all else is as in the run, whatever is done to that later, and
  * at the same time, also where a tick is of another length.
  */
-import { type Change, inTicks, type Written, withPreset, withValue } from '../../core/change.ts'
+import { inTicks, type Variation, type Written, withPreset, withValue } from '../../core/change.ts'
 import { bad, good, type Result } from '../../core/problem.ts'
 import {
   type Action,
@@ -18,7 +18,7 @@ import { leftOver, sameScenario } from '../same.ts'
 
 export interface Difference {
   /** Made one after the other. */
-  readonly changes: readonly Change[]
+  readonly changes: readonly Variation[]
   /** What is done to the run and not to its twin. */
   readonly without: readonly Action[]
   /** What is done to the twin alone, in its own ticks. */
@@ -84,7 +84,7 @@ function withThere(scenario: Scenario, action: Action, { faults, maximumNodes }:
 /** What is different in a scenario, so that it is the twin of another. What follows from something else is not named. */
 export function differenceOf(scenario: Scenario, twin: Scenario, registry: Registry): Difference {
   const { protocol, seed, nodes, params } = twin
-  const deeds = deedsApart(scenario, twin, twin.actions, registry)
+  const deeds = actionsApart(scenario, twin, twin.actions, registry)
   let found: Difference = { changes: [], ...deeds }
   for (const [name, value] of Object.entries({ protocol, seed, nodes, ...params })) {
     const near = twinOf(scenario, found, registry)
@@ -99,7 +99,7 @@ export function differenceOf(scenario: Scenario, twin: Scenario, registry: Regis
 }
 
 /** What is done to the one and not to the other, when these things are done to the twin. */
-export function deedsApart(
+export function actionsApart(
   scenario: Scenario,
   twin: Scenario,
   done: readonly Action[],

@@ -5,10 +5,10 @@ import { type ActionEdit, withEdits } from '../edit.ts'
 import type { Run } from '../run.ts'
 import { NO_ACTION, type ScheduleCommands } from '../schedule-commands.ts'
 import { type Comparison, placeOf, readComparison } from './comparison.ts'
-import { deedsApart, msPerTick, translated } from './difference.ts'
+import { actionsApart, msPerTick, translated } from './difference.ts'
 
 /** The twin as its picture needs it: what is done to it becomes a part of the comparison, or is done to the first run. */
-export function withHands(first: Run, twin: Run): Run {
+export function withTwinCommands(first: Run, twin: Run): Run {
   /** How many ticks of the first run one of the twin's lasts. */
   const scaleNow = (): number => msPerTick(twin.store.get().scenario) / msPerTick(first.store.get().scenario)
   const comparisonNow = (): Comparison | null =>
@@ -42,8 +42,8 @@ export function withHands(first: Run, twin: Run): Run {
       const done = await first.revise(shared)
       return done.ok ? good(added) : done
     }
-    const deeds = deedsApart(store.get().scenario, scenario, scenario.actions, registry)
-    await first.compare({ ...comparison, ...deeds })
+    const apart = actionsApart(store.get().scenario, scenario, scenario.actions, registry)
+    await first.compare({ ...comparison, ...apart })
     return good(added)
   }
   const act = async (raw: unknown): Promise<Result<Action>> => {
@@ -54,7 +54,7 @@ export function withHands(first: Run, twin: Run): Run {
     const done = await revise(edits)
     return done.ok ? good(twin.store.get().scenario) : done
   }
-  const hands: ScheduleCommands = {
+  const commands: ScheduleCommands = {
     act,
     async strike(raw) {
       const result = await act(raw)
@@ -76,5 +76,5 @@ export function withHands(first: Run, twin: Run): Run {
   const { runToNews, backToNews } = first.player
   const seek = (tick: number): Promise<void> => first.player.seek(Math.ceil(tick * scaleNow()))
   const player = { ...twin.player, runToNews, backToNews, seek }
-  return Object.assign(Object.create(twin), { ...hands, player })
+  return Object.assign(Object.create(twin), { ...commands, player })
 }

@@ -5,7 +5,7 @@ import { createRoundIndex } from '../round-index.ts'
 import type { RoundSpan, Trace } from '../trace.ts'
 
 /** A span of time over which an observer neither hears of the member nor changes its notes of it. */
-export interface Silence {
+export interface SilentSpan {
   readonly fromTick: number
   /** When the observer last heard of the member. */
   readonly heardTick: number
@@ -26,8 +26,8 @@ export function silencesOf(
   { from, to }: RoundSpan,
   subject: number,
   untilTick: number,
-): ReadonlyMap<number, readonly Silence[]> {
-  const found = new Map<number, Silence[]>()
+): ReadonlyMap<number, readonly SilentSpan[]> {
+  const found = new Map<number, SilentSpan[]>()
   for (const [tick, observer, what, value] of heard(trace, subject)
     .between(from, to - 1)
     .flat()) {
@@ -39,7 +39,7 @@ export function silencesOf(
 }
 
 function add(
-  found: Map<number, Silence[]>,
+  found: Map<number, SilentSpan[]>,
   observer: number,
   tick: number,
   what: number,

@@ -41,7 +41,7 @@ export interface Posted {
 }
 
 /** A message that did not arrive. */
-export interface Loss {
+export interface LostMessage {
   readonly tick: number
   readonly from: number
   readonly seq: number
@@ -61,7 +61,7 @@ export interface Diversion {
 
 export interface Lanes {
   readonly steps: readonly NodeStep[]
-  readonly losses: readonly Loss[]
+  readonly losses: readonly LostMessage[]
   readonly diversions: readonly Diversion[]
 }
 
@@ -91,7 +91,7 @@ interface OpenStep extends NodeStep {
 
 function readLanes(words: Uint32Array): Lanes {
   const steps: OpenStep[] = []
-  const losses: Loss[] = []
+  const losses: LostMessage[] = []
   const diversions: Diversion[] = []
   const open = (
     kind: NodeStep['kind'],

@@ -15,7 +15,7 @@ export interface Learned {
 }
 
 /** How a message was sent. */
-export interface Sent {
+export interface Sending {
   readonly tick: number
   readonly place: WordPlace
   /** An index into the protocol's kinds of messages. */
@@ -58,9 +58,9 @@ export function findSent(
   from: number,
   seq: number,
   before: WordPlace,
-): Sent | null | typeof LET_GO {
+): Sending | null | typeof LET_GO {
   const original = originalSeq(seq)
-  const sent: Sent[] = []
+  const sent: Sending[] = []
   let earlier = false
   return lookBack(trace, from, before, ({ round, words, step }) => {
     readEvents(

@@ -9,15 +9,15 @@ import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
 import { isLasting, type Judged, type News } from './news.ts'
 import {
+  type DoubtStage,
+  type NewsTally,
   noteBelief,
   noteDown,
   noteFrozen,
   noteUp,
   STAGES,
-  type Stage,
   sharedBelief,
   stagesOf,
-  type Tally,
   tallyOf,
   updateAgreed,
 } from './news-tally.ts'
@@ -36,7 +36,7 @@ const MOST_NEWS = 20_000
 /** The news so far, and what has to be known to go on. */
 export interface NewsState {
   items: News[]
-  tally: Tally
+  tally: NewsTally
 }
 
 const newsFolds = perTrace((trace) =>
@@ -146,7 +146,7 @@ function endAgreement(items: News[], untilTick: number): void {
 const DECLARED = 1 << STAGES.indexOf('declared')
 
 /** Tells the first who holds a node dead that runs and was only doubted so far. */
-function tellDeclared(items: News[], { told }: Tally, judged: Judged): void {
+function tellDeclared(items: News[], { told }: NewsTally, judged: Judged): void {
   if (((told[judged.node] as number) & DECLARED) !== 0) return
   told[judged.node] = DECLARED
   items.push({ kind: 'declared', wrongly: true, stages: DECLARED, ...judged })
@@ -156,7 +156,13 @@ function tellDeclared(items: News[], { told }: Tally, judged: Judged): void {
  * Tells the stages that a node which is down or frozen has newly reached: by the judgement of one, or, when that is null,
  * because one who still believed it is silent now. Who gives it up at once has not doubted it before.
  */
-function tellStages(items: News[], tally: Tally, node: number, tick: number, judged: Judged | null): void {
+function tellStages(
+  items: News[],
+  tally: NewsTally,
+  node: number,
+  tick: number,
+  judged: Judged | null,
+): void {
   const truth = truthOf(tally, node)
   if (truth === 'up') return
   const before = tally.told[node] as number
@@ -164,7 +170,7 @@ function tellStages(items: News[], tally: Tally, node: number, tick: number, jud
   if (fresh === 0) return
   const stages = before | fresh
   tally.told[node] = stages
-  const isFresh = (stage: Stage): boolean => (fresh & (1 << STAGES.indexOf(stage))) !== 0
+  const isFresh = (stage: DoubtStage): boolean => (fresh & (1 << STAGES.indexOf(stage))) !== 0
   if (judged !== null) {
     const wrongly = verdictOn(truth, judged.to) === 'false-alarm'
     if (isFresh('first-noticed')) items.push({ kind: 'first-noticed', stages, ...judged })

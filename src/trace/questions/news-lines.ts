@@ -14,7 +14,7 @@ export type NewsItem = News | FaultNews
 export type PassingNews = Extract<News, { readonly kind: 'false-alarm' | 'declared' | 'recovered' }>
 
 /** That somebody judged another. */
-export type Judgement = Pick<PassingNews, 'tick' | 'node' | 'observer'>
+export type JudgementNews = Pick<PassingNews, 'tick' | 'node' | 'observer'>
 
 /** What is told at once, in the order of the ticks; never nothing. */
 export type NewsLine = readonly [NewsItem, ...NewsItem[]]
@@ -24,7 +24,7 @@ type PassingLine = readonly [PassingNews, ...PassingNews[]]
 /** The news as lines, in the order of their first items. */
 export function linesOf(
   items: readonly NewsItem[],
-  isCutOff: (judgement: Judgement) => boolean = () => false,
+  isCutOff: (judgement: JudgementNews) => boolean = () => false,
 ): readonly NewsLine[] {
   const lines: NewsLine[] = []
   let passing: PassingNews[] = []

@@ -5,7 +5,7 @@ import { type Frame, isRunning, truthOf } from '../frame.ts'
 import type { News } from './news.ts'
 import { type Notice, noticeIn, opinionsOf } from './notice.ts'
 
-export interface Tally {
+export interface NewsTally {
   readonly nodes: number
   readonly up: Uint8Array
   readonly frozen: Uint8Array
@@ -23,9 +23,9 @@ export interface Tally {
 /** How far it has come that a node is doubted. Each stage is told once while the node is down or frozen. */
 export const STAGES = ['first-noticed', 'declared', 'all-noticed', 'all-declared'] as const
 
-export type Stage = (typeof STAGES)[number]
+export type DoubtStage = (typeof STAGES)[number]
 
-const REACHED: Readonly<Record<Stage, (notice: Notice) => boolean>> = {
+const REACHED: Readonly<Record<DoubtStage, (notice: Notice) => boolean>> = {
   'first-noticed': ({ noticed }) => noticed > 0,
   declared: ({ givenUp }) => givenUp > 0,
   'all-noticed': ({ noticed, observers }) => noticed > 0 && noticed === observers,
@@ -33,15 +33,15 @@ const REACHED: Readonly<Record<Stage, (notice: Notice) => boolean>> = {
 }
 
 /** The stages that a node has reached, a bit for each. */
-export function stagesOf(tally: Tally, node: number): number {
+export function stagesOf(tally: NewsTally, node: number): number {
   const notice = noticeIn(tally.opinions[node] as number[], node, truthOf(tally, node))
   return STAGES.reduce((bits, stage, at) => bits + (REACHED[stage](notice) ? 1 << at : 0), 0)
 }
 
 /** The tally at a frame, after all that was said up to there. */
-export function tallyOf(frame: Pick<Frame, 'up' | 'frozen' | 'beliefs'>, news: readonly News[]): Tally {
+export function tallyOf(frame: Pick<Frame, 'up' | 'frozen' | 'beliefs'>, news: readonly News[]): NewsTally {
   const nodes = frame.up.length
-  const tally: Tally = {
+  const tally: NewsTally = {
     nodes,
     up: frame.up.slice(),
     frozen: frame.frozen.slice(),
@@ -57,13 +57,13 @@ export function tallyOf(frame: Pick<Frame, 'up' | 'frozen' | 'beliefs'>, news: r
   return tally
 }
 
-function noteSaid({ told }: Tally, item: News): void {
+function noteSaid({ told }: NewsTally, item: News): void {
   if ('stages' in item) told[item.node] = item.stages
   else if (item.kind !== 'agreed' && item.kind !== 'false-alarm') told[item.node] = 0
 }
 
 /** Notes that a process ended: it believes nothing any more. */
-export function noteDown(tally: Tally, node: number): void {
+export function noteDown(tally: NewsTally, node: number): void {
   const { nodes, up, frozen, beliefs } = tally
   up[node] = 0
   frozen[node] = 0
@@ -72,19 +72,19 @@ export function noteDown(tally: Tally, node: number): void {
 }
 
 /** Notes that a process is there. */
-export function noteUp(tally: Tally, node: number): void {
+export function noteUp(tally: NewsTally, node: number): void {
   tally.up[node] = 1
   recount(tally)
 }
 
 /** Notes that a process stands still, or goes on. */
-export function noteFrozen(tally: Tally, node: number, isFrozen: boolean): void {
+export function noteFrozen(tally: NewsTally, node: number, isFrozen: boolean): void {
   tally.frozen[node] = isFrozen ? 1 : 0
   recount(tally)
 }
 
 /** Notes that an observer has come to believe something else of a node. */
-export function noteBelief(tally: Tally, observer: number, node: number, from: number, to: number): void {
+export function noteBelief(tally: NewsTally, observer: number, node: number, from: number, to: number): void {
   tally.beliefs[observer * tally.nodes + node] = to
   // A process that is frozen as it starts looks around once, and its beliefs do not count yet.
   if (observer === node || !isRunning(tally, observer)) return
@@ -95,7 +95,7 @@ export function noteBelief(tally: Tally, observer: number, node: number, from: n
 }
 
 /** Looks whether the cluster has converged now; answers whether that has begun or is over, and null when it is as it was. */
-export function updateAgreed(tally: Tally): 'begun' | 'over' | null {
+export function updateAgreed(tally: NewsTally): 'begun' | 'over' | null {
   const before = tally.agreed
   tally.agreed =
     tally.wrong === 0 && !tally.frozen.includes(1) && tally.up.some((_, node) => isRunning(tally, node))
@@ -104,18 +104,18 @@ export function updateAgreed(tally: Tally): 'begun' | 'over' | null {
 }
 
 /** The one belief that all others hold of a node; null where they differ. */
-export function sharedBelief({ opinions }: Tally, node: number): number | null {
+export function sharedBelief({ opinions }: NewsTally, node: number): number | null {
   const held = BELIEFS.flatMap((_, belief) => ((opinions[node]?.[belief] ?? 0) > 0 ? [belief] : []))
   return held.length === 1 ? (held[0] ?? null) : null
 }
 
 /** 1 for a belief that is not right, 0 for one that is. */
-function isOff(tally: Tally, node: number, belief: number): number {
+function isOff(tally: NewsTally, node: number, belief: number): number {
   const verdict = verdictOn(truthOf(tally, node), belief)
   return verdict === 'right' || verdict === 'none' ? 0 : 1
 }
 
-function recount(tally: Tally): void {
+function recount(tally: NewsTally): void {
   const { nodes, opinions } = tally
   tally.wrong = 0
   for (let node = 0; node < nodes; node++) {

@@ -7,7 +7,7 @@ import type { Trace } from '../trace.ts'
 import type { Flight } from './flight.ts'
 
 /** It teaches its receiver something, or nothing, or does not arrive; unknown while the trace does not say. */
-export type Outcome = 'news' | 'old' | 'lost' | 'unknown'
+export type MessageOutcome = 'news' | 'old' | 'lost' | 'unknown'
 
 /** A message that is read later than it was due, say by a node that was frozen, is looked for so many rounds on. */
 const LATE_ROUNDS = 8
@@ -16,7 +16,7 @@ const LATE_ROUNDS = 8
 export function outcomeOf(
   trace: Trace,
   { from, seq, dueTick, moves }: Pick<Flight, 'from' | 'seq' | 'dueTick' | 'moves'>,
-): Outcome {
+): MessageOutcome {
   const key = messageKey(trace.nodes, from, seq)
   const due = Math.floor((moves.at(-1)?.dueTick ?? dueTick) / trace.ticksPerRound)
   const last = Math.min(trace.rounds - 1, due + LATE_ROUNDS)
@@ -30,11 +30,11 @@ export function outcomeOf(
 
 /** By `messageKey`: what became of the messages that ended in a round. */
 const outcomes = perTrace((trace) =>
-  createRoundIndex<ReadonlyMap<number, Outcome>>(trace, (words) => readOutcomes(words, trace.nodes)),
+  createRoundIndex<ReadonlyMap<number, MessageOutcome>>(trace, (words) => readOutcomes(words, trace.nodes)),
 )
 
-function readOutcomes(words: Uint32Array, nodes: number): ReadonlyMap<number, Outcome> {
-  const found = new Map<number, Outcome>()
+function readOutcomes(words: Uint32Array, nodes: number): ReadonlyMap<number, MessageOutcome> {
+  const found = new Map<number, MessageOutcome>()
   readEvents(words, {
     drop: (_tick, from, seq) => found.set(messageKey(nodes, from, seq), 'lost'),
     deliver(_tick, from, seq) {

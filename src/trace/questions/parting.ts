@@ -3,13 +3,20 @@ import { digestHex } from '../../core/digest.ts'
 import { perTrace } from '../derived.ts'
 import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
-import { countEvents, eventsOf, isSameEvent, printOf, type Told, type ToldEvent } from './told-events.ts'
+import {
+  countEvents,
+  eventsOf,
+  isSameEvent,
+  type PlainEvent,
+  printOf,
+  type WrittenEvent,
+} from './plain-events.ts'
 
 export interface Parting {
   readonly tick: number
   /** What happens there in the one run and not in the other, and the other way round; null where nothing does. */
-  readonly first: Told | null
-  readonly second: Told | null
+  readonly first: PlainEvent | null
+  readonly second: PlainEvent | null
   /** How many events both have in common before; null where they are not at hand any more. */
   readonly alike: number | null
 }
@@ -49,7 +56,11 @@ function partingIn(one: Trace, other: Trace, round: number, position: number): P
 }
 
 /** The event that comes first, unless it comes later, or others have it at the same tick as well. */
-function ownAt(tick: number, events: readonly ToldEvent[], others: readonly ToldEvent[]): Told | null {
+function ownAt(
+  tick: number,
+  events: readonly WrittenEvent[],
+  others: readonly WrittenEvent[],
+): PlainEvent | null {
   const [first] = events
   if (first?.tick !== tick) return null
   return others.some((other) => other.tick === tick && isSameEvent(first, other)) ? null : first

@@ -12,12 +12,14 @@ interface Props {
 /** Why there is no text to read, and the way to one of one's own. */
 export function Untold({ scenario, edit }: Props) {
   const { codeView, format, parameters, protocolNames } = useLaterWords()
-  const told = teachingTextOf(scenario.protocol)
+  const teaching = teachingTextOf(scenario.protocol)
   return (
     <div className="code-untold">
       <p>
-        {told
-          ? codeView.leavesOut(format.list(leftOut(scenario, told).map((name) => labelOf(parameters, name))))
+        {teaching
+          ? codeView.leavesOut(
+              format.list(leftOut(scenario, teaching).map((name) => labelOf(parameters, name))),
+            )
           : codeView.untold(protocolName(protocolNames, scenario.protocol))}
       </p>
       <button type="button" onClick={edit}>

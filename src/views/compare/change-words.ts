@@ -1,5 +1,5 @@
 /** What is different in a twin, in words. */
-import type { Change } from '../../core/change.ts'
+import type { Variation } from '../../core/change.ts'
 import { parametersOf } from '../../core/cluster-parameters.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import type { LaterMessages } from '../../locales/index.ts'
@@ -12,7 +12,7 @@ import { nameInWords, unitOf, valueInWords } from './value-words.ts'
 const MOST_NAMED = 2
 
 /** One change, with its unit. */
-export function changeInWords({ name, value }: Change, run: Run, words: LaterMessages): string {
+export function changeInWords({ name, value }: Variation, run: Run, words: LaterMessages): string {
   const unit = unitOf(
     [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name),
     words,

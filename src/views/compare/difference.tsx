@@ -4,7 +4,7 @@ import type { Comparison } from '../../run/twin/comparison.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { measureWish } from '../measure-wish.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { type Figure, figuresOf } from './figures.ts'
+import { type ComparedFigure, figuresOf } from './figures.ts'
 import { areTogether } from './parting-words.ts'
 
 interface Props {
@@ -13,7 +13,7 @@ interface Props {
   readonly comparison: Comparison
 }
 
-const FIGURES: readonly Figure[] = [
+const FIGURES: readonly ComparedFigure[] = [
   ...([
     'noticed',
     'noticingFirst',
@@ -25,9 +25,11 @@ const FIGURES: readonly Figure[] = [
     'spread',
   ] as const),
 ]
-const TIMES: readonly Figure[] = ['noticingFirst', 'noticing', 'declaring']
+const TIMES: readonly ComparedFigure[] = ['noticingFirst', 'noticing', 'declaring']
 
-const NOT_YET = Object.fromEntries(FIGURES.map((name) => [name, null])) as Readonly<Record<Figure, null>>
+const NOT_YET = Object.fromEntries(FIGURES.map((name) => [name, null])) as Readonly<
+  Record<ComparedFigure, null>
+>
 
 /** What each of the two came to, the difference with its sign, and how to find out whether that is always so. */
 export function Difference({ run, twin, comparison }: Props) {
@@ -39,11 +41,11 @@ export function Difference({ run, twin, comparison }: Props) {
   const there = areTogether(run, twin) ? figuresOf(twin) : NOT_YET
   // A time that neither of them knows says nothing.
   const figures = FIGURES.filter((name) => here[name] !== null || there[name] !== null)
-  const write = (name: Figure, value: number | null): string => {
+  const write = (name: ComparedFigure, value: number | null): string => {
     if (value === null) return '–'
     return TIMES.includes(name) ? format.seconds(value) : format.number(inThreeDigits(value))
   }
-  const by = (name: Figure): string => {
+  const by = (name: ComparedFigure): string => {
     const [one, other] = [here[name], there[name]]
     if (one === null || other === null) return '–'
     if (one === other) return compare.same
@@ -67,8 +69,8 @@ export function Difference({ run, twin, comparison }: Props) {
         </thead>
         <tbody>
           {[
-            { heading: compare.here, say: (name: Figure) => write(name, here[name]) },
-            { heading: compare.there, say: (name: Figure) => write(name, there[name]) },
+            { heading: compare.here, say: (name: ComparedFigure) => write(name, here[name]) },
+            { heading: compare.there, say: (name: ComparedFigure) => write(name, there[name]) },
             { heading: compare.difference, say: by },
           ].map(({ heading, say }) => (
             <tr key={heading}>

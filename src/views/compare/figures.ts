@@ -6,7 +6,7 @@ import { countUp } from '../../trace/frame.ts'
 import { summaryOf } from '../../trace/questions/summary.ts'
 import { curveOf, roundsTo } from '../spread/curve.ts'
 
-export interface Figures {
+export interface ComparedFigures {
   readonly noticed: number
   /** Times are in ms, for a tick may be of another length in the other run. */
   readonly noticingFirst: number | null
@@ -19,10 +19,10 @@ export interface Figures {
   readonly spread: number | null
 }
 
-export type Figure = keyof Figures
+export type ComparedFigure = keyof ComparedFigures
 
 /** The figures up to what is drawn. */
-export function figuresOf(run: Run): Figures {
+export function figuresOf(run: Run): ComparedFigures {
   const { trace, frame, store, looks } = run
   const { firstTicks, noticingTicks, declaringTicks, ...counts } = summaryOf(trace, frame.tick)
   const toMs = (ticks: number | null): number | null => ticks && ticks * msPerTick(store.get().scenario)

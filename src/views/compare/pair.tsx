@@ -7,12 +7,12 @@ import { type Common, CommonContext, createCommon } from '../common.ts'
 import { PointingContext, usePointing } from '../pointing.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { besideOf } from './beside-of.ts'
-import type { Picture } from './pictures.ts'
+import type { ComparedPicture } from './pictures.ts'
 
 interface Props {
   readonly run: Run
   readonly twin: Run
-  readonly picture: Picture
+  readonly picture: ComparedPicture
   /** What is different in the twin. */
   readonly heading: string
 }
@@ -56,7 +56,7 @@ export function Pair({ run, twin, picture, heading }: Props) {
 }
 
 interface ComparedProps {
-  readonly picture: Picture
+  readonly picture: ComparedPicture
   readonly run: Run
   readonly other: Run
   readonly common: Common

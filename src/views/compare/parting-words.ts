@@ -6,8 +6,8 @@ import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { msPerTick } from '../../run/twin/difference.ts'
 import { type Parting, partingOf } from '../../trace/questions/parting.ts'
+import type { PlainEvent } from '../../trace/questions/plain-events.ts'
 import { sharedDeliveries } from '../../trace/questions/shared.ts'
-import type { Told } from '../../trace/questions/told-events.ts'
 import { differencesAbout } from '../different.ts'
 import { paceOf } from '../moment.ts'
 
@@ -41,11 +41,11 @@ export function partingInWords(run: Run, parting: Parting, words: LaterMessages)
   return `${when} ${firstInWords(first, second, words)}`.trim()
 }
 
-function firstInWords(here: Told | null, there: Told | null, words: LaterMessages): string {
+function firstInWords(here: PlainEvent | null, there: PlainEvent | null, words: LaterMessages): string {
   const { compare } = words
-  if (here === null) return there === null ? '' : compare.onlyThere(toldInWords(there, words))
-  if (there === null) return compare.onlyHere(toldInWords(here, words))
-  const [one, other] = [toldInWords(here, words), toldInWords(there, words)]
+  if (here === null) return there === null ? '' : compare.onlyThere(eventInWords(there, words))
+  if (there === null) return compare.onlyHere(eventInWords(here, words))
+  const [one, other] = [eventInWords(here, words), eventInWords(there, words)]
   const isCall = here.kind === 'send' && there.kind === 'send' && here.node === there.node
   if (!isCall) return one === other ? compare.otherwise(one) : compare.each(one, other)
   const [node, called, instead] = [here.node, there.other, here.other].map(nodeName) as [
@@ -59,7 +59,10 @@ function firstInWords(here: Told | null, there: Told | null, words: LaterMessage
 }
 
 /** An event in a few words. */
-export function toldInWords({ kind, node, other, detail }: Told, { compare, views }: LaterMessages): string {
+export function eventInWords(
+  { kind, node, other, detail }: PlainEvent,
+  { compare, views }: LaterMessages,
+): string {
   return kind === 'judge'
     ? views.believes[BELIEFS[detail] ?? 'unknown'](node, other)
     : compare.deeds[kind](nodeName(node), nodeName(other))

@@ -5,7 +5,7 @@ import { later } from '../../ui/later.tsx'
 import { GraphView } from '../graph/GraphView.tsx'
 
 /** A way to look at both runs. */
-export interface Picture {
+export interface ComparedPicture {
   readonly name: string
   readonly Component: ComponentType<{ readonly run: Run }>
   /** Whether it is as high as what is in it; one that is not fills the height that it is given. */
@@ -19,7 +19,7 @@ const Code = later(async () => (await import('../code/CodeView.tsx')).CodeView)
 const Table = later(async () => (await import('../table/TableView.tsx')).TableView)
 const Events = later(async () => (await import('./events.tsx')).Events)
 
-export const PICTURES: readonly Picture[] = [
+export const PICTURES: readonly ComparedPicture[] = [
   { name: 'graph', Component: GraphView, grows: false },
   { name: 'matrix', Component: Matrix, grows: false },
   { name: 'space-time', Component: SpaceTime, grows: false },
@@ -30,8 +30,8 @@ export const PICTURES: readonly Picture[] = [
 ]
 
 /** The picture that a name means; links may bear names of pictures that this page does not have. */
-export function pictureOf(name: string): Picture {
-  return PICTURES.find((picture) => picture.name === name) ?? (PICTURES[0] as Picture)
+export function pictureOf(name: string): ComparedPicture {
+  return PICTURES.find((picture) => picture.name === name) ?? (PICTURES[0] as ComparedPicture)
 }
 
 export function pictureInWords(name: string, { views }: LaterMessages): string {

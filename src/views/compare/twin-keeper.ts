@@ -7,7 +7,7 @@ import { createStore, type Watched } from '../../run/store.ts'
 import { type Comparison, readComparison } from '../../run/twin/comparison.ts'
 import { twinOf } from '../../run/twin/difference.ts'
 import { openTwin, type Twin } from '../../run/twin/twin.ts'
-import { withHands } from '../../run/twin/twin-commands.ts'
+import { withTwinCommands } from '../../run/twin/twin-commands.ts'
 import { addPainter } from '../../ui/painters.ts'
 
 export interface Compared {
@@ -57,7 +57,7 @@ function createKeeper(run: Run): TwinKeeper {
     close()
     wanted = scenario
     twin = openTwin(run, scenario)
-    return withHands(run, twin.run)
+    return withTwinCommands(run, twin.run)
   }
   const become = async (current: Twin, scenario: Scenario): Promise<void> => {
     isBecoming = true

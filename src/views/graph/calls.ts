@@ -7,7 +7,7 @@ import type { Flight } from '../../trace/questions/flight.ts'
 /** For how many rounds a call leaves a line behind. */
 export const AFTERGLOW_ROUNDS = 2
 
-export interface Call {
+export interface CallLink {
   /** The lower of the two. */
   readonly low: number
   readonly high: number
@@ -21,7 +21,7 @@ export function callsOf(
   nodes: number,
   shownTick: number,
   ticksPerRound: number,
-): readonly Call[] {
+): readonly CallLink[] {
   const now = Math.floor(shownTick / ticksPerRound)
   const latest = new Map<number, number>()
   for (const { from, to, sentTick } of flights) {
@@ -29,7 +29,7 @@ export function callsOf(
     const pair = Math.min(from, to) * nodes + Math.max(from, to)
     latest.set(pair, Math.max(latest.get(pair) ?? 0, Math.floor(sentTick / ticksPerRound)))
   }
-  const calls: Call[] = []
+  const calls: CallLink[] = []
   for (const [pair, round] of latest) {
     const freshness = 1 - (now - round) / AFTERGLOW_ROUNDS
     if (freshness > 0) calls.push({ low: Math.floor(pair / nodes), high: pair % nodes, freshness })

@@ -2,13 +2,13 @@
 import type { Point } from '../../draw/point.ts'
 import type { Flight } from '../../trace/questions/flight.ts'
 import type { Target } from '../pointing.ts'
-import type { Call } from './calls.ts'
+import type { CallLink } from './calls.ts'
 import { placeOf, type WayInput } from './flight-way.ts'
 
 export interface HitInput extends WayInput {
   readonly flights: readonly Flight[]
   /** The links that are drawn. */
-  readonly links: readonly Pick<Call, 'low' | 'high'>[]
+  readonly links: readonly Pick<CallLink, 'low' | 'high'>[]
 }
 
 /** A finger is less exact than a mouse. */

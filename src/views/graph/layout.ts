@@ -7,9 +7,9 @@ import { forceCollide, forceManyBody, forceX, forceY } from 'd3'
 import type { Size } from '../../draw/size.ts'
 import { sizesOf } from '../../trace/questions/sides.ts'
 import { type Centre, centresFor, MIDDLE } from './centres.ts'
-import { AFTER_FRICTION, type Body, createSimulation } from './simulation.ts'
+import { AFTER_FRICTION, createSimulation, type Particle } from './simulation.ts'
 
-export interface NodePlace extends Body {
+export interface NodePlace extends Particle {
   dead: boolean
   side: number
 }

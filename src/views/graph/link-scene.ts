@@ -1,7 +1,7 @@
 /** The links in the picture: who called lately, and what is cut. */
 
 import type { Ink, Line, Shape } from '../../draw/shape.ts'
-import type { Call } from './calls.ts'
+import type { CallLink } from './calls.ts'
 import type { SceneInput } from './scene-input.ts'
 
 /** A link that is cut has a hole so wide. */
@@ -20,7 +20,7 @@ export function addLinks(shapes: Shape[], input: SceneInput): void {
   }
 }
 
-function addLink(shapes: Shape[], input: SceneInput, { low, high, freshness }: Call): void {
+function addLink(shapes: Shape[], input: SceneInput, { low, high, freshness }: CallLink): void {
   const { places, radius, shownTick, pointed } = input
   const a = places[low]
   const b = places[high]

@@ -2,7 +2,7 @@
 
 import type { Envelope, Shape } from '../../draw/shape.ts'
 import { messageKey } from '../../trace/message-name.ts'
-import type { Outcome } from '../../trace/questions/outcome.ts'
+import type { MessageOutcome } from '../../trace/questions/outcome.ts'
 import { placeOf } from './flight-way.ts'
 import type { SceneInput } from './scene-input.ts'
 
@@ -80,7 +80,7 @@ function isHeard({ observer }: SceneInput, from: number, to: number): boolean {
 }
 
 /** That a message will be lost is not told before it is. */
-const FILLS: Readonly<Record<Outcome, Envelope['fill']>> = {
+const FILLS: Readonly<Record<MessageOutcome, Envelope['fill']>> = {
   news: 'full',
   old: 'hollow',
   lost: 'dashed',

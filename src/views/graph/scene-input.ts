@@ -2,12 +2,12 @@
 import type { MessageKind } from '../../core/protocol.ts'
 import type { Frame } from '../../trace/frame.ts'
 import type { Flight } from '../../trace/questions/flight.ts'
-import type { Outcome } from '../../trace/questions/outcome.ts'
+import type { MessageOutcome } from '../../trace/questions/outcome.ts'
 import type { Following } from '../follow/followed.ts'
 import type { Muted } from '../legend/muted.ts'
 import type { Signs } from '../node-state.ts'
 import type { Target } from '../pointing.ts'
-import type { Call } from './calls.ts'
+import type { CallLink } from './calls.ts'
 import type { WayInput } from './flight-way.ts'
 
 export interface SceneInput extends WayInput {
@@ -27,7 +27,7 @@ export interface SceneInput extends WayInput {
   readonly captions: readonly (string | null)[]
   readonly signs: readonly Signs[]
   /** Who called lately. */
-  readonly calls: readonly Call[]
+  readonly calls: readonly CallLink[]
   /** The links that were cut one by one. */
   readonly cutLinks: readonly { readonly low: number; readonly high: number }[]
   /** The nodes of side A, while the cluster is being divided. */
@@ -46,5 +46,5 @@ export interface SceneInput extends WayInput {
   /** Whether a message is to be seen first of all; left out, none is. */
   readonly isLit?: ((flight: Flight) => boolean) | undefined
   /** Whether a message brings its receiver anything new. */
-  outcomeOf(flight: Flight): Outcome
+  outcomeOf(flight: Flight): MessageOutcome
 }

@@ -5,7 +5,7 @@
 import type { Force, SimulationNodeDatum } from 'd3'
 
 /** What a force moves: it changes how far the body goes in the next step, before friction. */
-export interface Body extends SimulationNodeDatum {
+export interface Particle extends SimulationNodeDatum {
   index: number
   x: number
   y: number
@@ -22,7 +22,7 @@ export const AFTER_FRICTION = 0.55
 const COOLING = 0.03
 const RESTING = 0.004
 
-export interface Simulation<B extends Body> {
+export interface Simulation<B extends Particle> {
   /** Puts these forces in the place of those before; each has its turn in every step. */
   apply(forces: readonly Force<B, undefined>[]): void
   /** Lets the forces act at least so strongly again, from 0 to 1. */
@@ -32,7 +32,7 @@ export interface Simulation<B extends Body> {
 }
 
 /** A simulation of bodies that are moved in place. */
-export function createSimulation<B extends Body>(bodies: B[]): Simulation<B> {
+export function createSimulation<B extends Particle>(bodies: B[]): Simulation<B> {
   let forces: readonly Force<B, undefined>[] = []
   let alpha = 1
   return {
@@ -54,7 +54,7 @@ export function createSimulation<B extends Body>(bodies: B[]): Simulation<B> {
   }
 }
 
-function move(body: Body): void {
+function move(body: Particle): void {
   const { fx, fy } = body
   body.vx = fx === null ? body.vx * AFTER_FRICTION : 0
   body.vy = fy === null ? body.vy * AFTER_FRICTION : 0

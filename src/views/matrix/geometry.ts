@@ -32,7 +32,7 @@ export interface Spot {
   readonly column: number
 }
 
-export interface Room extends Size {
+export interface MatrixRoom extends Size {
   /** Device pixels for each CSS pixel. */
   readonly scale: number
   readonly textScale: number
@@ -51,7 +51,7 @@ const LENS_TOUCH_PX = 26
 const LENS_CELLS = [11, 9, 7, 5]
 
 /** The geometry of a matrix of so many nodes in a room. */
-export function geometryOf(nodes: number, room: Room): Geometry {
+export function geometryOf(nodes: number, room: MatrixRoom): Geometry {
   const { width, height, scale, textScale, coarse } = room
   const textPx = 12 * textScale
   const margin = marginPx(nodes, textPx)

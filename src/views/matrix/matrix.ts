@@ -8,7 +8,7 @@ import { readPalette } from '../../draw/palette.ts'
 import type { Painted } from '../../draw/picture-source.ts'
 import type { Size } from '../../draw/size.ts'
 import type { Run } from '../../run/run.ts'
-import { type Geometry, geometryOf, type Room } from './geometry.ts'
+import { type Geometry, geometryOf, type MatrixRoom } from './geometry.ts'
 import type { MatrixInput } from './matrix-input.ts'
 import { type MatrixWish, readMatrix } from './read-matrix.ts'
 import { fillStyles, markScene, matrixScene } from './scene.ts'
@@ -31,7 +31,7 @@ export function createMatrix(run: Run, cells: HTMLCanvasElement, marks: HTMLCanv
   const sprites = createSprites()
   const { nodes } = run.trace
   let palette = readPalette(cells)
-  let room: Room = { width: 1, height: 1, scale: 1, textScale: palette.textScale, coarse: false }
+  let room: MatrixRoom = { width: 1, height: 1, scale: 1, textScale: palette.textScale, coarse: false }
   let geometry = geometryOf(nodes, room)
   let styles = new Uint8Array(nodes * nodes)
   let painted = new Uint8Array(nodes * nodes)

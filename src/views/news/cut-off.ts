@@ -1,14 +1,14 @@
 import type { Run } from '../../run/run.ts'
 import { isAnyCut } from '../../trace/questions/cut-sides.ts'
 import { cutSidesIn } from '../../trace/questions/cut-then.ts'
-import type { Judgement } from '../../trace/questions/news-lines.ts'
+import type { JudgementNews } from '../../trace/questions/news-lines.ts'
 import { NO_SIDE } from '../../trace/questions/sides.ts'
 
 /**
  * Tells of judgements in the news whether the observer was cut off from whom it judged: it is then right that it does not
  * hear the other, and raises no false alarm.
  */
-export function cutOffIn({ plan, news }: Pick<Run, 'plan' | 'news'>): (judgement: Judgement) => boolean {
+export function cutOffIn({ plan, news }: Pick<Run, 'plan' | 'news'>): (judgement: JudgementNews) => boolean {
   const sidesAt = cutSidesIn(news, plan)
   return ({ tick, node, observer }) => {
     if (!isAnyCut(plan, tick)) return false

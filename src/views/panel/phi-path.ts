@@ -1,6 +1,6 @@
 import type { PhiRules } from '../../core/phi-parameters.ts'
-import type { Silence } from '../../trace/questions/heard.ts'
-import { type Clock, phiDuring } from './phi.ts'
+import type { SilentSpan } from '../../trace/questions/heard.ts'
+import { type ObserverClock, phiDuring } from './phi.ts'
 
 /** Where a curve is drawn: pixels of a tick and of a φ. */
 export interface PhiScales {
@@ -13,11 +13,11 @@ const POINTS = 24
 
 /** The curve of one observer's φ from one tick to another, as an SVG path: it rises in silence and falls when heard. */
 export function phiPath(
-  silences: readonly Silence[],
+  silences: readonly SilentSpan[],
   fromTick: number,
   untilTick: number,
   rules: PhiRules,
-  clock: Clock,
+  clock: ObserverClock,
   scales: PhiScales,
 ): string {
   let path = ''

@@ -7,11 +7,11 @@ import { PHI_PARAMETERS, type PhiRules } from '../../core/phi-parameters.ts'
 import type { Declaration } from '../../core/protocol.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import type { Frame } from '../../trace/frame.ts'
-import { type Silence, silencesOf } from '../../trace/questions/heard.ts'
+import { type SilentSpan, silencesOf } from '../../trace/questions/heard.ts'
 import type { RoundSpan, Trace } from '../../trace/trace.ts'
 
 /** The monotonic clock of an observer. */
-export type Clock = Pick<NodeClock, 'at'>
+export type ObserverClock = Pick<NodeClock, 'at'>
 
 const US_PER_MS = 1000
 
@@ -24,7 +24,7 @@ export function phiRules({ panel }: Pick<Declaration, 'panel'>, params: Params):
 }
 
 /** φ as an observer would find it now, on the scale of the threshold; null where it can say nothing. */
-export function phiIn(frame: Frame, pair: number, rules: PhiRules, clock: Clock): number | null {
+export function phiIn(frame: Frame, pair: number, rules: PhiRules, clock: ObserverClock): number | null {
   return phiDuring(currentOf(frame, pair), frame.tick, rules, clock)
 }
 
@@ -36,10 +36,10 @@ export function phiInBrief(phi: number | null, { format, members }: LaterMessage
 
 /** φ at a moment of a silence, by the observer's clock; null where what it is computed from is not known. */
 export function phiDuring(
-  { heardTick, notes }: Silence,
+  { heardTick, notes }: SilentSpan,
   tick: number,
   rules: PhiRules,
-  clock: Clock,
+  clock: ObserverClock,
 ): number | null {
   const [meanUs, sdUs] = notes
   if (meanUs === undefined || sdUs === undefined) return null
@@ -54,9 +54,9 @@ export function silencesIn(
   trace: Trace,
   span: RoundSpan,
   subject: number,
-): ReadonlyMap<number, readonly Silence[]> {
+): ReadonlyMap<number, readonly SilentSpan[]> {
   const found = silencesOf(trace, span, subject, frame.tick)
-  const complete = new Map<number, readonly Silence[]>()
+  const complete = new Map<number, readonly SilentSpan[]>()
   for (let observer = 0; observer < frame.nodes; observer++) {
     const pair = observer * frame.nodes + subject
     if (observer === subject || frame.up[observer] !== 1 || frame.stamps[pair] === ABSENT) continue
@@ -66,7 +66,7 @@ export function silencesIn(
 }
 
 /** What goes on now is known from the frame, and so is a note that has not changed in all these rounds. */
-function completed(silences: readonly Silence[], current: Silence): readonly Silence[] {
+function completed(silences: readonly SilentSpan[], current: SilentSpan): readonly SilentSpan[] {
   const last = silences.at(-1)
   if (last === undefined) return [current]
   const steady = current.notes.map((value, i) => (last.notes[i] === undefined ? value : undefined))
@@ -77,7 +77,7 @@ function completed(silences: readonly Silence[], current: Silence): readonly Sil
   return last.heardTick === current.heardTick ? known : [...known, current]
 }
 
-function currentOf(frame: Frame, pair: number): Silence {
+function currentOf(frame: Frame, pair: number): SilentSpan {
   const heardTick = frame.learnedTicks[pair] as number
   return { fromTick: heardTick, heardTick, notes: frame.notes.map((values) => values[pair] as number) }
 }

@@ -22,7 +22,7 @@ export interface Life {
   readonly toTick: number
 }
 
-export interface Pause extends Life {
+export interface FrozenSpan extends Life {
   readonly node: number
 }
 
@@ -33,7 +33,7 @@ export interface Content {
   /** By node, in their order. */
   readonly lives: readonly (readonly Life[])[]
   /** When a node was frozen. */
-  readonly pauses: readonly Pause[]
+  readonly pauses: readonly FrozenSpan[]
 }
 
 export interface ContentOptions {
@@ -119,8 +119,8 @@ function livesOf(news: readonly News[], up: Uint8Array, endTick: number): Life[]
 }
 
 /** When each node stood still, by the news; one that ends is not frozen any more. */
-function pausesOf(news: readonly News[], nodes: number, endTick: number): Pause[] {
-  const pauses: Pause[] = []
+function pausesOf(news: readonly News[], nodes: number, endTick: number): FrozenSpan[] {
+  const pauses: FrozenSpan[] = []
   const since: (number | null)[] = new Array<number | null>(nodes).fill(null)
   const end = (node: number, toTick: number): void => {
     const fromTick = since[node]

@@ -4,11 +4,11 @@ import { CRASHED, LEFT, QUIT } from '../../core/event.ts'
 import { verdictOn } from '../../core/truth.ts'
 import type { Ink, Label, Shape } from '../../draw/shape.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Judgement } from '../../trace/questions/news-lines.ts'
+import type { JudgementNews } from '../../trace/questions/news-lines.ts'
 import { type Content, truthAt } from './content.ts'
 import type { Plane } from './plane.ts'
 
-export interface Mark {
+export interface EventMark {
   readonly node: number
   readonly tick: number
   /** Says what it is; the view's foot explains the letters. */
@@ -35,9 +35,12 @@ const DOWN_LETTERS: Readonly<Record<number, string>> = { [CRASHED]: 'C', [LEFT]:
  * The marks of some content. That a node hears of another for the first time is no judgement worth one; who is cut off
  * from whom it doubts raises no false alarm.
  */
-export function marksOf(content: Content, isCutOff: (judgement: Judgement) => boolean = () => false): Mark[] {
+export function marksOf(
+  content: Content,
+  isCutOff: (judgement: JudgementNews) => boolean = () => false,
+): EventMark[] {
   const event = { subject: null, isFalseAlarm: false }
-  const marks: Mark[] = content.pauses.map(({ node, fromTick }) => ({
+  const marks: EventMark[] = content.pauses.map(({ node, fromTick }) => ({
     node,
     tick: fromTick,
     letter: 'F',
@@ -68,7 +71,7 @@ const WIDE_LETTER = 0.62
 /** Marks of one lane that have no room beside each other, and so share a box. */
 interface Group {
   readonly x: number
-  readonly first: Mark
+  readonly first: EventMark
   count: number
   /** Null when they are of several kinds. */
   letter: string | null
@@ -79,7 +82,7 @@ interface Group {
 /** Puts the marks before a tick on the plane, faint when something else is to be looked at. */
 export function addMarks(
   shapes: Shape[],
-  marks: readonly Mark[],
+  marks: readonly EventMark[],
   plane: Plane,
   beforeTick: number,
   textScale: number,
@@ -120,7 +123,7 @@ export function addMarks(
   }
 }
 
-function join(group: Group, { letter, ink, isFalseAlarm }: Mark): void {
+function join(group: Group, { letter, ink, isFalseAlarm }: EventMark): void {
   group.count++
   if (letter !== group.letter) group.letter = null
   if (ink !== group.ink) group.ink = 'soft'

@@ -34,7 +34,7 @@ const GROWTH_ROUNDS = 4
 export const ZOOM_STEP = 1.5
 
 /** Makes the picture wider or narrower around a tick; beyond one means closer. */
-export function zoomed(pane: Pane, by: number, aroundTick: number, bounds: Bounds): Pane {
+export function zoomed(pane: Pane, by: number, aroundTick: number, bounds: PaneBounds): Pane {
   const least = bounds.ticksPerRound / 4
   const most = Math.max(bounds.ticksPerRound * MOST_ROUNDS, least)
   const spanTicks = Math.min(Math.max(pane.spanTicks / by, least), most)
@@ -43,12 +43,12 @@ export function zoomed(pane: Pane, by: number, aroundTick: number, bounds: Bound
 }
 
 /** Moves the picture along the run, and along the lanes. */
-export function panned(pane: Pane, byTicks: number, byPx: number, bounds: Bounds): Pane {
+export function panned(pane: Pane, byTicks: number, byPx: number, bounds: PaneBounds): Pane {
   return inside({ ...pane, fromTick: pane.fromTick + byTicks, scroll: pane.scroll + byPx }, bounds)
 }
 
 /** Moves the picture no further than needed to show a tick, with some room around it. */
-export function screen(pane: Pane, tick: number, bounds: Bounds): Pane {
+export function screen(pane: Pane, tick: number, bounds: PaneBounds): Pane {
   const room = pane.spanTicks * 0.06
   if (tick < pane.fromTick + room) return inside({ ...pane, fromTick: tick - room }, bounds)
   if (tick > pane.fromTick + pane.spanTicks - room)
@@ -56,7 +56,7 @@ export function screen(pane: Pane, tick: number, bounds: Bounds): Pane {
   return pane
 }
 
-export interface Bounds {
+export interface PaneBounds {
   readonly ticksPerRound: number
   /** Where the run ends, as far as it was computed. */
   readonly endTick: number
@@ -66,7 +66,7 @@ export interface Bounds {
 /** More rounds than these are too many lines for one picture. */
 const MOST_ROUNDS = 64
 
-function inside(pane: Pane, { endTick, mostScroll, ticksPerRound }: Bounds): Pane {
+function inside(pane: Pane, { endTick, mostScroll, ticksPerRound }: PaneBounds): Pane {
   const last = Math.max(0, endTick + ticksPerRound - pane.spanTicks)
   return {
     ...pane,

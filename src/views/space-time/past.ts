@@ -7,7 +7,7 @@ import type { Beside } from '../beside.ts'
 import { cutOffIn } from '../news/cut-off.ts'
 import { horizonOf } from '../news/seen-news.ts'
 import { type Content, contentOf } from './content.ts'
-import { type Mark, marksOf } from './marks.ts'
+import { type EventMark, marksOf } from './marks.ts'
 import type { Pane } from './plane.ts'
 
 export interface Past {
@@ -21,7 +21,7 @@ export interface Past {
 
 export interface Shown {
   readonly content: Content
-  readonly marks: readonly Mark[]
+  readonly marks: readonly EventMark[]
 }
 
 /** Reads a run, which may stand beside another one. */

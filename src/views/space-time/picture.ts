@@ -9,7 +9,7 @@ import { readPalette } from '../../draw/palette.ts'
 import type { Painted } from '../../draw/picture-source.ts'
 import type { Scene } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
-import type { Staged } from '../../draw/use-stage.ts'
+import type { StagedPicture } from '../../draw/use-stage.ts'
 import type { Run } from '../../run/run.ts'
 import type { Cone } from '../../trace/questions/causality.ts'
 import type { PlacedStep, StepName } from '../../trace/questions/lanes.ts'
@@ -29,7 +29,7 @@ export interface Choices {
   readonly allLanes: boolean
 }
 
-export interface SpaceTimePicture extends Staged {
+export interface SpaceTimePicture extends StagedPicture {
   /** Paints the drawn moment, unless it looks the same as the last one. */
   paint(choices: Choices, names: readonly string[], roundName: (round: number) => string): void
   /** What part of the run is in the picture, and where. */

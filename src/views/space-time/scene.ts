@@ -12,7 +12,7 @@ import type { StepName } from '../../trace/questions/lanes.ts'
 import { numberedRounds } from '../timeline/time-scale.ts'
 import { type ArrowLook, addArrows } from './arrows.ts'
 import type { Arrow, Content } from './content.ts'
-import { addMarks, type Mark } from './marks.ts'
+import { addMarks, type EventMark } from './marks.ts'
 import type { Plane } from './plane.ts'
 
 export interface GroundInput {
@@ -43,7 +43,7 @@ export function groundScene(input: GroundInput): Scene {
 
 export interface TopInput {
   readonly plane: Plane
-  readonly marks: readonly Mark[]
+  readonly marks: readonly EventMark[]
   readonly names: readonly string[]
   readonly textScale: number
   readonly ticksPerRound: number

@@ -5,14 +5,14 @@ import type { StepName } from '../../trace/questions/lanes.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useChoiceStore, useLead } from '../common.ts'
 import { horizonOf } from '../news/seen-news.ts'
-import { type Bounds, inTicksOf, panned, screen, ZOOM_STEP, zoomed } from './pane.ts'
+import { inTicksOf, type PaneBounds, panned, screen, ZOOM_STEP, zoomed } from './pane.ts'
 import type { Choices, SpaceTimePicture } from './picture.ts'
 import type { Pane } from './plane.ts'
 
 /** What is chosen in this view, and what a person can change of it. */
 export interface StepChoices {
   readonly choices: Choices
-  bounds(): Bounds
+  bounds(): PaneBounds
   move(pane: Pane | null): void
   choose(step: StepName | null): void
   zoom(by: number): void
@@ -37,7 +37,7 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
     common.set(part.pane ? { ...part, pane: inTicksOf(part.pane, run, lead) } : part)
     if (step !== undefined) setChosen(step)
   }
-  const bounds = (): Bounds => ({
+  const bounds = (): PaneBounds => ({
     ticksPerRound: run.trace.ticksPerRound,
     endTick: Math.max(horizonOf(run), run.shownTick),
     mostScroll: picture.current?.plane(last.current).mostScroll ?? 0,

@@ -1,13 +1,13 @@
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react'
 import type { Point } from '../../draw/point.ts'
-import { type Bounds, panned, zoomed } from './pane.ts'
+import { type PaneBounds, panned, zoomed } from './pane.ts'
 import type { Pane, Plane } from './plane.ts'
 
 /** What a gesture on the picture needs to know, and what it changes. */
 export interface GestureTarget {
   plane(): Plane
   pane(): Pane
-  bounds(): Bounds
+  bounds(): PaneBounds
   move(pane: Pane): void
   /** A click, or a tap. */
   choose(x: number, y: number): void

@@ -36,7 +36,7 @@ export interface PlacedGroup {
   readonly width: number
 }
 
-export interface Lanes {
+export interface LaneLayout {
   readonly bars: readonly PlacedBar[]
   readonly groups: readonly PlacedGroup[]
   readonly rows: number
@@ -53,7 +53,7 @@ interface Box {
 }
 
 /** Places everything, the earliest first, each in the first row that has room for it and its label. */
-export function placeLanes(items: readonly LaneItem[], room: LaneRoom): Lanes {
+export function placeLanes(items: readonly LaneItem[], room: LaneRoom): LaneLayout {
   const boxes = items.map((item) => boxOf(item, room)).sort((a, b) => a.from - b.from || b.to - a.to)
   const whole = fill(boxes, room.rows, room.width)
   if (whole.left.length === 0) return withRooms(whole.rows, [], room.width)
@@ -124,7 +124,7 @@ function merged(boxes: readonly Box[], row: number): readonly [Box[], PlacedGrou
 }
 
 /** How far each label may reach: to whatever comes next in its row. */
-function withRooms(rows: readonly Box[][], groups: readonly PlacedGroup[], width: number): Lanes {
+function withRooms(rows: readonly Box[][], groups: readonly PlacedGroup[], width: number): LaneLayout {
   const bars = rows.flatMap((boxes, row) => {
     const starts = [
       ...boxes.map(({ from }) => from),

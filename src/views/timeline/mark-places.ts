@@ -1,7 +1,7 @@
 /** Where the marks of the time line stand: all that there is room for, and nothing upon anything else. */
-import { FALSE_ALARM_RANK, type Mark } from './marks.ts'
+import { FALSE_ALARM_RANK, type TimelineMark } from './marks.ts'
 
-export interface PlacedMark extends Mark {
+export interface PlacedMark extends TimelineMark {
   readonly x: number
   readonly lane: number
   /** What there is room for of what it says. */
@@ -27,7 +27,7 @@ const GAP_PX = 8
 const STEM_PX = 3
 
 /** Gives each mark a place; where none is left, it is counted. Then labels get what room there still is. */
-export function placeMarks(marks: readonly Mark[], room: MarkRoom): readonly PlacedMark[] {
+export function placeMarks(marks: readonly TimelineMark[], room: MarkRoom): readonly PlacedMark[] {
   const places: PlacedMark[] = []
   for (const mark of thinned(marks, room).sort((a, b) => a.rank - b.rank || a.tick - b.tick)) {
     const x = (mark.tick / room.spanTicks) * room.width
@@ -69,8 +69,8 @@ function endOf({ x, label }: PlacedMark, { reach, measure }: MarkRoom): number {
 }
 
 /** Of marks that say the like in the same place one is enough; a cluster that cries wolf has thousands. */
-function thinned(marks: readonly Mark[], { width, spanTicks, reach }: MarkRoom): Mark[] {
-  const kept = new Map<string, Mark>()
+function thinned(marks: readonly TimelineMark[], { width, spanTicks, reach }: MarkRoom): TimelineMark[] {
+  const kept = new Map<string, TimelineMark>()
   for (const mark of marks) {
     const place = Math.floor(((mark.tick / spanTicks) * width) / (2 * reach))
     const key = mark.rank < FALSE_ALARM_RANK ? mark.key : `${place}`

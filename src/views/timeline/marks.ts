@@ -8,7 +8,7 @@ import type { LaterIconName } from '../../ui/later-icon.tsx'
 import { nameOf } from '../beliefs-shown.ts'
 import { endOf } from '../moment.ts'
 
-export interface Mark {
+export interface TimelineMark {
   readonly key: string
   readonly tick: number
   readonly look: 'alarm' | 'stale' | 'ok' | 'plain'
@@ -24,14 +24,14 @@ export interface Mark {
 export const FALSE_ALARM_RANK = 4
 
 /** What the news say on the time line, a mark for each line of them. That an alarm was taken back is not told there. */
-export function marksOfNews(news: readonly News[], words: Messages): Mark[] {
+export function marksOfNews(news: readonly News[], words: Messages): TimelineMark[] {
   return linesOf(news).flatMap(([first, ...more], i) => {
     const sign = more.length === 0 ? sayNews(first, words) : sayAlarms([first, ...more], words)
     return sign === null ? [] : [{ ...sign, key: `${i} ${first.kind}`, tick: first.tick }]
   })
 }
 
-type Sign = Omit<Mark, 'key' | 'tick'>
+type Sign = Omit<TimelineMark, 'key' | 'tick'>
 
 /** Several false alarms, which have a line of their own. */
 function sayAlarms(items: readonly NewsItem[], { transport }: Messages): Sign | null {

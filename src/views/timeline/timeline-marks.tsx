@@ -29,10 +29,10 @@ const THUMB_REACH_PX = 20
 /** Whether nobody asked for it: what was scheduled stands on its lane, and is not told a second time above the track. */
 function isUnplanned(actions: readonly Action[]): (item: News) => boolean {
   const planned = new Set(actions.map(({ at, node }) => `${at} ${node}`))
-  return (item) => !('node' in item && isDeed(item) && planned.has(`${item.tick} ${item.node}`))
+  return (item) => !('node' in item && isAction(item) && planned.has(`${item.tick} ${item.node}`))
 }
 
-function isDeed({ kind }: News): boolean {
+function isAction({ kind }: News): boolean {
   return kind === 'down' || kind === 'up' || kind === 'froze' || kind === 'goes-on'
 }
 

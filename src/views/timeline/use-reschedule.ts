@@ -5,7 +5,7 @@ import type { LaneEdits } from './lane-edits.ts'
 import { type Grip, moved } from './reschedule.ts'
 
 /** Where a bar is on the screen, and not yet in the run. */
-export interface Draft {
+export interface BarDraft {
   readonly key: number
   readonly next: Action
 }
@@ -17,7 +17,7 @@ export interface Hold {
   readonly grip: Grip
 }
 
-export interface Scale {
+export interface LaneScale {
   readonly pxPerTick: number
   readonly ticksPerRound: number
   readonly lastTick: number
@@ -25,7 +25,7 @@ export interface Scale {
 
 export interface Reschedule {
   /** What is being moved. */
-  readonly draft: Draft | null
+  readonly draft: BarDraft | null
   /** What a bar is to become, be it in the hand or let go and waiting for the run. */
   nextOf(key: number): Action | undefined
   /** Takes hold of something with the pointer. */
@@ -48,14 +48,14 @@ const SLACK_PX = 5
 const PAUSE_MS = 700
 
 /** Moves what is scheduled, by hand or key: at first only on the screen, and in the run when it is let go. */
-export function useReschedule(edits: LaneEdits, scale: Scale): Reschedule {
-  const [draft, setDraft] = useState<Draft | null>(null)
-  const [waiting, setWaiting] = useState<readonly Draft[]>([])
+export function useReschedule(edits: LaneEdits, scale: LaneScale): Reschedule {
+  const [draft, setDraft] = useState<BarDraft | null>(null)
+  const [waiting, setWaiting] = useState<readonly BarDraft[]>([])
   const held = useRef<(Hold & { readonly x: number }) | null>(null)
   const dragged = useRef(false)
   const timer = useRef(0)
   // The last move of a pointer may not have been rendered when it lets go.
-  const moving = useRef<Draft | null>(null)
+  const moving = useRef<BarDraft | null>(null)
 
   const move = ({ key, span, grip }: Hold, ticks: number): void => {
     moving.current = { key, next: moved(span, grip, ticks, scale.lastTick) }

@@ -2,7 +2,7 @@
 import { writeAddress } from '../address.ts'
 import { readDatagram } from '../codec/datagram.ts'
 import type { Part } from '../codec/part.ts'
-import type { Read } from '../codec/refusal.ts'
+import type { Decoded } from '../codec/refusal.ts'
 import type { Member, Speech } from '../codec/stream.ts'
 import { plain, refusalInWords } from '../words.ts'
 import type { Packet } from './pcap.ts'
@@ -27,7 +27,7 @@ function line({ ms, from, to }: Packet, arrow: string, words: string): string {
   return `${(ms / 1000).toFixed(3).padStart(9)}  ${writeAddress(from)} ${arrow} ${writeAddress(to)}  ${words}`
 }
 
-function speechInWords(said: Read<Speech>): string {
+function speechInWords(said: Decoded<Speech>): string {
   if (!said.ok) return refusalInWords(said.why)
   const speech = said.value
   switch (speech.kind) {

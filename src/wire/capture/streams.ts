@@ -1,6 +1,6 @@
 /** Puts the segments of the streams in a capture together again. */
 import { writeAddress } from '../address.ts'
-import { type Read, refused } from '../codec/refusal.ts'
+import { type Decoded, refused } from '../codec/refusal.ts'
 import { MOST_BYTES, readStream, type Speech } from '../codec/stream.ts'
 import { createTape, type Tape } from '../codec/tape.ts'
 import type { Packet } from './pcap.ts'
@@ -12,7 +12,7 @@ interface Stream {
 }
 
 /** Takes one packet after the other, and answers with what a stream has said once that is whole. */
-export function createStreams(): (packet: Packet) => Read<Speech> | null {
+export function createStreams(): (packet: Packet) => Decoded<Speech> | null {
   const streams = new Map<string, Stream>()
   return ({ from, to, sequence, begins, payload }) => {
     const way = `${writeAddress(from)} ${writeAddress(to)}`

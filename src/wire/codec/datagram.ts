@@ -4,7 +4,7 @@ import { decompress } from './decompress.ts'
 import { readFields } from './fields.ts'
 import { CHECKED, COMPOUND, COMPRESSED, type Part } from './part.ts'
 import { readPart } from './read-part.ts'
-import { got, type Read, type Refusal, refused } from './refusal.ts'
+import { type Decoded, got, type Refusal, refused } from './refusal.ts'
 import { wholeAt } from './span.ts'
 import { joined } from './write-part.ts'
 
@@ -27,7 +27,7 @@ interface Budget {
 }
 
 /** Reads a datagram. One part that is refused refuses it as a whole. */
-export function readDatagram(bytes: Uint8Array): Read<readonly Part[]> {
+export function readDatagram(bytes: Uint8Array): Decoded<readonly Part[]> {
   if (bytes.length > MOST_BYTES) return refused('too-much')
   const parts: Part[] = []
   const why = unpackChecked(bytes, parts)
@@ -77,7 +77,7 @@ function unpackCompound(bytes: Uint8Array, depth: number, budget: Budget, parts:
 }
 
 /** The text of a compressed message, its type byte left out. */
-export function readCompressed(bytes: Uint8Array, most: number): Read<Uint8Array> {
+export function readCompressed(bytes: Uint8Array, most: number): Decoded<Uint8Array> {
   const fields = readFields(bytes)
   if (!fields.ok) return fields
   const algorithm = fields.value.whole('Algo', 255)

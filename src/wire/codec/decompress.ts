@@ -2,7 +2,7 @@
  * LZW (Welch 1984) as Go's compress/lzw reads and writes it with the least significant bit first and 8 bits a literal:
  * codes of 9 to 12 bits, of which 256 forgets all that was learned and 257 ends the text.
  */
-import { got, type Read, refused } from './refusal.ts'
+import { type Decoded, got, refused } from './refusal.ts'
 
 export const CLEAR = 256
 export const END = 257
@@ -14,7 +14,7 @@ const CODES = 1 << WIDEST
 const NONE = -1
 
 /** The text that was compressed; refused when it is longer than `most` bytes. */
-export function decompress(bytes: Uint8Array, most: number): Read<Uint8Array> {
+export function decompress(bytes: Uint8Array, most: number): Decoded<Uint8Array> {
   // Each code above the literals is another one and one byte more.
   const before = new Uint16Array(CODES)
   const byte = new Uint8Array(CODES)

@@ -1,7 +1,7 @@
 /** The fields of a message: a MessagePack map, of which each field is what it must be, or the message is refused. */
 import { decode } from '@msgpack/msgpack'
 import { type Address, hostOf } from '../address.ts'
-import { got, type Read, refused } from './refusal.ts'
+import { type Decoded, got, refused } from './refusal.ts'
 import { endOf } from './span.ts'
 
 /** Strings and blobs are one type on the wire, and a blob need not be text. */
@@ -11,7 +11,7 @@ const OPTIONS = { rawStrings: true }
  * Reads fields one by one. What is missing or nil is nothing: zero, empty, false. What is not of its type is read as
  * nothing too, and `isSound` says so in the end, so that a message can be read in one go.
  */
-export interface Fields {
+export interface FieldReader {
   readonly isSound: boolean
   whole(name: string, most: number): number
   bytes(name: string, most: number): Uint8Array
@@ -22,7 +22,7 @@ export interface Fields {
 }
 
 /** Reads a map that fills the bytes to their end. */
-export function readFields(bytes: Uint8Array): Read<Fields> {
+export function readFields(bytes: Uint8Array): Decoded<FieldReader> {
   const end = endOf(bytes, 0)
   if (!end.ok) return end
   const map = end.value === bytes.length ? decodeMap(bytes) : null
@@ -42,7 +42,7 @@ function decodeMap(bytes: Uint8Array): object | null {
 const EMPTY = new Uint8Array(0)
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
-function fieldsOf(map: object): Fields {
+function fieldsOf(map: object): FieldReader {
   const values = new Map<string, unknown>(Object.entries(map))
   let isSound = true
   const unsound = <T>(nothing: T): T => {

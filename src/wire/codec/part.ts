@@ -49,7 +49,7 @@ export interface IndirectPing {
   readonly source: Source | null
 }
 
-export interface Answer {
+export interface ProbeAnswer {
   readonly kind: 'ack' | 'nack'
   readonly seq: number
 }
@@ -76,4 +76,4 @@ export interface User {
   readonly bytes: Uint8Array
 }
 
-export type Part = Ping | IndirectPing | Answer | Alive | Accusation | User
+export type Part = Ping | IndirectPing | ProbeAnswer | Alive | Accusation | User

@@ -1,5 +1,5 @@
 /** Reads the parts of a datagram. */
-import { type Fields, readFields } from './fields.ts'
+import { type FieldReader, readFields } from './fields.ts'
 import {
   ACK,
   type Accusation,
@@ -17,7 +17,7 @@ import {
   SUSPECT,
   USER,
 } from './part.ts'
-import { got, type Read, refused } from './refusal.ts'
+import { type Decoded, got, refused } from './refusal.ts'
 
 /** What memberlist allows a member to say of itself; names have no bound there. */
 const MOST_META_BYTES = 512
@@ -25,7 +25,7 @@ const MOST_NAME_BYTES = 255
 const VERSIONS = 6
 
 /** Reads a message that is not made of others. */
-export function readPart(bytes: Uint8Array): Read<Part> {
+export function readPart(bytes: Uint8Array): Decoded<Part> {
   const [type] = bytes
   if (type === undefined) return refused('truncated')
   const rest = bytes.subarray(1)
@@ -43,7 +43,7 @@ export function refusalOf(type: number): 'encrypted' | 'labelled' | 'unknown-typ
   return type === ENCRYPTED ? 'encrypted' : type === LABEL ? 'labelled' : 'unknown-type'
 }
 
-const READERS: Readonly<Record<number, (fields: Fields) => Part | null>> = {
+const READERS: Readonly<Record<number, (fields: FieldReader) => Part | null>> = {
   [PING]: (fields) => ({ kind: 'ping', ...seqOf(fields), node: nameIn(fields), source: sourceOf(fields) }),
   [INDIRECT_PING](fields) {
     const target = fields.address('Target', 'Port')
@@ -65,32 +65,32 @@ const READERS: Readonly<Record<number, (fields: Fields) => Part | null>> = {
 }
 
 /** The name in a field; the empty one is nobody's. */
-export function nameIn(fields: Fields, field = 'Node'): string {
+export function nameIn(fields: FieldReader, field = 'Node'): string {
   return fields.text(field, MOST_NAME_BYTES)
 }
 
-export function incarnationOf(fields: Fields): { readonly incarnation: number } {
+export function incarnationOf(fields: FieldReader): { readonly incarnation: number } {
   return { incarnation: fields.whole('Incarnation', LARGEST) }
 }
 
 /** What a member says of itself; versions that are not all there are none. */
-export function profileIn(fields: Fields): Profile {
+export function profileIn(fields: FieldReader): Profile {
   const versions = fields.bytes('Vsn', MOST_NAME_BYTES)
   const meta = fields.bytes('Meta', MOST_META_BYTES)
   return { meta, versions: versions.subarray(0, versions.length < VERSIONS ? 0 : VERSIONS) }
 }
 
-function seqOf(fields: Fields): { readonly seq: number } {
+function seqOf(fields: FieldReader): { readonly seq: number } {
   return { seq: fields.whole('SeqNo', LARGEST) }
 }
 
-function accusationIn(fields: Fields, kind: Accusation['kind']): Accusation | null {
+function accusationIn(fields: FieldReader, kind: Accusation['kind']): Accusation | null {
   const node = nameIn(fields)
   const from = nameIn(fields, 'From')
   return node === '' || from === '' ? null : { kind, node, ...incarnationOf(fields), from }
 }
 
-function sourceOf(fields: Fields): Source | null {
+function sourceOf(fields: FieldReader): Source | null {
   const address = fields.address('SourceAddr', 'SourcePort')
   return address === null ? null : { ...address, name: nameIn(fields, 'SourceNode') }
 }

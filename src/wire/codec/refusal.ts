@@ -16,10 +16,12 @@ export type Refusal =
   /** The cluster has a label, and so speaks with nobody who does not name it. */
   | 'labelled'
 
-export type Read<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly why: Refusal }
+export type Decoded<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly why: Refusal }
 
 /** Bytes that could be read. */
-export function got<T>(value: T): Read<T> {
+export function got<T>(value: T): Decoded<T> {
   return { ok: true, value }
 }
 

@@ -3,7 +3,7 @@
  * before it is read. And a few bytes can announce billions of values, or nest as deep as they are long: whoever has
  * measured a value knows that all that it counts is really there, and that it is not too much.
  */
-import { got, type Read, refused } from './refusal.ts'
+import { type Decoded, got, refused } from './refusal.ts'
 
 /** How many values a message of memberlist may hold; the largest have a dozen or two. */
 const USUAL_VALUES = 1024
@@ -53,7 +53,7 @@ const VALUES: Readonly<Record<number, readonly [length: number, each: number]>> 
 }
 
 /** Where the value that begins at `at` ends; truncated when the bytes end before it does. */
-export function endOf(bytes: Uint8Array, at: number, mostValues = USUAL_VALUES): Read<number> {
+export function endOf(bytes: Uint8Array, at: number, mostValues = USUAL_VALUES): Decoded<number> {
   let pos = at
   let values = 0
   for (let left = 1; left > 0; left--) {

@@ -6,10 +6,10 @@ import { encode } from '@msgpack/msgpack'
 import type { Address } from '../address.ts'
 import { compress } from './compress.ts'
 import { readCompressed } from './datagram.ts'
-import { type Fields, readFields } from './fields.ts'
+import { type FieldReader, readFields } from './fields.ts'
 import { COMPRESSED, ERROR, type Part, type Profile, PUSH_PULL, USER } from './part.ts'
 import { incarnationOf, nameIn, profileIn, readPart } from './read-part.ts'
-import { got, type Read, refused } from './refusal.ts'
+import { type Decoded, got, refused } from './refusal.ts'
 import { endOf } from './span.ts'
 import { joined, memberFields, message } from './write-part.ts'
 
@@ -38,15 +38,15 @@ export interface PushPull {
   readonly user: Uint8Array
 }
 
-export interface Complaint {
+export interface RemoteError {
   readonly kind: 'error'
   readonly text: string
 }
 
-export type Speech = PushPull | Complaint | Part
+export type Speech = PushPull | RemoteError | Part
 
 /** Reads what has come of a stream; `truncated` means that more must come. */
-export function readStream(bytes: Uint8Array): Read<Speech> {
+export function readStream(bytes: Uint8Array): Decoded<Speech> {
   if (bytes[0] !== COMPRESSED) return readSpeech(bytes)
   const end = endOf(bytes, 1)
   if (!end.ok) return end
@@ -56,11 +56,11 @@ export function readStream(bytes: Uint8Array): Read<Speech> {
 }
 
 /** What was compressed is all there: if it ends too soon, no more will come. */
-function whole<T>(read: Read<T>): Read<T> {
+function whole<T>(read: Decoded<T>): Decoded<T> {
   return !read.ok && read.why === 'truncated' ? refused('malformed') : read
 }
 
-function readSpeech(bytes: Uint8Array): Read<Speech> {
+function readSpeech(bytes: Uint8Array): Decoded<Speech> {
   if (bytes.length > MOST_BYTES) return refused('too-much')
   const [type] = bytes
   if (type === PUSH_PULL) return readPushPull(bytes)
@@ -84,7 +84,7 @@ function fieldsAt(bytes: Uint8Array, at: number) {
   return fields.ok ? got({ fields: fields.value, end: end.value }) : fields
 }
 
-function readUser(bytes: Uint8Array): Read<Speech> {
+function readUser(bytes: Uint8Array): Decoded<Speech> {
   const head = fieldsAt(bytes, 1)
   if (!head.ok) return head
   const { fields, end } = head.value
@@ -94,7 +94,7 @@ function readUser(bytes: Uint8Array): Read<Speech> {
   return got({ kind: 'user', bytes: bytes.subarray(end, end + length) })
 }
 
-function readPushPull(bytes: Uint8Array): Read<PushPull> {
+function readPushPull(bytes: Uint8Array): Decoded<PushPull> {
   const head = fieldsAt(bytes, 1)
   if (!head.ok) return head
   const { fields } = head.value
@@ -116,7 +116,7 @@ function readPushPull(bytes: Uint8Array): Read<PushPull> {
   return got({ kind: 'push-pull', join, members, user: bytes.subarray(at, at + length) })
 }
 
-function memberIn(fields: Fields): Member | null {
+function memberIn(fields: FieldReader): Member | null {
   const name = nameIn(fields, 'Name')
   const address = fields.address('Addr', 'Port')
   const state = STATES[fields.whole('State', STATES.length - 1)]

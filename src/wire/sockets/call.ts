@@ -2,7 +2,7 @@ import { connect } from 'node:net'
 import { type Address, canonical, writeAddress } from '../address.ts'
 import type { Speech } from '../codec/stream.ts'
 import { hearOne } from './hear.ts'
-import { fine, type Outcome, trouble } from './trouble.ts'
+import { fine, type SocketResult, trouble } from './trouble.ts'
 
 export interface Reply {
   readonly speech: Speech
@@ -11,7 +11,7 @@ export interface Reply {
 }
 
 /** Opens a stream to an address, says something, and hears the answer. */
-export async function call(to: Address, bytes: Uint8Array): Promise<Outcome<Reply>> {
+export async function call(to: Address, bytes: Uint8Array): Promise<SocketResult<Reply>> {
   const address = writeAddress(to)
   const socket = connect({ host: to.host, port: to.port })
   let localHost = ''

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { after } from '../clock.ts'
-import { type Read, refused } from '../codec/refusal.ts'
+import { type Decoded, refused } from '../codec/refusal.ts'
 import { MOST_BYTES, readStream, type Speech } from '../codec/stream.ts'
 import { createTape } from '../codec/tape.ts'
 import { codeOf } from './trouble.ts'
@@ -9,7 +9,7 @@ import { codeOf } from './trouble.ts'
 const MOST_MS = 10_000
 
 /** Something said, bytes that are none, or the system's word for what went wrong. */
-export type Hearing = Read<Speech> | { readonly ok: false; readonly code: string }
+export type Hearing = Decoded<Speech> | { readonly ok: false; readonly code: string }
 
 /** Hears the one thing that the other end of a stream says. The stream is ended when it lasts too long. */
 export function hearOne(socket: Socket): Promise<Hearing> {

@@ -5,7 +5,7 @@ import { createServer, type Server, type Socket as Stream } from 'node:net'
 import { type Address, canonical, writeAddress } from '../address.ts'
 import type { Speech } from '../codec/stream.ts'
 import { hearOne } from './hear.ts'
-import { codeOf, fine, type Outcome, type Trouble, trouble } from './trouble.ts'
+import { codeOf, fine, type SocketResult, type Trouble, trouble } from './trouble.ts'
 
 /** What comes in. */
 export interface Ears {
@@ -26,14 +26,14 @@ const MOST_STREAMS = 64
 const TRIES = 8
 
 /** Opens both; port 0 is any that is free. */
-export async function openSockets(at: Address, ears: Ears): Promise<Outcome<Sockets>> {
+export async function openSockets(at: Address, ears: Ears): Promise<SocketResult<Sockets>> {
   for (let tries = 1; ; tries++) {
     const opened = await open(at, ears)
     if (opened.ok || at.port !== 0 || opened.trouble.what !== 'port-taken' || tries === TRIES) return opened
   }
 }
 
-async function open(at: Address, ears: Ears): Promise<Outcome<Sockets>> {
+async function open(at: Address, ears: Ears): Promise<SocketResult<Sockets>> {
   const streams = new Set<Stream>()
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     streams.add(socket)

@@ -15,12 +15,12 @@ export type Trouble =
   | { readonly what: 'no-such-address'; readonly address: string }
   | { readonly what: 'no-socket'; readonly address: string; readonly code: string }
 
-export type Outcome<T> =
+export type SocketResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly trouble: Trouble }
 
 /** It went well. */
-export function fine<T>(value: T): Outcome<T> {
+export function fine<T>(value: T): SocketResult<T> {
   return { ok: true, value }
 }
 

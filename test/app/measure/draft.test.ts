@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest'
-import { type Cluster, type Draft, measuredScenario, planOfDraft } from '../../../src/app/measure/draft.ts'
+import {
+  measuredScenario,
+  type PageCluster,
+  type PlanDraft,
+  planOfDraft,
+} from '../../../src/app/measure/draft.ts'
 import { readScenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
 
-const NEWS: Draft = {
+const NEWS: PlanDraft = {
   measure: 'spreading',
   across: 'nodes',
   acrossValues: '8 256',
@@ -14,14 +19,14 @@ const NEWS: Draft = {
 }
 
 /** A page on which T_fail is two seconds. */
-function pageWith(exchange: string): Cluster {
+function pageWith(exchange: string): PageCluster {
   const scenario = readScenario({ params: { exchange, tFailMs: 2000, tCleanupMs: 4000 } }, LOCAL_REGISTRY)
   if (!scenario.ok) throw new Error(scenario.problem.code)
   return { scenario: scenario.value, registry: LOCAL_REGISTRY }
 }
 
 /** The timeouts of all clusters that are measured, in seconds. */
-function timeoutsFor(draft: Partial<Draft>, exchange = 'push'): readonly (readonly number[])[] {
+function timeoutsFor(draft: Partial<PlanDraft>, exchange = 'push'): readonly (readonly number[])[] {
   const plan = readPlan(planOfDraft({ ...NEWS, ...draft }, pageWith(exchange)), LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
   return plan.value.cells.map(({ scenario: { params } }) =>
@@ -40,7 +45,7 @@ test('while news spreads among hundreds, members are waited for so long that nob
 
 test('they are waited for as long as the cluster needs that takes longest, whichever values tell the clusters apart', () => {
   const fanout = { across: 'fanout', acrossValues: '1 2' }
-  const failures = (draft: Partial<Draft>, exchange?: string) =>
+  const failures = (draft: Partial<PlanDraft>, exchange?: string) =>
     timeoutsFor(draft, exchange).map(([failMs]) => failMs)
   expect(failures({ ...fanout, lines: 'nodes', lineValues: '8 256' })).toEqual([6, 6, 6, 6])
   expect(failures({ across: 'roundMs', acrossValues: '250 1000' }), 'slow rounds').toEqual([12, 12])

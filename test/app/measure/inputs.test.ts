@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { planOfDraft } from '../../../src/app/measure/draft.ts'
 import { asksOther, draftOf, inputs, questionOf, recallInputs } from '../../../src/app/measure/inputs.ts'
-import { planOf, type Question } from '../../../src/app/measure/timeout/question.ts'
+import { planOf, type TimeoutQuestion } from '../../../src/app/measure/timeout/question.ts'
 import { readScenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
@@ -28,7 +28,7 @@ test('a measurement that came by a link stands beside the form that would ask fo
 })
 
 test('so does a question for a timeout, and what was typed since then stays', () => {
-  const question: Question = {
+  const question: TimeoutQuestion = {
     nodes: 200,
     loss: 2,
     latencyMs: 10,
@@ -48,7 +48,7 @@ test('an answer is known to be an earlier one when the fields ask for something 
   const scenario = readScenario({ protocol: 'swim', nodes: 8 }, LOCAL_REGISTRY)
   if (!scenario.ok) throw new Error(scenario.problem.code)
   const cluster = { scenario: scenario.value, registry: LOCAL_REGISTRY }
-  const question: Question = {
+  const question: TimeoutQuestion = {
     nodes: 200,
     loss: 2,
     latencyMs: 1,
@@ -58,7 +58,7 @@ test('an answer is known to be an earlier one when the fields ask for something 
     systems: ['Consul LAN', 'Consul WAN'],
   }
   const plan = read(planOf(question))
-  const isOld = (part: Partial<Question>, form: 'cluster' | 'timeout' = 'timeout') =>
+  const isOld = (part: Partial<TimeoutQuestion>, form: 'cluster' | 'timeout' = 'timeout') =>
     asksOther({ draft: null, question: { ...question, ...part } }, form, plan, cluster)
   expect([isOld({}), isOld({ trials: 20 })]).toEqual([false, false])
   expect([isOld({ nodes: 50 }), isOld({ loss: 30 }), isOld({ nodes: Number.NaN })]).toEqual([

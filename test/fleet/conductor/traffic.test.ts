@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { createTraffic, NO_LIFE, type Row, type Traffic } from '../../../src/fleet/conductor/traffic.ts'
+import { createTraffic, NO_LIFE, type Traffic, type Unread } from '../../../src/fleet/conductor/traffic.ts'
 import { measured } from '../../support/cases.ts'
 
-const row = (from: number, seq: number, to = 2, life = 1, isStream = 0): Row => ({
+const row = (from: number, seq: number, to = 2, life = 1, isStream = 0): Unread => ({
   from,
   seq,
   to,

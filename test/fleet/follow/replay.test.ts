@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import type { Followed } from '../../../src/code/follow.ts'
+import type { FollowedInvocation } from '../../../src/code/follow.ts'
 import { codeProtocol } from '../../../src/code/protocol.ts'
 import { TIMESTAMPS } from '../../../src/code/texts/timestamps.ts'
 import { openDice, pickSome } from '../../../src/core/dice.ts'
@@ -97,7 +97,7 @@ describe('a run that is run once more', () => {
       onmessage: null,
       postMessage: (said) => answers.push(said),
     }
-    const answers: (Followed | null)[] = []
+    const answers: (FollowedInvocation | null)[] = []
     runFollower(thread)
     const call: CallName = { kind: 'down', node: 3, tick: crash?.tick ?? -1, from: -1, seq: -1 }
     thread.onmessage?.(new MessageEvent('message', { data: { scenario: failing, text, call } }))

@@ -74,7 +74,7 @@ describe('a worker', () => {
     spawn(0)
     dummies[0].says(DONE)
     dummies[0].throws('late')
-    expect([workers.isThere(0), workers.hasSpoken(0)]).toEqual([true, false])
+    expect([workers.isThere(0), workers.hasAnswered(0)]).toEqual([true, false])
   })
 
   measured('that falls silent is lost after 31 seconds', () => {

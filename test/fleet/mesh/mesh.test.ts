@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
 import { launcherOf } from '../../../src/fleet/mesh/launch.ts'
-import type { Loss } from '../../../src/fleet/mesh/losses.ts'
+import type { NodeLoss } from '../../../src/fleet/mesh/losses.ts'
 import { createMesh } from '../../../src/fleet/mesh/mesh.ts'
 import type { HostSnapshot } from '../../../src/fleet/node/host.ts'
 import { packReports } from '../../../src/fleet/shard/parcel.ts'
@@ -59,7 +59,7 @@ afterEach(() => {
 })
 
 function open(shards = NODES) {
-  const losses: (readonly Loss[])[] = []
+  const losses: (readonly NodeLoss[])[] = []
   const mesh = createMesh({
     scenario: scenarioOf({ nodes: NODES }),
     shards,

@@ -4,7 +4,7 @@ import { TIMESTAMPS } from '../../../src/code/texts/timestamps.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
 import { readScenario, type Scenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { TEXT_LAWS, tryText, type Verdict } from '../../../src/lab/storm/own-text.ts'
+import { TEXT_LAWS, type TextVerdict, tryText } from '../../../src/lab/storm/own-text.ts'
 import { TASKS, TASKS_OF, withMistake } from '../../../src/lessons/tasks.ts'
 import { TASK_WORDS } from '../../../src/locales/declared/tasks.ts'
 import { enLater } from '../../../src/locales/en-later.ts'
@@ -17,7 +17,7 @@ function living(text: string): Scenario {
 }
 
 /** What is known of a text in the end. */
-function verdictOn(text: string, runs: number): Verdict {
+function verdictOn(text: string, runs: number): TextVerdict {
   const verdict = [...tryText({ scenario: living(text), runs, hasTrueClocks: false })].at(-1)
   if (!verdict) throw new Error('nothing is known')
   return verdict

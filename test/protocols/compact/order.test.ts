@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { openDice } from '../../../src/core/dice.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
-import type { Order } from '../../../src/protocols/swim/by-member.ts'
+import type { ProbeOrder } from '../../../src/protocols/swim/by-member.ts'
 import { measured, someOf } from '../../support/cases.ts'
 
 const upTo = (count: number): number[] => [...Array(count).keys()]
@@ -9,7 +9,7 @@ const round = (nodes: number, first: number, stride: number): number[] =>
   upTo(nodes).map((place) => (first + place * stride) % nodes)
 
 /** All that can be asked of an order. */
-const answersOf = (order: Order, nodes: number): string =>
+const answersOf = (order: ProbeOrder, nodes: number): string =>
   [
     [...order],
     order.copy?.() ?? order,

@@ -1,12 +1,20 @@
 /** What the nodes of a Redis Cluster say to each other, as cluster.c of redis-server 7.0 has it. */
 import { describe, expect, test } from 'vitest'
 import { DEAD, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
-import { type Body, FAIL, heartbeat, MEET, PING, PONG, verdict } from '../../../src/protocols/redis/wire.ts'
+import {
+  FAIL,
+  heartbeat,
+  MEET,
+  PING,
+  PONG,
+  type RedisBody,
+  verdict,
+} from '../../../src/protocols/redis/wire.ts'
 import { redis } from '../../../src/protocols/redis.ts'
 import { alone } from '../../support/alone.ts'
 import { answer, lookAt, type Master, masterOf, saying } from '../../support/master.ts'
 
-const entriesOf = (one: Master) => (heartbeat(one.state, 1, PING, one.env).body as Body).entries
+const entriesOf = (one: Master) => (heartbeat(one.state, 1, PING, one.env).body as RedisBody).entries
 
 describe('a heartbeat', () => {
   test.each([

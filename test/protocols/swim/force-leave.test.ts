@@ -5,7 +5,7 @@ import { hearLeft } from '../../../src/protocols/swim/force-leave.ts'
 import { hear } from '../../../src/protocols/swim/news.ts'
 import { BURIED } from '../../../src/protocols/swim/state.ts'
 import { accusationOf, aliveOf, leftOf } from '../../../src/protocols/swim/update.ts'
-import { ANYWHERE, type Body, GOSSIP } from '../../../src/protocols/swim/wire.ts'
+import { ANYWHERE, GOSSIP, type SwimBody } from '../../../src/protocols/swim/wire.ts'
 import { swim } from '../../../src/protocols/swim.ts'
 import { knows, type Member, memberOf } from '../../support/member.ts'
 
@@ -36,7 +36,7 @@ describe('whoever hears that a member has left', () => {
     const one = member()
     dismiss(one, 2)
     expect(one.state.beliefs[2]).toBe(LIVE)
-    const body: Body = {
+    const body: SwimBody = {
       address: ANYWHERE,
       ping: 0,
       incarnation: 0,

@@ -5,7 +5,7 @@ import { gossip, strikeFrom } from '../../../src/protocols/swim/gossip.ts'
 import { enqueue } from '../../../src/protocols/swim/queue.ts'
 import { ALIVE, BURIED, GONE, SUSPECTED } from '../../../src/protocols/swim/state.ts'
 import { accusationOf, aliveOf } from '../../../src/protocols/swim/update.ts'
-import { type Body, GOSSIP, letterTo, PING, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
+import { GOSSIP, letterTo, PING, PUSH_PULL, type SwimBody } from '../../../src/protocols/swim/wire.ts'
 import { knows, memberOf } from '../../support/member.ts'
 
 const STATUSES = [ALIVE, SUSPECTED, BURIED, GONE, BURIED]
@@ -35,7 +35,7 @@ test('a whole list goes to one that is alive, and says of each what it is held f
   const { state, settings, env } = member()
   const outgoing = pushPull(state, settings, env)
   expect(outgoing).toMatchObject([{ to: 1, transport: 'stream' }])
-  const updates = outgoing.flatMap(({ body }) => (body as Body).updates)
+  const updates = outgoing.flatMap(({ body }) => (body as SwimBody).updates)
   const told = updates.map(({ member: about, word, from, incarnation }) => [about, word, from, incarnation])
   expect(told.sort()).toEqual([
     [0, 'alive', 0, 1],

@@ -10,18 +10,18 @@ import { accusationOf, aliveOf, type Update } from '../../../src/protocols/swim/
 import {
   ACK,
   ANYWHERE,
-  type Body,
   GOSSIP,
   garble,
   PING,
   PUSH_PULL,
   PUSH_PULL_REPLY,
+  type SwimBody,
 } from '../../../src/protocols/swim/wire.ts'
 import { swim } from '../../../src/protocols/swim.ts'
 import { knows, type Member, memberOf } from '../../support/member.ts'
 
 const MEMBERLIST = { dialect: 'memberlist' }
-const EMPTY: Body = {
+const EMPTY: SwimBody = {
   address: ANYWHERE,
   ping: 0,
   incarnation: 0,
@@ -30,8 +30,8 @@ const EMPTY: Body = {
   nack: false,
   updates: [],
 }
-const telling = (...updates: Update[]): Body => ({ ...EMPTY, updates })
-const bodyOf = (outgoing: Outgoing | undefined): Body => outgoing?.body as Body
+const telling = (...updates: Update[]): SwimBody => ({ ...EMPTY, updates })
+const bodyOf = (outgoing: Outgoing | undefined): SwimBody => outgoing?.body as SwimBody
 const beliefs = ({ state }: Member): number[] => [...state.beliefs]
 
 function member(others: number, params: Readonly<Record<string, unknown>> = {}): Member {
@@ -41,7 +41,7 @@ function member(others: number, params: Readonly<Record<string, unknown>> = {}):
 }
 
 describe('whoever pings', () => {
-  const ping: Body = { ...EMPTY, ping: 3, incarnation: 4 }
+  const ping: SwimBody = { ...EMPTY, ping: 3, incarnation: 4 }
 
   test('is answered, and let in by the paper, if it is not listed', () => {
     const one = member(1)
@@ -188,13 +188,13 @@ describe('who leaves', () => {
     const other = member(8)
     for (const { kind, body } of farewells.slice(0, 1)) {
       // To another it is member 1 who leaves.
-      const updates = (body as Body).updates.map((update) => ({
+      const updates = (body as SwimBody).updates.map((update) => ({
         ...update,
         member: 1,
         from: 1,
         incarnation: 1,
       }))
-      other.hear(1, kind, { ...(body as Body), updates })
+      other.hear(1, kind, { ...(body as SwimBody), updates })
     }
     expect(other.state.beliefs[1]).toBe(REMOVED)
     expect(one.state.beliefs[0]).toBe(LIVE)
@@ -219,7 +219,7 @@ describe('a process at another address', () => {
     const one = member(2, { ...params, freshAddress: true })
     const own = one.state.addresses[0] as number
     expect(own).toBeGreaterThan(0)
-    const ping = (address: number): Body => ({ ...EMPTY, address, ping: 1 })
+    const ping = (address: number): SwimBody => ({ ...EMPTY, address, ping: 1 })
     expect(one.hear(1, PING, ping(own + 1))).toEqual([])
     expect(one.hear(1, PING, ping(own))).toHaveLength(1)
     expect(one.hear(1, PING, ping(ANYWHERE))).toHaveLength(1)

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { placeOf } from '../../../src/protocols/swim/namesakes.ts'
 import { hear, heldOf } from '../../../src/protocols/swim/news.ts'
 import { recall } from '../../../src/protocols/swim/recall.ts'
-import type { Settings } from '../../../src/protocols/swim/settings.ts'
+import type { SwimSettings } from '../../../src/protocols/swim/settings.ts'
 import { ALIVE, BURIED, CONFIRMATIONS, CONFLICTS, freshState } from '../../../src/protocols/swim/state.ts'
 import { accusationOf, aliveOf, type Update } from '../../../src/protocols/swim/update.ts'
 import { memberOf } from '../../support/member.ts'
 
-function hearer(params: Partial<Settings>) {
+function hearer(params: Partial<SwimSettings>) {
   const { state, settings, env } = memberOf({ nodes: 6, params })
   const hears = (update: Update, tick = 0): void => hear(state, update, settings, { ...env, tick })
   return { state, settings, env, hears }

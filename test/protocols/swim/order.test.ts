@@ -1,13 +1,13 @@
 /** The order on beliefs against the rules as they are written down, cell by cell. */
 import { describe, expect, test } from 'vitest'
 import { verdictOn } from '../../../src/protocols/swim/order.ts'
-import type { Age, Held, Verdict, Word } from '../../../src/protocols/swim/verdict.ts'
+import type { Age, Held, UpdateVerdict, Word } from '../../../src/protocols/swim/verdict.ts'
 
 const WORDS: readonly Word[] = ['alive', 'suspect', 'dead']
 const OTHERS: readonly Held[] = ['alive', 'suspect', 'dead', 'left']
 const AGES = { older: -1, same: 0, newer: 1 } as const
 
-type Rule = (word: Word, held: Held, age: number) => Verdict
+type Rule = (word: Word, held: Held, age: number) => UpdateVerdict
 
 /** Das, Gupta and Motivala 2002, section 4.2. */
 const paper: Rule = (word, held, age) => {
@@ -63,7 +63,7 @@ for (const [dialect, rule] of [
   })
 
 describe('memberlist', () => {
-  const from = (held: Held): Verdict => verdictOn({ dialect: 'memberlist' }, 'alive', held, 'elsewhere')
+  const from = (held: Held): UpdateVerdict => verdictOn({ dialect: 'memberlist' }, 'alive', held, 'elsewhere')
 
   test('takes another address for a conflict, unless the name is free', () => {
     expect([from('alive'), from('suspect'), from('self')]).toEqual(['conflict', 'conflict', 'conflict'])
@@ -71,7 +71,7 @@ describe('memberlist', () => {
   })
 
   test('disputes what others say of itself in its own words', () => {
-    const about = (age: Age): Verdict => verdictOn({ dialect: 'memberlist' }, 'alive', 'self', age)
+    const about = (age: Age): UpdateVerdict => verdictOn({ dialect: 'memberlist' }, 'alive', 'self', age)
     expect([about('older'), about('same'), about('newer')]).toEqual(['ignore', 'dispute', 'refute'])
   })
 })

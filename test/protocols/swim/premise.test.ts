@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { bad } from '../../../src/core/problem.ts'
 import { nackMs, probePremise } from '../../../src/protocols/swim/premise.ts'
-import type { Settings } from '../../../src/protocols/swim/settings.ts'
+import type { SwimSettings } from '../../../src/protocols/swim/settings.ts'
 import { memberOf } from '../../support/member.ts'
 
 /** A message takes 10 ms at most. */
-const settingsOf = (params: Partial<Settings>) =>
+const settingsOf = (params: Partial<SwimSettings>) =>
   memberOf({ nodes: 1, params: { latencyMaxTicks: 10, ...params } }).settings
 
 test('an answer needs the time of two ways', () => {

@@ -4,12 +4,20 @@ import type { Outgoing } from '../../../src/core/protocol.ts'
 import { sendNacks } from '../../../src/protocols/swim/relay.ts'
 import { ALIVE, BURIED, HEALTH, SUSPECTED } from '../../../src/protocols/swim/state.ts'
 import { accusationOf, aliveOf } from '../../../src/protocols/swim/update.ts'
-import { ACK, ANYWHERE, type Body, GOSSIP, NACK, PING, PING_REQ } from '../../../src/protocols/swim/wire.ts'
+import {
+  ACK,
+  ANYWHERE,
+  GOSSIP,
+  NACK,
+  PING,
+  PING_REQ,
+  type SwimBody,
+} from '../../../src/protocols/swim/wire.ts'
 import { swim } from '../../../src/protocols/swim.ts'
 import { knows, type Member, memberOf } from '../../support/member.ts'
 
 const MEMBERLIST = { dialect: 'memberlist' }
-const EMPTY: Body = {
+const EMPTY: SwimBody = {
   address: ANYWHERE,
   ping: 0,
   incarnation: 0,
@@ -26,7 +34,7 @@ function member(others: number, params: Readonly<Record<string, unknown>> = {}):
   one.state.order.splice(0, others + 1, 1, 0, ...Array.from({ length: others - 1 }, (_, i) => i + 2))
   return one
 }
-const bodyOf = ({ body }: Outgoing): Body => body as Body
+const bodyOf = ({ body }: Outgoing): SwimBody => body as SwimBody
 const kinds = (outgoing: readonly Outgoing[]): number[] => outgoing.map(({ kind }) => kind)
 
 describe('a probe', () => {
@@ -162,7 +170,7 @@ describe('a member that takes itself for slow', () => {
 })
 
 describe('a helper', () => {
-  const asked = (target: number): Body => ({ ...EMPTY, ping: 77, target, nack: true })
+  const asked = (target: number): SwimBody => ({ ...EMPTY, ping: 77, target, nack: true })
 
   test('pings for another, and passes the answer on under its number', () => {
     const one = member(3)

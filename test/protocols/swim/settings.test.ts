@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Parameter } from '../../../src/core/parameter.ts'
-import { type Settings, SWIM_PARAMETERS } from '../../../src/protocols/swim/settings.ts'
+import { SWIM_PARAMETERS, type SwimSettings } from '../../../src/protocols/swim/settings.ts'
 import { memberOf } from '../../support/member.ts'
 
-function applies(name: string, params: Partial<Settings>): boolean | undefined {
+function applies(name: string, params: Partial<SwimSettings>): boolean | undefined {
   const parameter: Parameter | undefined = SWIM_PARAMETERS.find((one) => one.name === name)
   return parameter?.applies?.(memberOf({ nodes: 1, params }).settings)
 }

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest'
 import { settle } from '../../../src/protocols/swim/namesakes.ts'
 import { enqueue } from '../../../src/protocols/swim/queue.ts'
-import type { Settings } from '../../../src/protocols/swim/settings.ts'
+import type { SwimSettings } from '../../../src/protocols/swim/settings.ts'
 import { foreignAddress } from '../../../src/protocols/swim/state.ts'
 import { aliveOf } from '../../../src/protocols/swim/update.ts'
 import {
   ACK,
   ANYWHERE,
-  type Body,
   GOSSIP,
   garble,
   laden,
@@ -17,6 +16,7 @@ import {
   PING_REQ,
   PUSH_PULL,
   PUSH_PULL_REPLY,
+  type SwimBody,
   VOTE,
 } from '../../../src/protocols/swim/wire.ts'
 import { memberOf } from '../../support/member.ts'
@@ -24,11 +24,11 @@ import { memberOf } from '../../support/member.ts'
 const KINDS = [PING, PING_REQ, GOSSIP, PUSH_PULL, ACK, NACK, PUSH_PULL_REPLY, VOTE]
 const NEWS = aliveOf(1, 4, 0, 0)
 
-function writer(params: Partial<Settings> = { dialect: 'memberlist' }) {
+function writer(params: Partial<SwimSettings> = { dialect: 'memberlist' }) {
   const { state, settings, env } = memberOf({ nodes: 4, self: 3, params })
-  const write = (kind: number, fields: Partial<Body> = {}, updates = [NEWS]) => {
+  const write = (kind: number, fields: Partial<SwimBody> = {}, updates = [NEWS]) => {
     const letter = letterTo(state, 1, kind, fields, updates, settings)
-    return { ...letter, body: letter.body as Body }
+    return { ...letter, body: letter.body as SwimBody }
   }
   return { state, settings, env, write }
 }
@@ -58,7 +58,7 @@ test('those who say the same share a body, and nobody else does', () => {
   const { write } = writer()
   const plain = { address: 0, ping: 0, incarnation: 0, sender: 0, target: 0, nack: false, updates: [NEWS] }
   expect(write(PING).body).toBe(write(PING).body)
-  const others: Partial<Body>[] = [
+  const others: Partial<SwimBody>[] = [
     { address: 1 },
     { ping: 1 },
     { incarnation: 1 },

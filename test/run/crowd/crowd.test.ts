@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { spreadTheory } from '../../../src/core/theory.ts'
 import type { Column } from '../../../src/fleet/crowd/column.ts'
-import type { CrowdOrder, Refusal } from '../../../src/fleet/crowd/crowd-thread.ts'
+import type { CrowdOrder, MemoryRefusal } from '../../../src/fleet/crowd/crowd-thread.ts'
 import type { LostShard } from '../../../src/fleet/crowd/crowd-workers.ts'
 import { createCrowd } from '../../../src/run/crowd/crowd.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -14,7 +14,7 @@ function open(live = 1) {
   const reckoned: unknown[] = []
   let workers = 0
   let disposed = 0
-  let answer: (answer: Column | Refusal | LostShard) => void = () => undefined
+  let answer: (answer: Column | MemoryRefusal | LostShard) => void = () => undefined
   const crowd = createCrowd(() => {
     workers++
     return {
@@ -44,7 +44,7 @@ function open(live = 1) {
     close: null,
     list: null,
   })
-  const tell = async (told: Column | Refusal | LostShard): Promise<void> => {
+  const tell = async (told: Column | MemoryRefusal | LostShard): Promise<void> => {
     answer(told)
     for (let turn = 0; turn < 9; turn++) await Promise.resolve()
   }

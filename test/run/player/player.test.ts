@@ -1,9 +1,10 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { togglePlay } from '../../../src/app/commands.ts'
 import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'
 import { FURTHEST_TICK } from '../../../src/run/share/link.ts'
 import { measured } from '../../support/cases.ts'
+import { turn } from '../../support/dummy-worker.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
 import { endTick, scenarioOf } from '../../support/play.ts'
 import { digestFromStart, openSmallRun, scenario } from '../../support/small-run.ts'
@@ -121,7 +122,10 @@ measured(
     })
     const { player } = run
     // So long that the page says that it computes.
-    await new Promise((resolve) => setTimeout(resolve, 250))
+    await turn()
+    const longAfterMs = performance.now() + 250
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(longAfterMs)
+    onTestFinished(() => clock.mockRestore())
     player.draw(16, true)
     expect(player.store.get()).toMatchObject({ cursorTick: 0, computing: true, destinationTick: 2150 })
     togglePlay(run)

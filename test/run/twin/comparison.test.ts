@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { afterDeed, comparisonOf, readComparison } from '../../../src/run/twin/comparison.ts'
+import { afterRevision, comparisonOf, readComparison } from '../../../src/run/twin/comparison.ts'
 import { NO_DIFFERENCE } from '../../../src/run/twin/difference.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -46,8 +46,8 @@ test('an act that both runs have is changed in both', () => {
   const [next = null] = later.actions
   const deed = { before: killed, after: later, edits: [{ old, next }], added: later.actions }
   const comparison = comparisonOf({ ...NO_DIFFERENCE, changes: [{ name: 'fanout', value: 3 }] })
-  expect(afterDeed(comparison, deed, LOCAL_REGISTRY)).toMatchObject({ without: [], also: [] })
-  const apart = afterDeed({ ...comparison, both: false }, deed, LOCAL_REGISTRY)
+  expect(afterRevision(comparison, deed, LOCAL_REGISTRY)).toMatchObject({ without: [], also: [] })
+  const apart = afterRevision({ ...comparison, both: false }, deed, LOCAL_REGISTRY)
   expect([apart.without, apart.also]).toEqual([later.actions, killed.actions])
 })
 
@@ -67,14 +67,14 @@ test('what the twin does without stays away from it when it is changed, and what
   const [next = null] = later.actions
   const alone = comparisonOf({ ...NO_DIFFERENCE, without: killed.actions })
   const edited = { before: killed, after: later, edits: [{ old, next }], added: later.actions }
-  expect(afterDeed(alone, edited, LOCAL_REGISTRY)).toMatchObject({ without: later.actions, also: [] })
+  expect(afterRevision(alone, edited, LOCAL_REGISTRY)).toMatchObject({ without: later.actions, also: [] })
   const added = { before: nothing, after: killed, edits: [{ old: null, next: old }], added: killed.actions }
-  expect(afterDeed(comparisonOf(NO_DIFFERENCE), added, LOCAL_REGISTRY)).toMatchObject({
+  expect(afterRevision(comparisonOf(NO_DIFFERENCE), added, LOCAL_REGISTRY)).toMatchObject({
     without: [],
     also: [],
   })
   const removed = { before: killed, after: nothing, edits: [{ old, next: null }], added: [] }
-  expect(afterDeed(comparisonOf(NO_DIFFERENCE), removed, LOCAL_REGISTRY)).toMatchObject({
+  expect(afterRevision(comparisonOf(NO_DIFFERENCE), removed, LOCAL_REGISTRY)).toMatchObject({
     without: [],
     also: [],
   })

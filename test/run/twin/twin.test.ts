@@ -8,7 +8,7 @@ import type { Run } from '../../../src/run/run.ts'
 import { comparisonOf, readComparison } from '../../../src/run/twin/comparison.ts'
 import { msPerTick, NO_DIFFERENCE, twinOf } from '../../../src/run/twin/difference.ts'
 import { openTwin, type Twin } from '../../../src/run/twin/twin.ts'
-import { withHands } from '../../../src/run/twin/twin-commands.ts'
+import { withTwinCommands } from '../../../src/run/twin/twin-commands.ts'
 import { CASES } from '../../support/cases.ts'
 import { drawScenario } from '../../support/drawn.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -84,7 +84,7 @@ async function openCompared(both: boolean) {
   const twin = twinOn(run, twinNow(run))
   await drawAt(run, 50)
   await catchUp(run, twin)
-  return { run, twin, hands: withHands(run, twin.run) }
+  return { run, twin, hands: withTwinCommands(run, twin.run) }
 }
 
 test('what is done in the picture of either is done to both', async () => {
@@ -214,7 +214,7 @@ test('an act in the picture of a twin that stands is seen in both, at the same t
   const twin = twinOn(run, twinNow(run))
   await drawAt(run, 50)
   await catchUp(run, twin)
-  const hands = withHands(run, twin.run)
+  const hands = withTwinCommands(run, twin.run)
   expect(await hands.strike({ kind: 'kill', node: 2 })).toMatchObject({ value: { at: 100 } })
   expect(run.store.get().scenario.actions).toEqual([{ at: 50, kind: 'kill', node: 2 }])
   expect(run.player.store.get().cursorTick).toBe(51)

@@ -6,8 +6,8 @@ import { FAULTS } from '../../../src/faults/registry.ts'
 import { timestampsDeclaration } from '../../../src/protocols/timestamps.ts'
 import { cutSidesIn } from '../../../src/trace/questions/cut-then.ts'
 import { createCuts } from '../../../src/trace/questions/cuts.ts'
+import { createRunNews } from '../../../src/trace/questions/run-news.ts'
 import { NO_SIDE } from '../../../src/trace/questions/sides.ts'
-import { newsTeller } from '../../../src/trace/questions/told-news.ts'
 import { measured } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { traceBy, wordsBy } from '../../support/written.ts'
@@ -57,7 +57,7 @@ test('a cluster that is cut is told to have converged when the cut ends, if it i
     (pen) => pen.tick(25).down(1),
   )
   const toldUnder = (forTicks: number) =>
-    newsTeller(
+    createRunNews(
       trace,
       timestampsDeclaration,
     )(planUnder({ at: 0, kind: 'partition', members: '0', forTicks })).map(
@@ -95,18 +95,18 @@ describe('that a cluster has converged at tick 5', () => {
     ['when the last cut ends', [loss, cut(0, 9)], [9]],
     ['not before the end of the cut is settled', [cut(0, 10)], []],
   ])('is told %s', (_, actions, ticks) => {
-    const news = newsTeller(agreeing(), timestampsDeclaration)(planUnder(...actions))
+    const news = createRunNews(agreeing(), timestampsDeclaration)(planUnder(...actions))
     expect(news.map(({ tick }) => tick)).toEqual(ticks)
   })
 
   measured('is found out again only for another round or plan, and never where nobody can doubt', () => {
     const trace = agreeing()
-    const tell = newsTeller(trace, timestampsDeclaration)
+    const tell = createRunNews(trace, timestampsDeclaration)
     const plan = planUnder(cut(0, 10))
     expect(tell(plan)).toBe(tell(plan))
     trace.append({ round: 1, words: wordsBy((pen) => pen.tick(15).down(2)), digest: EMPTY_DIGEST })
     expect([plan, planUnder()].map((one) => tell(one).at(-2)?.tick)).toEqual([10, 5])
-    expect(newsTeller(trace, { beliefs: [LIVE] })(plan)).toMatchObject([{ kind: 'down' }])
+    expect(createRunNews(trace, { beliefs: [LIVE] })(plan)).toMatchObject([{ kind: 'down' }])
   })
 })
 
@@ -119,7 +119,7 @@ measured('during a cut all other news is told, and a cut may end with the first 
   })
   const cut = { kind: 'partition', members: '0' }
   const plan = planUnder({ ...cut, at: 0, forTicks: 1 }, { ...cut, at: 5 })
-  expect(newsTeller(trace, timestampsDeclaration)(plan)).toMatchObject([
+  expect(createRunNews(trace, timestampsDeclaration)(plan)).toMatchObject([
     { kind: 'agreed', tick: 1 },
     { kind: 'down' },
   ])

@@ -13,7 +13,7 @@ import { informedIn, metricsOf } from '../../../src/trace/questions/metrics.ts'
 import type { News } from '../../../src/trace/questions/news.ts'
 import { newsOf } from '../../../src/trace/questions/news-fold.ts'
 import { outagesAt } from '../../../src/trace/questions/outages.ts'
-import { newsTeller } from '../../../src/trace/questions/told-news.ts'
+import { createRunNews } from '../../../src/trace/questions/run-news.ts'
 import type { Trace } from '../../../src/trace/trace.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { factsOf } from '../../support/said-news.ts'
@@ -132,7 +132,7 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
     expect(historyOf(trace, 7).map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6])
     // Who is cut off from whom takes the witness a while to find out.
     const told = factsOf(witness, { plan, protocol, frame })
-    expect(newsTeller(trace, protocol)(plan).map(lineOfNews)).toEqual(told.map(lineOf))
+    expect(createRunNews(trace, protocol)(plan).map(lineOfNews)).toEqual(told.map(lineOf))
     const alarms = witness.facts.filter(({ what }) => what === 'false-alarm').length
     expect(historyOf(trace, ROUNDS).reduce((sum, { doubts }) => sum + doubts, 0)).toBe(alarms)
   })

@@ -1,12 +1,12 @@
 import { type Force, forceCollide, forceSimulation, forceX } from 'd3'
 import { describe, expect, test } from 'vitest'
-import { AFTER_FRICTION, type Body, createSimulation } from '../../../src/views/graph/simulation.ts'
+import { AFTER_FRICTION, createSimulation, type Particle } from '../../../src/views/graph/simulation.ts'
 
-const bodiesAt = (...xs: readonly number[]): Body[] =>
+const bodiesAt = (...xs: readonly number[]): Particle[] =>
   xs.map((x, index) => ({ index, x, y: 3 * index, vx: 0, vy: 0, fx: null, fy: null }))
-const forces = (): [Force<Body, undefined>, Force<Body, undefined>] => [
-  forceX<Body>(50),
-  forceCollide<Body>(9),
+const forces = (): [Force<Particle, undefined>, Force<Particle, undefined>] => [
+  forceX<Particle>(50),
+  forceCollide<Particle>(9),
 ]
 
 describe('the simulation', () => {
@@ -21,7 +21,7 @@ describe('the simulation', () => {
       .alphaDecay(0.03)
       .velocityDecay(1 - AFTER_FRICTION)
     reference.force('pull', pull).force('part', part)
-    for (const bodies of [ours, theirs]) Object.assign(bodies[3] as Body, { fx: 80, fy: 2 })
+    for (const bodies of [ours, theirs]) Object.assign(bodies[3] as Particle, { fx: 80, fy: 2 })
     for (let step = 0; step < 40; step++) {
       expect(simulation.tick()).toBe(true)
       reference.tick()
@@ -30,13 +30,13 @@ describe('the simulation', () => {
   })
 
   test('parts two bodies in the very same place', () => {
-    const bodies = [...bodiesAt(5), { ...(bodiesAt(5)[0] as Body), index: 1 }]
+    const bodies = [...bodiesAt(5), { ...(bodiesAt(5)[0] as Particle), index: 1 }]
     const simulation = createSimulation(bodies)
-    simulation.apply([forceCollide<Body>(9)])
+    simulation.apply([forceCollide<Particle>(9)])
     while (simulation.tick()) {
       // Each step is made by the test itself.
     }
-    const [a, b] = bodies as [Body, Body]
+    const [a, b] = bodies as [Particle, Particle]
     expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(17)
   })
 

@@ -7,15 +7,15 @@ import { isInked, NOTHING, SELF, SHADES, styleOf, styleShapes } from '../../../s
 import {
   geometryOf,
   lensOver,
+  type MatrixRoom,
   marginPx,
-  type Room,
   spotAt,
   spotInLens,
 } from '../../../src/views/matrix/geometry.ts'
 import { bordersOf, orderOf } from '../../../src/views/matrix/order.ts'
 import { fillStyles } from '../../../src/views/matrix/scene.ts'
 
-const rooms: fc.Arbitrary<Room> = fc.record({
+const rooms: fc.Arbitrary<MatrixRoom> = fc.record({
   width: fc.integer({ min: 200, max: 2000 }),
   height: fc.integer({ min: 150, max: 1200 }),
   scale: fc.constantFrom(1, 1.5, 2),

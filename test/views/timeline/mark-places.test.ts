@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type MarkRoom, type PlacedMark, placeMarks } from '../../../src/views/timeline/mark-places.ts'
-import type { Mark } from '../../../src/views/timeline/marks.ts'
+import type { TimelineMark } from '../../../src/views/timeline/marks.ts'
 import { CASES } from '../../support/cases.ts'
 
 const room: MarkRoom = {
@@ -13,11 +13,11 @@ const room: MarkRoom = {
   more: (count) => `+${count}`,
 }
 
-function mark(tick: number, text: string, rank = 0): Mark {
+function mark(tick: number, text: string, rank = 0): TimelineMark {
   return { key: `${tick} ${text}`, tick, look: 'plain', icon: 'cross', text, rank }
 }
 
-function labels(marks: readonly Mark[]): readonly string[] {
+function labels(marks: readonly TimelineMark[]): readonly string[] {
   return placeMarks(marks, room).map(({ label, lane }) => `${label}@${lane}`)
 }
 

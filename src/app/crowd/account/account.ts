@@ -9,12 +9,12 @@ import { type Column, type CrowdState, NEARLY_ALL } from '../../../run/crowd/cro
 import { type Counts, countsOf, doubtersIn, newestStamp } from '../counts.ts'
 import { patienceOf } from '../patience.ts'
 import { type Telling, tellingOf } from '../telling.ts'
-import { type Condition, conditionOf } from './condition.ts'
+import { conditionOf, type MemberCondition } from './condition.ts'
 import { type Division, divisionOf } from './division.ts'
 import { type Since, sinceOf } from './since.ts'
 
 /** The counts of one round, so many rounds after the last thing that was done. */
-export interface Point extends Counts {
+export interface CountsPoint extends Counts {
   readonly rounds: number
 }
 
@@ -31,16 +31,16 @@ export interface Ending {
   readonly first: { readonly round: number; readonly nodes: readonly number[] } | null
 }
 
-export interface Account {
+export interface CrowdSummary {
   readonly telling: Telling
-  readonly condition: Condition
+  readonly condition: MemberCondition
   /** The faults in force that neither the division nor the member's condition tells of. */
   readonly faults: readonly Span[]
   readonly since: Since
   /** The stamp that counts as news. */
   readonly stamp: number
   readonly counts: Counts
-  readonly points: readonly Point[]
+  readonly points: readonly CountsPoint[]
   /** How the news should spread; null where arithmetic does not know it. */
   readonly theory: SpreadTheory | null
   readonly division: Division | null
@@ -57,7 +57,7 @@ export interface Account {
 const OF_MESSAGES: ReadonlySet<Fault['question']> = new Set(['passage', 'delay', 'copies', 'content'])
 
 /** Reads the columns since the last thing that was done. */
-export function accountOf(state: CrowdState, now: Column): Account {
+export function accountOf(state: CrowdState, now: Column): CrowdSummary {
   const { columns, scenario } = state
   const telling = tellingOf(scenario.protocol)
   const since = sinceOf(state, now)

@@ -2,14 +2,14 @@ import type { Span } from '../../../core/span.ts'
 import type { Column } from '../../../run/crowd/crowd.ts'
 
 /** What is so of the member that is looked at, whatever the others believe. */
-export type Condition = 'up' | 'frozen' | 'down' | 'left'
+export type MemberCondition = 'up' | 'frozen' | 'down' | 'left'
 
 /** The member's condition when all before a tick has happened; a column only says whether it has a process. */
 export function conditionOf(
   spans: readonly Span[],
   tick: number,
   { member, up }: Pick<Column, 'member' | 'up'>,
-): Condition {
+): MemberCondition {
   const own = spans.filter(
     ({ fault, action, from }) => from < tick && fault.question === 'life' && action.node === member,
   )

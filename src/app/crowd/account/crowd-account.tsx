@@ -3,16 +3,16 @@ import { nodeName } from '../../../locales/node-name.ts'
 import type { Column, CrowdState } from '../../../run/crowd/crowd.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import { patienceOf } from '../patience.ts'
-import { type Account, MOST_NAMED } from './account.ts'
+import { type CrowdSummary, MOST_NAMED } from './account.ts'
 
 interface Props {
   readonly state: CrowdState
   readonly now: Column
-  readonly account: Account
+  readonly account: CrowdSummary
 }
 
 /** What has become of the member, and below it why, and what comes next. */
-export function CrowdStory({ state: { scenario }, now, account }: Props) {
+export function CrowdAccount({ state: { scenario }, now, account }: Props) {
   const { crowd: words, faultWords, format } = useLaterWords()
   const { telling, condition, faults, counts, division, ending } = account
   const { params, nodes } = scenario
@@ -75,7 +75,7 @@ export function CrowdStory({ state: { scenario }, now, account }: Props) {
     return named.length === 0 ? null : words.inForce(named, faults.length - named.length)
   }
   return (
-    <div className="crowd-story">
+    <div className="crowd-account">
       <p className="crowd-says" role="status">
         {says()}
       </p>

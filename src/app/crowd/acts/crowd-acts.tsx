@@ -3,7 +3,7 @@ import { type Column, type CrowdState, crowd } from '../../../run/crowd/crowd.ts
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useLaterWords } from '../../../ui/words.ts'
-import type { Condition } from '../account/condition.ts'
+import type { MemberCondition } from '../account/condition.ts'
 import { NodeInput } from '../node-input.tsx'
 import { tellingOf } from '../telling.ts'
 import { CrowdBreak } from './crowd-break.tsx'
@@ -11,7 +11,7 @@ import { CrowdBreak } from './crowd-break.tsx'
 interface Props {
   readonly state: CrowdState
   readonly now: Column
-  readonly condition: Condition
+  readonly condition: MemberCondition
   /** Whether the network is parted. */
   readonly isCut: boolean
 }

@@ -2,7 +2,7 @@ import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { clearCanvas } from '../../../draw/canvas.ts'
 import { type Palette, readPalette } from '../../../draw/palette.ts'
 import type { Size } from '../../../draw/size.ts'
-import { type Staged, useStage } from '../../../draw/use-stage.ts'
+import { type StagedPicture, useStage } from '../../../draw/use-stage.ts'
 import { type Column, crowd } from '../../../run/crowd/crowd.ts'
 import { STILL } from '../../../ui/use-media.ts'
 import { nodeAt, placesOf } from './field.ts'
@@ -36,7 +36,7 @@ export function CrowdField({ column, before, flightMs, close, stamp, parts, firs
   const ground = useRef<HTMLCanvasElement>(null)
   const sky = useRef<HTMLCanvasElement>(null)
   const [{ size, scale, theme }, setStaged] = useState({ size: NO_SIZE, scale: 1, theme: 0 })
-  const staged = useRef<Staged>({
+  const staged = useRef<StagedPicture>({
     resize: ({ width, height }, density) => {
       const size = { width: Math.round(width * density), height: Math.round(height * density) }
       setStaged((old) => ({ ...old, size, scale: density }))

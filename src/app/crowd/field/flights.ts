@@ -3,7 +3,7 @@ import type { Column } from '../../../run/crowd/crowd.ts'
 import { newsIn } from '../counts.ts'
 import { middleOf, type Places } from './field.ts'
 
-export interface Flights {
+export interface DrawnFlights {
   /** From, to, and 1 if it is lost, for each. */
   readonly news: readonly number[]
   readonly own: readonly number[]
@@ -20,7 +20,7 @@ export interface Watching {
  * The messages of a round, of which `before` was the end of the last. News is brought by whoever had it then to whoever did
  * not, be it that another was faster.
  */
-export function flightsOf(now: Column, before: Column, { close, stamp }: Watching): Flights {
+export function flightsOf(now: Column, before: Column, { close, stamp }: Watching): DrawnFlights {
   const { calls, lost, member } = now
   const [news, own]: [number[], number[]] = [[], []]
   const isNews = stamp === null ? Number.POSITIVE_INFINITY : newsIn(before, stamp)
@@ -55,7 +55,7 @@ export type Plot = (x: number, y: number, side: number, ink: 'paper' | 'ink' | '
 
 /** Marks the messages when they have come so far, from 0 to 1. */
 export function plotFlights(
-  { news, own }: Flights,
+  { news, own }: DrawnFlights,
   done: number,
   places: Places,
   scale: number,

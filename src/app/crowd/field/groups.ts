@@ -14,8 +14,9 @@ export function groupsOf(spans: readonly Span[], nodes: number): Uint8Array | nu
   const names = new Map<string, number>()
   return Uint8Array.from({ length: nodes }, (_, node) => {
     const name = sides.map((side) => (isAmong(side, node) ? 1 : 0)).join('')
-    if (!names.has(name)) names.set(name, names.size)
-    return names.get(name) as number
+    const group = names.get(name) ?? names.size
+    names.set(name, group)
+    return group
   })
 }
 

@@ -1,7 +1,7 @@
 import { type MouseEvent, useEffect, useRef, useState } from 'react'
 import { clearCanvas, paintScene } from '../../../draw/canvas.ts'
 import { readPalette } from '../../../draw/palette.ts'
-import { type Staged, useStage } from '../../../draw/use-stage.ts'
+import { type StagedPicture, useStage } from '../../../draw/use-stage.ts'
 import type { BlockPlace } from '../../../run/crowd/crowd.ts'
 import { type Ends, MatrixAxes } from './matrix-axes.tsx'
 import { type Cells, paintCells } from './paint-blocks.ts'
@@ -23,7 +23,7 @@ export function BlockPicture({ cells, rows, columns, label, marked, choose }: Pr
   const stage = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const [{ side, density, theme }, setStaged] = useState({ side: 1, density: 1, theme: 0 })
-  const staged = useRef<Staged>({
+  const staged = useRef<StagedPicture>({
     resize: ({ width }, density) => setStaged((old) => ({ ...old, side: width, density })),
     repaintTheme: () => setStaged((old) => ({ ...old, theme: old.theme + 1 })),
   })

@@ -57,7 +57,8 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
   }
   const pathOf = (heights: Answer): string =>
     heights.map((value, at) => `${at === 0 ? 'M' : 'L'}${field.x(at)},${field.y(value)}`).join('')
-  const said = truth && isOver ? words.happened(spoken(truth).map((at) => words.at(at, truth[at] ?? 0))) : ''
+  const said =
+    truth && isOver ? words.happened(roundsToRead(truth).map((at) => words.at(at, truth[at] ?? 0))) : ''
   const chart = (
     <Chart field={field} label={said || words.label} xLabel={words.rounds} number={format.number}>
       {others.map((other, i) => (
@@ -144,7 +145,7 @@ function upTo(curve: Answer, rounds: number): Answer {
 }
 
 /** The rounds that are read aloud: a few from the start to the end. */
-function spoken(curve: Answer): readonly number[] {
+function roundsToRead(curve: Answer): readonly number[] {
   const last = curve.length - 1
   return [...new Set([0, Math.round(last / 3), Math.round((last * 2) / 3), last])]
 }

@@ -1,8 +1,8 @@
-import type { Stage } from './stage.ts'
+import type { LessonStage } from './stage.ts'
 import type { Way } from './way.ts'
 
 /** Follows the run: the page stops at the very moment that a question is about, whoever plays it. Answers with how to end. */
-export function followRun(stage: Stage, way: Way): () => void {
+export function followRun(stage: LessonStage, way: Way): () => void {
   const { run, store } = stage
   const arrive = (): void => {
     const { question, outcomes, inClass } = store.get()

@@ -4,7 +4,7 @@ import type { Answer, Experiment, Lesson, Question } from '../../../lessons/less
 import type { Run } from '../../../run/run.ts'
 import { createStore, type Store } from '../../../run/store.ts'
 import { isSame } from '../home.ts'
-import type { Outcome } from '../outcome.ts'
+import type { QuestionOutcome } from '../outcome.ts'
 
 /**
  * The beats of a question: it is asked, the run shows what happens, and says it; then comes why. In class the run stops
@@ -19,14 +19,14 @@ export interface SessionState {
   /** By question: what the student expects; null while nothing was said. */
   readonly guesses: readonly (Answer | null)[]
   /** By question: what happened; null while that is not known. */
-  readonly outcomes: readonly (Outcome | null)[]
+  readonly outcomes: readonly (QuestionOutcome | null)[]
   /** Whether something else is on the page than what the lesson put there. */
   readonly isAway: boolean
   /** Whether somebody leads a class through it: then nobody's guess is waited for. */
   readonly inClass: boolean
 }
 
-export interface Stage {
+export interface LessonStage {
   readonly run: Run
   readonly store: Store<SessionState>
   /** By question, and last what the student tries at the end. */
@@ -40,7 +40,7 @@ export interface Stage {
 }
 
 /** `at` says where the lesson begins. */
-export function setStage(run: Run, lesson: Lesson, at: Pick<SessionState, 'question' | 'beat'>): Stage {
+export function setStage(run: Run, lesson: Lesson, at: Pick<SessionState, 'question' | 'beat'>): LessonStage {
   const { questions, turn } = lesson
   const scenarios = [...questions, turn].map((one) => scenarioOf(one, run))
   const store = createStore<SessionState>({

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../core/scenario.ts'
 import type { Question } from '../../../lessons/lesson.ts'
 import { lookAt, putOn } from '../home.ts'
 import { outcomeOf } from '../outcome.ts'
-import type { Stage } from './stage.ts'
+import type { LessonStage } from './stage.ts'
 
 export interface Way {
   /** Whether the page is still on its way. */
@@ -19,7 +19,7 @@ export interface Way {
 }
 
 /** `nameOf` says what the branch of a question is called. */
-export function createWay(stage: Stage, nameOf: (question: number) => string): Way {
+export function createWay(stage: LessonStage, nameOf: (question: number) => string): Way {
   const { run, store, scenarios } = stage
   const { player, looks } = run
   /** Whoever is quicker than the run goes on from where he wants to be, and not from where the run is. */

@@ -2,7 +2,7 @@
 import { PAUSE_ROUND } from '../../../lab/sweep/measures/weighing.ts'
 import { SYSTEMS, type System } from './systems.ts'
 
-export interface Question {
+export interface TimeoutQuestion {
   readonly nodes: number
   /** Of a hundred messages. */
   readonly loss: number
@@ -27,7 +27,7 @@ export interface Setting {
 const TICKS_PER_ROUND = 100
 
 /** The plan as anybody can have it. */
-export function planOf(question: Question): object {
+export function planOf(question: TimeoutQuestion): object {
   const settings = SYSTEMS.filter(({ name }) => question.systems.includes(name)).flatMap((system) =>
     system.values.map((value) => ({ system, value })),
   )
@@ -49,7 +49,7 @@ function nameOf({ system, value }: Setting): string {
   return `${system.name}, ${system.knob} ${value}`
 }
 
-function clusterOf({ system, value }: Setting, question: Question): object {
+function clusterOf({ system, value }: Setting, question: TimeoutQuestion): object {
   const { nodes, loss, latencyMs, regionMs, pauseMs } = question
   const tickMs = Number(system.params.roundMs) / TICKS_PER_ROUND
   const ticks = (ms: number): number => Math.max(1, Math.round(ms / tickMs))

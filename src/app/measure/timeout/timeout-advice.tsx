@@ -1,13 +1,13 @@
 import { useLaterWords } from '../../../ui/words.ts'
 import { axisInWords } from '../value-words.ts'
 import { type Advice, USUAL_RUNS } from './advice.ts'
-import type { Question } from './question.ts'
+import type { TimeoutQuestion } from './question.ts'
 
 interface Props {
   /** Null after too few runs. */
   readonly said: Advice | null
   /** What was asked; null when nobody can tell. */
-  readonly question: Question | null
+  readonly question: TimeoutQuestion | null
   /** How many runs of each are planned. */
   readonly trials: number
   /** Whether all of them are done. */

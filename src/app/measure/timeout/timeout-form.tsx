@@ -2,17 +2,17 @@ import { useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../../lab/sweep/plan.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { useLaterWords } from '../../../ui/words.ts'
-import type { Cluster } from '../draft.ts'
+import type { PageCluster } from '../draft.ts'
 import { inputs } from '../inputs.ts'
-import { planOf, type Question } from './question.ts'
+import { planOf, type TimeoutQuestion } from './question.ts'
 import { SYSTEMS } from './systems.ts'
 
 interface Props {
-  readonly cluster: Cluster
+  readonly cluster: PageCluster
   start(text: string, plan: SweepPlan): void
 }
 
-type Numbers = Omit<Question, 'systems'>
+type Numbers = Omit<TimeoutQuestion, 'systems'>
 
 const MOST: Readonly<Record<keyof Numbers, number>> = {
   nodes: 512,
@@ -22,7 +22,7 @@ const MOST: Readonly<Record<keyof Numbers, number>> = {
   pauseMs: 60_000,
   trials: 1000,
 }
-const FIRST: Question = {
+const FIRST: TimeoutQuestion = {
   nodes: 32,
   loss: 2,
   latencyMs: 1,
@@ -37,7 +37,7 @@ export function TimeoutForm({ cluster, start }: Props) {
   const { measure, timeout } = useLaterWords()
   const question = useStore(inputs, (typed) => typed.question) ?? FIRST
   const [isWrong, setWrong] = useState(false)
-  const change = (part: Partial<Question>): void => {
+  const change = (part: Partial<TimeoutQuestion>): void => {
     setWrong(false)
     inputs.set({ question: { ...question, ...part } })
   }

@@ -6,7 +6,7 @@ import { useLaterWords } from '../../../ui/words.ts'
 import { askedBy, questionOf } from '../inputs.ts'
 import { MeasureFiles } from '../measure-files.tsx'
 import { MeasureProgress } from '../measure-progress.tsx'
-import { measurement, type Progress } from '../measurement.ts'
+import { type MeasurementProgress, measurement } from '../measurement.ts'
 import { trialAddress } from '../trial-link.ts'
 import { adviceOn } from './advice.ts'
 import { TimeoutAdvice } from './timeout-advice.tsx'
@@ -16,7 +16,7 @@ import { TimeoutTable } from './timeout-table.tsx'
 import { hasPause, weigh } from './weighed.ts'
 
 interface Props {
-  readonly progress: Progress
+  readonly progress: MeasurementProgress
   readonly registry: Registry
 }
 
@@ -78,7 +78,7 @@ export function TimeoutResults({ progress, registry }: Props) {
           <h3>{chosen.system.name}</h3>
           <pre>{chosen.system.write(chosen.value)}</pre>
           <a href={trialAddress(plan, chosen.cell, 0, registry)} target="_blank" rel="noreferrer">
-            {timeout.film}
+            {timeout.openRun}
           </a>
         </section>
       )}

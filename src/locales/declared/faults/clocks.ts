@@ -1,9 +1,9 @@
 /** What is said of the faults of clocks. */
 import type { FaultEntry, ParameterWords } from '../../declared-words.ts'
-import type { Table } from '../../table.ts'
+import type { WordTable } from '../../table.ts'
 import { named } from './struck.ts'
 
-export const FAULTS: Table<FaultEntry> = {
+export const FAULTS: WordTable<FaultEntry> = {
   offset: {
     en: {
       name: 'Skew the clock',
@@ -59,7 +59,7 @@ export const FAULTS: Table<FaultEntry> = {
   },
 }
 
-export const FIELDS: Table<ParameterWords> = {
+export const FIELDS: WordTable<ParameterWords> = {
   aheadMs: {
     en: { label: 'Ahead by', hint: 'Negative: the clock is behind.' },
     zh: { label: '超前', hint: '负数表示落后。' },

@@ -1,9 +1,9 @@
 /** What is said of the faults of links. */
 import type { FaultEntry, ParameterWords } from '../../declared-words.ts'
-import type { Table } from '../../table.ts'
+import type { WordTable } from '../../table.ts'
 import { linksEn, linksZh, named, onlyEn, onlyZh } from './struck.ts'
 
-export const FAULTS: Table<FaultEntry> = {
+export const FAULTS: WordTable<FaultEntry> = {
   loss: {
     en: {
       name: 'Lose messages',
@@ -133,7 +133,7 @@ export const FAULTS: Table<FaultEntry> = {
   },
 }
 
-export const FIELDS: Table<ParameterWords> = {
+export const FIELDS: WordTable<ParameterWords> = {
   from: {
     en: { label: 'From', hint: 'Senders. Empty: all.' },
     zh: { label: '发送方', hint: '留空表示全部节点。' },

@@ -1,9 +1,9 @@
 /** What is said of the faults of processes. */
 import type { FaultEntry, ParameterWords } from '../../declared-words.ts'
-import type { Table } from '../../table.ts'
+import type { WordTable } from '../../table.ts'
 import { named } from './struck.ts'
 
-export const FAULTS: Table<FaultEntry> = {
+export const FAULTS: WordTable<FaultEntry> = {
   kill: {
     en: {
       name: 'Kill',
@@ -149,7 +149,7 @@ export const FAULTS: Table<FaultEntry> = {
   },
 }
 
-export const FIELDS: Table<ParameterWords> = {
+export const FIELDS: WordTable<ParameterWords> = {
   node: {
     en: { label: 'Node', hint: 'The affected node.' },
     zh: { label: '节点', hint: '受影响的节点。' },

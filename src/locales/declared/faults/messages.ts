@@ -1,9 +1,9 @@
 /** What is said of what is done to one message. */
 import type { FaultEntry, ParameterWords } from '../../declared-words.ts'
-import type { Table } from '../../table.ts'
+import type { WordTable } from '../../table.ts'
 import { messageEn, messageZh, named } from './struck.ts'
 
-export const FAULTS: Table<FaultEntry> = {
+export const FAULTS: WordTable<FaultEntry> = {
   drop: {
     en: {
       name: 'Drop',
@@ -78,7 +78,7 @@ export const FAULTS: Table<FaultEntry> = {
   },
 }
 
-export const FIELDS: Table<ParameterWords> = {
+export const FIELDS: WordTable<ParameterWords> = {
   seq: {
     en: { label: 'Message', hint: 'Its sequence number at the sender.' },
     zh: { label: '消息', hint: '发送方分配的序号。' },

@@ -1,9 +1,9 @@
 /** What is said of the faults of the whole network. */
 import type { FaultEntry, ParameterWords } from '../../declared-words.ts'
-import type { Table } from '../../table.ts'
+import type { WordTable } from '../../table.ts'
 import { onlyEn, onlyZh, someEn, someZh } from './struck.ts'
 
-export const FAULTS: Table<FaultEntry> = {
+export const FAULTS: WordTable<FaultEntry> = {
   partition: {
     en: {
       name: 'Partition',
@@ -64,7 +64,7 @@ export const FAULTS: Table<FaultEntry> = {
   },
 }
 
-export const FIELDS: Table<ParameterWords> = {
+export const FIELDS: WordTable<ParameterWords> = {
   members: {
     en: { label: 'Members', hint: 'The selected nodes are side A, the rest side B.' },
     zh: { label: '成员', hint: '选中的节点为 A 侧，其余为 B 侧。' },

@@ -1,8 +1,8 @@
 /** What is said of the parameters that all protocols share. */
 import type { ParameterWords } from '../../declared-words.ts'
-import type { Said, Table } from '../../table.ts'
+import type { Said, WordTable } from '../../table.ts'
 
-export const CHOICES: Said<Table<string>> = {
+export const CHOICES: Said<WordTable<string>> = {
   transport: {
     both: { en: 'all messages', zh: '全部消息' },
     datagrams: { en: 'UDP messages', zh: 'UDP 消息' },
@@ -10,7 +10,7 @@ export const CHOICES: Said<Table<string>> = {
   },
 }
 
-export const PARAMETERS: Table<ParameterWords> = {
+export const PARAMETERS: WordTable<ParameterWords> = {
   nodes: {
     en: { label: 'Nodes', hint: 'Up to 64 have a Web Worker each; more of them share four.' },
     zh: { label: '节点数', hint: '64 个以内，每个节点有自己的 Worker；更多时共用四个。' },

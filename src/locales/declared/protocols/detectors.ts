@@ -1,9 +1,9 @@
 /** What is said of protocols that detect failures by heartbeats. */
 import type { ParameterWords, ProtocolWords } from '../../declared-words.ts'
-import type { Said, Table } from '../../table.ts'
+import type { Said, WordTable } from '../../table.ts'
 
 /** What the page says when it opens. */
-export const NAMES: Table<string> = {
+export const NAMES: WordTable<string> = {
   heartbeats: { en: 'heartbeat counters', zh: '心跳计数' },
   phi: { en: 'phi accrual', zh: 'φ 累积失效检测' },
   redis: { en: 'Redis Cluster', zh: 'Redis Cluster' },
@@ -12,7 +12,7 @@ export const NAMES: Table<string> = {
   central: { en: 'central monitor', zh: '中心监控' },
 }
 
-export const MESSAGE_KINDS: Table<string> = {
+export const MESSAGE_KINDS: WordTable<string> = {
   beat: { en: 'heartbeat', zh: '心跳' },
   meet: { en: 'MEET', zh: 'MEET' },
   fail: { en: 'FAIL', zh: 'FAIL' },
@@ -25,7 +25,7 @@ export const MESSAGE_KINDS: Table<string> = {
   removal: { en: 'removal notice', zh: '移除通知' },
 }
 
-export const CHOICES: Said<Table<string>> = {
+export const CHOICES: Said<WordTable<string>> = {
   form: {
     pekko: { en: 'Pekko', zh: 'Pekko' },
     cassandra: { en: 'Cassandra', zh: 'Cassandra' },
@@ -38,7 +38,7 @@ export const CHOICES: Said<Table<string>> = {
 }
 
 /** What is said later, where a protocol is chosen and set. */
-export const PROTOCOLS: Table<ProtocolWords> = {
+export const PROTOCOLS: WordTable<ProtocolWords> = {
   heartbeats: {
     en: {
       sentence:
@@ -130,7 +130,7 @@ export const PROTOCOLS: Table<ProtocolWords> = {
   },
 }
 
-export const PARAMETERS: Table<ParameterWords> = {
+export const PARAMETERS: WordTable<ParameterWords> = {
   nodeTimeoutMs: {
     en: {
       label: 'Node timeout (cluster-node-timeout)',

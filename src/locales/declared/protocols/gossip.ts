@@ -1,14 +1,14 @@
 /** What is said of protocols that spread something by gossip. */
 import type { ParameterWords, ProtocolWords } from '../../declared-words.ts'
-import type { Said, Table } from '../../table.ts'
+import type { Said, WordTable } from '../../table.ts'
 
 /** What the page says when it opens. */
-export const NAMES: Table<string> = {
+export const NAMES: WordTable<string> = {
   timestamps: { en: 'timestamps', zh: '时间戳协议' },
   rumour: { en: 'rumour mongering', zh: '谣言传播' },
 }
 
-export const MESSAGE_KINDS: Table<string> = {
+export const MESSAGE_KINDS: WordTable<string> = {
   push: { en: 'member list (push)', zh: '成员列表（push）' },
   request: { en: 'request', zh: '请求' },
   reply: { en: 'reply', zh: '应答' },
@@ -17,7 +17,7 @@ export const MESSAGE_KINDS: Table<string> = {
   known: { en: 'feedback: already known', zh: '反馈：已知' },
 }
 
-export const CHOICES: Said<Table<string>> = {
+export const CHOICES: Said<WordTable<string>> = {
   spread: {
     gossip: { en: 'gossip', zh: 'Gossip' },
     broadcast: { en: 'broadcast', zh: '广播' },
@@ -34,7 +34,7 @@ export const CHOICES: Said<Table<string>> = {
 }
 
 /** What is said later, where a protocol is chosen and set. */
-export const PROTOCOLS: Table<ProtocolWords> = {
+export const PROTOCOLS: WordTable<ProtocolWords> = {
   timestamps: {
     en: {
       sentence:
@@ -72,7 +72,7 @@ export const PROTOCOLS: Table<ProtocolWords> = {
   },
 }
 
-export const PARAMETERS: Table<ParameterWords> = {
+export const PARAMETERS: WordTable<ParameterWords> = {
   spread: {
     en: {
       label: 'Send to',

@@ -1,10 +1,10 @@
 /** What is said of a protocol of somebody's own, whose declaration nobody here has seen. */
 import type { ProtocolWords } from '../../declared-words.ts'
-import type { Table } from '../../table.ts'
+import type { WordTable } from '../../table.ts'
 
-export const NAMES: Table<string> = { own: { en: 'My own protocol', zh: '我的协议' } }
+export const NAMES: WordTable<string> = { own: { en: 'My own protocol', zh: '我的协议' } }
 
-export const PROTOCOLS: Table<ProtocolWords> = {
+export const PROTOCOLS: WordTable<ProtocolWords> = {
   own: {
     en: {
       sentence: 'Its messages, its settings and its lines are yours. You write them in the view “Code”.',

@@ -1,13 +1,13 @@
 /** What is said of SWIM and memberlist. */
 import type { ParameterWords, ProtocolWords } from '../../declared-words.ts'
-import type { Said, Table } from '../../table.ts'
+import type { Said, WordTable } from '../../table.ts'
 
 /** What the page says when it opens. */
-export const NAMES: Table<string> = {
+export const NAMES: WordTable<string> = {
   swim: { en: 'SWIM', zh: 'SWIM' },
 }
 
-export const MESSAGE_KINDS: Table<string> = {
+export const MESSAGE_KINDS: WordTable<string> = {
   ping: { en: 'ping', zh: 'ping' },
   'ping-req': { en: 'ping request (ping-req)', zh: '间接探测请求（ping-req）' },
   ack: { en: 'ack', zh: 'ack' },
@@ -18,7 +18,7 @@ export const MESSAGE_KINDS: Table<string> = {
   vote: { en: 'vote on a name', zh: '名称表决' },
 }
 
-export const CHOICES: Said<Table<string>> = {
+export const CHOICES: Said<WordTable<string>> = {
   dialect: {
     paper: { en: 'SWIM paper', zh: 'SWIM 论文' },
     memberlist: { en: 'memberlist', zh: 'memberlist' },
@@ -31,7 +31,7 @@ export const CHOICES: Said<Table<string>> = {
 }
 
 /** What is said later, where a protocol is chosen and set. */
-export const PROTOCOLS: Table<ProtocolWords> = {
+export const PROTOCOLS: WordTable<ProtocolWords> = {
   swim: {
     en: {
       sentence:
@@ -70,7 +70,7 @@ export const PROTOCOLS: Table<ProtocolWords> = {
   },
 }
 
-export const PARAMETERS: Table<ParameterWords> = {
+export const PARAMETERS: WordTable<ParameterWords> = {
   dialect: {
     en: {
       label: 'Implementation',

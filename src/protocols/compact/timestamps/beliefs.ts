@@ -1,7 +1,7 @@
 /** What a node believes by its own list: not kept, but read off each stamp and what the node's clock says. */
 import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../../core/belief.ts'
 import type { Env, Glance, NodeState } from '../../../core/protocol.ts'
-import type { Settings } from '../../timestamps.ts'
+import type { TimestampsSettings } from '../../timestamps.ts'
 import type { Lists } from '../lists.ts'
 import { FORGOTTEN, NEVER_HEARD, type Numbering } from '../numbering.ts'
 
@@ -14,11 +14,11 @@ export interface CompactState extends NodeState {
   live: number
 }
 
-export type OwnEnv = Env<Settings>
+export type OwnEnv = Env<TimestampsSettings>
 
 export interface Beliefs {
   /** What a node believes of a member when its clock reads this. */
-  of(node: number, member: number, clockMs: number, settings: Settings): number
+  of(node: number, member: number, clockMs: number, settings: TimestampsSettings): number
   /** The node's own entry says what its clock reads, unless it told a later time before. */
   stampSelf(env: OwnEnv): void
   /** A clock that was set back makes nobody younger who was removed before. */

@@ -13,12 +13,12 @@ export interface Introduction {
   readonly stampMs: number
 }
 
-interface Told<Body = number> {
+interface SentList<Body = number> {
   readonly body: Body
   readonly bytes: number
 }
 
-export interface Calls {
+export interface CompactCalls {
   /** Begins a round: calls others with a list, or with an introduction where lists are only pulled. */
   begin(state: CompactState, env: OwnEnv): readonly Outgoing[]
   /** What is said to one that asked. */
@@ -38,22 +38,22 @@ interface Options {
   oldestFor(ms: number): number
 }
 
-export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFor }: Options): Calls {
+export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFor }: Options): CompactCalls {
   /** By node: what was told at the last round's start, when replies are to carry that. */
-  const snapshots = new Map<number, Told>()
+  const snapshots = new Map<number, SentList>()
 
   const forget = (node: number): void => {
     held.delete(snapshots.get(node)?.body ?? -1)
     snapshots.delete(node)
   }
-  const remember = (node: number, told: Told): void => {
+  const remember = (node: number, told: SentList): void => {
     forget(node)
     snapshots.set(node, told)
     held.add(told.body)
   }
 
   /** What the node may tell others: its list without what is stale by its own clock at this tick. */
-  const tellLive = ({ place, clockMs, params }: OwnEnv, to: number): Told => {
+  const tellLive = ({ place, clockMs, params }: OwnEnv, to: number): SentList => {
     let entries = lists.copy(place, to, oldestFor(clockMs - params.tFailMs))
     const told = lists.at(to)
     if (told[place] === 0) {
@@ -62,13 +62,13 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
     }
     return { body: to, bytes: entries * BYTES_PER_ENTRY }
   }
-  const introduce = ({ place }: OwnEnv): Told<Introduction> => {
+  const introduce = ({ place }: OwnEnv): SentList<Introduction> => {
     const stampMs = numbering.stampMsOf(place, lists.at(place)[place] as number)
     return { body: { member: place, stampMs }, bytes: BYTES_PER_ENTRY }
   }
 
   /** Whom to call: members that are in a list of the live, and the seeds that are not in the node's own. */
-  const choose = (live: Told, env: OwnEnv): readonly number[] => {
+  const choose = (live: SentList, env: OwnEnv): readonly number[] => {
     const { place, clockMs, params, seeds } = env
     const list = lists.at(live.body)
     const own = list[place] as number

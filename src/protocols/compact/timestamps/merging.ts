@@ -6,13 +6,13 @@ import type { OwnEnv } from './beliefs.ts'
 import type { Introduction } from './calls.ts'
 
 /** A list under way, or the one timestamp of whoever only introduces itself. */
-export type Body = number | Introduction
+export type CompactBody = number | Introduction
 
 export interface Merging {
   /** Merges by maximum; what is stale by the receiver's clock, or too far in its future, is not installed. */
-  merge(body: Body, env: OwnEnv): void
+  merge(body: CompactBody, env: OwnEnv): void
   /** What is read when a bit of the member's timestamp was turned on the way. */
-  garble(body: Body, subject: number, bit: number): Body
+  garble(body: CompactBody, subject: number, bit: number): CompactBody
 }
 
 /** `scratch` is a list for what is not sent, and `oldestFor` says what is too old to be told. */

@@ -39,11 +39,11 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
   const { protocol, declares } = declaring
   const field = useRef<HTMLTextAreaElement>(null)
   const [kept] = useState(() => readDraft(began))
-  const told = began === protocol.name ? (teachingTextOf(began)?.text ?? BLANK) : began
-  const [text, setText] = useState(kept ?? told)
+  const original = began === protocol.name ? (teachingTextOf(began)?.text ?? BLANK) : began
+  const [text, setText] = useState(kept ?? original)
   const change = (written: string): void => {
     setText(written)
-    keepDraft(began, written === told ? null : written)
+    keepDraft(began, written === original ? null : written)
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: only what one comes from says where to begin.
   useEffect(() => {
@@ -104,7 +104,7 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
           run={run}
           field={field}
           text={text}
-          told={told}
+          original={original}
           kept={kept}
           isOwn={protocol.name === OWN}
         />

@@ -11,7 +11,7 @@ interface Props {
   readonly field: RefObject<HTMLTextAreaElement | null>
   readonly text: string
   /** What the text began with. */
-  readonly told: string
+  readonly original: string
   /** What somebody had made of that before. */
   readonly kept: string | null
   /** Whether the protocol is one's own already. */
@@ -19,11 +19,11 @@ interface Props {
 }
 
 /** Other texts to go on from; each can be taken back like any change. */
-export function OtherTexts({ run, field, text, told, kept, isOwn }: Props) {
+export function OtherTexts({ run, field, text, original, kept, isOwn }: Props) {
   const { codeView } = useLaterWords()
   const others = [
-    { label: codeView.takeBack, other: told },
-    { label: codeView.bringBack, other: kept ?? told },
+    { label: codeView.takeBack, other: original },
+    { label: codeView.bringBack, other: kept ?? original },
     { label: codeView.blank, other: BLANK },
   ].filter(({ other }, i, all) => other !== text && all.findIndex((one) => one.other === other) === i)
   const replace = (other: string): void => {

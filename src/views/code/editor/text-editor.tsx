@@ -89,16 +89,16 @@ export function write(field: HTMLTextAreaElement, { text, from, to, chosen }: Ed
   field.setSelectionRange(...chosen)
 }
 
-type Place = Pick<Complaint, 'line' | 'column'>
+type LineAndColumn = Pick<Complaint, 'line' | 'column'>
 
 /** Goes on writing there. */
-export function goTo(field: HTMLTextAreaElement, place: Place): void {
+export function goTo(field: HTMLTextAreaElement, place: LineAndColumn): void {
   field.focus({ preventScroll: true })
   moveInto(field, place)
 }
 
 /** Puts the cursor there, and the line into sight. */
-export function moveInto(field: HTMLTextAreaElement, { line, column }: Place): void {
+export function moveInto(field: HTMLTextAreaElement, { line, column }: LineAndColumn): void {
   const before = field.value.split('\n').slice(0, line - 1)
   const at = before.reduce((length, one) => length + one.length + 1, 0) + column - 1
   field.setSelectionRange(at, at)

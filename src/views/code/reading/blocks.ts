@@ -1,11 +1,11 @@
 /** A text cut where its functions begin, so that something can stand beside each. */
-export interface Block {
+export interface TextBlock {
   /** The function that it is; empty for what stands outside of functions. */
   readonly name: string
-  readonly lines: readonly Line[]
+  readonly lines: readonly TextLine[]
 }
 
-export interface Line {
+export interface TextLine {
   /** From 1. */
   readonly number: number
   /** Where it begins in the text, in characters. */
@@ -14,8 +14,8 @@ export interface Line {
 }
 
 /** The blocks of a text: one begins behind a blank line, with a line that stands at the rim. */
-export function blocksOf(text: string): readonly Block[] {
-  const blocks: { name: string; lines: Line[] }[] = []
+export function blocksOf(text: string): readonly TextBlock[] {
+  const blocks: { name: string; lines: TextLine[] }[] = []
   let start = 0
   let isAfterBlank = true
   text.split('\n').forEach((line, i) => {
@@ -34,6 +34,6 @@ export function blocksOf(text: string): readonly Block[] {
 }
 
 /** Whether a block is a function of several lines that is not of the rule itself. */
-export function isBeside({ name, lines }: Block, rule: readonly string[]): boolean {
+export function isBeside({ name, lines }: TextBlock, rule: readonly string[]): boolean {
   return name !== '' && lines.length > 1 && !rule.includes(name)
 }

@@ -6,11 +6,11 @@ import { RoundButton } from '../../../ui/round-button.tsx'
 import { useLaterWords } from '../../../ui/words.ts'
 import { paceOf } from '../../moment.ts'
 import { callInWords } from './call-words.ts'
-import type { Calls } from './use-call.ts'
+import type { NearCalls } from './use-call.ts'
 
 interface Props {
   readonly run: Run
-  readonly calls: Calls
+  readonly calls: NearCalls
   /** The call whose lines are on the page; null while none are. */
   readonly shown: Call | null
   /** Takes the keys to the lines. */

@@ -1,11 +1,11 @@
 import { type KeyboardEvent, type MouseEvent, type RefObject, useId, useMemo, useState } from 'react'
-import type { Step } from '../../../code/recording.ts'
+import type { LineStep } from '../../../code/recording.ts'
 import type { Params } from '../../../core/parameter.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import { CodeLine } from '../code-line.tsx'
 import { useInSight } from '../use-in-sight.ts'
 import { useWordTip } from '../use-word-tip.tsx'
-import { type Block, blocksOf, isBeside } from './blocks.ts'
+import { blocksOf, isBeside, type TextBlock } from './blocks.ts'
 import type { OriginalPart } from './original.ts'
 import { OriginalText } from './original-text.tsx'
 import type { Walk } from './use-walk.ts'
@@ -15,7 +15,7 @@ interface Props {
   /** The settings of the run, which the text may speak of. */
   readonly params: Params
   /** What ran in the call; nothing while none is followed. */
-  readonly steps: readonly Step[]
+  readonly steps: readonly LineStep[]
   readonly walk: Walk
   /** The functions that are read first; left out, all. */
   readonly rule: readonly string[] | undefined
@@ -90,10 +90,10 @@ function lineClicked({ target }: MouseEvent): number | null {
 }
 
 interface LinesProps {
-  readonly block: Block
+  readonly block: TextBlock
   /** Whether it is more than its first line only when somebody asks for it, or when it runs. */
   readonly isFolded: boolean
-  readonly step: Step | null
+  readonly step: LineStep | null
   /** The lines that ran in this call. */
   readonly ran: ReadonlySet<number>
 }

@@ -1,5 +1,5 @@
-import type { Followed } from '../../../code/follow.ts'
-import type { Step } from '../../../code/recording.ts'
+import type { FollowedInvocation } from '../../../code/follow.ts'
+import type { LineStep } from '../../../code/recording.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
 import { useLaterWords } from '../../../ui/words.ts'
@@ -10,7 +10,7 @@ import { outcomeOf } from './walk.ts'
 
 interface Props {
   readonly text: string
-  readonly followed: Followed
+  readonly followed: FollowedInvocation
   readonly at: number
   /** What runs after this call, if that is known. */
   readonly next: Call | null
@@ -21,7 +21,7 @@ export function ThisLine({ text, followed, at, next }: Props) {
   const words = useLaterWords()
   const { codeView } = words
   const { steps, complaint, isWhole } = followed
-  const step = steps[at] as Step
+  const step = steps[at] as LineStep
   const caller = steps[step.caller]
   const { named, kept, dice, sent, calls, ends } = outcomeOf(followed, at)
   const assigned = [...named, ...kept]

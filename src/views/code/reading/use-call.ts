@@ -3,7 +3,7 @@ import type { Run } from '../../../run/run.ts'
 import { type Call, callBefore, findCall, lastCall, nextCall } from '../../../trace/questions/calls.ts'
 import { useLooks, usePlayer, useRun } from '../../use-run.ts'
 
-export interface Calls {
+export interface NearCalls {
   /** The last call that is over at the cursor, of the chosen node if there is one; null while the run plays. */
   readonly call: Call | null
   readonly isPlaying: boolean
@@ -19,7 +19,7 @@ export interface Calls {
 const PATIENCE_ROUNDS = 50
 
 /** The call at the cursor, and the way to others. */
-export function useCall(run: Run): Calls {
+export function useCall(run: Run): NearCalls {
   const isPlaying = usePlayer(run, ({ playing }) => playing)
   const cursorTick = usePlayer(run, ({ playing, cursorTick: tick }) => (playing ? null : tick))
   const selected = useLooks(run, (looks) => looks.selected)

@@ -1,6 +1,11 @@
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../../core/scenario.ts'
-import { type Followed, type FollowedCall, type Follower, startFollower } from '../../../run/following.ts'
+import {
+  type FollowedCall,
+  type FollowedInvocation,
+  type Follower,
+  startFollower,
+} from '../../../run/following.ts'
 import type { Run } from '../../../run/run.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
 import { useRun } from '../../use-run.ts'
@@ -10,10 +15,10 @@ export interface ShownCall {
   readonly scenario: Scenario
   readonly text: string
   readonly call: Call
-  readonly followed: Followed | null
+  readonly followed: FollowedInvocation | null
 }
 
-export interface Following {
+export interface CallFollowing {
   /** What ran in a call; until it is known, what ran in the one before of the same run. */
   readonly shown: ShownCall | null
   /** The next call after a tick, or after a call, in which a line of the text runs; null when it does not soon. */
@@ -24,7 +29,7 @@ export interface Following {
 const NO_CALL = { kind: 'wake', node: -1, from: -1, seq: -1 } as const
 
 /** Follows the call at the cursor. */
-export function useFollowed(run: Run, text: string, call: Call | null): Following {
+export function useFollowed(run: Run, text: string, call: Call | null): CallFollowing {
   const scenario = useRun(run, (state) => state.scenario)
   const [follower, setFollower] = useState<Follower | null>(null)
   const [shown, setShown] = useState<ShownCall | null>(null)

@@ -3,8 +3,8 @@ import type { Scenario } from '../../../core/scenario.ts'
 import type { Run } from '../../../run/run.ts'
 import type { CallStep } from '../../../trace/questions/calls.ts'
 import { useLooks, usePlayer, useRun } from '../../use-run.ts'
-import type { Calls } from './use-call.ts'
-import type { Following } from './use-followed.ts'
+import type { NearCalls } from './use-call.ts'
+import type { CallFollowing } from './use-followed.ts'
 import { changeBeside } from './walk.ts'
 
 export interface Walk {
@@ -23,27 +23,27 @@ export interface Walk {
 }
 
 /** Where somebody stands who looks for a line. */
-interface Place {
+interface SearchStart {
   readonly scenario: Scenario
   /** Null while it plays: then it is another all the time. */
   readonly cursorTick: number | null
   readonly step: CallStep | null
 }
 
-function isSame(one: Place, other: Place): boolean {
+function isSame(one: SearchStart, other: SearchStart): boolean {
   return one.scenario === other.scenario && one.cursorTick === other.cursorTick && one.step === other.step
 }
 
 /** Goes through the steps of one call after the other. */
-export function useWalk(run: Run, { shown, find }: Following, calls: Calls): Walk {
-  const here: Place = {
+export function useWalk(run: Run, { shown, find }: CallFollowing, calls: NearCalls): Walk {
+  const here: SearchStart = {
     scenario: useRun(run, ({ scenario }) => scenario),
     cursorTick: usePlayer(run, ({ playing, cursorTick }) => (playing ? null : cursorTick)),
     step: useLooks(run, ({ step }) => step),
   }
   const now = useRef(here)
   now.current = here
-  const [missed, setMissed] = useState<{ readonly line: number; readonly from: Place } | null>(null)
+  const [missed, setMissed] = useState<{ readonly line: number; readonly from: SearchStart } | null>(null)
   /** Whoever goes back line by line comes to the end of the call before. */
   const [comesBack, setComesBack] = useState(false)
   const followed = shown?.followed ?? null

@@ -1,12 +1,12 @@
-import type { Followed } from '../../../code/follow.ts'
-import type { Named, Step } from '../../../code/recording.ts'
+import type { FollowedInvocation } from '../../../code/follow.ts'
+import type { LineStep, Named } from '../../../code/recording.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import { MemberTable } from './member-table.tsx'
 import { valueInWords } from './value-words.ts'
 import { type Assigned, outcomeOf } from './walk.ts'
 
 interface Props {
-  readonly followed: Followed
+  readonly followed: FollowedInvocation
   readonly at: number
   readonly node: number
 }
@@ -15,7 +15,7 @@ interface Props {
 export function Values({ followed, at, node }: Props) {
   const { codeView } = useLaterWords()
   const { steps } = followed
-  const step = steps[at] as Step
+  const step = steps[at] as LineStep
   const { named, kept: changes } = outcomeOf(followed, at)
   const locals = withNew(step.locals, named)
   const kept = steps[at + 1]?.kept ?? followed.kept

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Account, accountOf } from '../../../../src/app/crowd/account/account.ts'
+import { accountOf, type CrowdSummary } from '../../../../src/app/crowd/account/account.ts'
 import { spreadTheory } from '../../../../src/core/theory.ts'
 import { readColumn } from '../../../../src/fleet/crowd/column.ts'
 import { createCrowdFleet } from '../../../../src/fleet/crowd/crowd-fleet.ts'
@@ -14,13 +14,13 @@ const THEORY = spreadTheory(NODES, 'push', 1)
 const [T_FAIL, T_CLEANUP] = [20, 40]
 
 /** Runs a crowd of timestamps, and tells what its columns say at the end of any round. */
-function run(rounds: number, ...actions: object[]): (round: number) => Account {
+function run(rounds: number, ...actions: object[]): (round: number) => CrowdSummary {
   const params = { tFailMs: T_FAIL * 250, tCleanupMs: T_CLEANUP * 250 }
   return tell(rounds, { params, actions })
 }
 
 /** The same of any crowd; `marks` says when somebody began to follow what was news then. */
-function tell(rounds: number, said: object, marks: readonly number[] = [0]): (round: number) => Account {
+function tell(rounds: number, said: object, marks: readonly number[] = [0]): (round: number) => CrowdSummary {
   const scenario = scenarioOf({ nodes: NODES, seed: 3, ...said })
   const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
   const columns = Array.from({ length: rounds + 1 }, (_, round) => {

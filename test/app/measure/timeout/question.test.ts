@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { inProject } from '../../../../.ci/project.mjs'
-import { planOf, type Question, settingOf } from '../../../../src/app/measure/timeout/question.ts'
+import { planOf, settingOf, type TimeoutQuestion } from '../../../../src/app/measure/timeout/question.ts'
 import { SYSTEMS } from '../../../../src/app/measure/timeout/systems.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
 import { readPlan } from '../../../../src/lab/sweep/plan.ts'
 import { tryBlock } from '../../../../src/lab/sweep/task.ts'
 import { measured } from '../../../support/cases.ts'
 
-const QUESTION: Question = {
+const QUESTION: TimeoutQuestion = {
   nodes: 6,
   loss: 0,
   latencyMs: 1,

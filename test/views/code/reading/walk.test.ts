@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Followed, followCall } from '../../../../src/code/follow.ts'
+import { type FollowedInvocation, followCall } from '../../../../src/code/follow.ts'
 import { codeProtocol } from '../../../../src/code/protocol.ts'
 import { TIMESTAMPS } from '../../../../src/code/texts/timestamps.ts'
 import { ABSENT } from '../../../../src/core/belief.ts'
@@ -12,7 +12,7 @@ import { programOf } from '../../../support/told.ts'
 const told = findProtocol({ protocol: 'timestamps' }, LOCAL_REGISTRY)
 
 /** The first of three nodes hears from the second for the first time. */
-function firstMessage(): Followed {
+function firstMessage(): FollowedInvocation {
   const { state, env } = alone(codeProtocol(programOf(TIMESTAMPS, told), told), { nodes: 3, clockMs: 1000 })
   const body = Float64Array.of(ABSENT, 900, ABSENT)
   const message = { from: 1, to: 0, kind: 0, body, bytes: 0, seq: 0, sentTick: 0, dueTick: 0 }

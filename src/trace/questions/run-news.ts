@@ -11,7 +11,7 @@ import { sizesOf } from './sides.ts'
  * What happened in a trace under a plan. A cluster that is cut has not converged, even if nobody is wrong yet: that is
  * told when the cut ends, if it is still so. Nor has one that finds nothing out about its members.
  */
-function toldNews(trace: Trace, plan: Plan, protocol: Pick<Declaration, 'beliefs'>): readonly News[] {
+function newsUnder(trace: Trace, plan: Plan, protocol: Pick<Declaration, 'beliefs'>): readonly News[] {
   const news = newsOf(trace)
   if (!detectsFailures(protocol)) return news.filter(({ kind }) => kind !== 'agreed')
   const cuts = plan.spans.filter(({ fault }) => fault.question === 'passage')
@@ -31,15 +31,18 @@ function toldNews(trace: Trace, plan: Plan, protocol: Pick<Declaration, 'beliefs
   return late.length === 0 ? told : [...late, ...told].sort((a, b) => a.tick - b.tick)
 }
 
-/** The same for whoever asks at every frame: it is found out again when a round was settled, or the plan is another. */
-export function newsTeller(
+/** The same for whoever asks at every frame: they are found anew when the trace has changed, or the plan is another. */
+export function createRunNews(
   trace: Trace,
   protocol: Pick<Declaration, 'beliefs'>,
 ): (plan: Plan) => readonly News[] {
-  let told: { readonly plan: Plan; readonly rounds: number; readonly news: readonly News[] } | null = null
+  let known: { readonly plan: Plan; readonly news: readonly News[] } | null = null
+  const forget = (): void => {
+    known = null
+  }
+  trace.listen({ append: forget, cut: forget })
   return (plan) => {
-    if (told?.plan !== plan || told.rounds !== trace.rounds)
-      told = { plan, rounds: trace.rounds, news: toldNews(trace, plan, protocol) }
-    return told.news
+    if (known?.plan !== plan) known = { plan, news: newsUnder(trace, plan, protocol) }
+    return known.news
   }
 }

@@ -3,7 +3,7 @@ import { type Digest, digestHex, EMPTY_DIGEST, foldDigest } from '../../core/dig
 import { hearSteps, type StepKind } from '../position.ts'
 import { type EventListener, readEvents } from '../reader.ts'
 
-export interface Told {
+export interface PlainEvent {
   readonly kind: Exclude<StepKind, 'wake'> | 'send' | 'judge' | 'learn' | 'note' | 'touch'
   readonly tick: number
   /** Who did it, or to whom it happened. */
@@ -15,17 +15,17 @@ export interface Told {
 }
 
 /** An event and the words that say all of it. */
-export interface ToldEvent extends Told {
+export interface WrittenEvent extends PlainEvent {
   readonly words: Uint32Array
 }
 
-interface Placed extends Omit<Told, 'kind'> {
-  readonly kind: Told['kind'] | 'wake' | 'tick'
+interface Placed extends Omit<PlainEvent, 'kind'> {
+  readonly kind: PlainEvent['kind'] | 'wake' | 'tick'
   readonly at: number
 }
 
 /** The events of a round in their order. */
-export function eventsOf(words: Uint32Array): readonly ToldEvent[] {
+export function eventsOf(words: Uint32Array): readonly WrittenEvent[] {
   const all: Placed[] = []
   readEvents(
     words,
@@ -51,12 +51,12 @@ export function countEvents(words: Uint32Array): number {
 }
 
 /** Whether two events are one and the same. */
-export function isSameEvent(one: ToldEvent, other: ToldEvent): boolean {
+export function isSameEvent(one: WrittenEvent, other: WrittenEvent): boolean {
   return printOf([one]) === printOf([other])
 }
 
 /** A text that tells some events from others. */
-export function printOf(events: readonly ToldEvent[]): string {
+export function printOf(events: readonly WrittenEvent[]): string {
   const digest = events.reduce(
     (all: Digest, { tick, node, words }) => foldDigest(foldDigest(all, Uint32Array.of(tick, node)), words),
     EMPTY_DIGEST,
