@@ -1,0 +1,36 @@
+import type { Span } from '../../core/span.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { useLaterWords } from '../../ui/words.ts'
+import type { PlacedGroup } from './lane-layout.ts'
+
+interface GroupProps {
+  readonly group: PlacedGroup
+  readonly spans: readonly Span[]
+  readonly ticksPerRound: number
+  open(): void
+}
+
+/** Several things where there is room for one. */
+export function GroupButton({ group, spans, ticksPerRound, open }: GroupProps) {
+  const { format, acting } = useLaterWords()
+  const from = Math.min(...spans.map((span) => span.from)) / ticksPerRound
+  const until = Math.max(...spans.map((span) => span.from)) / ticksPerRound
+  const name = acting.lanes.many(spans.length, from, until)
+  return (
+    <button
+      type="button"
+      className="lane-group"
+      style={{
+        transform: `translateX(${group.x}px)`,
+        width: `${group.width}px`,
+        top: `calc(${group.row} * var(--lane))`,
+      }}
+      aria-label={name}
+      title={name}
+      onClick={open}
+    >
+      <Icon name="more" />
+      <span className="label">{format.number(spans.length)}</span>
+    </button>
+  )
+}

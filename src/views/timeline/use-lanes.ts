@@ -1,0 +1,90 @@
+import { useMemo } from 'react'
+import { type Span, spansOf } from '../../core/span.ts'
+import { labelWidth } from '../../draw/label-width.ts'
+import { actionInWords } from '../../locales/label.ts'
+import type { Run } from '../../run/run.ts'
+import { useLaterWords } from '../../ui/words.ts'
+import { usePlan } from '../use-run.ts'
+import type { LaneKeys } from './lane-keys.ts'
+import { type LaneItem, type PlacedBar, type PlacedGroup, placeLanes } from './lane-layout.ts'
+import { lasts } from './reschedule.ts'
+import type { Reschedule } from './use-reschedule.ts'
+
+interface Room {
+  readonly width: number
+  readonly pxPerTick: number
+  /** Whether there are as many rows as it takes. */
+  readonly all: boolean
+}
+
+interface DrawnLanes {
+  readonly rows: number
+  /** As they stand in time; one that is being moved keeps its turn, and with it the focus. */
+  readonly bars: readonly { readonly bar: PlacedBar; readonly span: Span }[]
+  readonly groups: readonly { readonly group: PlacedGroup; readonly members: readonly Span[] }[]
+}
+
+const WIDE_PX = 520
+const BAR_PX = 22
+const THUMB_PX = 40
+const ALL_ROWS = 1000
+const ICON_PX = 24
+
+/** Where everything that is scheduled is drawn. */
+export function useLanes(
+  run: Run,
+  keys: LaneKeys,
+  { width, pxPerTick, all }: Room,
+  nextOf: Reschedule['nextOf'],
+): DrawnLanes {
+  const words = useLaterWords()
+  const { spans, faults, scenario } = usePlan(run)
+  const least = width >= WIDE_PX ? BAR_PX : THUMB_PX
+
+  const byKey = useMemo(() => new Map(spans.map((span) => [keys.of(span.action), span])), [spans, keys])
+  const lanes = useMemo(() => {
+    const items = [...byKey].map(([key, span]): LaneItem => {
+      const label = ICON_PX + labelWidth(actionInWords(words.faultWords, span.action, scenario.params))
+      return { key, ...extentOf(span, pxPerTick, width), label }
+    })
+    const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
+    return placeLanes(items, { width, rows, least })
+  }, [byKey, words, pxPerTick, width, least, all, scenario.params])
+
+  /** What is being moved is drawn where it would be; all else stays where it is. */
+  const shown = (key: number, span: Span): Span => {
+    const next = nextOf(key)
+    if (next === undefined) return span
+    const after = scenario.actions.map((action) => (action === span.action ? next : action))
+    return spansOf(after, faults).find(({ action }) => action === next) ?? span
+  }
+  const drawn = (bar: PlacedBar, span: Span): PlacedBar => {
+    if (nextOf(bar.key) === undefined) return bar
+    const { x, width: wide } = extentOf(span, pxPerTick, width)
+    const long = Math.max(wide, least)
+    return { ...bar, x: lasts(span) ? x : x - least / 2, width: long, room: Math.max(bar.room, long) }
+  }
+  const inTime = [...lanes.bars].sort((a, b) => a.x - b.x)
+  return {
+    rows: lanes.rows,
+    bars: inTime.flatMap((bar) => {
+      const planned = byKey.get(bar.key)
+      if (!planned) return []
+      const span = shown(bar.key, planned)
+      return { bar: drawn(bar, span), span }
+    }),
+    groups: lanes.groups.map((group) => ({
+      group,
+      members: group.keys.flatMap((key) => byKey.get(key) ?? []),
+    })),
+  }
+}
+
+function extentOf(
+  { from, until }: Span,
+  pxPerTick: number,
+  width: number,
+): { readonly x: number; readonly width: number } {
+  const x = Math.min(from * pxPerTick, width)
+  return { x, width: Math.max(0, Math.min(until * pxPerTick, width) - x) }
+}
