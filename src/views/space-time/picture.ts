@@ -15,11 +15,12 @@ import type { Cone } from '../../trace/questions/causality.ts'
 import type { PlacedStep, StepName } from '../../trace/questions/lanes.ts'
 import type { Beside } from '../beside.ts'
 import { horizonOf } from '../news/seen-news.ts'
+import { createBackdrop } from './backdrop.ts'
 import type { Content } from './content.ts'
 import { followingPane, inTicksOf } from './pane.ts'
 import { createPast } from './past.ts'
 import { type Pane, type Plane, planeOf } from './plane.ts'
-import { groundScene, topScene } from './scene.ts'
+import { topScene } from './scene.ts'
 
 /** What a person has chosen in this view. */
 export interface Choices {
@@ -54,17 +55,16 @@ export function createSpaceTimePicture(
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
   const ground = createGround()
   const past = createPast(run, beside)
+  const backdrop = createBackdrop(run, past, beside)
   let palette = readPalette(canvas)
   let size: Size = { width: 1, height: 1 }
   let scale = 1
-  /** What the scene below was made of. */
-  let madeOf: readonly unknown[] = []
   let painted = ''
   let below: Scene = []
   let above: Scene = []
 
   const forget = (): void => {
-    madeOf = []
+    backdrop.forget()
     painted = ''
     ground.forget()
   }
@@ -77,29 +77,6 @@ export function createSpaceTimePicture(
     planeOf(paneNow(choices), run.trace.nodes, size, palette.textScale)
   const coneNow = (choices: Choices): Cone | null =>
     choices.chosen && past.coneIn(paneNow(choices), choices.chosen)
-
-  /** Lanes and arrows: the same scene as long as it looks the same. */
-  const sceneBelow = (choices: Choices, content: Content, names: readonly string[]): Scene => {
-    const pane = paneNow(choices)
-    const { chosen } = choices
-    const { selected, followed } = run.looks.get()
-    const cone = coneNow(choices)
-    const parts = [content, cone, pane.scroll, pane.allLanes, names.length, selected, chosen, followed]
-    if (parts.every((part, i) => part === madeOf[i])) return below
-    madeOf = parts
-    painted = ''
-    return groundScene({
-      plane: planeNow(choices),
-      content,
-      names,
-      textScale: palette.textScale,
-      selected,
-      spells: past.spells(),
-      chosen,
-      cone,
-      isLit: (arrow) => beside?.lacks(arrow) === true,
-    })
-  }
 
   return {
     pane: paneNow,
@@ -119,8 +96,15 @@ export function createSpaceTimePicture(
     },
     painted: () => ({ scene: [...below, ...above], palette, size }),
     paint(choices, names, roundName) {
-      const { content, marks } = past.contentIn(paneNow(choices))
-      below = sceneBelow(choices, content, names)
+      const pane = paneNow(choices)
+      const { content, marks } = past.contentIn(pane)
+      const next = backdrop.sceneOf(content, pane, choices.chosen, {
+        names,
+        size,
+        textScale: palette.textScale,
+      })
+      if (next !== below) painted = ''
+      below = next
       const horizonTick = horizonOf(run)
       const now = `${run.shownTick} ${horizonTick} ${names[0]} ${roundName(1)}`
       if (now === painted) return
@@ -141,19 +125,26 @@ export function createSpaceTimePicture(
       context.drawImage(ground.paint(below, palette, scale), 0, 0)
       paintScene(context, above, palette, scale)
     },
-    stepAt(x, y, choices) {
-      const plane = planeNow(choices)
-      const horizonTick = horizonOf(run)
-      let best: PlacedStep | null = null
-      let least = REACH_PX * REACH_PX
-      for (const placed of past.contentIn(paneNow(choices)).content.steps) {
-        const [dx, dy] = [plane.xOf(placed.step.tick) - x, plane.yOf(placed.step.node) - y]
-        const far = dx * dx + dy * dy
-        if (far > least || placed.step.tick >= horizonTick) continue
-        least = far
-        best = placed
-      }
-      return best
-    },
+    stepAt: (x, y, choices) =>
+      nearestStep(past.contentIn(paneNow(choices)).content, planeNow(choices), { x, y }, horizonOf(run)),
   }
+}
+
+/** Of the steps that have been seen, the nearest to a point within a finger's reach. */
+function nearestStep(
+  { steps }: Content,
+  plane: Plane,
+  { x, y }: { readonly x: number; readonly y: number },
+  horizonTick: number,
+): PlacedStep | null {
+  let best: PlacedStep | null = null
+  let least = REACH_PX * REACH_PX
+  for (const placed of steps) {
+    const [dx, dy] = [plane.xOf(placed.step.tick) - x, plane.yOf(placed.step.node) - y]
+    const far = dx * dx + dy * dy
+    if (far > least || placed.step.tick >= horizonTick) continue
+    least = far
+    best = placed
+  }
+  return best
 }
