@@ -1,13 +1,14 @@
 import { type KeyboardEvent, type RefObject, useRef, useState } from 'react'
 import type { Run } from '../../run/run.ts'
-import { stepBeside, stepNear, stepOf } from '../../trace/questions/lane-walk.ts'
+import { stepOf } from '../../trace/questions/lane-walk.ts'
 import type { StepName } from '../../trace/questions/lanes.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useChoiceStore, useLead } from '../common.ts'
 import { horizonOf } from '../news/seen-news.ts'
-import { inTicksOf, type PaneBounds, panned, screen, ZOOM_STEP, zoomed } from './pane.ts'
+import { inTicksOf, type PaneBounds, panned, screen, zoomed } from './pane.ts'
 import type { Choices, SpaceTimePicture } from './picture.ts'
 import type { Pane } from './plane.ts'
+import { hearStepKey } from './step-keys.ts'
 
 /** What is chosen in this view, and what a person can change of it. */
 export interface StepChoices {
@@ -75,62 +76,16 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
     const pane = paneNow()
     if (pane) change({ pane: panned(pane, pages * pane.spanTicks, 0, bounds()) })
   }
-  /** Along a lane to the step before or after; across to the step of another lane that is the nearest in time. */
-  const walk = (way: -1 | 1, across: boolean): void => {
-    const { chosen } = last.current
-    const { trace } = run
-    const horizon = Math.max(horizonOf(run), run.shownTick)
-    const step = chosen && stepOf(trace, chosen)
-    if (!chosen || !step) {
-      choose(stepNear(trace, run.looks.get().selected ?? 0, run.shownTick, horizon))
-      return
-    }
-    if (!across) {
-      const next = stepBeside(trace, chosen, way)
-      if (next && next.step.tick < horizon) choose(next)
-      return
-    }
-    for (let node = step.node + way; node >= 0 && node < trace.nodes; node += way) {
-      const next = stepNear(trace, node, step.tick, horizon)
-      if (next) {
-        choose(next)
-        return
-      }
-    }
-  }
-  const seekChosen = (): void => {
-    const step = last.current.chosen && stepOf(run.trace, last.current.chosen)
-    if (step) void run.player.seek(step.tick + 1)
-  }
-  const commands: Readonly<Record<string, () => void>> = {
-    ArrowLeft: () => walk(-1, false),
-    ArrowRight: () => walk(1, false),
-    ArrowUp: () => walk(-1, true),
-    ArrowDown: () => walk(1, true),
-    Enter: seekChosen,
-    '+': () => zoom(ZOOM_STEP),
-    '=': () => zoom(ZOOM_STEP),
-    '-': () => zoom(1 / ZOOM_STEP),
-    '0': () => change({ pane: null }),
-  }
+  const move = (pane: Pane | null): void => change({ pane })
   return {
     choices,
     bounds,
-    move: (pane) => change({ pane }),
+    move,
     choose,
     zoom,
     turn,
     showAllLanes: (allLanes) => change({ allLanes }),
-    onKeyDown(event) {
-      if (event.ctrlKey || event.metaKey || event.altKey) return
-      const command = Object.hasOwn(commands, event.key) ? commands[event.key] : undefined
-      const clears = event.key === 'Escape' && last.current.chosen !== null
-      if (!command && !clears) return
-      event.preventDefault()
-      event.stopPropagation()
-      if (clears) change({ chosen: null })
-      else command?.()
-    },
+    onKeyDown: (event) => hearStepKey(event, run, { chosen: last.current.chosen, choose, zoom, move }),
   }
 }
 

@@ -1,0 +1,67 @@
+/** The keys of the space-time view: they walk from step to step, zoom, and take the run to the chosen step. */
+import type { KeyboardEvent } from 'react'
+import type { Run } from '../../run/run.ts'
+import { stepBeside, stepNear, stepOf } from '../../trace/questions/lane-walk.ts'
+import type { StepName } from '../../trace/questions/lanes.ts'
+import { horizonOf } from '../news/seen-news.ts'
+import { ZOOM_STEP } from './pane.ts'
+import type { Pane } from './plane.ts'
+
+interface Controls {
+  readonly chosen: StepName | null
+  choose(step: StepName | null): void
+  zoom(by: number): void
+  move(pane: Pane | null): void
+}
+
+/** Does what a key means here, and leaves all others to the page. */
+export function hearStepKey(event: KeyboardEvent, run: Run, controls: Controls): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return
+  const { chosen, choose, zoom, move } = controls
+  const commands: Readonly<Record<string, () => void>> = {
+    ArrowLeft: () => walk(run, controls, -1, false),
+    ArrowRight: () => walk(run, controls, 1, false),
+    ArrowUp: () => walk(run, controls, -1, true),
+    ArrowDown: () => walk(run, controls, 1, true),
+    Enter: () => seek(run, chosen),
+    '+': () => zoom(ZOOM_STEP),
+    '=': () => zoom(ZOOM_STEP),
+    '-': () => zoom(1 / ZOOM_STEP),
+    '0': () => move(null),
+  }
+  const command = Object.hasOwn(commands, event.key) ? commands[event.key] : undefined
+  const clears = event.key === 'Escape' && chosen !== null
+  if (!command && !clears) return
+  event.preventDefault()
+  event.stopPropagation()
+  if (clears) choose(null)
+  else command?.()
+}
+
+/** Along a lane to the step before or after; across to the step of another lane that is the nearest in time. */
+function walk(run: Run, { chosen, choose }: Controls, way: -1 | 1, across: boolean): void {
+  const { trace } = run
+  const horizon = Math.max(horizonOf(run), run.shownTick)
+  const step = chosen && stepOf(trace, chosen)
+  if (!chosen || !step) {
+    choose(stepNear(trace, run.looks.get().selected ?? 0, run.shownTick, horizon))
+    return
+  }
+  if (!across) {
+    const next = stepBeside(trace, chosen, way)
+    if (next && next.step.tick < horizon) choose(next)
+    return
+  }
+  for (let node = step.node + way; node >= 0 && node < trace.nodes; node += way) {
+    const next = stepNear(trace, node, step.tick, horizon)
+    if (next) {
+      choose(next)
+      return
+    }
+  }
+}
+
+function seek(run: Run, chosen: StepName | null): void {
+  const step = chosen && stepOf(run.trace, chosen)
+  if (step) void run.player.seek(step.tick + 1)
+}
