@@ -1,0 +1,108 @@
+import { CLUSTER_PARAMETERS, LATENCY_MAX_TICKS, LATENCY_MIN_TICKS } from '../../core/cluster-parameters.ts'
+import { OWN } from '../../core/own-protocol.ts'
+import { type Parameter, valueIn } from '../../core/parameter.ts'
+import { LOSS } from '../../core/steady-loss.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { useLaterWords } from '../../ui/words.ts'
+import { ownCode } from '../../views/code/editor/own-code.ts'
+import { asideOf, noteOn, workersOf } from './aside.ts'
+import { ParameterField } from './parameter-field.tsx'
+import { ProtocolChoice } from './protocol-choice.tsx'
+import { realName } from './real-names.ts'
+import { SeedField } from './seed-field.tsx'
+import {
+  brokenPremise,
+  declarationsOf,
+  nodesUpTo,
+  ownOf,
+  problemWith,
+  type SettingsDraft,
+  valuesOf,
+} from './settings-draft.ts'
+
+interface Props {
+  readonly draft: SettingsDraft
+  readonly maximumNodes: number
+  change(part: Partial<SettingsDraft>): void
+}
+
+/** What one asks of a network first. */
+const NETWORK: readonly string[] = [LATENCY_MIN_TICKS.name, LATENCY_MAX_TICKS.name]
+const SHARED = new Set<string>(CLUSTER_PARAMETERS.map(({ name }) => name))
+
+/** The fields of a draft: few first, the network and the clocks behind one click. */
+export function SettingsFields({ draft, maximumNodes, change }: Props) {
+  const words = useLaterWords()
+  const values = valuesOf(draft)
+  const nodes = nodesUpTo(maximumNodes)
+  const fieldOf = (parameter: Parameter) => {
+    const value = draft.own[parameter.name] ?? valueIn(values, parameter)
+    const typed = typeof value === 'number' ? String(value) : value
+    return (
+      <ParameterField
+        key={parameter.name}
+        parameter={parameter}
+        real={realName(draft.protocol, parameter.name, values)}
+        value={typed}
+        aside={asideOf(parameter, draft, values, maximumNodes, words)}
+        note={noteOn(parameter, draft, words)}
+        problem={problemWith(parameter, typed)}
+        change={(next) => change({ own: { ...draft.own, [parameter.name]: next } })}
+      />
+    )
+  }
+  const declared = declarationsOf(draft).filter(({ applies }) => applies?.(values) ?? true)
+  const broken = brokenPremise(draft, values)
+  return (
+    <div className="settings-body">
+      <p className="note">{words.settings.lead}</p>
+      <fieldset>
+        <legend>{words.settings.cluster}</legend>
+        <ParameterField
+          parameter={nodes}
+          value={draft.nodes}
+          aside={workersOf(draft, maximumNodes, words)}
+          problem={problemWith(nodes, draft.nodes)}
+          change={(typed) => change({ nodes: String(typed) })}
+        />
+        <SeedField seed={draft.seed} change={(seed) => change({ seed })} />
+      </fieldset>
+      <fieldset>
+        <legend>{words.settings.protocol}</legend>
+        <ProtocolChoice
+          protocol={draft.protocol}
+          choose={(protocol) => change({ protocol, own: {}, code: protocol === OWN ? ownCode() : undefined })}
+          preset={(params) => change({ own: ownOf(params) })}
+        />
+        {declared.filter((parameter) => !isLatency(parameter) && !isLater(parameter)).map(fieldOf)}
+      </fieldset>
+      <fieldset>
+        <legend>{words.settings.messages}</legend>
+        {declared.filter(isLatency).map(fieldOf)}
+        <ParameterField
+          parameter={LOSS}
+          value={draft.loss}
+          problem={problemWith(LOSS, draft.loss)}
+          change={(loss) => change({ loss: String(loss) })}
+        />
+        {broken && (
+          <p className="warning" role="status">
+            <Icon name="warning" /> {words.problems[broken.code](broken.values)}
+          </p>
+        )}
+      </fieldset>
+      <details>
+        <summary>{words.settings.network}</summary>
+        <fieldset aria-label={words.settings.network}>{declared.filter(isLater).map(fieldOf)}</fieldset>
+      </details>
+    </div>
+  )
+}
+
+function isLatency({ name }: Parameter): boolean {
+  return NETWORK.includes(name)
+}
+
+function isLater(parameter: Parameter): boolean {
+  return !isLatency(parameter) && (parameter.rare === true || SHARED.has(parameter.name))
+}
