@@ -1,60 +1,28 @@
 import './curve-guess.css'
-import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
 import type { Answer, CurveForm } from '../../../lessons/lesson.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import { Chart, type Field, fieldOf, letterScale } from '../../../views/spread/chart.tsx'
-import { drawn, flatCurve } from './draw-curve.ts'
+import { flatCurve } from './draw-curve.ts'
 import type { GuessProps } from './guess.ts'
+import { usePen } from './use-pen.ts'
 
 const HEIGHT_PX = 250
 /** Beside it stands why. */
 const HEIGHT_OVER_PX = 200
-/** So many steps of the keyboard lead from the bottom to the top. */
-const KEY_STEPS = 16
-
-type Point = readonly [round: number, height: number]
 
 /** A curve that one draws with a finger, the mouse or the keys, and over which the run draws the true one. */
 export function CurveGuess({ form, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
   const { lessons, format } = useLaterWords()
   const { curve: words } = lessons
   const [ref, width] = useWidth<HTMLDivElement>()
-  const pen = useRef<Point | null>(null)
-  const [round, setRound] = useState(0)
   const { rounds, nodes } = form
   // In a room it has large letters, and needs half as much more.
   const height = (isOver ? HEIGHT_OVER_PX : HEIGHT_PX) * (0.5 + letterScale() / 2)
   const field = fieldOf(width, height, 0, rounds, nodes)
   const curve = guess ?? flatCurve(rounds)
-  const known = curve[round] ?? 1
+  const { round, known, handlers } = usePen(form, field, curve, change)
 
-  const pointOf = (event: PointerEvent): Point => {
-    const box = event.currentTarget.getBoundingClientRect()
-    const share = (event.clientX - box.left - field.left) / (field.right - field.left)
-    const up = (field.bottom - (event.clientY - box.top)) / (field.bottom - field.top)
-    return [within(Math.round(share * rounds), 0, rounds), within(Math.round(up * nodes), 1, nodes)]
-  }
-  const draw = (to: Point): void => {
-    change?.(drawn(curve, pen.current ?? to, to))
-    pen.current = to
-    setRound(to[0])
-  }
-  const hear = (event: KeyboardEvent): void => {
-    const step = Math.max(1, Math.round(nodes / KEY_STEPS))
-    const moves: Readonly<Record<string, Point>> = {
-      ArrowLeft: [-1, 0],
-      ArrowRight: [1, 0],
-      ArrowUp: [0, step],
-      ArrowDown: [0, -step],
-    }
-    const move = moves[event.key]
-    if (!move) return
-    event.preventDefault()
-    const to = [within(round + move[0], 0, rounds), within(known + move[1], 1, nodes)] as const
-    setRound(to[0])
-    if (move[1] !== 0) change?.(drawn(curve, to, to))
-  }
   const pathOf = (heights: Answer): string =>
     heights.map((value, at) => `${at === 0 ? 'M' : 'L'}${field.x(at)},${field.y(value)}`).join('')
   const said =
@@ -98,15 +66,7 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
             aria-valuemax={nodes}
             aria-valuenow={known}
             aria-valuetext={words.at(round, known)}
-            onKeyDown={hear}
-            onPointerDown={(event) => {
-              event.currentTarget.setPointerCapture(event.pointerId)
-              pen.current = null
-              draw(pointOf(event))
-            }}
-            onPointerMove={(event) =>
-              event.currentTarget.hasPointerCapture(event.pointerId) && draw(pointOf(event))
-            }
+            {...handlers}
           >
             {chart}
           </div>
@@ -133,10 +93,6 @@ function Sign({ field, at, height, text }: SignProps) {
       {text}
     </text>
   )
-}
-
-function within(value: number, least: number, most: number): number {
-  return Math.min(Math.max(value, least), most)
 }
 
 /** A curve that goes on beyond the picture ends at its rim. */
