@@ -6,20 +6,18 @@
  */
 import { NEVER } from '../../core/clock.ts'
 import type { Digest } from '../../core/digest.ts'
-import { CRASHED, reasonOf } from '../../core/event.ts'
+import { CRASHED } from '../../core/event.ts'
 import type { Fault } from '../../core/fault.ts'
-import { clockTurnsOf, incidentsOf, thawTick } from '../../core/incident.ts'
+import { thawTick } from '../../core/incident.ts'
 import { planOf } from '../../core/plan.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import type { Account, Opening, TickWindow } from '../tick-window.ts'
+import type { Account, TickWindow } from '../tick-window.ts'
 import { createBooking } from './booking.ts'
-import { createComing } from './coming.ts'
+import { createBreaks } from './breaks.ts'
 import { type Chunk, createLedger } from './ledger.ts'
 import { createLookahead } from './lookahead.ts'
 import type { NodeAccount } from './node-account.ts'
-import { changeProcess } from './process-change.ts'
 import { createRoster } from './roster.ts'
-import { createTouching } from './touching.ts'
 import { createTraffic, type TrafficSnapshot } from './traffic.ts'
 
 export type { Account, TickWindow } from '../tick-window.ts'
@@ -78,10 +76,8 @@ export function createConductor({
   const { nodes, orders, pauses } = roster
   const lookahead = createLookahead(plan, answers, roster, traffic)
   const booking = createBooking(roster, traffic, ledger, lookahead)
-  const touchMessage = createTouching(roster, traffic, ledger)
   let now = from?.now ?? 0
-  const incidents = createComing(incidentsOf(plan), now)
-  const turns = createComing(clockTurnsOf(plan), now)
+  const breaks = createBreaks(plan, roster, traffic, ledger, now)
   if (from) pauses.renew((node) => thawTick(plan, node, from.now))
   let began = now > 0
   let lost: readonly number[] = []
@@ -92,23 +88,11 @@ export function createConductor({
     began = true
     for (let node = 0; node < nodes.length; node++) if (!plan.absent.has(node)) roster.revive(node, 0)
   }
-  /** Sees to all that comes at this tick; stops early at a node that has to be opened to speak by itself. */
-  const seeTo = (): Opening | null => {
-    if (hasEnded)
-      nodes.forEach(({ up }, node) => {
-        if (!up) roster.hangUp(node, now)
-      })
+  const hangUp = (): void => {
     hasEnded = false
-    pauses.endDue(now)
-    roster.quitDue(now)
-    for (let turn = turns.take(now); turn !== null; turn = turns.take(now)) roster.wake(turn.node, now)
-    for (let incident = incidents.take(now); incident !== null; incident = incidents.take(now)) {
-      const { change, touch, kind } = incident
-      if (touch) touchMessage(touch, reasonOf(kind), now)
-      const speaker = change ? changeProcess(roster, change, now) : null
-      if (speaker !== null) return speaker
-    }
-    return null
+    nodes.forEach(({ up }, node) => {
+      if (!up) roster.hangUp(node, now)
+    })
   }
 
   return {
@@ -121,18 +105,14 @@ export function createConductor({
     plan(limit) {
       if (now >= limit) return null
       if (!began) begin()
-      const speaker = seeTo()
+      if (hasEnded) hangUp()
+      const speaker = breaks.seeTo(now)
       // Who leaves, or does what an operator says, does so before all else at this tick: in a window of no length.
       if (speaker !== null) return { from: now, until: now, ...orders.takeProcesses(), opens: [speaker] }
       const { active, sends } = lookahead.horizon(now)
-      const nextQuit = nodes.reduce(
-        (first, { up, quitTick }) => (up ? Math.min(first, quitTick) : first),
-        NEVER,
-      )
       // A node that a text ends has ended at its window's start, which must be the same whoever runs it, and how far.
       const roundEnd = scenario.code ? (Math.floor(now / ticksPerRound) + 1) * ticksPerRound : NEVER
-      const nextBreak = Math.min(incidents.nextTick, turns.nextTick, pauses.nextEnd(), nextQuit, roundEnd)
-      const until = Math.min(limit, nextBreak, sends + plan.latency.least)
+      const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + plan.latency.least)
       const opens = active < until || orders.isSummoning() ? lookahead.busyNodes(until, now) : []
       return { from: now, until, ...orders.takeProcesses(), opens }
     },

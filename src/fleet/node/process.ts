@@ -30,7 +30,7 @@ export interface ProcessParts {
 /** A process that stands at the world's tick. */
 export function createProcess(parts: ProcessParts, state: NodeState): Process {
   const { protocol, node, world, inbox, outbox, record } = parts
-  const { env, setTick, setSeeds } = world
+  const { env, setTick } = world
   /** Ticks before this one are over: whoever reports of them now reports too late. */
   let openTick = env.tick
   /** The last tick in which an operator said something. */
@@ -51,34 +51,28 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
       post(outgoing)
     }
   }
-  const wake = (tick: number): void => {
-    const outgoing = protocol.onTick(state, env)
+  /** Writes down and posts what the node has done without a message. */
+  const report = (tick: number, outgoing: readonly Outgoing[]): void => {
     record?.woke(tick, protocol.members(state, env))
     post(outgoing)
+  }
+  const wake = (tick: number): void => {
+    report(tick, protocol.onTick(state, env))
     if (state.wakeTick <= tick) throw new Error(`node ${node} does not let tick ${tick} end`)
   }
   const leave = (tick: number): void => {
     setTick(tick, tick + 1)
-    const outgoing = protocol.onLeave?.(state, env) ?? []
-    record?.woke(tick, protocol.members(state, env))
-    post(outgoing)
+    report(tick, protocol.onLeave?.(state, env) ?? [])
     record?.left()
   }
   /** Does what an operator says. */
   const obey = (tick: number, command: () => readonly Outgoing[]): void => {
     setTick(tick, tick + 1)
-    const outgoing = command()
-    record?.woke(tick, protocol.members(state, env))
-    post(outgoing)
+    report(tick, command())
     // The tick itself is still to come, with all that is due in it; and the command may have given the node something to say.
     state.wakeTick = tick
     state.sendTick = tick
     toldTick = tick
-  }
-  /** Asks a member for its list; to a protocol that does not know how, the member becomes a seed. */
-  const join = (through: number): readonly Outgoing[] => {
-    if (!protocol.onJoin) setSeeds([through])
-    return protocol.onJoin?.(state, through, env) ?? []
   }
   const nextTick = (): number => {
     const { stride } = world.plan
@@ -110,12 +104,6 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     if (state.wakeTick <= tick || ((turns || toldTick === tick) && !first)) wake(tick)
     else protocol.elapse?.(state, env)
   }
-  const edit = (change: InboxEdit): void => {
-    const flip = (body: unknown): unknown =>
-      change.does === 'flip' ? garbleStamp(protocol, body, change.subject, change.bit) : body
-    if (!inbox.edit(change, flip))
-      throw new Error(`node ${node} has no message ${change.seq} of ${change.from}`)
-  }
 
   return {
     state,
@@ -123,10 +111,10 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     begin: () => record?.began(env.tick, protocol.members(state, env)),
     run({ from, until }, { thawed, frozen, leaves, joins, removes, edits }) {
       turnTick = world.plan.clock.nextTurn(env.tick)
-      edits?.forEach(edit)
+      if (edits) editInbox(parts, edits)
       inbox.sort()
       if (leaves) leave(from)
-      else if (joins !== undefined) obey(from, () => join(joins))
+      else if (joins !== undefined) obey(from, () => join(parts, state, joins))
       else if (removes !== undefined) obey(from, () => protocol.onRemove?.(state, removes, env) ?? [])
       else if (!frozen) {
         if (thawed) runTick(from, true)
@@ -134,5 +122,21 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
       }
       openTick = until
     },
+  }
+}
+
+/** Asks a member for its list; to a protocol that does not know how, the member becomes a seed. */
+function join({ protocol, world }: ProcessParts, state: NodeState, through: number): readonly Outgoing[] {
+  if (!protocol.onJoin) world.setSeeds([through])
+  return protocol.onJoin?.(state, through, world.env) ?? []
+}
+
+/** Does to the messages that have come in what was done to them on their way. */
+function editInbox({ protocol, node, inbox }: ProcessParts, edits: readonly InboxEdit[]): void {
+  for (const change of edits) {
+    const flip = (body: unknown): unknown =>
+      change.does === 'flip' ? garbleStamp(protocol, body, change.subject, change.bit) : body
+    if (!inbox.edit(change, flip))
+      throw new Error(`node ${node} has no message ${change.seq} of ${change.from}`)
   }
 }
