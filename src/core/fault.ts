@@ -40,7 +40,7 @@ interface Declared<Fields extends AnyFields> {
   readonly apart?: readonly [string, string]
   /** Two fields of which the first must not be larger. */
   readonly ordered?: readonly [string, string]
-  /** Whether how it begins depends on how long it lasts. */
+  /** Whether what it does changes while it lasts. The page then asks it anew at each tick, and runs it anew when its end moves. */
   readonly unfolds?: boolean
   /** The field that may name a node which is not there yet: the next one. */
   readonly newcomer?: string

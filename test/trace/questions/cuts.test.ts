@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { LIVE, UNKNOWN } from '../../../src/core/belief.ts'
 import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
+import { type Fault, FOR_TICKS, fault } from '../../../src/core/fault.ts'
 import { planOf } from '../../../src/core/plan.ts'
+import { drawStorm } from '../../../src/core/storm.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'
 import { timestampsDeclaration } from '../../../src/protocols/timestamps.ts'
 import { cutSidesIn } from '../../../src/trace/questions/cut-then.ts'
@@ -31,6 +33,37 @@ describe('a link is cut', () => {
       ),
     )
     expect([4, 9, 10].map(cuts.linksAt)).toEqual([[{ low: 1, high: 2 }], [{ low: 1, high: 2 }], []])
+  })
+})
+
+describe('a fault that cuts other links as it goes on', () => {
+  /** Whether it does so in any of some actions that are drawn. */
+  const changes = (one: Fault): boolean =>
+    drawStorm({ faults: [one], nodes: 3, seed: 1, from: 0, until: 200, count: 12 }).some((action) => {
+      const plan = planOf({ ...scenarioOf({ nodes: 3 }), actions: [action] }, [one])
+      const { isCut } = createCuts(plan)
+      const cutAt = (tick: number) =>
+        [0, 1, 2].map((from) => [0, 1, 2].map((to) => isCut(from, to, tick))).join()
+      return plan.spans.some(({ from, until }) => {
+        const ticks = Array.from({ length: Math.min(until - from, 100) }, (_, i) => from + i)
+        return new Set(ticks.map(cutAt)).size > 1
+      })
+    })
+
+  test('says that it unfolds, or the page would show its first tick for ever', () => {
+    const steady = FAULTS.filter(({ question, unfolds }) => question === 'passage' && !unfolds)
+    expect(steady.filter(changes).map(({ kind }) => kind)).toEqual([])
+  })
+
+  test('is found out', () => {
+    const flap = fault({
+      kind: 'flap',
+      strikes: 'cluster',
+      fields: [FOR_TICKS],
+      question: 'passage',
+      passes: (_, { sentTick }) => sentTick % 4 < 2,
+    })
+    expect(changes(flap)).toBe(true)
   })
 })
 
