@@ -18,6 +18,8 @@ export interface CrowdAct {
   /** How many rounds its worker has run, and whether it is at the next: that is over before anything can be done. */
   readonly reached: number
   readonly isUnderWay: boolean
+  /** Up to which round it was told to run: who catches up goes several at once. */
+  readonly ordered: number
 }
 
 /** What follows from it. */
@@ -33,10 +35,12 @@ export interface Done {
 const FLEET = { faults: FAULTS }
 
 /** Does it: what was seen after it is undone, and what is still to come stays. */
-export function doneTo(state: CrowdState, { raw, tick, now, reached, isUnderWay }: CrowdAct): Result<Done> {
+export function doneTo(state: CrowdState, act: CrowdAct): Result<Done> {
+  const { raw, tick, now, reached, isUnderWay, ordered } = act
   const { nodes, actions, params } = state.scenario
   const isLast = state.shown === state.columns.length - 1
-  const seen = Math.max(state.columns.at(-1)?.round ?? now.round, reached) + (isUnderWay ? 1 : 0)
+  const known = Math.max(state.columns.at(-1)?.round ?? now.round, reached)
+  const seen = Math.max(known + (isUnderWay ? 1 : 0), ordered)
   const at = tick ?? (isLast ? seen : now.round) * params.ticksPerRound
   const action = readAction({ ...raw, at }, { faults: FAULTS, nodes })
   if (!action.ok) return action

@@ -9,11 +9,13 @@ import type { Manner } from '../../core/theory.ts'
 import type { BlockPlace } from '../../fleet/crowd/blocks.ts'
 import { startCrowdWorkers } from '../../fleet/crowd/crowd.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
+import { sameScenario } from '../same.ts'
 import type { Watched } from '../store.ts'
 import { doneTo } from './act.ts'
 import { createCrowdDrive } from './drive.ts'
+import { historyWith } from './history.ts'
 import { shardsFor } from './shards.ts'
-import { type CrowdState, type CrowdView, hasStopped, shownOf, withMark } from './state.ts'
+import { type CrowdState, type CrowdView, hasStopped, type LeftCrowd, shownOf, withMark } from './state.ts'
 import { createCrowdStore } from './store.ts'
 
 export { type BlockPlace, type Blocks, KINDS, SILENT, sideOf } from '../../fleet/crowd/blocks.ts'
@@ -46,6 +48,8 @@ export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
    * comes of it in the next. Null while there is nothing to do it to.
    */
   strike(raw: object, tick?: number | null): Result<Scenario> | null
+  /** Goes back to the crowd as it was before the last act or new start, and stands at the last round that was seen of it. */
+  undo(): void
 }
 
 /** As fast as time goes in the cluster itself, with the usual rounds. */
@@ -56,6 +60,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   const store = createCrowdStore()
   const { state: current, change } = store
   const { runner, beat, past, theory, step } = createCrowdDrive(store, start)
+  let manner: Manner | null = null
   /** What is told with each round is told at once of a crowd that stands still. */
   const askNow = (): void => {
     if (!current()?.playing) void runner.run(0)
@@ -63,23 +68,26 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   /** On the way to which round the crowd is, or else which was seen last. */
   const lastRound = (): number => Math.max(runner.wanted(), current()?.columns.at(-1)?.round ?? 0)
 
-  const begin = (
-    view: CrowdView,
-    known: Manner | null,
-    round: number,
-    playing: boolean,
-    shards = 1,
-  ): void => {
+  const begin = (crowd: LeftCrowd, playing: boolean, history: readonly LeftCrowd[]): void => {
+    const { view, round, columns, shards } = crowd
     runner.restart(shardsFor(view.scenario, shards))
     past.end()
-    theory.begin(known)
+    manner = crowd.manner
+    theory.begin(manner)
     runner.want(round)
     const { perSecond = USUAL_PER_SECOND, block = null } = current() ?? {}
-    const nothing = { columns: [], shown: -1, left: null, isNext: false, awaited: null, past: null }
+    const seen = { columns, shown: columns.length - 1, left: null, isNext: false, awaited: null, past: null }
     const fine = { theory: null, slowRound: null, lost: null, fits: null }
-    store.renew({ ...view, ...nothing, ...fine, block, playing, perSecond, shards })
+    store.renew({ ...view, ...seen, ...fine, block, playing, perSecond, shards, history })
     // All are there before anybody has called another, and that is seen while the first round is run.
     void runner.run(0)
+  }
+  /** Begins another crowd. The one that was there can be had again, if anything was done to it. */
+  const replace = (next: Omit<LeftCrowd, 'columns'>, playing: boolean): void => {
+    const old = current()
+    const isKept = old && old.scenario.actions.length > 0 && !sameScenario(old.scenario, next.view.scenario)
+    const history = isKept ? historyWith(old, lastRound(), manner) : (old?.history ?? [])
+    begin({ ...next, columns: [] }, playing, history)
   }
 
   return {
@@ -87,12 +95,17 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     watch: store.watch,
     play: beat.play,
     step,
-    begin(scenario, known, shards) {
+    begin(scenario, known, shards = 1) {
       // The only rumour is that of the first. Any other member stands clear of the rim, and of what is drawn of two halves.
       const member = scenario.protocol === 'rumour' ? 0 : Math.floor((7 * scenario.nodes) / 12)
-      begin({ scenario, member, close: null, marks: [0] }, known, 0, true, shards)
+      replace({ view: { scenario, member, close: null, marks: [0] }, round: 0, manner: known, shards }, true)
     },
-    open: (view, round, known, shards) => begin(view, known, round, false, shards),
+    open: (view, round, known, shards = 1) => replace({ view, round, manner: known, shards }, false),
+    undo() {
+      const { history = [] } = current() ?? {}
+      const last = history.at(-1)
+      if (last) begin(last, false, history.slice(0, -1))
+    },
     pause: () => change({ playing: false }),
     setSpeed: (perSecond) => change({ perSecond }),
     show(place) {
@@ -128,14 +141,15 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       const now = state && shownOf(state)
       if (state === null || now === null) return null
       const [reached, isUnderWay] = [runner.reached(), runner.isUnderWay()]
-      const done = doneTo(state, { raw, tick, now, reached, isUnderWay })
+      const done = doneTo(state, { raw, tick, now, reached, isUnderWay, ordered: runner.ordered() })
       if (!done.ok) return done
       const { scenario, round, isAnew, change: undone } = done.value
+      const history = historyWith(state, lastRound(), manner)
       if (isAnew) runner.restart(shardsFor(scenario, state.shards))
       runner.want(round)
       // Then what is being found out of the time before did not happen like that either.
       if (undone.columns.length === 0) past.end()
-      change(undone)
+      change({ ...undone, history })
       void runner.run(1)
       return good(scenario)
     },

@@ -33,8 +33,10 @@ export function createCrowdDrive(store: CrowdStore, start: (shards?: number) => 
   const retake = (column: Column): void => {
     const state = store.state()
     if (state?.columns.length === 0) take(column)
-    else if (column.member === state?.member)
+    else if (column.member === state?.member) {
+      if (column.live > NEARLY_ALL) void theory.reckon()
       store.change({ columns: [...state.columns.slice(0, -1), column] })
+    }
   }
   const runner = createCrowdRunner({ store, start, take, retake, playOn: (tookMs) => beat.playOn(tookMs) })
   const step = (): void => {

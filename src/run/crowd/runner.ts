@@ -13,6 +13,8 @@ export interface CrowdRunner {
   wanted(): number
   /** How many rounds the worker has run. */
   reached(): number
+  /** How many it will have run when it has answered. */
+  ordered(): number
   isUnderWay(): boolean
 }
 
@@ -37,6 +39,7 @@ export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOpti
   let worker: CrowdWorkers | null = null
   let isUnderWay = false
   let reached = 0
+  let ordered = 0
   let wanted = 0
   let patience: ReturnType<typeof setTimeout> | undefined
 
@@ -47,6 +50,7 @@ export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOpti
     const seen = before.columns.at(-1)?.round ?? reached
     const rounds = reached < seen ? Math.min(seen, reached + STRIDE) : seen + more
     isUnderWay = true
+    ordered = rounds
     const beganMs = performance.now()
     const { scenario, member, close, block } = before
     clearTimeout(patience)
@@ -81,12 +85,14 @@ export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOpti
       worker = start(shards)
       isUnderWay = false
       reached = 0
+      ordered = 0
     },
     want(round) {
       wanted = round
     },
     wanted: () => wanted,
     reached: () => reached,
+    ordered: () => ordered,
     isUnderWay: () => isUnderWay,
   }
 }

@@ -1,6 +1,6 @@
 /** What is known of a crowd. */
 import type { Scenario } from '../../core/scenario.ts'
-import type { SpreadTheory } from '../../core/theory.ts'
+import type { Manner, SpreadTheory } from '../../core/theory.ts'
 import type { BlockPlace } from '../../fleet/crowd/blocks.ts'
 import type { Column } from '../../fleet/crowd/column.ts'
 import type { LostShard } from '../../fleet/crowd/crowd-workers.ts'
@@ -14,6 +14,18 @@ export interface CrowdView {
   readonly close: number | null
   /** After which rounds a person began to follow what was news then. */
   readonly marks: readonly number[]
+}
+
+/** A crowd as it was before something was done to it, or another took its place. */
+export interface LeftCrowd {
+  readonly view: CrowdView
+  /** The last round that was seen of it. */
+  readonly round: number
+  /** Its columns up to that round; none where they have to be found out again. */
+  readonly columns: readonly Column[]
+  /** Null where no theory knows how news spreads in it. */
+  readonly manner: Manner | null
+  readonly shards: number
 }
 
 /** How far a crowd has come on its way to a round. */
@@ -50,6 +62,8 @@ export interface CrowdState extends CrowdView {
   readonly lost: LostShard | null
   /** For how many nodes there is memory, if there is none for these. */
   readonly fits: number | null
+  /** What undoing leads back to, the latest last. */
+  readonly history: readonly LeftCrowd[]
 }
 
 /** What is seen of a crowd; null when nobody has seen anything of it yet. */

@@ -475,3 +475,17 @@ test('what is told again of the last round takes its place, unless it is of anot
     expect(state()?.columns.map((column) => column.close)).toEqual([2])
   }
 })
+
+test('nothing is done in a round that a worker which catches up is about to pass', async () => {
+  const { crowd, answers, orders, state } = await openStill()
+  for (let round = 0; round < 8; round++) {
+    crowd.step()
+    await answers()
+  }
+  crowd.show(2)
+  crowd.strike({ kind: 'kill', node: 1 }, 70)
+  crowd.look(4)
+  crowd.strike({ kind: 'kill', node: 2 })
+  expect(orders.at(-1)?.rounds).toBe(5)
+  expect(state()?.scenario.actions).toContainEqual({ at: 50, kind: 'kill', node: 2 })
+})

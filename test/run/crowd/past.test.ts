@@ -64,45 +64,46 @@ function openWorkers() {
   return { start, waiting, countAlive: () => alive }
 }
 
-type Deed = (crowd: Crowd) => unknown
+type Wish = (crowd: Crowd) => unknown
 const node = fc.nat(NODES - 1)
 const round = fc.nat(12)
-const deeds: fc.Arbitrary<Deed> = fc.oneof(
-  fc.constantFrom<Deed>(
+const wishes: fc.Arbitrary<Wish> = fc.oneof(
+  fc.constantFrom<Wish>(
     (crowd) => crowd.step(),
     (crowd) => crowd.play(),
     (crowd) => crowd.pause(),
     (crowd) => crowd.follow(),
+    (crowd) => crowd.undo(),
     (crowd) => crowd.approach(null),
     (crowd) => crowd.survey(null),
   ),
   round.map(
-    (place): Deed =>
+    (place): Wish =>
       (crowd) =>
         crowd.show(place),
   ),
   node.map(
-    (member): Deed =>
+    (member): Wish =>
       (crowd) =>
         crowd.look(member),
   ),
   node.map(
-    (close): Deed =>
+    (close): Wish =>
       (crowd) =>
         crowd.approach(close),
   ),
   node.map(
-    (row): Deed =>
+    (row): Wish =>
       (crowd) =>
         crowd.survey({ row, column: 0 }),
   ),
   node.map(
-    (victim): Deed =>
+    (victim): Wish =>
       (crowd) =>
         crowd.strike({ kind: 'kill', node: victim }),
   ),
   fc.tuple(node, round).map(
-    ([victim, at]): Deed =>
+    ([victim, at]): Wish =>
       (crowd) =>
         crowd.strike({ kind: 'restart', node: victim }, at * TICKS),
   ),
@@ -115,9 +116,9 @@ test(
   'a crowd comes to rest with each round of its scenario, as all believed of the member that is looked at',
   async () => {
     /** What is done, how many answers come after it, and how long a person waits then. */
-    const hands = fc.array(fc.tuple(deeds, fc.nat(4), fc.constantFrom(0, 0, 100, 600)), { maxLength: 14 })
+    const sessions = fc.array(fc.tuple(wishes, fc.nat(4), fc.constantFrom(0, 0, 100, 600)), { maxLength: 14 })
     await fc.assert(
-      fc.asyncProperty(hands, fc.boolean(), round, async (done, isOpened, until) => {
+      fc.asyncProperty(sessions, fc.boolean(), round, async (done, isOpened, until) => {
         const { start, waiting, countAlive } = openWorkers()
         const answer = async (): Promise<void> => {
           waiting.shift()?.()
@@ -127,8 +128,8 @@ test(
         const scenario = scenarioOf({ nodes: NODES })
         if (isOpened) crowd.open({ scenario, member: 3, close: null, marks: [0] }, until, null)
         else crowd.begin(scenario, null)
-        for (const [deed, answers, ms] of done) {
-          deed(crowd)
+        for (const [wish, answers, ms] of done) {
+          wish(crowd)
           for (let i = 0; i < answers; i++) await answer()
           vi.advanceTimersByTime(ms)
         }

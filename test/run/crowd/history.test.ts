@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest'
+import { createCrowd } from '../../../src/run/crowd/crowd.ts'
+import { MOST_LEFT } from '../../../src/run/crowd/history.ts'
+import { openCrowdHere } from '../../support/crowd.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const KILL = { at: 40, kind: 'kill', node: 3 }
+const scenario = scenarioOf({ nodes: 8, actions: [KILL] })
+
+/** A crowd that stands at round 9, after a kill. */
+async function open() {
+  const crowd = createCrowd(() => openCrowdHere(1))
+  const state = () => crowd.get().state
+  const comesTo = (round: number) =>
+    expect
+      .poll(() => [state()?.columns.at(-1)?.round, state()?.awaited], { interval: 2 })
+      .toEqual([round, null])
+  crowd.open({ scenario, member: 3, close: null, marks: [0] }, 9, null)
+  await comesTo(9)
+  return { crowd, state, comesTo, seen: state()?.columns }
+}
+
+test('the run that an act in the past has put aside comes back at once, and goes on', async () => {
+  const { crowd, state, comesTo, seen } = await open()
+  crowd.show(2)
+  crowd.strike({ kind: 'kill', node: 5 })
+  await comesTo(3)
+  expect(state()?.scenario.actions).not.toContainEqual(KILL)
+  crowd.undo()
+  expect(state()).toMatchObject({ scenario, columns: seen, shown: 9, history: [], playing: false })
+  crowd.step()
+  await comesTo(10)
+  expect([...(state()?.columns.at(-1)?.up ?? [])]).toEqual([1, 1, 1, 0, 1, 1, 1, 1])
+})
+
+test('acts are taken back one after the other, and an older run is computed again as it was', async () => {
+  const { crowd, state, comesTo, seen } = await open()
+  for (const node of [4, 5]) {
+    crowd.strike({ kind: 'kill', node })
+    await comesTo(6 + node)
+  }
+  expect(state()?.history.map(({ columns }) => columns.length)).toEqual([0, 11])
+  crowd.undo()
+  crowd.undo()
+  await comesTo(9)
+  expect(state()).toMatchObject({ scenario, columns: seen })
+  crowd.undo()
+  expect(state()?.scenario).toBe(scenario)
+})
+
+test('a new start keeps the crowd to which something was done, and no other', async () => {
+  const { crowd, state, comesTo } = await open()
+  crowd.open({ scenario, member: 3, close: null, marks: [0] }, 9, null)
+  expect(state()?.history).toEqual([])
+  crowd.begin(scenarioOf({ nodes: 5 }), null)
+  crowd.begin(scenarioOf({ nodes: 6 }), null)
+  expect(state()?.history).toHaveLength(1)
+  crowd.undo()
+  await comesTo(9)
+  expect(state()).toMatchObject({ scenario, member: 3 })
+})
+
+test('only so many steps are kept', async () => {
+  const { crowd, state } = await open()
+  for (let i = 0; i <= MOST_LEFT; i++) crowd.strike({ kind: 'restart', node: 1 })
+  expect(state()?.history).toHaveLength(MOST_LEFT)
+})
