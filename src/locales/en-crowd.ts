@@ -31,7 +31,13 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
     'This protocol is too slow for a thousand nodes so far. Choose timestamps, heartbeats, SWIM or rumours.',
   noBroadcast:
     'A broadcast by each of a thousand nodes is a million messages a round. Choose gossip in the settings.',
-  starting: 'Starting …',
+  starting: (megabytes: number): string => `Taking ${number(megabytes)} MB of memory …`,
+  /** Of a link to a crowd that is not opened unasked. */
+  heavy: (nodes: number, megabytes: number): string =>
+    `This link leads to a crowd of ${number(nodes)} nodes, which takes ${number(megabytes)} MB of memory.`,
+  openLink: 'Open it',
+  /** An act in the past or a new start has put a run aside, of which so many rounds were seen. */
+  backToRun: (round: number): string => `Back to the previous run, round ${number(round)}`,
   /** One worker had all of them. */
   failed: (nodes: number): string =>
     `The crowd stopped: the worker in which all ${number(nodes)} nodes ran was lost, perhaps for want of memory. Try fewer nodes.`,
@@ -61,12 +67,13 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   parted: 'The network is parted: nothing gets from one side to the other.',
   /** Why a network that is whole again does not help at once; then the sides have removed each other. */
   apart: (round: number): string =>
-    `The network is whole again, but no node calls a stale member. The sides meet through the seeds, from round ${number(round)} or so.`,
+    `The network is whole again, but each side takes the other for gone. They meet through their first contacts, from round ${number(round)} or so.`,
   healedUnseen: (member: number): string =>
     `The partition is over, but ${nodeName(member)} no longer runs. To see whether the sides meet again, choose a member that is up.`,
-  meeting: 'The sides have forgotten each other. They ask the seeds again, and meet.',
+  meeting:
+    'The sides have forgotten each other. They ask their first contacts, the seed nodes, again, and meet.',
   apartForGood:
-    'The network is whole again, but no node calls a member marked dead: the sides do not find each other.',
+    'The network is whole again, but who is marked dead stays so. Where the sides still talk, that verdict crosses over too.',
   /** `forMs` is how long the dead are still told what is said of them. */
   apartAWhile: (forMs: number): string =>
     `The network is whole again. Whoever was marked dead less than ${duration(forMs)} ago still hears gossip, and can refute it: so the sides may meet. Later nobody calls it any more.`,
@@ -140,6 +147,11 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   beliefsOf: (node: number): string => `What all believe of ${nodeName(node)}`,
   haveHeard: (having: number, nodes: number): string =>
     `${number(having)} of ${number(nodes)} nodes have heard the rumour.`,
+  /** So many have not heard it. */
+  diedOut: (missed: number): string =>
+    missed === 0
+      ? 'Nobody passes it on any more.'
+      : `Nobody passes it on any more: ${number(missed)} will never hear it.`,
   heard: 'has heard the rumour',
   unheard: 'has not heard it',
   hearing: 'have heard it',
@@ -156,6 +168,8 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   squares: {
     live: 'holds it alive',
     stale: 'stale: no news for too long',
+    suspect: 'suspects it',
+    dead: 'has marked it dead',
     removed: 'has removed it from its list',
     unknown: 'has never heard of it',
   } as Readonly<Record<string, string>>,
@@ -189,4 +203,6 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   havingLast: 'have its last sign of life',
   doubting: 'doubt it',
   expected: 'to be expected',
+  healed: 'network healed',
+  noTheory: 'Start anew with push to see what theory expects.',
 })

@@ -26,7 +26,11 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   ample: (rounds) => `${number(rounds)} 轮：对这么多节点足够`,
   short: (rounds) => `${number(rounds)} 轮，保持不变：会误报`,
   noBroadcast: '一千个节点各自广播，每轮就是一百万条消息。请在设置中选择 gossip。',
-  starting: '正在启动…',
+  starting: (megabytes) => `正在申请 ${number(megabytes)} MB 内存…`,
+  heavy: (nodes, megabytes) =>
+    `此链接是一个 ${number(nodes)} 个节点的大集群，需要 ${number(megabytes)} MB 内存。`,
+  openLink: '打开',
+  backToRun: (round) => `回到上一次运行的第 ${number(round)} 轮`,
   failed: (nodes) =>
     `大集群已停止：运行全部 ${number(nodes)} 个节点的 Worker 已丢失，可能是内存不足。请减少节点数。`,
   shardFailed: (worker, workers, names) =>
@@ -48,11 +52,11 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   whenHint: '留空表示现在。',
   parted: '网络已分裂：两边之间消息不通。',
   apart: (round) =>
-    `网络已恢复，但节点不会呼叫它认为过期的成员。大约到第 ${number(round)} 轮，双方会移除对方，重新联系种子节点，然后重逢。`,
+    `网络已恢复，但两边都以为对方已不在，不再呼叫。大约到第 ${number(round)} 轮，双方会移除对方，重新联系种子节点，然后重逢。`,
   healedUnseen: (member) =>
     `分区已结束，但 ${nodeName(member)} 已不在运行。要看两边是否重逢，请选择一个仍在运行的成员。`,
   meeting: '双方已移除对方，正在重新联系种子节点，即将重逢。',
-  apartForGood: '网络已恢复，但节点不会呼叫它认为失效的成员：两边找不到彼此。',
+  apartForGood: '网络已恢复，但失效的判定不会撤销。两边只要还有联系，这一判定也会传到另一边。',
   apartAWhile: (forMs) =>
     `网络已恢复。被判定失效不到 ${duration(forMs)}的节点仍会收到 gossip 消息，可以反驳：两边因此可能重逢。之后就不再有节点呼叫它。`,
   apartSeldom: '网络已恢复，但节点只是偶尔呼叫失效的成员。只要有一个应答，两边就会重逢。',
@@ -109,6 +113,8 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   closeHint: '点击方块，看它与谁通信。',
   beliefsOf: (node) => `所有节点对 ${nodeName(node)} 的判断`,
   haveHeard: (having, nodes) => `${number(nodes)} 个节点中有 ${number(having)} 个听到了谣言。`,
+  diedOut: (missed) =>
+    missed === 0 ? '已没有节点再传播它。' : `已没有节点再传播它：${number(missed)} 个节点永远不会听到。`,
   heard: '已听到谣言',
   unheard: '还没听到',
   hearing: '已听到',
@@ -121,6 +127,8 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   squares: {
     live: '认为它存活',
     stale: '过期：太久没有消息',
+    suspect: '认为它可疑',
+    dead: '判定它已失效',
     removed: '已将它移出列表',
     unknown: '从未听说过它',
   },
@@ -147,4 +155,6 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   havingLast: '有它最后的存活消息',
   doubting: '怀疑它',
   expected: '理论预期',
+  healed: '网络恢复',
+  noTheory: '改用 push 重新开始，即可看到理论预期。',
 })

@@ -2,6 +2,9 @@ import { CROWDS, expectAsInOneThread } from '../support/crowd-agreement.ts'
 import { hearCrowd } from '../support/crowd-in-page.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
+const linkTo = (shared: object): string =>
+  `/#crowd=${Buffer.from(JSON.stringify(shared)).toString('base64url')}`
+
 test('a thousand nodes gossip beside the page, and a death is noticed by all', async ({ page }) => {
   test.setTimeout(240_000)
   await openPage(page)
@@ -54,9 +57,7 @@ test('a healing that cannot be seen, since the member is down, is told of', asyn
     { at: 100, kind: 'kill', node: 7 },
     { at: 110, kind: 'partition', members: '0-149', forTicks: 20 },
   ]
-  await page.goto(
-    `/#crowd=${Buffer.from(JSON.stringify({ scenario: { nodes: 300, actions }, member: 7, round: 15 })).toString('base64url')}`,
-  )
+  await page.goto(linkTo({ scenario: { nodes: 300, actions }, member: 7, round: 15 }))
   const story = page.locator('.crowd-account')
   await expect(story).toContainText('The partition is over, but n7 no longer runs.', { timeout: 30_000 })
   await page.getByLabel('Member', { exact: true }).fill('8')
@@ -132,8 +133,7 @@ test('a crowd says what it runs and that a member is frozen, and shows no node t
     params: { acquainted: true },
     actions: [{ at: 1, kind: 'freeze', node: 7 }],
   }
-  const shared = JSON.stringify({ scenario, member: 7, close: 3, round: 4 })
-  await page.goto(`/#crowd=${Buffer.from(shared).toString('base64url')}`)
+  await page.goto(linkTo({ scenario, member: 7, close: 3, round: 4 }))
   const dialog = page.getByRole('dialog', { name: 'Crowd' })
   await expect(dialog.getByText('Round 4', { exact: true })).toBeVisible({ timeout: 60_000 })
   await expect(dialog.getByText('100 nodes run SWIM.')).toBeVisible()
@@ -160,8 +160,7 @@ test('a crowd that came by a link stays where it is when the window gets narrow 
   page,
 }) => {
   test.setTimeout(240_000)
-  const shared = JSON.stringify({ scenario: { protocol: 'rumour', nodes: 2000 }, round: 1 })
-  await page.goto(`/#crowd=${Buffer.from(shared).toString('base64url')}`)
+  await page.goto(linkTo({ scenario: { protocol: 'rumour', nodes: 2000 }, round: 1 }))
   const dialog = page.getByRole('dialog', { name: 'Crowd' })
   const shows = (round: number) =>
     expect(dialog.getByText(`Round ${round}`, { exact: true })).toBeVisible({ timeout: 60_000 })
@@ -203,7 +202,7 @@ test('a shard that is refused memory is named with its nodes, and what was seen 
     await route.fulfill({ response, body: greedy + (await response.text()) })
   })
   const scenario = { protocol: 'swim', nodes: 300, params: { acquainted: true } }
-  await page.goto(`/#crowd=${Buffer.from(JSON.stringify({ scenario, round: 3 })).toString('base64url')}`)
+  await page.goto(linkTo({ scenario, round: 3 }))
   const dialog = page.getByRole('dialog', { name: 'Crowd' })
   await expect(dialog.getByText('Round 3', { exact: true })).toBeVisible({ timeout: 60_000 })
   await expect(dialog.getByText('3 workers, 100 nodes each.')).toBeVisible()
@@ -221,10 +220,68 @@ test('a shard that is refused memory is named with its nodes, and what was seen 
 test('ten thousand that join at once are stopped before their lists end the tab', async ({ page }) => {
   test.setTimeout(240_000)
   const scenario = { protocol: 'swim', nodes: 10_000, params: { dialect: 'memberlist' } }
-  await page.goto(`/#crowd=${Buffer.from(JSON.stringify({ scenario, round: 3 })).toString('base64url')}`)
+  await page.goto(linkTo({ scenario, round: 3 }))
   await expect(page.getByRole('dialog', { name: 'Crowd' }).getByRole('alert')).toContainText(
     'for want of memory',
     { timeout: 200_000 },
   )
   expect((await call(page, 'state')).nodes).toHaveLength(12)
+})
+
+test('keys step a crowd, and what an act in its past has put aside comes back', async ({ page }) => {
+  test.setTimeout(240_000)
+  const scenario = { nodes: 300, actions: [{ at: 100, kind: 'kill', node: 7 }] }
+  await page.goto(linkTo({ scenario, member: 7, round: 11 }))
+  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  const shows = (round: number) =>
+    expect(dialog.getByText(`Round ${round}`, { exact: true })).toBeVisible({ timeout: 60_000 })
+  await shows(11)
+  await page.keyboard.press('PageDown')
+  await shows(12)
+  for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft')
+  await shows(8)
+  await dialog.getByRole('button', { name: 'Partition into halves' }).click()
+  await shows(9)
+  await expect(dialog.getByRole('button', { name: 'Back to the previous run, round 12' })).toBeVisible()
+  await page.keyboard.press('Control+z')
+  await shows(12)
+  await expect(dialog.getByText(/^n7 is down/)).toBeVisible()
+  await dialog.getByRole('button', { name: 'Restart n7' }).click()
+  await expect(dialog.getByText(/^n7 is up/)).toBeVisible({ timeout: 60_000 })
+  await dialog.getByRole('button', { name: /^Undo: / }).click()
+  await shows(12)
+  await expect(dialog.getByText(/^n7 is down/)).toBeVisible()
+  expect((await call(page, 'state')).tick, 'the run on the page').toBe(0)
+})
+
+test('a link to a heavy crowd says what it takes before any worker starts', async ({ page }) => {
+  test.setTimeout(240_000)
+  await page.goto(linkTo({ scenario: { nodes: 10_000 }, round: 0 }))
+  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  await expect(dialog.getByText(/10,000 nodes, which takes \d{3} MB/)).toBeVisible({ timeout: 60_000 })
+  expect(page.workers().filter((worker) => worker.url().includes('crowd.worker'))).toEqual([])
+  await dialog.getByRole('button', { name: 'Open it' }).click()
+  await expect(dialog.getByRole('img', { name: /^10,000 nodes/ })).toBeVisible({ timeout: 120_000 })
+  await expect(dialog.getByRole('button', { name: 'Open it' })).toBeHidden()
+})
+
+test('a crowd without a theory says how to get one, and has it when it pushes', async ({ page }) => {
+  test.setTimeout(240_000)
+  await openPage(page)
+  await call(page, 'load', { params: { exchange: 'push-pull' } })
+  await page.getByRole('button', { name: 'Crowd' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  const hint = dialog.getByText('Start anew with push')
+  await expect(hint).toBeVisible({ timeout: 60_000 })
+  await dialog.getByRole('combobox', { name: 'Nodes' }).selectOption('1024')
+  await dialog.getByRole('combobox', { name: 'Exchange' }).selectOption('push')
+  await dialog.getByRole('button', { name: 'Start anew' }).click()
+  await expect(dialog.getByText('n597 is up, and nobody doubts it.', { exact: true })).toBeVisible({
+    timeout: 60_000,
+  })
+  await expect(hint).toBeHidden()
+  await expect(async () => {
+    await dialog.getByRole('button', { name: 'Follow its newest timestamp' }).click()
+    await expect(dialog.getByText('to be expected')).toBeVisible({ timeout: 2000 })
+  }).toPass({ timeout: 60_000 })
 })

@@ -1,7 +1,8 @@
 import type { Scenario } from '../../core/scenario.ts'
 import { useLaterWords } from '../../ui/words.ts'
-import { Chart, fieldOf } from '../../views/spread/chart.tsx'
+import { Chart, type Field, fieldOf } from '../../views/spread/chart.tsx'
 import { Expected } from '../../views/spread/curve-chart.tsx'
+import { knownManner } from '../../views/spread/premise.ts'
 import type { CrowdSummary } from './account/account.ts'
 
 interface Props {
@@ -17,7 +18,7 @@ const MOST_CORNERS = 250
 /** How many have the news of the member, and how many doubt it, beside what arithmetic expects. */
 export function CrowdChart({ account, scenario, width }: Props) {
   const { crowd, spread, format } = useLaterWords()
-  const { points, theory, telling, patience } = account
+  const { points, theory, telling, patience, healing } = account
   const having = account.condition === 'up' ? crowd.having : crowd.havingLast
   const last = Math.max(
     LEAST_ROUNDS,
@@ -37,14 +38,8 @@ export function CrowdChart({ account, scenario, width }: Props) {
     <figure>
       <Chart field={field} label={crowd.curve} xLabel={crowd.rounds} number={format.number}>
         {theory && <Expected theory={theory} last={last} x={field.x} y={field.y} />}
-        {patience !== null && (
-          <g className="patience">
-            <line x1={field.x(patience)} x2={field.x(patience)} y1={field.top} y2={field.bottom} />
-            <text x={field.x(patience) - 6 * field.scale} y={field.top + 14 * field.scale}>
-              {crowd.patience}
-            </text>
-          </g>
-        )}
+        {patience !== null && <Mark field={field} rounds={patience} row={0} name={crowd.patience} />}
+        {healing !== null && <Mark field={field} rounds={healing} row={1} name={crowd.healed} />}
         {telling !== 'beliefs' && <path className="measured" d={pathOf('having')} />}
         {telling !== 'rumour' && <path className="doubting" d={pathOf('doubts')} />}
       </Chart>
@@ -59,7 +54,40 @@ export function CrowdChart({ account, scenario, width }: Props) {
             <span className="ends">{spread.endsSign}</span>
           </>
         )}
+        {hasOtherTheory(scenario) && <small>{crowd.noTheory}</small>}
       </figcaption>
     </figure>
+  )
+}
+
+/** Whether theory knows no curve for these nodes, but would if they pushed. */
+function hasOtherTheory(scenario: Scenario): boolean {
+  const pushing = { ...scenario, params: { ...scenario.params, exchange: 'push' } }
+  return knownManner(scenario) === null && knownManner(pushing) !== null
+}
+
+interface MarkProps {
+  readonly field: Field
+  readonly rounds: number
+  /** In which line from the top its name stands, so that those of two do not meet. */
+  readonly row: number
+  readonly name: string
+}
+
+/** A moment that explains the curve; its name stands on the side where there is more room. */
+function Mark({ field, rounds, row, name }: MarkProps) {
+  const x = field.x(rounds)
+  const side = x > (field.left + field.right) / 2 ? -1 : 1
+  return (
+    <g className="moment">
+      <line x1={x} x2={x} y1={field.top} y2={field.bottom} />
+      <text
+        x={x + side * 6 * field.scale}
+        y={field.top + (14 + 16 * row) * field.scale}
+        textAnchor={side < 0 ? 'end' : 'start'}
+      >
+        {name}
+      </text>
+    </g>
   )
 }

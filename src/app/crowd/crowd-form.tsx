@@ -1,12 +1,21 @@
 import { type FormEvent, useState } from 'react'
 import type { Scenario } from '../../core/scenario.ts'
-import { actionInWords, protocolName } from '../../locales/label.ts'
+import { actionInWords, choiceOf, labelOf, protocolName } from '../../locales/label.ts'
 import { MOST_SHARDS, shardsFor, unsharded } from '../../run/crowd/shards.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { beginMany, canBeAcquainted, isImpatient, manyOf, speaking, usualShards } from './many.ts'
+import {
+  beginMany,
+  canBeAcquainted,
+  exchangesOf,
+  exchanging,
+  isImpatient,
+  manyOf,
+  speaking,
+  usualShards,
+} from './many.ts'
 import { megabytesOf } from './memory.ts'
 import { amplePatience, patienceOf } from './patience.ts'
 import { CROWD_PROTOCOLS, isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
@@ -26,8 +35,12 @@ export function CrowdForm({ run, present, wanted }: Props) {
   const words = useLaterWords()
   const onPage = useRun(run, (state) => state.scenario)
   const [protocol, setProtocol] = useState<string | null>(null)
-  const scenario = speaking(protocol ?? present?.protocol ?? onPage.protocol, onPage, run.registry)
-  const speaks = scenario === onPage ? words.crowd.speaks : words.crowd.speaksAsUsual
+  const [exchange, setExchange] = useState<string | null>(null)
+  const usual = speaking(protocol ?? present?.protocol ?? onPage.protocol, onPage, run.registry)
+  const running = present?.protocol === usual.protocol ? String(present.params.exchange) : null
+  const scenario = exchanging(exchange ?? running, usual)
+  const exchanges = exchangesOf(usual)
+  const speaks = usual === onPage ? words.crowd.speaks : words.crowd.speaksAsUsual
   const isPhone = useMedia(NARROW)
   const sizes = sizesFor(scenario, isPhone)
   const canRun = sizes.length > 0
@@ -77,6 +90,22 @@ export function CrowdForm({ run, present, wanted }: Props) {
             {sizes.map((size) => (
               <option key={size} value={size}>
                 {words.crowd.size(size, megabytesOf(size, scenario, shards))}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {canRun && exchanges.length > 0 && (
+        <label>
+          {labelOf(words.parameters, 'exchange')}{' '}
+          <select
+            name="exchange"
+            value={String(scenario.params.exchange)}
+            onChange={({ target }) => setExchange(target.value)}
+          >
+            {exchanges.map((each) => (
+              <option key={each} value={each}>
+                {choiceOf(words.choices, 'exchange', each)}
               </option>
             ))}
           </select>

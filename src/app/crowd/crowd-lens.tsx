@@ -27,12 +27,17 @@ export function CrowdLens({ state, now }: Props) {
   })
   const spoke = `${words.called(listed(called))} ${words.callers(listed(callers))}`
   return (
-    <div className="crowd-lens">
+    <div className="crowd-lens" data-open={close !== null}>
       <div className="crowd-tools">
         <NodeInput label={words.close} nodes={scenario.nodes} value={close} choose={crowd.approach} />
         {close === null && <span className="hint">{words.closeHint}</span>}
-        {close !== null && close !== now.member && (
-          <button type="button" onClick={() => crowd.look(close)}>
+        {close !== null && (
+          // It stays when it was pressed, and so does the focus.
+          <button
+            type="button"
+            aria-disabled={close === state.member}
+            onClick={() => close === state.member || crowd.look(close)}
+          >
             {words.beliefsOf(close)}
           </button>
         )}

@@ -10,7 +10,9 @@ import { useLaterWords } from '../../ui/words.ts'
 import { crowdInAddress, openCrowd } from './crowd-address.ts'
 import { CrowdForm } from './crowd-form.tsx'
 import { CrowdStage } from './crowd-stage.tsx'
+import { HeavyLink, isHeavyLink } from './heavy-link.tsx'
 import { beginMany, manyOf } from './many.ts'
+import { megabytesOf } from './memory.ts'
 import { isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
 
 interface Props {
@@ -29,9 +31,10 @@ export function CrowdPanel({ run }: Props) {
   // Asked once: a window that gets narrow and wide again would open the link anew, over all that was done since.
   const [most] = useState(sizesFor(wanted, isPhone).at(-1) ?? 0)
   const isTooLarge = wanted.nodes > most
+  const [isHeavy] = useState(() => linked?.ok === true && isHeavyLink(linked.value))
   useEffect(() => {
-    if (linked?.ok && !isTooLarge) openCrowd(linked.value)
-  }, [linked, isTooLarge])
+    if (linked?.ok && !isTooLarge && !isHeavy) openCrowd(linked.value)
+  }, [linked, isTooLarge, isHeavy])
   // Whoever opens it sees a crowd at once, and can choose another then.
   useEffect(() => {
     const { scenario } = run.store.get()
@@ -65,10 +68,11 @@ export function CrowdPanel({ run }: Props) {
           {refused}
         </p>
       )}
+      {linked?.ok && isHeavy && !isTooLarge && <HeavyLink shared={linked.value} />}
       {isStarting && (
         <div className="crowd-stage">
           <p className="crowd-field crowd-starting" role="status">
-            {words.crowd.starting}
+            {words.crowd.starting(megabytesOf(state.scenario.nodes, state.scenario, state.shards))}
           </p>
         </div>
       )}

@@ -1,5 +1,5 @@
 import '../share/share-panel.css'
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import type { Column, CrowdState } from '../../run/crowd/crowd.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useLaterWords } from '../../ui/words.ts'
@@ -16,6 +16,7 @@ import { CrowdTransport } from './crowd-transport.tsx'
 import { CrowdField } from './field/crowd-field.tsx'
 import { looksOf } from './field/field.ts'
 import { groupsOf } from './field/groups.ts'
+import { useCrowdKeys } from './use-crowd-keys.ts'
 
 interface Props {
   readonly state: CrowdState
@@ -44,12 +45,19 @@ export function CrowdStage({ state, now }: Props) {
   }, [sides, isOpen, nodes])
   const first = ending?.first?.nodes ?? NOBODY
   const address = useCrowdAddress(state, now)
+  useCrowdKeys()
+  const before = state.isNext ? (columns[state.shown - 1] ?? null) : null
+  // While the messages of a round fly, the field is that of the round before, and the words agree with it.
+  const [landed, setLanded] = useState<number | null>(null)
+  const painted = before === null || landed === now.round ? now : before
   return (
     <div className="crowd-stage">
       <div className="crowd-picture">
         <CrowdField
           column={now}
-          before={state.isNext ? (columns[state.shown - 1] ?? null) : null}
+          before={before}
+          land={setLanded}
+          isFrozen={account.condition === 'frozen'}
           flightMs={Math.min(LONGEST_FLIGHT_MS, (state.playing ? 800 : 1000) / perSecond)}
           parts={parts}
           first={first.length > MOST_NAMED ? NOBODY : first}
@@ -69,9 +77,19 @@ export function CrowdStage({ state, now }: Props) {
         />
       </div>
       <div className="crowd-aside" ref={aside}>
-        <CrowdAccount state={state} now={now} account={account} />
+        <CrowdAccount
+          state={state}
+          now={painted}
+          account={painted === now ? account : accountOf(state, painted)}
+        />
         <CrowdTransport state={state} now={now} />
-        <CrowdActs state={state} now={now} condition={account.condition} isCut={!isOpen} />
+        <CrowdActs
+          state={state}
+          now={now}
+          condition={account.condition}
+          isCut={!isOpen}
+          isTroubled={account.isTroubled}
+        />
         <CrowdLens state={state} now={now} />
         <CrowdBeside protocol={protocol} now={now}>
           <h3>{words.since(since.round)}</h3>

@@ -1,6 +1,7 @@
 import { type Column, type CrowdState, crowd } from '../../run/crowd/crowd.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords, useWords } from '../../ui/words.ts'
+import { CrowdUndo } from './acts/crowd-undo.tsx'
 
 interface Props {
   readonly state: CrowdState
@@ -40,6 +41,7 @@ export function CrowdTransport({ state, now: { round } }: Props) {
           ))}
         </select>
         <output>{words.round(round)}</output>
+        <CrowdUndo state={state} />
       </div>
       <input
         type="range"

@@ -1,10 +1,12 @@
 /** The page's cluster with thousands of nodes. */
 import { type Registry, readScenario, type Scenario } from '../../core/scenario.ts'
+import { DECLARATIONS } from '../../protocols/registry.ts'
 import { crowd } from '../../run/crowd/crowd.ts'
 import { suggestShards } from '../../run/crowd/shards.ts'
 import { NARROW } from '../../ui/use-media.ts'
 import { knownManner } from '../../views/spread/premise.ts'
 import { amplePatience, patienceOf, withPatience } from './patience.ts'
+import { tellingOf } from './telling.ts'
 
 /** Whether its protocol can begin with lists in which all are. */
 export function canBeAcquainted({ params }: Scenario): boolean {
@@ -16,6 +18,21 @@ export function speaking(protocol: string, scenario: Scenario, registry: Registr
   if (protocol === scenario.protocol) return scenario
   const usual = readScenario({ protocol, seed: scenario.seed }, registry)
   return usual.ok ? usual.value : scenario
+}
+
+/** In which directions its lists can travel; none where its nodes exchange no lists round by round. */
+export function exchangesOf({ protocol }: Scenario): readonly string[] {
+  const parameter = DECLARATIONS.find(({ name }) => name === protocol)?.parameters.find(
+    ({ name }) => name === 'exchange',
+  )
+  return parameter?.kind === 'choice' && tellingOf(protocol) === 'news' ? parameter.choices : []
+}
+
+/** The same cluster with lists that travel so, if they can. */
+export function exchanging(exchange: string | null, scenario: Scenario): Scenario {
+  return exchange !== null && exchangesOf(scenario).includes(exchange)
+    ? { ...scenario, params: { ...scenario.params, exchange } }
+    : scenario
 }
 
 /** The same cluster with so many nodes, and without the faults that are scheduled. */

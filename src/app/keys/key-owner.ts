@@ -38,13 +38,18 @@ export function isForPage({ target, shiftKey }: KeyboardEvent, key: string, clic
 const PRESENT = 'p'
 
 /** Whether a key that nothing has taken is for the page: the browser may still do something with it. */
-export function isLeftToPage({ target }: KeyboardEvent, key: string): boolean {
+export function isLeftToPage(event: KeyboardEvent, key: string): boolean {
   if (isCovered() && key !== PRESENT) return false
   // Escape closes a menu that is open, wherever the focus is.
   if (key === 'Escape' && document.querySelector(':popover-open')) return false
-  if (!(target instanceof Element)) return true
+  return !isKeptByFocus(event, key)
+}
+
+/** Whether what has the focus does something with a key by itself. */
+export function isKeptByFocus({ target }: KeyboardEvent, key: string): boolean {
+  if (!(target instanceof Element)) return false
   const isKept = NATIVE.some(([selector, keys]) => keys.test(key) && target.closest(selector) !== null)
-  return !isKept && target.closest(TEXT) === null
+  return isKept || target.closest(TEXT) !== null
 }
 
 /** A dialog that lies over the page has all keys. */

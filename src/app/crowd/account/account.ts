@@ -44,8 +44,12 @@ export interface CrowdSummary {
   /** How the news should spread; null where arithmetic does not know it. */
   readonly theory: SpreadTheory | null
   readonly division: Division | null
-  /** Whether a partition has ended in the round of the last thing that was done or later, and none is left. */
-  readonly isHealed: boolean
+  /** So many rounds after the last thing that was done the last partition ended; null when none did since, or one is left. */
+  readonly healing: number | null
+  /** Whether anything is wrong with the network. */
+  readonly isTroubled: boolean
+  /** Whether a rumour that was left alone is no longer told by anybody. */
+  readonly hasDiedOut: boolean
   /** Null of a member that is up, and of one that was down before all that is known. */
   readonly ending: Ending | null
   /** So many rounds after the last thing that was done the silence of the member is noticed; null when it was before, or never is. */
@@ -89,8 +93,9 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
     stamp,
     counts,
     division,
-    isHealed:
-      cut === null && begun.some(({ fault, until }) => fault.kind === 'partition' && sinceTick <= until),
+    healing: cut === null ? healedAfter(begun, sinceTick, scenario) : null,
+    isTroubled: begun.some(({ fault, until }) => tick < until && OF_MESSAGES.has(fault.question)),
+    hasDiedOut: telling === 'rumour' && isSilent(scenario, seen),
     // A stamp that is new was known to its maker alone when it was made.
     points: isNew
       ? [{ ...(last ? countsOf(last, stamp) : counts), rounds: 0, having: 1 }, ...points]
@@ -100,6 +105,21 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
     patience: noticedAfter(scenario, since, ending?.round ?? cut),
     makesNews: isNewer,
   }
+}
+
+function healedAfter(begun: readonly Span[], sinceTick: number, { params }: Scenario): number | null {
+  const ends = begun.filter(({ fault }) => fault.kind === 'partition').map(({ until }) => until - sinceTick)
+  const last = Math.max(...ends)
+  return last < 0 ? null : last / params.ticksPerRound
+}
+
+/** Whoever hears a rumour tells it in the next round, or the one after where the round was over when it came. */
+const SILENT_ROUNDS = 2
+
+function isSilent({ actions, params }: Scenario, seen: readonly Column[]): boolean {
+  const isPrompt = actions.length === 0 && params.latencyMaxTicks < params.ticksPerRound
+  const last = seen.slice(-SILENT_ROUNDS - 1)
+  return isPrompt && last.length > SILENT_ROUNDS && last.slice(1).every(({ calls }) => calls.length === 0)
 }
 
 function roundOf(span: Span | undefined, { params }: Scenario): number | null {
@@ -120,12 +140,14 @@ function endingIn(columns: readonly Column[], now: Column): Ending | null {
   const lastUp = past.findLastIndex(({ up, member }) => up[member] === 1)
   const last = past[lastUp]
   if (last === undefined) return null
-  // Whoever had doubted it before has not noticed this.
-  const doubted = new Set(doubtersIn(last))
+  const doubts = doubtersIn(last).length
+  // Whoever has doubted it all along has not noticed this. Its last news may still reach them, and then they do.
+  let doubting = doubtersIn(last)
   for (const column of past.slice(lastUp + 1)) {
-    const nodes = doubtersIn(column).filter((node) => !doubted.has(node))
-    if (nodes.length > 0)
-      return { round: last.round, doubts: doubted.size, first: { round: column.round, nodes } }
+    const before = new Set(doubting)
+    doubting = doubtersIn(column)
+    const nodes = doubting.filter((node) => !before.has(node))
+    if (nodes.length > 0) return { round: last.round, doubts, first: { round: column.round, nodes } }
   }
-  return { round: last.round, doubts: doubted.size, first: null }
+  return { round: last.round, doubts, first: null }
 }

@@ -67,7 +67,7 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
   }
   /** Nobody hears of a member that has ended, so the picture does not change when the sides meet. */
   const healing = (): string | null =>
-    account.isHealed && telling !== 'rumour' && now.up[now.member] === 0
+    account.healing !== null && telling !== 'rumour' && now.up[now.member] === 0
       ? words.healedUnseen(now.member)
       : null
   const lasting = (): string | null => {
@@ -81,6 +81,7 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
       </p>
       {[
         resting(),
+        account.hasDiedOut ? words.diedOut(nodes - counts.having) : null,
         ending?.doubts ? words.doubtedBefore(ending.doubts) : null,
         noticing(),
         marking(),

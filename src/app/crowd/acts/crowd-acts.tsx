@@ -14,10 +14,12 @@ interface Props {
   readonly condition: MemberCondition
   /** Whether the network is parted. */
   readonly isCut: boolean
+  /** Whether anything is wrong with it, which a healing would end. */
+  readonly isTroubled: boolean
 }
 
 /** Who is looked at, what is done most, and the way to all that can be done. */
-export function CrowdActs({ state, now, condition, isCut }: Props) {
+export function CrowdActs({ state, now, condition, isCut, isTroubled }: Props) {
   const { crowd: words, breaking } = useLaterWords()
   const [isBreaking, setBreaking] = useState(false)
   const { scenario, member } = state
@@ -43,6 +45,7 @@ export function CrowdActs({ state, now, condition, isCut }: Props) {
       {isCut
         ? button(words.heal, { kind: 'heal' })
         : button(words.partition, { kind: 'partition', members: `0-${Math.floor(nodes / 2) - 1}` })}
+      {isTroubled && !isCut && button(words.heal, { kind: 'heal' })}
       <button type="button" className="break-button" aria-haspopup="dialog" onClick={() => setBreaking(true)}>
         <Icon name="bolt" /> {breaking.anything}
       </button>

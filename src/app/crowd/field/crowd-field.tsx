@@ -25,13 +25,17 @@ interface Props extends Watching {
   readonly first: readonly number[]
   /** What the picture says, for those who do not see it. */
   readonly label: string
+  readonly isFrozen: boolean
+  /** Is told the round whose messages have come in, when it is painted; null as those of another take off. */
+  land(round: number | null): void
 }
 
 /**
  * The field on a canvas, and its messages on another above it; whoever is clicked is seen up close. The form beside it does
  * the same for a keyboard.
  */
-export function CrowdField({ column, before, flightMs, close, stamp, parts, first, label }: Props) {
+export function CrowdField(props: Props) {
+  const { column, before, flightMs, close, stamp, parts, first, label, isFrozen, land } = props
   const stage = useRef<HTMLDivElement>(null)
   const ground = useRef<HTMLCanvasElement>(null)
   const sky = useRef<HTMLCanvasElement>(null)
@@ -58,8 +62,20 @@ export function CrowdField({ column, before, flightMs, close, stamp, parts, firs
     if (colours.current?.theme !== theme) colours.current = { theme, palette: readPalette(below.canvas) }
     const { palette } = colours.current
     const paint = (shown: Column): void => {
-      paintStill(below, { column: shown, paintField, close, stamp, parts, first, places, palette, scale })
+      paintStill(below, {
+        column: shown,
+        isFrozen,
+        paintField,
+        close,
+        stamp,
+        parts,
+        first,
+        places,
+        palette,
+        scale,
+      })
       seen.current.painted = shown
+      land(before !== null && shown === column ? shown.round : null)
     }
     const isNew = seen.current.flown !== column
     seen.current.flown = column
@@ -83,6 +99,8 @@ export function CrowdField({ column, before, flightMs, close, stamp, parts, firs
     column,
     before,
     flightMs,
+    isFrozen,
+    land,
     close,
     stamp,
     parts,

@@ -148,25 +148,29 @@ export function ringRadius({ cell }: Places, scale: number): number {
 }
 
 /**
- * The ring around the member that is looked at; `scale` is device pixels for each of the page's. Where cells are small it is
- * a lens: what the member is stands in it in a size that can be seen.
+ * The ring around the member that is looked at; `scale` is device pixels for each of the page's. What the member is stands in
+ * it in a size that can be seen: a cross when it is down, two bars when it is frozen.
  */
 export function ringShapes(
   { member, up }: Pick<Column, 'member' | 'up'>,
+  isFrozen: boolean,
   places: Places,
   scale: number,
 ): Scene {
-  const { cell } = places
   const { x, y } = middleOf(member, places)
-  const isSmall = cell < 9 * scale
   const r = ringRadius(places, scale)
-  const ring = { shape: 'circle', x, y, r, fill: isSmall ? 'paper' : null, dash: [] } as const
-  const inside: Shape = up[member]
-    ? { ...ring, r: r * 0.45, fill: 'follow', ink: null, width: 0 }
-    : { shape: 'cross', x, y, size: r * 0.5, ink: 'ink', width: 2.5 * scale, opacity: 1 }
+  const ring = { shape: 'circle', x, y, r, fill: null, dash: [] } as const
+  const pen = { ink: 'paper', width: r / 4, opacity: 1 } as const
+  // What is so stands out dark from all that is only believed.
+  const dark: Scene = [{ ...ring, fill: 'ink', ink: 'paper', width: 3 * scale, r: r + 2 * scale }]
+  if (!up[member]) return [...dark, { shape: 'cross', x, y, size: r * 0.5, ...pen }]
+  const bar = (side: number) => [x + side * r * 0.3, y - r * 0.5, x + side * r * 0.3, y + r * 0.5]
+  if (isFrozen) return [...dark, { shape: 'strokes', points: [...bar(-1), ...bar(1)], dash: [], ...pen }]
+  const isSmall = places.cell < 9 * scale
+  const dot: Shape = { ...ring, r: r * 0.45, fill: 'follow', ink: null, width: 0 }
   return [
-    { ...ring, ink: 'paper', width: 6 * scale },
+    { ...ring, fill: isSmall ? 'paper' : null, ink: 'paper', width: 6 * scale },
     { ...ring, ink: 'ink', width: 2.5 * scale },
-    ...(isSmall ? [inside] : []),
+    ...(isSmall ? [dot] : []),
   ]
 }

@@ -42,8 +42,8 @@ function someOf(flights: readonly number[]): readonly number[] {
   return every <= 1 ? flights : flights.filter((_, i) => Math.floor(i / 3) % every === 0)
 }
 
-/** How long the tail of a message is, as a share of its way. */
-const TAIL = 0.14
+/** How long the tail of a message is, in its own widths: hundreds of longer ones would hide the field. */
+const TAIL = 4
 /** Where a lost one stays. */
 const LOST_AT = 0.5
 const WIDTH = 2
@@ -97,10 +97,9 @@ function plotSwarm(
       }
       continue
     }
-    const length = Math.min(TAIL, head) * Math.max(Math.abs(dx), Math.abs(dy))
-    const steps = Math.ceil(length / width)
-    for (let step = 1; step <= steps; step++) {
-      const behind = (Math.min(TAIL, head) * step) / steps
+    const way = Math.max(Math.abs(dx), Math.abs(dy))
+    for (let step = 1; step <= TAIL && step * width <= head * way; step++) {
+      const behind = (step * width) / way
       plot(x - dx * behind, y - dy * behind, side, ink)
     }
     // A head says where it goes.

@@ -37,6 +37,24 @@ export interface Parts {
   readonly isOpen: boolean
 }
 
+/** The wall between the parts while nothing gets through: that it falls is all that is seen of a healing at first. */
+export function wallShapes({ groups, isOpen }: Parts, places: Places, scale: number): Scene {
+  if (isOpen) return []
+  const { columns, cell, left, top } = places
+  const points: number[] = []
+  groups.forEach((group, node) => {
+    const [x, y] = [left + (node % columns) * cell, top + Math.floor(node / columns) * cell]
+    if (node % columns > 0 && groups[node - 1] !== group) points.push(x, y, x, y + cell)
+    if (node >= columns && groups[node - columns] !== group) points.push(x, y, x + cell, y)
+  })
+  if (points.length > 4 * MOST_EDGES) return []
+  const strokes = { shape: 'strokes', points, opacity: 1, dash: [] } as const
+  return [
+    { ...strokes, ink: 'paper', width: 11 * scale },
+    { ...strokes, ink: 'ink', width: 7 * scale },
+  ]
+}
+
 /** An outline around each part, which is dashed where something gets through, and its name in the middle of it. */
 export function groupShapes({ groups, isOpen }: Parts, places: Places, scale: number): Scene {
   const pen: Pen = { inset: 1.5 * scale, dash: isOpen ? Math.ceil((DASH * scale) / places.cell) : null }

@@ -31,7 +31,7 @@ export function tagShapes(node: number, isDown: boolean, places: Places, letters
 export function firstShapes(nodes: readonly number[], places: Places, letters: Letters): Scene {
   const { scale } = letters
   const rings = nodes.flatMap((node): Scene => {
-    const round = { shape: 'circle', r: ringRadius(places, scale), fill: null } as const
+    const round = { shape: 'circle', r: ringRadius(places, scale * letters.textScale), fill: null } as const
     const ring = { ...round, ...middleOf(node, places) }
     return [
       { ...ring, ink: 'paper', width: 6 * scale, dash: [] },
@@ -49,7 +49,7 @@ function boxOf(node: number, isDown: boolean, places: Places, letters: Letters):
   const size = sizeOf(letters)
   const width = (emsOf(nodeName(node)) + (isDown ? 2 : 0.8)) * size
   const height = 1.5 * size
-  const away = ringRadius(places, letters.scale) + 3 * letters.scale
+  const away = ringRadius(places, letters.scale * letters.textScale) + 3 * letters.scale
   const isRight = x > places.left + (places.columns * places.cell) / 2
   return { x: isRight ? x - away - width : x + away, y: y - height / 2, width, height }
 }

@@ -66,7 +66,7 @@ test('a partition counts as healed from its end until something else is done', (
     { at: 40, kind: 'heal' },
     { at: 60, kind: 'kill', node: 1 },
   )
-  expect([1, 3, 5, 7].map((round) => at(round).isHealed)).toEqual([false, false, true, false])
+  expect([1, 3, 5, 7].map((round) => at(round).healing !== null)).toEqual([false, false, true, false])
 })
 
 test('whoever is restarted long after a partition is doubted by all alike, and the sides are not apart', () => {
@@ -152,4 +152,28 @@ test('the news that a partition held up is followed on when it is healed, until 
   expect(at(32).counts.having).toBeLessThanOrEqual(NODES / 2)
   expect(at(40).counts.having).toBeGreaterThan(NODES / 2)
   expect(at(40).theory, 'arithmetic knows nothing of what held it up').toBe(null)
+})
+
+test('the curve knows so many rounds after a partition its healing', () => {
+  const at = run(40, { at: 100, kind: 'partition', members: '0-15' }, { at: 350, kind: 'heal' })
+  expect([34, 36, 40].map((round) => at(round).healing)).toEqual([null, 25, 25])
+})
+
+test('who had doubted a member and then got its last news notices its end with all others', () => {
+  const at = run(
+    90,
+    { at: 150, kind: 'partition', members: '0-15' },
+    { at: 400, kind: 'heal' },
+    { at: 540, kind: 'kill', node: MEMBER },
+  )
+  const { doubts = 0, first } = at(90).ending ?? {}
+  expect(doubts).toBeGreaterThan(0)
+  const round = first?.round ?? 0
+  expect(first?.nodes.length).toBe(at(round).counts.doubts - at(round - 1).counts.doubts)
+  expect(first?.nodes.length).toBeGreaterThan(NODES - 1 - doubts)
+})
+
+test('a network is troubled while any fault of its links lasts, and not by a kill', () => {
+  const at = run(6, { at: 0, kind: 'kill', node: 1 }, { at: 25, kind: 'loss', percent: 10, forTicks: 20 })
+  expect([2, 3, 4, 5].map((round) => at(round).isTroubled)).toEqual([false, true, true, false])
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { placesOf } from '../../../../src/app/crowd/field/field.ts'
-import { groupShapes, groupsOf } from '../../../../src/app/crowd/field/groups.ts'
+import { groupShapes, groupsOf, wallShapes } from '../../../../src/app/crowd/field/groups.ts'
 import { planOf } from '../../../../src/core/plan.ts'
 import { FAULTS } from '../../../../src/faults/registry.ts'
 import { scenarioOf } from '../../../support/play.ts'
@@ -37,4 +37,12 @@ test('an outline has gaps where messages get through', () => {
     )
   expect(sidesOf(false)).toEqual([12, 12, 12, 12])
   expect(Math.max(...sidesOf(true))).toBeLessThan(12)
+})
+
+test('a wall stands between the parts and nowhere else, until the network is whole', () => {
+  const places = placesOf(16, { width: 420, height: 420 })
+  const wallOf = (members: string, isOpen: boolean) =>
+    wallShapes({ groups: groupsOf(spansOf(partition(members)), 16) as Uint8Array, isOpen }, places, 1).at(-1)
+  expect(wallOf('0', false)).toMatchObject({ points: [110, 10, 110, 110, 10, 110, 110, 110] })
+  expect(wallOf('0', true)).toBeUndefined()
 })

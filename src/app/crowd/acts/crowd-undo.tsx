@@ -1,0 +1,34 @@
+import { actionInWords } from '../../../locales/label.ts'
+import { type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
+import { leftOver, sameScenario } from '../../../run/same.ts'
+import { LaterIcon } from '../../../ui/later-icon.tsx'
+import { useLaterWords } from '../../../ui/words.ts'
+
+interface Props {
+  readonly state: CrowdState
+}
+
+/** Takes back what was done last. Where that has put another run aside, the button says so in words. */
+export function CrowdUndo({ state: { scenario, history } }: Props) {
+  const { acting, crowd: words, faultWords } = useLaterWords()
+  const last = history.at(-1)
+  if (last === undefined) return null
+  const before = last.view.scenario
+  const isSameCrowd = sameScenario({ ...before, actions: [] }, { ...scenario, actions: [] })
+  const [added] = isSameCrowd ? leftOver(scenario.actions, before.actions) : []
+  const isAside = added === undefined || added.at < last.round * scenario.params.ticksPerRound
+  const name = isAside
+    ? words.backToRun(last.round)
+    : acting.undo(actionInWords(faultWords, added, scenario.params))
+  return (
+    <button
+      type="button"
+      className={isAside ? 'quiet' : 'quiet round'}
+      aria-label={name}
+      title={name}
+      onClick={crowd.undo}
+    >
+      <LaterIcon name="undo" /> {isAside && name}
+    </button>
+  )
+}

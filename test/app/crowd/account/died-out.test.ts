@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { accountOf } from '../../../../src/app/crowd/account/account.ts'
+import type { Column, CrowdState } from '../../../../src/run/crowd/crowd.ts'
+import { columnFrom, openCrowdHere } from '../../../support/crowd.ts'
+import { scenarioOf } from '../../../support/play.ts'
+
+const ROUNDS = 40
+
+/** What is said of a rumour in each round. */
+async function accountsOf(said: object) {
+  const scenario = scenarioOf({ protocol: 'rumour', nodes: 64, ...said })
+  const crowd = openCrowdHere(1)
+  const columns: Column[] = []
+  for (let rounds = 0; rounds <= ROUNDS; rounds++) columns.push(await columnFrom(crowd, { scenario, rounds }))
+  crowd.dispose()
+  const state = { scenario, marks: [0], columns, theory: null } as unknown as CrowdState
+  return columns.map((column) => accountOf(state, column))
+}
+
+test.each([false, true])(
+  'once a rumour is said to have died out nobody hears it, staggered: %s',
+  async (stagger) => {
+    const accounts = await accountsOf({ params: { stagger } })
+    const after = accounts.slice(accounts.findIndex(({ hasDiedOut }) => hasDiedOut))
+    expect(after.length).toBeGreaterThan(1)
+    expect(new Set(after.map(({ counts, hasDiedOut }) => `${counts.having} ${hasDiedOut}`)).size).toBe(1)
+  },
+)
+
+test('a rumour whose only teller is frozen has not died out', async () => {
+  const accounts = await accountsOf({ actions: [{ at: 0, kind: 'freeze', node: 0, forTicks: 100 }] })
+  expect(accounts[8]).toMatchObject({ hasDiedOut: false, counts: { having: 1 } })
+})
