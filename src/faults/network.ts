@@ -3,7 +3,13 @@ import { openDice } from '../core/dice.ts'
 import { type Fault, FOR_TICKS, fault, transportField } from '../core/fault.ts'
 import { crosses, percentField, SIDE_FIELD, ticksField, ticksWithin } from './link-fields.ts'
 
-const LINK_QUESTIONS: ReadonlySet<Fault['question']> = new Set(['passage', 'delay', 'copies', 'content'])
+/** What the faults of the network answer, all of which a healing ends. */
+export const LINK_QUESTIONS: ReadonlySet<Fault['question']> = new Set([
+  'passage',
+  'delay',
+  'copies',
+  'content',
+])
 
 export const NETWORK: readonly Fault[] = [
   // Nothing gets through between some members and the rest. Two partitions at once make up to four groups.

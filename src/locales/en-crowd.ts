@@ -35,6 +35,7 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   /** Of a link to a crowd that is not opened unasked. */
   heavy: (nodes: number, megabytes: number): string =>
     `This link leads to a crowd of ${number(nodes)} nodes, which takes ${number(megabytes)} MB of memory.`,
+  redo: 'Redo',
   openLink: 'Open it',
   /** An act in the past or a new start has put a run aside, of which so many rounds were seen. */
   backToRun: (round: number): string => `Back to the previous run, round ${number(round)}`,
@@ -203,6 +204,6 @@ export const enCrowd = ({ number, plural, duration }: Format) => ({
   havingLast: 'have its last sign of life',
   doubting: 'doubt it',
   expected: 'to be expected',
-  healed: 'network healed',
+  healed: 'partition ended',
   noTheory: 'Start anew with push to see what theory expects.',
 })

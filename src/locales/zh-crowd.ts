@@ -29,6 +29,7 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   starting: (megabytes) => `正在申请 ${number(megabytes)} MB 内存…`,
   heavy: (nodes, megabytes) =>
     `此链接是一个 ${number(nodes)} 个节点的大集群，需要 ${number(megabytes)} MB 内存。`,
+  redo: '重做',
   openLink: '打开',
   backToRun: (round) => `回到上一次运行的第 ${number(round)} 轮`,
   failed: (nodes) =>
@@ -155,6 +156,6 @@ export const zhCrowd = ({ number, duration }: Format): ReturnType<typeof enCrowd
   havingLast: '有它最后的存活消息',
   doubting: '怀疑它',
   expected: '理论预期',
-  healed: '网络恢复',
+  healed: '分区结束',
   noTheory: '改用 push 重新开始，即可看到理论预期。',
 })

@@ -251,6 +251,12 @@ test('keys step a crowd, and what an act in its past has put aside comes back', 
   await dialog.getByRole('button', { name: /^Undo: / }).click()
   await shows(12)
   await expect(dialog.getByText(/^n7 is down/)).toBeVisible()
+  await dialog.getByRole('button', { name: 'Redo' }).click()
+  await shows(13)
+  await dialog.getByRole('button', { name: 'Back', exact: true }).click()
+  // After a click the space bar plays, and does not press that button again.
+  await page.keyboard.press(' ')
+  await expect(dialog.getByRole('button', { name: 'Pause' })).toBeVisible()
   expect((await call(page, 'state')).tick, 'the run on the page').toBe(0)
 })
 
@@ -284,4 +290,23 @@ test('a crowd without a theory says how to get one, and has it when it pushes', 
     await dialog.getByRole('button', { name: 'Follow its newest timestamp' }).click()
     await expect(dialog.getByText('to be expected')).toBeVisible({ timeout: 2000 })
   }).toPass({ timeout: 60_000 })
+})
+
+test('while the messages of a round fly, the words are those of the field below them', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  const scenario = { nodes: 300, actions: [{ at: 100, kind: 'kill', node: 7 }] }
+  await page.goto(linkTo({ scenario, member: 7, round: 10 }))
+  await expect(page.getByText('Round 10', { exact: true })).toBeVisible({ timeout: 30_000 })
+  const atTakeOff = await page.locator('.crowd-aside').evaluate(
+    (aside) =>
+      new Promise((resolve) => {
+        new MutationObserver(() => {
+          if (aside.querySelector('output')?.textContent === 'Round 11')
+            resolve(aside.querySelector('.crowd-says')?.textContent)
+        }).observe(aside, { subtree: true, characterData: true, childList: true })
+        window.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }))
+      }),
+  )
+  expect(atTakeOff).toMatch(/^n7 is up/)
+  await expect(page.locator('.crowd-says')).toHaveText(/^n7 is down/)
 })

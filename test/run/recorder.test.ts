@@ -39,6 +39,17 @@ describe('the news of a fork', () => {
   })
 })
 
+test('news that were cut off are gone before any round takes their place', async () => {
+  const { run } = openSmallRun()
+  await run.act({ kind: 'partition', members: '0,1', at: 5, forTicks: 10 })
+  await run.act({ kind: 'kill', node: 2, at: 100 })
+  await run.player.seek(200)
+  const isDown = () => run.news.some(({ kind }) => kind === 'down')
+  expect(isDown()).toBe(true)
+  run.trace.cut(5)
+  expect(isDown()).toBe(false)
+})
+
 describe('rounds that were let go', () => {
   test('are computed again when somebody goes back to them, and are as they were', async () => {
     const [{ run: roomy }, { run: tight }] = [openSmallRun(), openSmallRun(scenario, 5_000)]

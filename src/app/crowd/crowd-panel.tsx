@@ -7,6 +7,7 @@ import { coverPage } from '../../ui/painters.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useLaterWords } from '../../ui/words.ts'
+import { CrowdUndo } from './acts/crowd-undo.tsx'
 import { crowdInAddress, openCrowd } from './crowd-address.ts'
 import { CrowdForm } from './crowd-form.tsx'
 import { CrowdStage } from './crowd-stage.tsx'
@@ -14,6 +15,7 @@ import { HeavyLink, isHeavyLink } from './heavy-link.tsx'
 import { beginMany, manyOf } from './many.ts'
 import { megabytesOf } from './memory.ts'
 import { isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
+import { useCrowdKeys } from './use-crowd-keys.ts'
 
 interface Props {
   readonly run: Run
@@ -42,6 +44,7 @@ export function CrowdPanel({ run }: Props) {
     if (linked === null && nodes !== null && crowd.get().state === null) beginMany(manyOf(scenario, nodes))
   }, [linked, run, isPhone])
   useEffect(coverPage, [])
+  useCrowdKeys()
   // Nobody looks at it any more, and the cluster on the page wants the processor.
   useEffect(() => () => crowd.pause(), [])
   const refusal = (): string | null => {
@@ -69,6 +72,7 @@ export function CrowdPanel({ run }: Props) {
         </p>
       )}
       {linked?.ok && isHeavy && !isTooLarge && <HeavyLink shared={linked.value} />}
+      {state && now === null && hasStopped(state) && <CrowdUndo state={state} />}
       {isStarting && (
         <div className="crowd-stage">
           <p className="crowd-field crowd-starting" role="status">

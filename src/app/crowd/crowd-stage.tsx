@@ -16,7 +16,6 @@ import { CrowdTransport } from './crowd-transport.tsx'
 import { CrowdField } from './field/crowd-field.tsx'
 import { looksOf } from './field/field.ts'
 import { groupsOf } from './field/groups.ts'
-import { useCrowdKeys } from './use-crowd-keys.ts'
 
 interface Props {
   readonly state: CrowdState
@@ -45,7 +44,6 @@ export function CrowdStage({ state, now }: Props) {
   }, [sides, isOpen, nodes])
   const first = ending?.first?.nodes ?? NOBODY
   const address = useCrowdAddress(state, now)
-  useCrowdKeys()
   const before = state.isNext ? (columns[state.shown - 1] ?? null) : null
   // While the messages of a round fly, the field is that of the round before, and the words agree with it.
   const [landed, setLanded] = useState<number | null>(null)

@@ -25,11 +25,16 @@ const NATIVE: readonly (readonly [selector: string, keys: RegExp])[] = [
  * Whether the page takes a key before anything else sees it. Who has clicked on something goes on watching the run: only
  * the Tab key brings the focus somewhere for the keys' sake.
  */
-export function isForPage({ target, shiftKey }: KeyboardEvent, key: string, clicked: boolean): boolean {
+export function isForPage(event: KeyboardEvent, key: string, clicked: boolean): boolean {
   if (isCovered()) return false
   if (CLICKER.test(key)) return document.querySelector(LED) === null
+  return clicked && isFreeAfterClick(event, key)
+}
+
+/** Whether what was clicked on has no use for a key. */
+export function isFreeAfterClick({ target, shiftKey }: KeyboardEvent, key: string): boolean {
   // Escape closes what was opened last, and with Shift the arrows move what was clicked.
-  if (!clicked || key === 'Escape' || (shiftKey && key.startsWith('Arrow'))) return false
+  if (key === 'Escape' || (shiftKey && key.startsWith('Arrow'))) return false
   const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null
   return !isIn(TEXT) && !(WALKING.test(key) && isIn(WALKED))
 }

@@ -10,7 +10,7 @@ import {
   toggleFollow,
   toggleObserver,
 } from '../later-commands.ts'
-import { keyName } from './key-name.ts'
+import { hearKeys } from './hear-keys.ts'
 import { isForPage, isLeftToPage } from './key-owner.ts'
 
 /** What the keys do beside the run itself. */
@@ -62,47 +62,17 @@ const ONCE: ReadonlySet<string> = new Set([...' .rjklnvebfpx?', 'Delete', 'Backs
 
 /** Listens to the keys of the whole page; the answer ends it. */
 export function listenToKeys(run: Run, listener: KeyboardListener): () => void {
-  /** Whether the last that moved the focus was a click, and not the Tab key. */
-  let clicked = false
-  let taken: string | null = null
-  const hear = (event: KeyboardEvent, isPages: (key: string) => boolean): void => {
-    const key = keyName(event)
-    if (event.defaultPrevented || event.altKey || !isPages(key)) return
-    const undoes = (event.ctrlKey || event.metaKey) && key === 'z' && !event.shiftKey
-    const command = Object.hasOwn(COMMANDS, key) ? COMMANDS[key] : undefined
-    if (!undoes && (!command || event.ctrlKey || event.metaKey)) return
-    event.preventDefault()
-    event.stopPropagation()
-    taken = event.key
-    if (event.repeat && ONCE.has(key)) return
-    if (undoes) void run.undo()
-    else command?.(run, listener)
-  }
-  const over = new AbortController()
-  const [early, late] = [{ capture: true, signal: over.signal }, { signal: over.signal }]
-  const touch = (): void => {
-    clicked = true
-  }
-  window.addEventListener('mousedown', touch, early)
-  window.addEventListener(
-    'keydown',
-    (event) => {
-      if (event.key === 'Tab') clicked = false
-      hear(event, (key) => isForPage(event, key, clicked))
+  return hearKeys({
+    isFirst: isForPage,
+    isLeft: isLeftToPage,
+    commandOf({ ctrlKey, metaKey, shiftKey, repeat }, key) {
+      if (ctrlKey || metaKey) return key === 'z' && !shiftKey ? () => void run.undo() : null
+      if (!Object.hasOwn(COMMANDS, key)) return null
+      return () => {
+        if (!repeat || !ONCE.has(key)) COMMANDS[key]?.(run, listener)
+      }
     },
-    early,
-  )
-  window.addEventListener('keydown', (event) => hear(event, (key) => isLeftToPage(event, key)), late)
-  // Some browsers press a button when the key comes up, whatever became of its going down.
-  window.addEventListener(
-    'keyup',
-    (event) => {
-      if (event.key === taken) event.preventDefault()
-      taken = null
-    },
-    early,
-  )
-  return () => over.abort()
+  })
 }
 
 function followSelected(run: Run): void {

@@ -15,10 +15,7 @@ export interface CrowdAct {
   readonly tick: number | null
   /** What is shown. */
   readonly now: Column
-  /** How many rounds its worker has run, and whether it is at the next: that is over before anything can be done. */
-  readonly reached: number
-  readonly isUnderWay: boolean
-  /** Up to which round it was told to run: who catches up goes several at once. */
+  /** How many rounds its worker has run or is running: they are over before anything can be done. */
   readonly ordered: number
 }
 
@@ -35,12 +32,10 @@ export interface Done {
 const FLEET = { faults: FAULTS }
 
 /** Does it: what was seen after it is undone, and what is still to come stays. */
-export function doneTo(state: CrowdState, act: CrowdAct): Result<Done> {
-  const { raw, tick, now, reached, isUnderWay, ordered } = act
+export function doneTo(state: CrowdState, { raw, tick, now, ordered }: CrowdAct): Result<Done> {
   const { nodes, actions, params } = state.scenario
   const isLast = state.shown === state.columns.length - 1
-  const known = Math.max(state.columns.at(-1)?.round ?? now.round, reached)
-  const seen = Math.max(known + (isUnderWay ? 1 : 0), ordered)
+  const seen = Math.max(state.columns.at(-1)?.round ?? now.round, ordered)
   const at = tick ?? (isLast ? seen : now.round) * params.ticksPerRound
   const action = readAction({ ...raw, at }, { faults: FAULTS, nodes })
   if (!action.ok) return action

@@ -50,6 +50,8 @@ export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
   strike(raw: object, tick?: number | null): Result<Scenario> | null
   /** Goes back to the crowd as it was before the last act or new start, and stands at the last round that was seen of it. */
   undo(): void
+  /** Goes on to the crowd that the last undoing has left. */
+  redo(): void
 }
 
 /** As fast as time goes in the cluster itself, with the usual rounds. */
@@ -68,7 +70,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   /** On the way to which round the crowd is, or else which was seen last. */
   const lastRound = (): number => Math.max(runner.wanted(), current()?.columns.at(-1)?.round ?? 0)
 
-  const begin = (crowd: LeftCrowd, playing: boolean, history: readonly LeftCrowd[]): void => {
+  const begin = (crowd: LeftCrowd, playing: boolean, ways: Pick<CrowdState, 'history' | 'undone'>): void => {
     const { view, round, columns, shards } = crowd
     runner.restart(shardsFor(view.scenario, shards))
     past.end()
@@ -78,16 +80,23 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     const { perSecond = USUAL_PER_SECOND, block = null } = current() ?? {}
     const seen = { columns, shown: columns.length - 1, left: null, isNext: false, awaited: null, past: null }
     const fine = { theory: null, slowRound: null, lost: null, fits: null }
-    store.renew({ ...view, ...seen, ...fine, block, playing, perSecond, shards, history })
+    store.renew({ ...view, ...seen, ...fine, ...ways, block, playing, perSecond, shards })
     // All are there before anybody has called another, and that is seen while the first round is run.
     void runner.run(0)
   }
-  /** Begins another crowd. The one that was there can be had again, if anything was done to it. */
+  /** A crowd that has stopped before anything was seen of it is not worth going back to. */
+  const keep = (history: readonly LeftCrowd[], state: CrowdState): readonly LeftCrowd[] =>
+    shownOf(state) === null && hasStopped(state) ? history : historyWith(history, state, lastRound(), manner)
+  /** Begins another crowd; the one that was there can be had again. */
   const replace = (next: Omit<LeftCrowd, 'columns'>, playing: boolean): void => {
     const old = current()
-    const isKept = old && old.scenario.actions.length > 0 && !sameScenario(old.scenario, next.view.scenario)
-    const history = isKept ? historyWith(old, lastRound(), manner) : (old?.history ?? [])
-    begin({ ...next, columns: [] }, playing, history)
+    const { history = [], undone = [] } = old ?? {}
+    const isOther = old !== null && !sameScenario(old.scenario, next.view.scenario)
+    begin(
+      { ...next, columns: [] },
+      playing,
+      isOther ? { history: keep(history, old), undone: [] } : { history, undone },
+    )
   }
 
   return {
@@ -102,9 +111,16 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     },
     open: (view, round, known, shards = 1) => replace({ view, round, manner: known, shards }, false),
     undo() {
-      const { history = [] } = current() ?? {}
-      const last = history.at(-1)
-      if (last) begin(last, false, history.slice(0, -1))
+      const state = current()
+      const last = state?.history.at(-1)
+      if (state && last)
+        begin(last, false, { history: state.history.slice(0, -1), undone: keep(state.undone, state) })
+    },
+    redo() {
+      const state = current()
+      const next = state?.undone.at(-1)
+      if (state && next)
+        begin(next, false, { history: keep(state.history, state), undone: state.undone.slice(0, -1) })
     },
     pause: () => change({ playing: false }),
     setSpeed: (perSecond) => change({ perSecond }),
@@ -140,16 +156,16 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       const state = current()
       const now = state && shownOf(state)
       if (state === null || now === null) return null
-      const [reached, isUnderWay] = [runner.reached(), runner.isUnderWay()]
-      const done = doneTo(state, { raw, tick, now, reached, isUnderWay, ordered: runner.ordered() })
+      const done = doneTo(state, { raw, tick, now, ordered: runner.ordered() })
       if (!done.ok) return done
-      const { scenario, round, isAnew, change: undone } = done.value
-      const history = historyWith(state, lastRound(), manner)
+      const { scenario, round, isAnew, change: cut } = done.value
+      const history = keep(state.history, state)
       if (isAnew) runner.restart(shardsFor(scenario, state.shards))
-      runner.want(round)
+      // An order that is under way takes the place of this one, and the next round is wanted all the same.
+      runner.want(round + 1)
       // Then what is being found out of the time before did not happen like that either.
-      if (undone.columns.length === 0) past.end()
-      change({ ...undone, history })
+      if (cut.columns.length === 0) past.end()
+      change({ ...cut, history, undone: [] })
       void runner.run(1)
       return good(scenario)
     },

@@ -64,6 +64,8 @@ export interface CrowdState extends CrowdView {
   readonly fits: number | null
   /** What undoing leads back to, the latest last. */
   readonly history: readonly LeftCrowd[]
+  /** What undoing has left, the latest last, until something else is done. */
+  readonly undone: readonly LeftCrowd[]
 }
 
 /** What is seen of a crowd; null when nobody has seen anything of it yet. */

@@ -100,7 +100,7 @@ test('what is done before another member is told happens, and what was shown sta
   expect(crowd.strike({ kind: 'kill', node: 2 })?.ok).toBe(true)
   expect(state()).toMatchObject({ columns: [], left: { member: 4, round: 0 } })
   await answers()
-  expect(orders.at(-1)?.scenario.actions).toEqual([{ at: 10, kind: 'kill', node: 2 }])
+  expect(orders.at(-1)?.scenario.actions).toEqual([{ at: 0, kind: 'kill', node: 2 }])
   expect(state()).toMatchObject({ columns: [{ member: 2, round: 0 }], shown: 0, playing: true })
 })
 
@@ -348,6 +348,8 @@ test('two things that are done at one past moment are both done', async () => {
   }
   await answers()
   for (const node of [3, 4]) expect(crowd.strike({ kind: 'kill', node }, 20)?.ok).toBe(true)
+  await answers()
+  expect(orders.at(-1)?.rounds).toBe(3)
   expect(orders.at(-1)?.scenario.actions).toMatchObject([
     { at: 20, node: 3 },
     { at: 20, node: 4 },

@@ -48,16 +48,41 @@ test('acts are taken back one after the other, and an older run is computed agai
   expect(state()?.scenario).toBe(scenario)
 })
 
-test('a new start keeps the crowd to which something was done, and no other', async () => {
+test('a new start keeps the crowd that was there, unless it is the same', async () => {
   const { crowd, state, comesTo } = await open()
   crowd.open({ scenario, member: 3, close: null, marks: [0] }, 9, null)
   expect(state()?.history).toEqual([])
   crowd.begin(scenarioOf({ nodes: 5 }), null)
   crowd.begin(scenarioOf({ nodes: 6 }), null)
-  expect(state()?.history).toHaveLength(1)
+  crowd.undo()
+  expect(state()?.scenario.nodes).toBe(5)
   crowd.undo()
   await comesTo(9)
   expect(state()).toMatchObject({ scenario, member: 3 })
+})
+
+test('what was undone can be had again, until something else is done', async () => {
+  const { crowd, state, comesTo } = await open()
+  crowd.strike({ kind: 'kill', node: 5 })
+  await comesTo(10)
+  const { scenario: struck, columns } = state() ?? {}
+  crowd.undo()
+  crowd.redo()
+  expect(state()).toMatchObject({ scenario: struck, columns, undone: [], history: [{ round: 9 }] })
+  crowd.undo()
+  crowd.strike({ kind: 'kill', node: 6 })
+  expect(state()?.undone).toEqual([])
+})
+
+test('what is done right after an undoing is done in the round that is shown, and is seen in the next', async () => {
+  const { crowd, state, comesTo } = await open()
+  crowd.strike({ kind: 'kill', node: 5 })
+  await comesTo(10)
+  crowd.undo()
+  crowd.strike({ kind: 'restart', node: 3 })
+  await comesTo(10)
+  expect(state()?.scenario.actions.at(-1)).toMatchObject({ at: 90, kind: 'restart' })
+  expect([...(state()?.columns.at(-1)?.up ?? [])]).toEqual([1, 1, 1, 1, 1, 1, 1, 1])
 })
 
 test('only so many steps are kept', async () => {

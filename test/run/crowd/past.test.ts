@@ -74,6 +74,7 @@ const wishes: fc.Arbitrary<Wish> = fc.oneof(
     (crowd) => crowd.pause(),
     (crowd) => crowd.follow(),
     (crowd) => crowd.undo(),
+    (crowd) => crowd.redo(),
     (crowd) => crowd.approach(null),
     (crowd) => crowd.survey(null),
   ),

@@ -1,16 +1,16 @@
 /** What the columns of a crowd say at the round that is shown. */
-import type { Fault } from '../../../core/fault.ts'
 import { planOf } from '../../../core/plan.ts'
 import type { Scenario } from '../../../core/scenario.ts'
 import type { Span } from '../../../core/span.ts'
 import type { SpreadTheory } from '../../../core/theory.ts'
+import { LINK_QUESTIONS } from '../../../faults/network.ts'
 import { FAULTS } from '../../../faults/registry.ts'
 import { type Column, type CrowdState, NEARLY_ALL } from '../../../run/crowd/crowd.ts'
 import { type Counts, countsOf, doubtersIn, newestStamp } from '../counts.ts'
 import { patienceOf } from '../patience.ts'
 import { type Telling, tellingOf } from '../telling.ts'
 import { conditionOf, type MemberCondition } from './condition.ts'
-import { type Division, divisionOf } from './division.ts'
+import { type Division, divisionOf, isWall } from './division.ts'
 import { type Since, sinceOf } from './since.ts'
 
 /** The counts of one round, so many rounds after the last thing that was done. */
@@ -58,8 +58,6 @@ export interface CrowdSummary {
   readonly makesNews: boolean
 }
 
-const OF_MESSAGES: ReadonlySet<Fault['question']> = new Set(['passage', 'delay', 'copies', 'content'])
-
 /** Reads the columns since the last thing that was done. */
 export function accountOf(state: CrowdState, now: Column): CrowdSummary {
   const { columns, scenario } = state
@@ -74,7 +72,9 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
   const division = divisionOf(begun, tick, now)
   // Arithmetic knows networks that are left alone.
   const sinceTick = since.round * scenario.params.ticksPerRound
-  const isDisturbed = begun.some(({ fault, until }) => sinceTick < until && OF_MESSAGES.has(fault.question))
+  const isDisturbed = begun.some(
+    ({ fault, until }) => sinceTick < until && LINK_QUESTIONS.has(fault.question),
+  )
   const last = columns.findLast(({ round }) => round < oldest.round)
   // Whoever is frozen makes no news, though it has not ended.
   const isNewer = telling !== 'news' || last === undefined || newestStamp(last) < stamp
@@ -94,7 +94,7 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
     counts,
     division,
     healing: cut === null ? healedAfter(begun, sinceTick, scenario) : null,
-    isTroubled: begun.some(({ fault, until }) => tick < until && OF_MESSAGES.has(fault.question)),
+    isTroubled: begun.some(({ fault, until }) => tick < until && LINK_QUESTIONS.has(fault.question)),
     hasDiedOut: telling === 'rumour' && isSilent(scenario, seen),
     // A stamp that is new was known to its maker alone when it was made.
     points: isNew
@@ -108,7 +108,7 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
 }
 
 function healedAfter(begun: readonly Span[], sinceTick: number, { params }: Scenario): number | null {
-  const ends = begun.filter(({ fault }) => fault.kind === 'partition').map(({ until }) => until - sinceTick)
+  const ends = begun.filter(isWall).map(({ until }) => until - sinceTick)
   const last = Math.max(...ends)
   return last < 0 ? null : last / params.ticksPerRound
 }

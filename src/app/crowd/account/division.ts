@@ -1,5 +1,6 @@
 /** What keeps parts of a crowd from each other in a round. */
 import { isDoubt, SUSPECT } from '../../../core/belief.ts'
+import { strikesTransport } from '../../../core/fault.ts'
 import { isAmong } from '../../../core/members.ts'
 import type { Span } from '../../../core/span.ts'
 import type { Column } from '../../../run/crowd/crowd.ts'
@@ -18,12 +19,19 @@ const APART = 0.2
 export function divisionOf(begun: readonly Span[], tick: number, column: Beliefs): Division | null {
   const inForce = (kind: string): readonly Span[] =>
     begun.filter(({ fault, until }) => fault.kind === kind && tick < until)
-  const cuts = inForce('partition')
+  const cuts = inForce('partition').filter(isWall)
   if (cuts.length > 0) return { kind: 'cut', spans: cuts }
-  const last = begun.findLast(({ fault }) => fault.kind === 'partition')
+  const last = begun.findLast(isWall)
   if (last && isApart(last, column)) return { kind: 'apart', spans: [last] }
   const regions = inForce('region')
   return regions.length > 0 ? { kind: 'far', spans: regions } : null
+}
+
+/** A partition that spares datagrams or streams is none of which one could say that nothing gets across. */
+export function isWall({ fault, action }: Span): boolean {
+  return (
+    fault.kind === 'partition' && strikesTransport(action, 'datagram') && strikesTransport(action, 'stream')
+  )
 }
 
 type Beliefs = Pick<Column, 'up' | 'member' | 'beliefs'>

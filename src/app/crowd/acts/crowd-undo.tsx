@@ -8,8 +8,23 @@ interface Props {
   readonly state: CrowdState
 }
 
-/** Takes back what was done last. Where that has put another run aside, the button says so in words. */
-export function CrowdUndo({ state: { scenario, history } }: Props) {
+/** The way back from what was done last, and the way on from there again. */
+export function CrowdUndo({ state }: Props) {
+  const { crowd: words } = useLaterWords()
+  return (
+    <>
+      <UndoButton state={state} />
+      {state.undone.length > 0 && (
+        <button type="button" className="quiet" onClick={crowd.redo}>
+          {words.redo}
+        </button>
+      )}
+    </>
+  )
+}
+
+/** Where what was done has put another run aside, it says so in words. */
+function UndoButton({ state: { scenario, history } }: Props) {
   const { acting, crowd: words, faultWords } = useLaterWords()
   const last = history.at(-1)
   if (last === undefined) return null

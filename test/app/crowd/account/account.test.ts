@@ -177,3 +177,13 @@ test('a network is troubled while any fault of its links lasts, and not by a kil
   const at = run(6, { at: 0, kind: 'kill', node: 1 }, { at: 25, kind: 'loss', percent: 10, forTicks: 20 })
   expect([2, 3, 4, 5].map((round) => at(round).isTroubled)).toEqual([false, true, true, false])
 })
+
+test('a partition that spares a transport is a fault in force, and no wall', () => {
+  const at = run(4, { at: 10, kind: 'partition', members: '0-15', transport: 'streams', forTicks: 15 })
+  expect(at(2)).toMatchObject({
+    division: null,
+    faults: [{ action: { kind: 'partition' } }],
+    isTroubled: true,
+  })
+  expect(at(4).healing).toBe(null)
+})

@@ -31,3 +31,10 @@ test('a rumour whose only teller is frozen has not died out', async () => {
   const accounts = await accountsOf({ actions: [{ at: 0, kind: 'freeze', node: 0, forTicks: 100 }] })
   expect(accounts[8]).toMatchObject({ hasDiedOut: false, counts: { having: 1 } })
 })
+
+test('a rumour that is under way for rounds has not died out', async () => {
+  const params = { latencyMinTicks: 60, latencyMaxTicks: 60, feedback: false, k: 1 }
+  const accounts = await accountsOf({ params })
+  expect(accounts.at(-1)?.counts.having).toBeGreaterThan(accounts[5]?.counts.having ?? 0)
+  expect(accounts[5]?.hasDiedOut).toBe(false)
+})
