@@ -13,6 +13,14 @@ export const isComplaint = (message: ConsoleMessage): boolean =>
   ['error', 'warning'].includes(message.type()) &&
   !/^Service Worker registration blocked/.test(message.text())
 
+/**
+ * What is still being fetched for a page that nobody looks at any more would fail the next test. That is prevented at
+ * once. The answer is not waited for: it needs one of every worker, and may only come when the page is closed.
+ */
+function letRoutesGo(page: Page): void {
+  page.unrouteAll({ behavior: 'ignoreErrors' }).catch(() => undefined)
+}
+
 /** Every page of these tests is watched: a breach of the policy, an error or a warning fails the test. */
 export const test = base.extend<{ readonly watched: undefined }>({
   watched: [
@@ -30,10 +38,9 @@ export const test = base.extend<{ readonly watched: undefined }>({
       })
       context.on('weberror', (error) => complaints.push(String(error.error())))
       await use(undefined)
-      // What is still being fetched for a page that nobody looks at any more would fail the next test.
-      for (const page of context.pages()) await page.unrouteAll({ behavior: 'ignoreErrors' })
       for (const page of context.pages())
         complaints.push(...(await page.evaluate(() => window.violations ?? [])))
+      context.pages().forEach(letRoutesGo)
       expect(complaints).toEqual([])
     },
     { auto: true },

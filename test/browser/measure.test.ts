@@ -114,10 +114,10 @@ test('cancelling keeps what was found, closing keeps what was typed, and clearin
 })
 
 test('a measurement that has lost its worker can go on, or be cleared', async ({ page }) => {
-  const script = /sweep\.worker/
   const plan = { measure: 'spreading', across: { name: 'nodes', values: [6, 12] }, trials: 10 }
+  let isLost = true
+  await page.route(/sweep\.worker/, (route) => (isLost ? route.abort() : route.continue()))
   await openPage(page)
-  await page.route(script, (route) => route.abort())
   await page.evaluate(
     (hash) => {
       location.hash = hash
@@ -127,7 +127,7 @@ test('a measurement that has lost its worker can go on, or be cleared', async ({
   await page.getByRole('button', { name: 'Measure' }).first().click()
   await expect(page.getByRole('alert').filter({ hasText: 'a worker could not run' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Clear results' })).toBeVisible()
-  await page.unroute(script)
+  isLost = false
   await page.getByRole('button', { name: 'Continue' }).click()
   await expect(page.getByText('20 runs, done.')).toBeVisible({ timeout: 30_000 })
 })

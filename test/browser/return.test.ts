@@ -78,7 +78,7 @@ unwatched(
     await expect.poll(() => call(page, 'digest')).toBe(digest)
     // It is still gone, so that this version has nothing more to hope for; then a person decides.
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
-    await page.unroute('**/assets/SpreadView-*.js')
+    await page.route('**/assets/SpreadView-*.js', (route) => route.continue())
     await page.getByRole('button', { name: 'Try again' }).click()
     await expect(page.getByRole('alert')).toHaveCount(0)
   },
