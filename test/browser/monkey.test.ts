@@ -10,7 +10,10 @@ const EVENTS = Number(process.env.MONKEY_EVENTS ?? 1500)
 const SEED = Number(process.env.MONKEY_SEED ?? 1)
 /** After so many events the run is compared. */
 const VISIT = 250
-/** A slow machine shows less to the same number of events: a monkey that has done too little goes on, up to here. */
+/**
+ * A slow machine shows less to the same number of events, and so does a lesson that the monkey has strayed into, for it
+ * holds the run. Where too little was done or compared, the monkey goes on, up to here.
+ */
 const MOST_EVENTS = 3 * EVENTS
 /** So often one looks how far the monkey has come. */
 const GLANCE = 10
@@ -81,6 +84,11 @@ function isBusy({ rounds, actions }: Done): boolean {
   return rounds > EVENTS / 50 && actions > EVENTS / 500
 }
 
+/** Whether so much was compared with one thread that being equal says something. */
+function isTelling({ rounds, actions }: Done): boolean {
+  return rounds > EVENTS / 50 && actions > EVENTS / 200
+}
+
 test(`a monkey's ${EVENTS} events leave no error, no dead control, and a run that is equal on one thread`, async ({
   page,
   context,
@@ -94,7 +102,8 @@ test(`a monkey's ${EVENTS} events leave no error, no dead control, and a run tha
   const compared = { rounds: 0, actions: 0 }
   let { scenario } = await whereabouts(page)
   let { round } = await call(page, 'state')
-  for (let number = 0; number < EVENTS || (number < MOST_EVENTS && !isBusy(own)); number++) {
+  const isEnough = (): boolean => isBusy(own) && isTelling(compared)
+  for (let number = 0; number < EVENTS || (number < MOST_EVENTS && !isEnough()); number++) {
     await monkey.act(number)
     if (number % GLANCE === GLANCE - 1) {
       const now = (await call(page, 'state')).round
@@ -112,8 +121,7 @@ test(`a monkey's ${EVENTS} events leave no error, no dead control, and a run tha
   test.info().annotations.push({ type: 'done', description: JSON.stringify({ own, compared }) })
   // A monkey that only sat there would have shown nothing: what its strolls bring about is not its own.
   expect(isBusy(own), JSON.stringify(own)).toBe(true)
-  expect(compared.rounds).toBeGreaterThan(EVENTS / 50)
-  expect(compared.actions).toBeGreaterThan(EVENTS / 200)
+  expect(isTelling(compared), JSON.stringify(compared)).toBe(true)
   await calm(page)
   await call(page, 'seek', 0)
   const button = (name: string) => page.locator('.transport').locator(`button.${name}`)
