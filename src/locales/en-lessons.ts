@@ -52,7 +52,8 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   source: (source: string): string => `Source: ${source}`,
   you: 'you',
   thisRun: 'this run',
-  others: (count: number): string => `${number(count)} other runs, each with another random seed`,
+  others: (count: number): string =>
+    `${number(count)} other ${plural(count, 'run, with', 'runs, each with')} another random seed`,
   youSaid: (answer: string): string => `You said ${answer}.`,
   noGuess: 'You made no guess.',
   tryAnything: 'Change anything you like, and see what happens.',

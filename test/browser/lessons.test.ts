@@ -8,6 +8,7 @@ import { violations } from './axe.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const PRIME = '.lesson-foot .prime'
+const SKIP = '.lesson-foot:has([role=status]) .quiet'
 
 /** Goes on with the Tab key until an element has the focus, and presses a key there. */
 async function reach(page: Page, selector: string, ...keys: readonly string[]): Promise<void> {
@@ -42,6 +43,15 @@ async function guess(page: Page, { form }: Question, answer: Answer, byTouch: bo
   else if (byTouch) await point(form.kind === 'curve' ? '.drawing' : '.number-guess input')
   else if (form.kind === 'curve') await reach(page, '.drawing', ...Array(6).fill('ArrowRight'), 'ArrowUp')
   else await reach(page, '.number-guess input', 'ArrowLeft')
+}
+
+/** Skips to the answer; the run may get there first, and then there is nothing to skip. */
+async function skipRun(page: Page): Promise<void> {
+  const answered = page.locator('.lesson h2.past')
+  await expect(page.locator(SKIP).or(answered)).toBeVisible()
+  await page.evaluate((skip) => document.querySelector<HTMLElement>(skip)?.focus(), SKIP)
+  await page.keyboard.press('Enter')
+  await expect(answered).toBeVisible({ timeout: 60_000 })
 }
 
 /** What the run says to a question, found out here on one thread. */
@@ -110,13 +120,9 @@ test.describe('each lesson', () => {
         const kind = (at + number) % 3
         if (kind < 2) await guess(page, question, kind === 0 ? answer : wrongFor(question, answer), byTouch)
         await go(kind < 2 ? PRIME : '.lesson-foot .quiet')
-        // Whoever does not want to wait may skip it, unless it is over by then.
-        const skip = page.locator('.lesson-foot .quiet').press('Enter', { timeout: 5000 })
-        await skip.catch(() => undefined)
+        await skipRun(page)
         const words = await loadLaterMessages(language)
-        await expect(page.locator('.lesson-happened')).toHaveText(say(said.happened, figures, words), {
-          timeout: 60_000,
-        })
+        await expect(page.locator('.lesson-happened')).toHaveText(say(said.happened, figures, words))
         if (question.form.kind === 'choice' && kind === 1)
           await expect(
             page.getByText(said.choices?.[wrongFor(question, answer)[0] ?? 0]?.reply ?? ''),
@@ -131,6 +137,58 @@ test.describe('each lesson', () => {
     })
 })
 
+test('the button that skips a run goes with it, and does not turn into the one that leaves the answer', async ({
+  page,
+}) => {
+  await openPage(page, '/?lesson=clock')
+  // It is taken hold of in the moment in which it appears, so that the run cannot be quicker.
+  const skip = page.waitForFunction((selector) => document.querySelector(selector), SKIP)
+  await page.locator('.lesson-foot .quiet').click()
+  const button = await skip
+  await skipRun(page)
+  expect(await button.evaluate((element) => element?.isConnected)).toBe(false)
+})
+
+const FORMS = [
+  { form: 'number', address: '/?lesson=rumour&at=1-reveal' },
+  { form: 'curve', address: '/?lesson=rumour&at=2-reveal' },
+  { form: 'choice', address: '/?lesson=clock&at=1-reveal' },
+  { form: 'nodes', address: '/?lesson=noticing&at=2-reveal' },
+  { form: 'order', address: '/?lesson=suspicion&at=1-reveal' },
+]
+
+for (const { form, address } of FORMS)
+  test(`nothing moves under a finger when other runs come in, after a guess of the form "${form}"`, async ({
+    page,
+  }) => {
+    let letIn = (): void => undefined
+    const isLetIn = new Promise<void>((resolve) => {
+      letIn = resolve
+    })
+    await page.route('**/trial.worker-*.js', async (route) => {
+      await isLetIn
+      await route.continue()
+    })
+    await openPage(page, address)
+    await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
+    // Whether a line breaks depends on the width, so the lesson is measured in many.
+    const heights = () =>
+      page.locator('.lesson-place').evaluate((place) =>
+        Array.from({ length: 60 }, (_, by) => {
+          place.style.width = `${260 + 3 * by}px`
+          const { height } = place.getBoundingClientRect()
+          place.style.width = ''
+          return height
+        }),
+      )
+    const count = page.getByText(/other runs?,/)
+    await expect(count).toHaveCount(0)
+    const before = await heights()
+    letIn()
+    await expect(count).toHaveText(/^\d{2,} /, { timeout: 30_000 })
+    expect(await heights()).toEqual(before)
+  })
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'zh-CN' })
 
@@ -143,7 +201,7 @@ test.describe('on a phone', () => {
     await page.touchscreen.tap(box.x + box.width * 0.6, box.y + box.height * 0.3)
     await expect(page.locator('.guess')).toBeVisible()
     await page.locator(PRIME).tap()
-    await page.locator('.lesson-foot .quiet').tap()
+    await skipRun(page)
     await expect(page.locator('.lesson-happened')).toHaveText(/^\d+ 轮后，64 个节点全都知道了。$/, {
       timeout: 30_000,
     })
@@ -210,7 +268,7 @@ test('a lesson comes from a file, and leads on to a challenge, which the run jud
   await expect(page.locator('.lesson h2')).toHaveText('Will all notice it?')
   await page.getByText('Yes', { exact: true }).click()
   await page.locator(PRIME).click()
-  await page.locator('.lesson-foot .quiet').click()
+  await skipRun(page)
   await page.getByRole('button', { name: 'Go on' }).click({ timeout: 30_000 })
   await page.getByRole('button', { name: 'Finish' }).click()
   await page.getByRole('button', { name: 'Next lesson' }).waitFor()

@@ -4,10 +4,11 @@ import type { Run } from '../../run/run.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
 import { AnyGuess } from './guess/any-guess.tsx'
+import { Tally } from './guess/tally.tsx'
 import { say } from './say.ts'
 import type { SessionState } from './session/stage.ts'
 import type { Session } from './session.ts'
-import { useOtherRuns } from './use-other-runs.ts'
+import { OTHER_RUNS, useOtherRuns } from './use-other-runs.ts'
 
 interface Props {
   readonly run: Run
@@ -27,7 +28,8 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
   const said = state.outcomes[state.question] ?? null
   const outcome = said?.didHappen ? said : null
   const isOver = beat === 'reveal' || beat === 'why'
-  const others = useOtherRuns(run, question, isOver && question.claim.ofHundred > 0)
+  const showsOthers = isOver && question.claim.ofHundred > 0
+  const others = useOtherRuns(run, question, showsOthers)
   return (
     <>
       {beat === 'ask' && <p className="lesson-scene">{texts.scene}</p>}
@@ -56,10 +58,19 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
         }
         isOver={isOver}
         others={others}
+        showsOthers={showsOthers}
         change={beat === 'ask' ? session.guess : null}
       />
-      {isOver && others.length > 0 && <p className="note">{lessons.others(others.length)}</p>}
+      {showsOthers && (
+        <p className="note">
+          <Tally longest={lessons.others(OTHER_RUNS)}>
+            {others.length > 0 && lessons.others(others.length)}
+          </Tally>
+        </p>
+      )}
       <Ways
+        // A press that was meant for the button of one beat must not reach that of the next.
+        key={beat}
         session={session}
         state={state}
         hasGuess={isWhole(question.form, guess)}

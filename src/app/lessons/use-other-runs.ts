@@ -4,7 +4,8 @@ import { type Answer, isWhole, type Question } from '../../lessons/lesson.ts'
 import { runOthers, withOtherSeeds } from '../../run/other-runs.ts'
 import type { Run } from '../../run/run.ts'
 
-const SEEDS = 100
+/** So many runs with other dice are made. */
+export const OTHER_RUNS = 100
 
 /** What happened in runs with other dice, as they come in; none while nobody asks. */
 export function useOtherRuns(run: Run, question: Question | null, isAsked: boolean): readonly Answer[] {
@@ -15,7 +16,7 @@ export function useOtherRuns(run: Run, question: Question | null, isAsked: boole
     // The page may still be on its way to it.
     const scenario = readScenario(question.scenario, run.registry)
     if (!scenario.ok) return
-    const others = withOtherSeeds(scenario.value, SEEDS)
+    const others = withOtherSeeds(scenario.value, OTHER_RUNS)
     return runOthers(others, run.registry, question.lastRound, (played) => {
       const tick = question.end(played)
       const answer = tick === null ? [] : question.answer(played, tick)

@@ -4,9 +4,11 @@ import type { ChoiceForm } from '../../../lessons/lesson.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useLaterWords } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
+import { Tally } from './tally.tsx'
 
 /** One of a few answers. Each wrong one is what many believe, and is answered. */
-export function ChoiceGuess({ texts, guess, truth, isOver, others, change }: GuessProps<ChoiceForm>) {
+export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
+  const { texts, guess, truth, isOver, others, showsOthers, change } = props
   const { lessons, format } = useLaterWords()
   const name = useId()
   const chosen = guess?.[0]
@@ -33,7 +35,11 @@ export function ChoiceGuess({ texts, guess, truth, isOver, others, change }: Gue
             {happened === i && <Icon name="check" />}
             <span>{answer}</span>
             {chosen === i && <em>{lessons.you}</em>}
-            {happened !== undefined && others.length > 0 && <small>{format.percent(shareOf(i))}</small>}
+            {happened !== undefined && showsOthers && (
+              <small>
+                <Tally longest={format.percent(1)}>{others.length > 0 && format.percent(shareOf(i))}</Tally>
+              </small>
+            )}
           </li>
         ))}
       </ul>

@@ -13,6 +13,8 @@ export interface GuessProps<One extends Form = Form> {
   readonly isOver: boolean
   /** What happened in runs with other dice. */
   readonly others: readonly Answer[]
+  /** Whether such runs are shown, though none may have come in yet. */
+  readonly showsOthers: boolean
   /** Takes another guess; null when it is too late for one. */
   readonly change: ((guess: Answer) => void) | null
 }

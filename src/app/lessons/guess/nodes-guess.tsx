@@ -6,6 +6,7 @@ import type { Run } from '../../../run/run.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import { useLooks, useRun } from '../../../views/use-run.ts'
 import type { GuessProps } from './guess.ts'
+import { Tally } from './tally.tsx'
 
 /** One node, chosen in the picture or here; then who it was, and how often it was each of them with other dice. */
 export function NodesGuess({
@@ -16,6 +17,7 @@ export function NodesGuess({
   truth,
   isOver,
   others,
+  showsOthers,
   change,
 }: GuessProps<NodesForm> & { readonly run: Run }) {
   const { lessons, format } = useLaterWords()
@@ -46,10 +48,12 @@ export function NodesGuess({
           >
             {nodeName(node)}
             {marks.length > 0 && <small>{marks.join(' · ')}</small>}
-            {isOver && others.length > 0 && (
+            {showsOthers && (
               <small className="share">
-                <i style={{ width: `${(100 * shareOf(node)) / largest}%` }} />
-                {format.percent(shareOf(node))}
+                <i style={{ width: `${others.length > 0 ? (100 * shareOf(node)) / largest : 0}%` }} />
+                <Tally longest={format.percent(1)}>
+                  {others.length > 0 && format.percent(shareOf(node))}
+                </Tally>
               </small>
             )}
           </button>

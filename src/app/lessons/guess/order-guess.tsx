@@ -3,10 +3,11 @@ import './order-guess.css'
 import type { Answer, OrderForm } from '../../../lessons/lesson.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
+import { Tally } from './tally.tsx'
 
 /** Some events, pressed in the order in which one expects them; then in the order in which they happened. */
 export function OrderGuess(props: GuessProps<OrderForm>) {
-  const { texts, guess, truth, isOver, others, change } = props
+  const { texts, guess, truth, others, showsOthers, change } = props
   const { lessons, format } = useLaterWords()
   const { order: words } = lessons
   const events = texts.events ?? []
@@ -52,7 +53,13 @@ export function OrderGuess(props: GuessProps<OrderForm>) {
             <b>{place > 0 && format.number(place)}</b>
             <span>{events[event]}</span>
             {guessed > 0 && <em>{words.you(guessed)}</em>}
-            {isOver && others.length > 0 && <small>{format.percent(shareOf(event))}</small>}
+            {showsOthers && (
+              <small>
+                <Tally longest={format.percent(1)}>
+                  {others.length > 0 && format.percent(shareOf(event))}
+                </Tally>
+              </small>
+            )}
           </li>
         )
       })}
