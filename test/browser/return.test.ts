@@ -71,8 +71,9 @@ unwatched(
     await call(page, 'step', 7)
     const digest = await call(page, 'digest')
     const again = page.waitForEvent('load')
-    remove()
+    // The page has asked for the part by itself, and would come back before the click if it were gone first.
     await page.getByRole('tab', { name: 'Spread' }).click()
+    remove()
     await again
     await expect(page.locator('.position b'), 'the cluster has started again').toBeVisible()
     await expect.poll(() => call(page, 'digest')).toBe(digest)
