@@ -54,7 +54,7 @@ export function createRun({ registry, startFleet, scenario, ...options }: RunOpt
     await after
     return cursor.recording.settle(1)
   })
-  if (shared) void openShared(shared)
+  const opened = shared ? openShared(shared) : Promise.resolve()
 
   return {
     ...createBranchCommands(parts),
@@ -63,6 +63,7 @@ export function createRun({ registry, startFleet, scenario, ...options }: RunOpt
     registry,
     store,
     looks,
+    opened,
     player: createPlayer(cursor, inTurn, report),
     get protocol() {
       return declarationIn(store.get().scenario, registry)

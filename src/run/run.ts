@@ -21,6 +21,8 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   /** What a scenario may speak of. */
   readonly registry: Registry
   readonly store: Watched<RunState>
+  /** Answers when the way to the moment that it was opened at is over; until then the cursor is not where its link says. */
+  readonly opened: Promise<void>
   /** What moves the cursor. */
   readonly player: Player
   /** How it is looked at. */

@@ -49,6 +49,48 @@ test('whoever loads the page again has all that was there, other branches too', 
   expect(JSON.parse(await branches(page)).takes).toHaveLength(2)
 })
 
+test('a reload that takes so long that the address moves on meanwhile loses nothing', async ({ page }) => {
+  await page.route('/', async (route) => {
+    await new Promise((resolve) => setTimeout(resolve, 1500))
+    await route.continue()
+  })
+  await openPage(page)
+  await branchOff(page)
+  const link = await call(page, 'link')
+  await expect.poll(() => page.url()).toBe(link)
+  const again = page.waitForEvent('load')
+  const digest = await page.evaluate(async () => {
+    await window.playground.step(2)
+    const reached = await window.playground.digest()
+    location.reload()
+    return reached
+  })
+  await again
+  await expect.poll(() => call(page, 'digest'), { timeout: 15_000 }).toBe(digest)
+  await expect(page.locator('.branches-button')).toBeVisible()
+})
+
+test('a link is kept while its moment is not reached, and leads there after a reload', async ({ page }) => {
+  let areWorkersSlow = false
+  await page.route('**/assets/conductor.worker-*.js', async (route) => {
+    if (!areWorkersSlow) await route.continue()
+  })
+  await openPage(page)
+  await call(page, 'step', 6)
+  const [link, digest] = [await call(page, 'link'), await call(page, 'digest')]
+  await page.goto('about:blank')
+  areWorkersSlow = true
+  await page.goto(link)
+  await page.waitForFunction(() => performance.getEntries().some(({ name }) => /later-commands/.test(name)))
+  await page.getByRole('tab', { name: 'Matrix' }).click()
+  // By then the address would have followed.
+  await page.waitForTimeout(1000)
+  expect.soft(page.url()).toBe(link)
+  areWorkersSlow = false
+  await loadAgain(page)
+  await expect.poll(() => call(page, 'digest')).toBe(digest)
+})
+
 test('another link in the same tab opens the run of that link', async ({ page }) => {
   await openPage(page)
   await call(page, 'load', { nodes: 5 })
@@ -60,6 +102,26 @@ test('another link in the same tab opens the run of that link', async ({ page })
   await page.evaluate((url) => location.assign(url), link)
   await expect(page.locator('.graph-node')).toHaveCount(5)
   await expect.poll(async () => (await call(page, 'state')).round).toBe(4)
+})
+
+test('a link that is pasted again after a reload leads to its own moment, and not to the one that was left', async ({
+  page,
+}) => {
+  await openPage(page)
+  const moveOn = async (): Promise<string> => {
+    await call(page, 'step', 3)
+    const link = await call(page, 'link')
+    await expect.poll(() => page.url()).toBe(link)
+    return link
+  }
+  const first = await moveOn()
+  await moveOn()
+  await loadAgain(page)
+  await moveOn()
+  const again = page.waitForEvent('load')
+  await page.evaluate((url) => location.assign(url), first)
+  await again
+  await expect.poll(async () => (await call(page, 'state')).round, { timeout: 15_000 }).toBe(3)
 })
 
 // What is gone is an error in the browser's log.
@@ -75,7 +137,9 @@ unwatched(
     await page.getByRole('tab', { name: 'Spread' }).click()
     remove()
     await again
-    await expect(page.locator('.position b'), 'the cluster has started again').toBeVisible()
+    await expect(page.locator('.position b'), 'the cluster has started again').toBeVisible({
+      timeout: 15_000,
+    })
     await expect.poll(() => call(page, 'digest')).toBe(digest)
     // It is still gone, so that this version has nothing more to hope for; then a person decides.
     await expect(page.getByRole('alert')).toContainText('could not be loaded')

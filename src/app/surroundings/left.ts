@@ -7,6 +7,8 @@ export interface Left {
   readonly place: string
   /** The fragment that the address had. */
   readonly address: string
+  /** The last few that it had before. A reload takes the address of its start, and the page lives on until another comes. */
+  readonly former?: readonly string[]
   /** The one of the very moment. */
   readonly fragment: string
   /** The run as a file, when it has other branches. */
@@ -24,10 +26,19 @@ export function readLeft(): Left | null {
   if (arrival?.type === 'navigate') return null
   try {
     const left = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Left | null
-    const isHere = left?.place === here() && [left.address, left.fragment].includes(location.hash)
-    return isHere ? left : null
+    if (left?.place !== here()) return null
+    return [left.address, left.fragment, ...(left.former ?? [])].includes(location.hash) ? left : null
   } catch {
     return null
+  }
+}
+
+/** Nothing is left for whoever comes next. */
+export function forgetLeft(): void {
+  try {
+    sessionStorage.removeItem(KEY)
+  } catch {
+    // Where nothing can be kept there is nothing to forget.
   }
 }
 

@@ -19,8 +19,7 @@ export interface Surroundings {
 export function mindSurroundings(run: Run, { trusted, fetchWords }: Surroundings): void {
   renewWhenParted()
   mindPrinting()
-  keepForReturn(run)
-  keepAddress(run)
+  keepAddress(run, keepForReturn(run))
   listenToHost(run, window.playground, fetchWords)
   void keepPage(trusted)
 }

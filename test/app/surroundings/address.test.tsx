@@ -36,7 +36,7 @@ describe('the address', () => {
 
   test('is one that a reload can read, also when the run has become too long for one', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 4 }))
-    const stop = keepAddress(run)
+    const stop = keepAddress(run, { isBack: () => true, noteFormer: () => undefined })
     await run.player.seek(30)
     vi.advanceTimersByTime(REST_MS)
     const before = page.hash
