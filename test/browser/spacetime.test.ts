@@ -63,6 +63,23 @@ test('in the space-time view every step is reached by the keyboard, told in word
   expect((await call(page, 'state')).playing).toBe(false)
 })
 
+test('a step that was chosen goes with its run, and the picture of the next one is drawn', async ({
+  page,
+}) => {
+  await openPage(page)
+  await call(page, 'step', 30)
+  await page.getByRole('tab', { name: 'Space–time' }).first().click()
+  const stage = page.getByRole('group', { name: /^Space–time diagram/ })
+  await stage.focus()
+  await page.keyboard.press('ArrowLeft')
+  await expect(page.locator('.space-time-caption')).toContainText(/n\d/)
+  await call(page, 'load', { nodes: 3 })
+  await call(page, 'step', 2)
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+  await expect(stage).toBeVisible()
+  expect(await page.pageErrors()).toEqual([])
+})
+
 test('the picture of lanes is zoomed and moved, goes with the cursor again, and has a table for its twin', async ({
   page,
 }) => {

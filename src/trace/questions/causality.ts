@@ -25,7 +25,7 @@ export function stepKey({ round, order }: StepName): number {
   return round * MOST_STEPS + order
 }
 
-/** The cone of a step, as far as the rounds between it and the span, and those of the span, are at hand. */
+/** The cone of a step that is there, as far as the rounds between it and the span, and those of the span, are at hand. */
 export function coneOf(trace: Trace, chosen: StepName, span: RoundSpan): Cone {
   const past = pastOf(trace, chosen, Math.min(span.from, chosen.round))
   const future = futureOf(trace, chosen, Math.max(span.to, chosen.round + 1))

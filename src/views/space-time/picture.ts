@@ -12,6 +12,7 @@ import type { Size } from '../../draw/size.ts'
 import type { StagedPicture } from '../../draw/use-stage.ts'
 import type { Run } from '../../run/run.ts'
 import type { Cone } from '../../trace/questions/causality.ts'
+import { stepOf } from '../../trace/questions/lane-walk.ts'
 import type { PlacedStep, StepName } from '../../trace/questions/lanes.ts'
 import type { Beside } from '../beside.ts'
 import { horizonOf } from '../news/seen-news.ts'
@@ -75,8 +76,13 @@ export function createSpaceTimePicture(
   }
   const planeNow = (choices: Choices): Plane =>
     planeOf(paneNow(choices), run.trace.nodes, size, palette.textScale)
-  const coneNow = (choices: Choices): Cone | null =>
-    choices.chosen && past.coneIn(paneNow(choices), choices.chosen)
+  /** A step that was chosen may have gone with its run, or with its round. */
+  const chosenNow = ({ chosen }: Choices): StepName | null =>
+    chosen && stepOf(run.trace, chosen) ? chosen : null
+  const coneNow = (choices: Choices): Cone | null => {
+    const chosen = chosenNow(choices)
+    return chosen && past.coneIn(paneNow(choices), chosen)
+  }
 
   return {
     pane: paneNow,
@@ -98,7 +104,8 @@ export function createSpaceTimePicture(
     paint(choices, names, roundName) {
       const pane = paneNow(choices)
       const { content, marks } = past.contentIn(pane)
-      const next = backdrop.sceneOf(content, pane, choices.chosen, {
+      const chosen = chosenNow(choices)
+      const next = backdrop.sceneOf(content, pane, chosen, {
         names,
         size,
         textScale: palette.textScale,
@@ -115,7 +122,7 @@ export function createSpaceTimePicture(
         names,
         textScale: palette.textScale,
         selected: run.looks.get().selected,
-        chosen: choices.chosen,
+        chosen,
         roundName,
         horizonTick,
         ticksPerRound: run.trace.ticksPerRound,
