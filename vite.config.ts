@@ -2,12 +2,11 @@ import { existsSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
-import type { Plugin } from 'vite'
-import { configDefaults, defineConfig } from 'vitest/config'
-import { offline } from './.ci/offline/plugin.ts'
-import { oneLanguage } from './.ci/one-language.ts'
-import { plainExports } from './.ci/plain-exports.ts'
-import { workers } from './.ci/workers.ts'
+import { defineConfig, type Plugin } from 'vite'
+import { offline } from './scripts/offline/plugin.ts'
+import { oneLanguage } from './scripts/one-language.ts'
+import { plainExports } from './scripts/plain-exports.ts'
+import { workers } from './scripts/workers.ts'
 
 // The page sends nothing anywhere and runs no text as a script, and the browser holds it to that.
 const policy = [
@@ -117,21 +116,4 @@ export default defineConfig({
   worker: workers,
   server: { headers: manners },
   preview: { cors: false },
-  test: {
-    include: ['test/**/*.test.ts', 'test/**/*.test.tsx'],
-    exclude: [
-      ...configDefaults.exclude,
-      ...['test/browser/**', 'test/engines/browsers/**', 'test/live/**', 'test/bench/**'],
-    ],
-    // A busy machine is no bug: a test that hangs is found a minute later.
-    testTimeout: 60_000,
-    setupFiles: ['test/support/seed.ts'],
-    // What has not changed since the last run is not translated again.
-    experimental: { fsModuleCache: true },
-    // No test leaves anything behind, so that the files of one thread share what they import.
-    pool: 'threads',
-    isolate: false,
-    // The machine has nothing else to do: one thread for each of its cores.
-    maxWorkers: '100%',
-  },
 })

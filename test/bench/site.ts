@@ -1,7 +1,7 @@
 /** The bench page, built aside from the product and served on a free port. */
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
-import { workers } from '../../.ci/workers.ts'
+import { workers } from '../../scripts/workers.ts'
 
 export interface Site {
   readonly url: string

@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { buildFileIfNeeded, oneFile } from '../../.ci/build.mjs'
-import { inProject } from '../../.ci/project.mjs'
+import { buildFileIfNeeded, oneFile } from '../../scripts/build.mjs'
+import { inProject } from '../../scripts/project.mjs'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 /** The script that the document gives to whoever embeds the page. */

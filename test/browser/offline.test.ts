@@ -2,7 +2,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { serve } from '../../.ci/serve.mjs'
+import { serve } from '../../scripts/serve.mjs'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 test.use({ serviceWorkers: 'allow' })

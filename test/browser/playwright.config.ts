@@ -21,7 +21,7 @@ export default defineConfig({
   timeout: 60_000,
   webServer: {
     // Builds the page if need be, and takes any free port, which the line below tells to the tests.
-    command: 'node .ci/start.mjs --port 0',
+    command: 'node scripts/start.mjs --port 0',
     cwd: '../..',
     timeout: 180_000,
     wait: { stdout: /^http:\/\/127\.0\.0\.1:(?<gossip_port>\d+)\/$/m },

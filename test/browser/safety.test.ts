@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
-import { inProject } from '../../.ci/project.mjs'
+import { inProject } from '../../scripts/project.mjs'
 import { isComplaint } from './fixture.ts'
 
 // The server is asked directly: what a browser is told matters, not what it makes of it.

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { strFromU8, unzipSync } from 'fflate'
-import { inProject, root } from '../../.ci/project.mjs'
+import { inProject, root } from '../../scripts/project.mjs'
 import { LESSONS } from '../../src/app/lessons/registry.ts'
 import { expect, test } from './fixture.ts'
 
@@ -11,7 +11,7 @@ test('on a learning platform the lessons stand in a list, and one that was finis
   page,
 }) => {
   test.setTimeout(180_000)
-  const made = spawnSync(process.execPath, ['.ci/scorm.mjs'], { cwd: root, encoding: 'utf8' })
+  const made = spawnSync(process.execPath, ['scripts/scorm.mjs'], { cwd: root, encoding: 'utf8' })
   const files = unzipSync(readFileSync(inProject(made.stdout.trim().split('\n').at(-1) ?? '')))
   const contents = strFromU8(files['imsmanifest.xml'] ?? new Uint8Array())
   const [, query = ''] = /parameters="(\?lesson=pause[^"]*)"/.exec(contents) ?? []

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { add, blame, countPlaywright, countVitest, inWords, none, one } from '../../.ci/counts.mjs'
-import { failuresIn } from '../../.ci/failures.mjs'
-import { isComplete } from '../../.ci/install.mjs'
-import { isFresh, root } from '../../.ci/project.mjs'
+import { add, blame, countPlaywright, countVitest, inWords, none, one } from '../../scripts/counts.mjs'
+import { failuresIn } from '../../scripts/failures.mjs'
+import { isComplete } from '../../scripts/install.mjs'
+import { isFresh, root } from '../../scripts/project.mjs'
 
 describe('the packages count as installed', () => {
   const wanted = { '': {}, 'node_modules/a': { version: '1.0.0' } }

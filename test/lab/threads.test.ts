@@ -29,7 +29,7 @@ measured(
       const options = { cwd: new URL('../..', import.meta.url), input, timeout: PATIENCE_MS }
       const { stdout, stderr, status } = spawnSync(
         process.execPath,
-        ['.ci/lab.mjs', ...runIn(shards)],
+        ['scripts/lab.mjs', ...runIn(shards)],
         options,
       )
       expect(status, String(stderr)).toBe(0)

@@ -4,7 +4,7 @@ import { root } from './source.ts'
 
 /** What a document names of the project's own files and is not there. */
 export const namedInVain = (text: string, isThere = (path: string) => existsSync(join(root, path))) =>
-  [...text.matchAll(/`((?:src|test|\.ci)\/[\w./-]+)`/g)]
+  [...text.matchAll(/`((?:src|test|scripts)\/[\w./-]+)`/g)]
     .map(([, path = '']) => path)
     .filter((path) => !/\bNAME\b/.test(path) && !isThere(path))
 

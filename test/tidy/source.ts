@@ -36,7 +36,7 @@ const filesIn = (folder: string): readonly string[] =>
     .filter((path) => statSync(join(root, path)).isFile())
 
 export const readHouse = (): readonly Source[] =>
-  ['src', 'test', '.ci']
+  ['src', 'test', 'scripts']
     .flatMap(filesIn)
     .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }))
 

@@ -105,7 +105,7 @@ export const nothingPutOff: Rule = {
   guilty: [
     { 'src/core/a.ts': '// TODO: the rest' },
     { 'test/a.test.ts': '/* fixme */' },
-    { '.ci/a.mjs': '/** XXX */' },
+    { 'scripts/a.mjs': '/** XXX */' },
   ],
   innocent: [{ 'src/core/a.ts': "const word = 'TODO' // all done" }],
 }

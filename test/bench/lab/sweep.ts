@@ -77,7 +77,9 @@ async function timeTerminal(plan: string, options: readonly string[]): Promise<n
   const path = join(folder, 'plan.json')
   writeFileSync(path, plan)
   const began = performance.now()
-  await promisify(execFile)(process.execPath, ['.ci/lab.mjs', 'sweep', path, ...options], { cwd: project })
+  await promisify(execFile)(process.execPath, ['scripts/lab.mjs', 'sweep', path, ...options], {
+    cwd: project,
+  })
   rmSync(folder, { recursive: true })
   return performance.now() - began
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import wabt from 'wabt'
-import { inProject } from '../../../.ci/project.mjs'
+import { inProject } from '../../../scripts/project.mjs'
 import { LIST_CODE } from '../../../src/fleet/crowd/list-code.ts'
 import { createListWork } from '../../../src/fleet/crowd/list-work.ts'
 import {

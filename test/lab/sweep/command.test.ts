@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { afterEach, beforeEach, expect } from 'vitest'
-import { root } from '../../../.ci/project.mjs'
+import { root } from '../../../scripts/project.mjs'
 import { merge, sweep } from '../../../src/lab/sweep/command.ts'
 import { measured } from '../../support/cases.ts'
 
@@ -61,7 +61,7 @@ measured(
   'a process that is killed amid its work leaves behind what the next one goes on from',
   async () => {
     writeFileSync(path('plan.json'), JSON.stringify({ ...PLAN, trials: 200 }))
-    const child = spawn(process.execPath, ['.ci/lab.mjs', 'sweep', path('plan.json')], { cwd: root })
+    const child = spawn(process.execPath, ['scripts/lab.mjs', 'sweep', path('plan.json')], { cwd: root })
     const part = path('plan.jsonl.part')
     const lines = (): number => (existsSync(part) ? readFileSync(part, 'utf8').split('\n').length : 0)
     while (child.exitCode === null && lines() < 10) await setTimeout(5)
@@ -129,7 +129,7 @@ measured('what another plan has found is not written over', async () => {
 
 measured('two threads find what one does', async () => {
   const wanted = await alone()
-  const args = ['.ci/lab.mjs', 'sweep', path('plan.json'), '--jobs', '2', '--out', path('other.jsonl')]
+  const args = ['scripts/lab.mjs', 'sweep', path('plan.json'), '--jobs', '2', '--out', path('other.jsonl')]
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' })
   expect(stdout.trim(), stderr).toBe(wanted)
   expect(read('other.jsonl')).toBe(read('plan.jsonl'))

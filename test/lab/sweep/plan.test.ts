@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { inProject } from '../../../.ci/project.mjs'
+import { inProject } from '../../../scripts/project.mjs'
 import { roundOf } from '../../../src/core/clock.ts'
 import { readScenario } from '../../../src/core/scenario.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'

@@ -78,7 +78,7 @@ export interface Ours extends Talker {
   readonly beliefs: Readonly<Record<string, string>>
 }
 
-const LIVE = fileURLToPath(new URL('../../../.ci/live.mjs', import.meta.url))
+const LIVE = fileURLToPath(new URL('../../../scripts/live.mjs', import.meta.url))
 
 /** Builds the program of our nodes, so that none of them begins by doing so. */
 export async function build(): Promise<void> {

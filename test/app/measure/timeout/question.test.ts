@@ -1,7 +1,7 @@
 /** Which timeout: what is tried, and what a run says of it. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { inProject } from '../../../../.ci/project.mjs'
+import { inProject } from '../../../../scripts/project.mjs'
 import { planOf, settingOf, type TimeoutQuestion } from '../../../../src/app/measure/timeout/question.ts'
 import { SYSTEMS } from '../../../../src/app/measure/timeout/systems.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'

@@ -9,7 +9,7 @@ import { giveUp, inProject } from './project.mjs'
 
 install()
 const { LANGUAGES, coursePackage } = await import(
-  pathToFileURL(await bundle('scorm', '.ci/scorm/package.ts')).href
+  pathToFileURL(await bundle('scorm', 'scripts/scorm/package.ts')).href
 )
 const [language = 'en'] = process.argv.slice(2)
 if (!LANGUAGES.includes(language))
@@ -19,8 +19,8 @@ if (!buildFileIfNeeded()) giveUp('The page could not be built: what is above say
 const product = `dist-file/gossip-playground-${language}.zip`
 const files = {
   'gossip-playground.html': readFileSync(inProject(oneFile)),
-  'lesson.html': readFileSync(inProject('.ci/scorm/lesson.html')),
-  'lesson.js': readFileSync(inProject('.ci/scorm/lesson.js')),
+  'lesson.html': readFileSync(inProject('scripts/scorm/lesson.html')),
+  'lesson.js': readFileSync(inProject('scripts/scorm/lesson.js')),
 }
 writeFileSync(inProject(product), await coursePackage(language, files))
 console.log(product)

@@ -12,7 +12,7 @@ import { inProject, isFresh, root } from './project.mjs'
 export const bundle = async (name, entry) => {
   const folder = `.cache/${name}`
   const product = `${folder}/main.mjs`
-  if (isFresh(product, ['src', 'package-lock.json', '.ci/bundle.mjs', entry.replace(/[^/]+$/, '')]))
+  if (isFresh(product, ['src', 'package-lock.json', 'scripts/bundle.mjs', entry.replace(/[^/]+$/, '')]))
     return inProject(product)
 
   const aside = `${folder}.${process.pid}`

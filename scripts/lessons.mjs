@@ -8,5 +8,5 @@ import { giveUp } from './project.mjs'
 install()
 const [what, language] = process.argv.slice(2)
 if (what !== 'gift') throw giveUp('npm run lessons knows one thing: npm run lessons -- gift, or: gift zh')
-const { gift } = await import(pathToFileURL(await bundle('lessons', '.ci/lessons/gift.ts')).href)
+const { gift } = await import(pathToFileURL(await bundle('lessons', 'scripts/lessons/gift.ts')).href)
 process.stdout.write(await gift(language))

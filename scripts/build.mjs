@@ -8,9 +8,9 @@ const sources = [
   'public',
   'index.html',
   'vite.config.ts',
-  '.ci/one-language.ts',
-  '.ci/offline',
-  '.ci/workers.ts',
+  'scripts/one-language.ts',
+  'scripts/offline',
+  'scripts/workers.ts',
   'tsconfig.json',
   'package-lock.json',
 ]
@@ -40,5 +40,5 @@ export const oneFile = 'dist-file/gossip-playground.html'
 
 /** Builds that file if it is missing or out of date. */
 export const buildFileIfNeeded = () =>
-  isFresh(oneFile, [...sources, '.ci/one-file']) ||
-  buildTo(oneFile, ['--config', '.ci/one-file/vite.config.ts'])
+  isFresh(oneFile, [...sources, 'scripts/one-file']) ||
+  buildTo(oneFile, ['--config', 'scripts/one-file/vite.config.ts'])
