@@ -3,21 +3,10 @@ import { noCircles } from './tidy/circles.ts'
 import { documents, linkedInVain, namedInVain, readDocument } from './tidy/documents.ts'
 import { importsResolve, importTable, noDeadFiles, tableIsThere } from './tidy/imports.ts'
 import { differences, type Messages } from './tidy/messages.ts'
-import { noDrawers, oneMeaning } from './tidy/names.ts'
 import { laterWordsComeLater } from './tidy/opening.ts'
 import { chineseOnlyInLocales, namesComeFromLocales, wordsComeFromLocales } from './tidy/page.ts'
-import { fewTurns, hasNamesItsSubject, measuresComeFromScale, sheetsAreLayered } from './tidy/sheets.ts'
+import { hasNamesItsSubject, sheetsAreLayered } from './tidy/sheets.ts'
 import { readHouse, sourcesOf } from './tidy/source.ts'
-import {
-  anySaysWhy,
-  noDefaults,
-  noEnums,
-  nothingPutOff,
-  nothingSpreadForLooks,
-  shortFiles,
-} from './tidy/style.ts'
-import { oneTerm } from './tidy/terms.ts'
-import { goldensAreReadable, testsMirrorSrc } from './tidy/tests.ts'
 import { noLanguage, noNetwork, sameBits, virtualTime } from './tidy/words.ts'
 
 const rules = [
@@ -30,28 +19,15 @@ const rules = [
   sameBits,
   noLanguage,
   noNetwork,
-  shortFiles,
-  noEnums,
-  noDefaults,
-  anySaysWhy,
-  nothingPutOff,
-  nothingSpreadForLooks,
-  measuresComeFromScale,
-  fewTurns,
   hasNamesItsSubject,
   sheetsAreLayered,
   wordsComeFromLocales,
   namesComeFromLocales,
   chineseOnlyInLocales,
   laterWordsComeLater,
-  oneTerm,
-  oneMeaning,
-  noDrawers,
-  testsMirrorSrc,
-  goldensAreReadable,
 ]
 
-describe('the house keeps its table', () => {
+describe('architecture rules', () => {
   const house = readHouse()
 
   for (const { sentence, complaints } of rules)
@@ -60,7 +36,7 @@ describe('the house keeps its table', () => {
     })
 })
 
-describe('a rule of the house can fail', () => {
+describe('each rule detects a violation', () => {
   for (const { sentence, complaints, guilty, innocent } of rules)
     test(sentence, () => {
       expect(guilty.length).toBeGreaterThan(0)

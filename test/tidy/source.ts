@@ -67,7 +67,7 @@ const parse = (source: Source): Parsed => {
 /** What a script imports and exports, which is known without its syntax tree. */
 export const moduleOf = (source: Source): Parsed['module'] => parse(source).module
 
-export const commentsOf = (source: Source): Parsed['comments'] => parse(source).comments
+const commentsOf = (source: Source): Parsed['comments'] => parse(source).comments
 
 const codes = new WeakMap<Source, string>()
 
@@ -119,5 +119,3 @@ export const nodesOf = (source: Source, letters?: RegExp): readonly Held[] => {
 /** A complaint that names the place, so that an editor can jump there. */
 export const at = (source: Source, offset: number, what: string) =>
   `${source.path}:${lineAt(source.text, offset)} ${what}`
-
-export const lineOf = lineAt
