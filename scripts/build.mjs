@@ -8,8 +8,10 @@ const sources = [
   'public',
   'index.html',
   'vite.config.ts',
-  'scripts/one-language.ts',
   'scripts/offline',
+  'scripts/one-language.ts',
+  'scripts/plain-exports.ts',
+  'scripts/security-headers.ts',
   'scripts/workers.ts',
   'tsconfig.json',
   'package-lock.json',
@@ -20,10 +22,14 @@ const sources = [
  * @param {readonly string[]} args
  */
 const buildTo = (product, args) => {
+  console.error('Building the page.')
   const began = new Date()
   // Whoever builds from within tests would otherwise get a page for those, half as large again and slower.
   const env = { NODE_ENV: 'production' }
-  const built = runTool('node_modules/vite/bin/vite.js', ['build', ...args], { stdout: 2, env })
+  const built = runTool('node_modules/vite/bin/vite.js', ['build', '--logLevel', 'warn', ...args], {
+    stdout: 2,
+    env,
+  })
   // The page is dated by the build's beginning: a file saved while it ran is newer than the page.
   if (built) utimesSync(inProject(product), began, began)
   return built

@@ -27,7 +27,7 @@ export const bundle = async (name, entry) => {
       outDir: aside,
       target: 'node20',
       copyPublicDir: false,
-      rolldownOptions: { output: { entryFileNames: 'main.mjs' } },
+      rolldownOptions: { checks: { pluginTimings: false }, output: { entryFileNames: 'main.mjs' } },
     },
   })
   rmSync(inProject(folder), { recursive: true, force: true })

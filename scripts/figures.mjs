@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { availableParallelism, tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
-import { bundle } from './bundle.mjs'
+import { bundleCli } from './cli.mjs'
 import { linesOf, outOfDate, pageOf } from './figures/page.mjs'
 import { tables } from './figures/tables.mjs'
 import { install } from './install.mjs'
@@ -15,7 +15,7 @@ install()
 const [flag] = process.argv.slice(2)
 if (flag !== undefined && flag !== '--check') throw giveUp(`npm run figures knows --check, and not ${flag}`)
 const path = inProject('docs/figures.md')
-const lab = await bundle('lab', 'src/lab/main.ts')
+const lab = await bundleCli()
 
 const folder = mkdtempSync(join(tmpdir(), 'figures-'))
 

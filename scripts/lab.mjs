@@ -1,10 +1,6 @@
-// The lab: experiments over many runs, without a page. Standard output is the lab's alone.
-import './node.mjs'
-import { pathToFileURL } from 'node:url'
-import { bundle } from './bundle.mjs'
-import { install } from './install.mjs'
+// `npm run lab -- COMMAND`: any command of `gossip-playground`.
+import { runCli } from './cli.mjs'
 
-install()
-const program = await bundle('lab', 'src/lab/main.ts')
-process.argv[1] = program
-await import(pathToFileURL(program).href)
+const args = process.argv.slice(2)
+// With only `--`, the command lists its subcommands and fails, instead of serving the page.
+await runCli(args.length > 0 ? args : ['--'])

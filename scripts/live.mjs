@@ -1,10 +1,7 @@
-// Our nodes in real clusters. Standard output is theirs alone.
-import './node.mjs'
-import { pathToFileURL } from 'node:url'
-import { bundle } from './bundle.mjs'
-import { install } from './install.mjs'
+// `npm run live -- join|decode`: the commands for real clusters. Here options may also precede the command.
+import { runCli } from './cli.mjs'
 
-install()
-const program = await bundle('live', 'src/wire/main.ts')
-process.argv[1] = program
-await import(pathToFileURL(program).href)
+const args = process.argv.slice(2)
+const index = args.findIndex((arg, i) => ['join', 'decode'].includes(arg) && args[i - 1] !== '--name')
+if (index > 0) args.unshift(...args.splice(index, 1))
+await runCli(args.length > 0 ? args : ['--'])

@@ -1,27 +1,21 @@
-// The built page on a port of this machine.
+// Starts the page's server from a script or a test.
+import { resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { bundle } from './bundle.mjs'
 import { root } from './project.mjs'
 
 /**
- * Has a server keep its connections for long: a browser may use one again in the very moment in which it would be given up,
- * and then a part of the page is missing.
+ * Keeps idle connections open, so that none closes just as a browser reuses it.
  * @param {object} server
  */
 export const keepConnections = (server) => Object.assign(server, { keepAliveTimeout: 600_000 })
 
 /**
- * Serves dist, or another folder, on the port, or on the next free one, and returns its addresses, the nearest first, and
- * how to stop. Vite is imported late, since it may have been installed only a moment ago.
- * @param {{ port: number, host?: string, folder?: string }} where
+ * Serves dist, or another folder, as `gossip-playground serve` does.
+ * @param {{ port: number, host?: string, folder?: string }} options
+ * @returns {Promise<import('../src/cli/server.ts').PageServer>}
  */
 export const serve = async ({ port, host = '127.0.0.1', folder = 'dist' }) => {
-  const { preview } = await import('vite')
-  const server = await preview({
-    root,
-    logLevel: 'warn',
-    build: { outDir: folder },
-    preview: { port, host, strictPort: false },
-  })
-  keepConnections(server.httpServer)
-  const { local = [], network = [] } = server.resolvedUrls ?? {}
-  return { urls: [...local, ...network], close: () => server.close() }
+  const { startServer } = await import(pathToFileURL(await bundle('server', 'src/cli/server.ts')).href)
+  return startServer({ folder: resolve(root, folder), port, host })
 }

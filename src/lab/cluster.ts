@@ -1,6 +1,5 @@
 /** The clusters that the lab experiments on: nobody dies, and a message takes next to no time. */
-import { MAXIMUM_MEMBERS } from '../core/event.ts'
-import { number, type Params } from '../core/parameter.ts'
+import type { Params } from '../core/parameter.ts'
 import type { Result } from '../core/problem.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
 import { createLeanFleet, isLean, type LeanFleet, type LeanOptions } from '../fleet/lean/lean.ts'
@@ -8,20 +7,8 @@ import { createLocalFleet } from '../fleet/local.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { timestamps } from '../protocols/timestamps.ts'
 
-export const NODES_OPTION = number('nodes', {
-  unit: 'count',
-  default: 12,
-  minimum: 2,
-  maximum: LOCAL_REGISTRY.maximumNodes,
-})
-
-/** As many as an event can name, where nobody has to copy their lists. */
-export const CROWD_OPTION = { ...NODES_OPTION, maximum: MAXIMUM_MEMBERS }
-
 /** Larger clusters are not copied for each trial: all trials follow each other in one run. */
 export const MOST_COPIED = 2048
-
-export const SEED_OPTION = number('seed', { unit: 'count', default: 1, minimum: 0, maximum: 4294967295 })
 
 /** A scenario in which a message takes one tick; left out, nothing is done to it. */
 export function quietScenario(

@@ -9,6 +9,7 @@ import { createCrowdFleet } from '../fleet/crowd/crowd-fleet.ts'
 import type { LeanFleet } from '../fleet/lean/lean.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { believersOf, type DeathTicks, type Detection, detectionOf, knowsDeath } from './detection.ts'
+import type { OnProgress } from './progress.ts'
 import type { Quiet } from './quiet.ts'
 import { rounded } from './statistics.ts'
 
@@ -35,12 +36,14 @@ interface Death {
 export function detectInCrowd(
   scenario: Scenario,
   { trials, rounds, quietRounds }: { trials: number; rounds: number; quietRounds: number },
+  onProgress?: OnProgress,
 ): CrowdReport {
   const most = Math.max(1, Math.floor(scenario.nodes / MEMBERS_A_TRIAL))
   const crowd = openCrowd(scenario)
   const quiet = crowd.watchQuiet(quietRounds)
   const found = crowd.kill(Math.min(trials, most), rounds)
   for (let block = 1; found.length < trials; block++) {
+    onProgress?.(found.length, trials)
     const seed = openDice(scenario.seed, block, 0, 'block').next()
     found.push(...openCrowd({ ...scenario, seed }).kill(Math.min(trials - found.length, most), rounds))
   }

@@ -3,42 +3,23 @@ import { type FollowedInvocation, followCall } from '../code/follow.ts'
 import { overhear } from '../code/overhear.ts'
 import { compile } from '../code/program.ts'
 import { codeProtocol } from '../code/protocol.ts'
-import { type TeachingText, teachingTextOf } from '../code/texts/registry.ts'
+import type { TeachingText } from '../code/texts/registry.ts'
 import type { Value } from '../code/value.ts'
-import { number } from '../core/parameter.ts'
-import { bad, good, type Result } from '../core/problem.ts'
 import { findProtocol } from '../core/protocol.ts'
-import { readScenario, type Scenario } from '../core/scenario.ts'
+import type { Scenario } from '../core/scenario.ts'
 import { createLocalFleet } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { command } from './command.ts'
-import { readJson } from './read-json.ts'
 
-export const follow = command({
-  name: 'follow',
-  summary: 'Follows the first call of a node from a tick on through the lines that tell its protocol.',
-  operand: 'SCENARIO.json',
-  options: [
-    number('node', { unit: 'member', default: 0, minimum: 0, maximum: LOCAL_REGISTRY.maximumNodes - 1 }),
-    number('tick', { unit: 'ticks', default: 0, minimum: 0, maximum: 1_000_000 }),
-  ],
-  run({ node, tick }, text) {
-    const raw = readJson(text)
-    if (!raw.ok) return raw
-    const scenario = readScenario(raw.value, LOCAL_REGISTRY)
-    if (!scenario.ok) return scenario
-    const told = teachingTextOf(scenario.value.protocol)
-    return told
-      ? followIn(scenario.value, told, node, tick)
-      : bad('missing', { name: `a text that tells ${scenario.value.protocol}` })
-  },
-})
+/** A running node is called again within this many rounds. */
+const TIMEOUT_ROUNDS = 100
 
-/** A node that runs is called again within this time. */
-const PATIENCE_ROUNDS = 100
-
-/** Runs a scenario by a text until the node is called at a tick or later, and follows that call. */
-function followIn(scenario: Scenario, { text }: TeachingText, node: number, tick: number): Result<object> {
+/** Traces the node's first call at or after `tick` through the protocol's script. Null if it is never called. */
+export function followNode(
+  scenario: Scenario,
+  { text }: TeachingText,
+  node: number,
+  tick: number,
+): object | null {
   const protocol = findProtocol(scenario, LOCAL_REGISTRY)
   const compiled = compile(text, protocol)
   if (!compiled.ok) throw new Error(`the text of ${protocol.name} is no program`)
@@ -48,10 +29,10 @@ function followIn(scenario: Scenario, { text }: TeachingText, node: number, tick
       found.push(followCall(text, protocol, call, structuredClone(state), env))
   })
   const fleet = createLocalFleet({ scenario, registry: { ...LOCAL_REGISTRY, protocols: [heard] } })
-  for (let round = 0; found.length === 0 && round < PATIENCE_ROUNDS; round++)
+  for (let round = 0; found.length === 0 && round < TIMEOUT_ROUNDS; round++)
     fleet.run(tick + round * scenario.params.ticksPerRound + 1)
   const [followed] = found
-  return followed ? good(readable(followed, text)) : bad('missing', { name: `a call of node ${node}` })
+  return followed ? readable(followed, text) : null
 }
 
 /** What was followed, as somebody can read it in a terminal. */

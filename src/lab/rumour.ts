@@ -4,14 +4,12 @@
  * the rumour any more.
  */
 import { openDice } from '../core/dice.ts'
-import { MAXIMUM_MEMBERS } from '../core/event.ts'
-import { number, onOrOff, type Params } from '../core/parameter.ts'
-import { bad, good, type Result } from '../core/problem.ts'
+import type { Params } from '../core/parameter.ts'
+import { good, type Result } from '../core/problem.ts'
 import { readScenario } from '../core/scenario.ts'
 import { CROWD_REGISTRY } from '../fleet/registry.ts'
-import { EXCHANGE, K, rumour as protocol } from '../protocols/rumour.ts'
-import { SEED_OPTION } from './cluster.ts'
-import { command } from './command.ts'
+import { rumour as protocol } from '../protocols/rumour.ts'
+import { type OnProgress, runTrials } from './progress.ts'
 import { type RumourEnd, watchRumour } from './residue.ts'
 import { type Summary, summarize } from './statistics.ts'
 
@@ -34,41 +32,21 @@ export interface RumourReport {
 /** A request, the rumour and what is said of it arrive within the cycle. */
 const TICKS_PER_ROUND = 4
 
-export const rumour = command({
-  name: 'rumour',
-  summary: 'The residue s, the traffic m and the last delivery of a rumour, as in Demers and others 1987.',
-  operand: null,
-  options: [
-    number('nodes', { unit: 'count', default: 1000, minimum: 2, maximum: MAXIMUM_MEMBERS }),
-    EXCHANGE,
-    K,
-    onOrOff('feedback', { default: false }),
-    onOrOff('blind', { default: false }),
-    onOrOff('counter', { default: false }),
-    onOrOff('coin', { default: false }),
-    number('trials', { unit: 'count', default: 200, minimum: 1, maximum: 1_000_000 }),
-    SEED_OPTION,
-  ],
-  run({ nodes, trials, seed, exchange, k, feedback, blind, counter, coin }) {
-    if (feedback && blind) return bad('not-a-choice', { name: 'blind', choices: 'feedback, blind' })
-    if (counter && coin) return bad('not-a-choice', { name: 'coin', choices: 'counter, coin' })
-    const params = { exchange, k, feedback: !blind, interest: coin ? 'coin' : 'counter' }
-    return measureRumour(nodes, trials, seed, params)
-  },
-})
-
 /** Measures over many trials. */
 export function measureRumour(
   nodes: number,
   trials: number,
   seed: number,
   chosen: Params,
+  onProgress?: OnProgress,
 ): Result<RumourReport> {
   const params = { ...chosen, ticksPerRound: TICKS_PER_ROUND, latencyMinTicks: 1, latencyMaxTicks: 1 }
   const scenario = readScenario({ protocol: protocol.name, nodes, params }, CROWD_REGISTRY)
   if (!scenario.ok) return scenario
-  const ends = Array.from({ length: trials }, (_, trial) =>
-    watchRumour({ ...scenario.value, seed: openDice(seed, trial, 0, 'trial').next() }),
+  const ends = runTrials(
+    trials,
+    (trial) => watchRumour({ ...scenario.value, seed: openDice(seed, trial, 0, 'trial').next() }),
+    onProgress,
   ).filter((end) => end !== null)
   const { exchange, feedback, interest, k } = scenario.value.params
   const over = (of: (end: RumourEnd) => number): Summary => summarize(Float64Array.from(ends, of))

@@ -1,6 +1,6 @@
 import { absentNodes } from '../core/absent.ts'
 import { type Pace, roundOf } from '../core/clock.ts'
-import { type Digest, digestHex, EMPTY_DIGEST } from '../core/digest.ts'
+import { type Digest, digestHex, EMPTY_DIGEST, RULES } from '../core/digest.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from '../fleet/conductor/ledger.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
@@ -13,6 +13,8 @@ const TWO_32 = 4294967296
 
 /** What came of a run. Each message sent was delivered, dropped or is still in flight. */
 export interface RunReport {
+  /** The rules edition. Digests are comparable only within one edition. */
+  readonly rules: number
   readonly protocol: string
   readonly nodes: number
   readonly seed: number
@@ -37,6 +39,10 @@ export interface DeathReport {
   readonly firstDeadRound: number | null
   readonly allDeadRound: number | null
   readonly restartedRound: number | null
+  /** The earlier name of `firstSuspicionRound`. */
+  readonly firstStaleRound: number | null
+  /** The earlier name of `allSuspicionRound`. */
+  readonly lastStaleRound: number | null
 }
 
 /** Reads a trace as it comes, and says what came of so many rounds. */
@@ -55,6 +61,7 @@ export function createReporter(scenario: Scenario) {
       }
     },
     report: (rounds: number): RunReport => ({
+      rules: RULES,
       protocol,
       nodes,
       seed,
@@ -106,5 +113,7 @@ function reportDeath(death: Death, pace: Pace): DeathReport {
     firstDeadRound: round(death.firstDeadTick),
     allDeadRound: round(death.allDeadTick),
     restartedRound: round(death.restartTick),
+    firstStaleRound: round(death.firstSuspicionTick),
+    lastStaleRound: round(death.allSuspicionTick),
   }
 }

@@ -3,9 +3,8 @@
  * T_fail is so long that nobody is ever stale.
  */
 
-import { STAGGER } from '../core/cluster-parameters.ts'
 import { openDice } from '../core/dice.ts'
-import { number, type Params } from '../core/parameter.ts'
+import type { Params } from '../core/parameter.ts'
 import { good, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Checkpoint } from '../fleet/checkpoint.ts'
@@ -13,16 +12,8 @@ import { createCrowdFleet } from '../fleet/crowd/crowd-fleet.ts'
 import type { LeanFleet } from '../fleet/lean/lean.ts'
 import { createLocalFleet } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { EXCHANGE, FANOUT, SNAPSHOT, SPREAD } from '../protocols/timestamps.ts'
-import {
-  CROWD_OPTION,
-  countUnbelieved,
-  MOST_COPIED,
-  openCluster,
-  quietScenario,
-  SEED_OPTION,
-} from './cluster.ts'
-import { command } from './command.ts'
+import { countUnbelieved, MOST_COPIED, openCluster, quietScenario } from './cluster.ts'
+import { type OnProgress, runTrials } from './progress.ts'
 import { type Summary, summarize } from './statistics.ts'
 
 export interface SpreadReport extends Summary {
@@ -44,33 +35,17 @@ const TICKS_PER_ROUND = 4
 /** With phases of their own, nodes are told apart finely, and a message takes a thousandth of a round. */
 const TICKS_PER_STAGGERED_ROUND = 1000
 
-export const spread = command({
-  name: 'spread',
-  summary: 'Rounds until all nodes know one new timestamp.',
-  operand: null,
-  options: [
-    CROWD_OPTION,
-    EXCHANGE,
-    FANOUT,
-    SPREAD,
-    SNAPSHOT,
-    STAGGER,
-    number('trials', { unit: 'count', default: 400, minimum: 1, maximum: 1_000_000 }),
-    SEED_OPTION,
-  ],
-  run: ({ nodes, trials, seed, ...params }) => measureSpread(nodes, trials, seed, params),
-})
-
 /** Measures over many trials. */
 export function measureSpread(
   nodes: number,
   trials: number,
   seed: number,
   chosen: Params,
+  onProgress?: OnProgress,
 ): Result<SpreadReport> {
   const scenario = spreadScenario(nodes, seed, chosen)
   if (!scenario.ok) return scenario
-  const rounds = spreadTrials(scenario.value, trials)
+  const rounds = spreadTrials(scenario.value, trials, onProgress)
   const { exchange, fanout, snapshot, stagger } = scenario.value.params
   const report = { nodes, spread: chosen.spread, exchange, fanout, snapshot, stagger, trials, seed }
   return good({ ...report, ...summarize(rounds) } as SpreadReport)
@@ -83,20 +58,20 @@ export function spreadScenario(nodes: number, seed: number, chosen: Params): Res
 }
 
 /** How many rounds each trial took, in a cluster in which nobody is ever stale. */
-export function spreadTrials(scenario: Scenario, trials: number): Float64Array {
+export function spreadTrials(scenario: Scenario, trials: number, onProgress?: OnProgress): Float64Array {
   const { nodes, seed } = scenario
-  if (nodes > MOST_COPIED) return spreadInCrowd(scenario, trials)
+  if (nodes > MOST_COPIED) return spreadInCrowd(scenario, trials, onProgress)
   const warm = warmUp(scenario)
-  return Float64Array.from({ length: trials }, (_, trial) =>
-    tryOnce(scenario, warm, openDice(seed, trial, 0, 'trial').next(), trial % nodes),
-  )
+  const runTrial = (trial: number): number =>
+    tryOnce(scenario, warm, openDice(seed, trial, 0, 'trial').next(), trial % nodes)
+  return Float64Array.from(runTrials(trials, runTrial, onProgress))
 }
 
 /**
  * The same in one crowd, where all trials follow each other in one run: each follows what one node says of itself in a
  * round until all have heard that, and its dice are those of rounds in which no other trial was.
  */
-function spreadInCrowd(scenario: Scenario, trials: number): Float64Array {
+function spreadInCrowd(scenario: Scenario, trials: number, onProgress?: OnProgress): Float64Array {
   const { nodes, params } = scenario
   const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
   let round = 0
@@ -107,14 +82,15 @@ function spreadInCrowd(scenario: Scenario, trials: number): Float64Array {
       Number.POSITIVE_INFINITY,
     )
   while (leastOf(0, 'live') < nodes) next()
-  return Float64Array.from({ length: trials }, (_, trial) => {
+  const runTrial = (trial: number): number => {
     const origin = trial % nodes
     const before = round
     next()
     const newMs = fleet.hosts[origin]?.glance(origin).stamp ?? 0
     while (leastOf(origin, 'stamp') < newMs) next()
     return round - before
-  })
+  }
+  return Float64Array.from(runTrials(trials, runTrial, onProgress))
 }
 
 /** A cluster between two rounds in which everyone knows everyone. */

@@ -1,18 +1,10 @@
 /** How often a healthy member is held stale, when T_fail is short for the number of nodes. */
-import { number } from '../core/parameter.ts'
 import { good, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import { createCrowdFleet } from '../fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import {
-  CROWD_OPTION,
-  countUnbelieved,
-  MOST_COPIED,
-  openCluster,
-  quietScenario,
-  SEED_OPTION,
-} from './cluster.ts'
-import { command } from './command.ts'
+import { countUnbelieved, MOST_COPIED, openCluster, quietScenario } from './cluster.ts'
+import type { OnProgress } from './progress.ts'
 import { rounded } from './statistics.ts'
 
 export interface StaleReport {
@@ -32,21 +24,6 @@ const TICKS_PER_ROUND = 2
 /** Removed is as good as stale, and who is never removed need not be called to be found again. */
 const NEVER_MS = 2_000_000_000
 
-export const stale = command({
-  name: 'stale',
-  summary: "The share of pairs that the sweep at a round's start finds stale although nobody is dead.",
-  operand: null,
-  options: [
-    CROWD_OPTION,
-    number('tfailRounds', { unit: 'count', default: 5, minimum: 1, maximum: 100_000 }),
-    number('rounds', { unit: 'count', default: 2000, minimum: 1, maximum: 1_000_000 }),
-    SEED_OPTION,
-    number('loss', { unit: 'percent', default: 0, minimum: 0, maximum: 100 }),
-  ],
-  run: ({ nodes, tfailRounds, rounds, seed, loss }) =>
-    measureStaleness(nodes, tfailRounds, rounds, seed, loss),
-})
-
 /** Measures the share: push, fanout 1, everyone at the round's start, messages there before the next or lost. */
 export function measureStaleness(
   nodes: number,
@@ -54,6 +31,7 @@ export function measureStaleness(
   rounds: number,
   seed: number,
   loss = 0,
+  onProgress?: OnProgress,
 ): Result<StaleReport> {
   const tFailMs = tfailRounds * ROUND_MS
   const params = { roundMs: ROUND_MS, ticksPerRound: TICKS_PER_ROUND, tFailMs, tCleanupMs: NEVER_MS }
@@ -61,11 +39,11 @@ export function measureStaleness(
   const scenario = quietScenario(nodes, seed, params, actions)
   if (!scenario.ok) return scenario
   const pairs = nodes * (nodes - 1) * rounds
-  const share = rounded(countStale(scenario.value, rounds) / pairs)
+  const share = rounded(countStale(scenario.value, rounds, onProgress) / pairs)
   return good({ nodes, tfailRounds, rounds, seed, loss, share })
 }
 
-function countStale(scenario: Scenario, rounds: number): number {
+function countStale(scenario: Scenario, rounds: number, onProgress?: OnProgress): number {
   const fleet =
     scenario.nodes > MOST_COPIED ? createCrowdFleet(scenario, LOCAL_REGISTRY) : openCluster({ scenario })
   let count = 0
@@ -74,6 +52,7 @@ function countStale(scenario: Scenario, rounds: number): number {
     // as good as removed.
     fleet.run(round * TICKS_PER_ROUND + 1)
     count += countUnbelieved(fleet)
+    onProgress?.(round - WARM_UP_ROUNDS + 1, rounds)
   }
   return count
 }

@@ -1,9 +1,5 @@
 /** What arithmetic says about the spread of one new timestamp, to be held against what `spread` measures. */
-import { good } from '../core/problem.ts'
 import { type Exchange, spreadTheory } from '../core/theory.ts'
-import { EXCHANGE, FANOUT } from '../protocols/timestamps.ts'
-import { CROWD_OPTION } from './cluster.ts'
-import { command } from './command.ts'
 import type { SpreadReport } from './spread.ts'
 import { rounded } from './statistics.ts'
 
@@ -19,17 +15,6 @@ export interface TheoryReport
     readonly done: number
   }[]
 }
-
-const FANOUT_OPTION = { ...FANOUT, maximum: 4095 }
-
-export const theory = command({
-  name: 'theory',
-  summary:
-    'The same by exact arithmetic, where all gossip at once and tell what they knew at the start of the round.',
-  operand: null,
-  options: [CROWD_OPTION, EXCHANGE, FANOUT_OPTION],
-  run: ({ nodes, exchange, fanout }) => good(reportTheory(nodes, exchange, fanout)),
-})
 
 /** The chain's figures, without the digits that nobody needs. */
 export function reportTheory(nodes: number, exchange: Exchange, fanout: number): TheoryReport {

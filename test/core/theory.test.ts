@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { type Exchange, spreadTheory } from '../../src/core/theory.ts'
-import { dispatch } from '../../src/lab/dispatch.ts'
 import { spreadScenario, spreadTrials } from '../../src/lab/spread.ts'
 import { measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { cli } from '../support/cli.ts'
 import { quietMs } from '../support/pace.ts'
 
 interface Row {
@@ -227,9 +227,9 @@ measured('the chain of ten thousand nodes takes no second', () => {
 
 describe('lab theory', () => {
   test('prints what the band is made of', async () => {
-    const { output, code } = await dispatch(['theory', '--nodes', '10', '--exchange', 'push'], () => '')
+    const { stdout, code } = await cli(['theory', '--nodes', '10', '--exchange', 'push'])
     expect(code).toBe(0)
-    const report = JSON.parse(output)
+    const report = JSON.parse(stdout)
     expect(report).toMatchObject({
       nodes: 10,
       exchange: 'push',
@@ -244,7 +244,7 @@ describe('lab theory', () => {
   })
 
   test('refuses what is no cluster', async () => {
-    expect((await dispatch(['theory', '--nodes', '1'], () => '')).complaint).toContain('out of range')
-    expect((await dispatch(['theory', '--exchange', 'post'], () => '')).complaint).toContain('not a choice')
+    expect((await cli(['theory', '--nodes', '1'])).stderr).toContain('must be between 2')
+    expect((await cli(['theory', '--exchange', 'post'])).stderr).toContain('must be one of')
   })
 })

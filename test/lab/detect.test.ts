@@ -1,18 +1,14 @@
 /** What is known of detection times, from the SWIM paper and from a real cluster of memberlist 0.2.2. */
 import { describe, expect, test } from 'vitest'
 import type { DetectReport } from '../../src/lab/detect.ts'
-import { dispatch } from '../../src/lab/dispatch.ts'
 import { PROTOCOLS } from '../../src/protocols/registry.ts'
 import { IS_FULL, measured, PATIENCE_MS, someOf } from '../support/cases.ts'
+import { cli } from '../support/cli.ts'
 
-const lab = (line: string) =>
-  dispatch(line.split(' '), () => {
-    throw new Error('nothing is read here')
-  })
 const detect = async (line: string): Promise<DetectReport> => {
-  const { output, complaint } = await lab(`detect ${line}`)
-  expect(complaint).toBe('')
-  return JSON.parse(output) as DetectReport
+  const { stdout, stderr } = await cli(`detect ${line}`)
+  expect(stderr).toBe('')
+  return JSON.parse(stdout) as DetectReport
 }
 /** A quick run has time for few trials; their mean is allowed some standard errors more. */
 const slack = ({ sd = 0 } = {}, trials: number, wanted: number): number =>
@@ -143,19 +139,19 @@ describe('the lab measures detection', () => {
 
   test('the same each time, and otherwise from another seed', async () => {
     const line = 'detect --protocol swim --nodes 4 --trials 5 --quiet-rounds 5'
-    expect((await lab(line)).output).toBe((await lab(line)).output)
-    expect((await lab(`${line} --seed 2`)).output).not.toBe((await lab(`${line} --seed 3`)).output)
+    expect((await cli(line)).stdout).toBe((await cli(line)).stdout)
+    expect((await cli(`${line} --seed 2`)).stdout).not.toBe((await cli(`${line} --seed 3`)).stdout)
   })
 
   test('and says what is wrong with a parameter', async () => {
-    const complaint = async (line: string) => (await lab(`detect --protocol swim ${line}`)).complaint
+    const complaint = async (line: string) => (await cli(`detect --protocol swim ${line}`)).stderr
     expect(await complaint('--param')).toContain('missing')
     expect(await complaint('--param dialect')).toContain('missing')
     expect(await complaint('--param dialect=latin')).toContain('paper, memberlist')
     expect(await complaint('--param tFailMs=3')).toContain('tFailMs')
     expect(await complaint('--param __proto__=3')).toContain('__proto__')
     expect(await complaint('--param probeTimeoutMs=2000')).toContain('probeTimeoutMs')
-    expect(await complaint('--protocol raft')).toContain('not a choice')
-    expect((await lab('spread --param fanout=3')).complaint).toContain('unknown')
+    expect(await complaint('--protocol raft')).toContain('must be one of')
+    expect((await cli('spread --param fanout=3')).stderr).toContain('unknown')
   })
 })

@@ -4,10 +4,10 @@
  */
 import { describe, expect, test } from 'vitest'
 import type { Params } from '../../src/core/parameter.ts'
-import { dispatch } from '../../src/lab/dispatch.ts'
 import { measureRumour } from '../../src/lab/rumour.ts'
 import type { Summary } from '../../src/lab/statistics.ts'
 import { measured, PATIENCE_MS, share } from '../support/cases.ts'
+import { cli } from '../support/cli.ts'
 
 const NODES = 1000
 /** Where less is left over, more trials are needed to see any of it. */
@@ -96,11 +96,10 @@ test('all trials together tell every share that is left over from none, but four
 })
 
 describe('the command', () => {
-  const rumour = (...words: string[]) =>
-    dispatch(['rumour', '--nodes', '50', '--trials', '3', ...words], () => '')
+  const rumour = (...words: string[]) => cli(['rumour', '--nodes', '50', '--trials', '3', ...words])
 
   test('prints one object that says what was measured', async () => {
-    const report = JSON.parse((await rumour('--exchange', 'pull', '--k', '2')).output)
+    const report = JSON.parse((await rumour('--exchange', 'pull', '--k', '2')).stdout)
     expect(report).toMatchObject({
       nodes: 50,
       exchange: 'pull',
@@ -110,22 +109,22 @@ describe('the command', () => {
       trials: 3,
     })
     expect(Object.keys(report).slice(-3)).toEqual(['s', 'm', 'tLast'])
-    expect(JSON.parse((await rumour('--blind', '--coin')).output)).toMatchObject({
+    expect(JSON.parse((await rumour('--blind', '--coin')).stdout)).toMatchObject({
       feedback: false,
       interest: 'coin',
     })
-    expect(JSON.parse((await rumour('--feedback', '--counter')).output)).toEqual(
-      JSON.parse((await rumour()).output),
+    expect(JSON.parse((await rumour('--feedback', '--counter')).stdout)).toEqual(
+      JSON.parse((await rumour()).stdout),
     )
   })
 
   test('gives the same for the same seed, and something else for another', async () => {
-    expect((await rumour('--seed', '5')).output).toBe((await rumour('--seed', '5')).output)
-    expect((await rumour('--seed', '5')).output).not.toBe((await rumour('--seed', '6')).output)
+    expect((await rumour('--seed', '5')).stdout).toBe((await rumour('--seed', '5')).stdout)
+    expect((await rumour('--seed', '5')).stdout).not.toBe((await rumour('--seed', '6')).stdout)
   })
 
   test('refuses what contradicts itself', async () => {
     expect((await rumour('--feedback', '--blind')).code).toBe(2)
-    expect((await rumour('--counter', '--coin')).complaint).toContain('coin')
+    expect((await rumour('--counter', '--coin')).stderr).toContain('coin')
   })
 })

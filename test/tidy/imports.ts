@@ -26,10 +26,27 @@ export const table: Readonly<Record<string, readonly string[]>> = {
   run: ['core', 'protocols', 'faults', 'trace', 'fleet', 'code'],
   // A program that somebody wrote knows nothing but what it is handed.
   code: ['core', 'acorn'],
-  // The lab is a program for the terminal, hence Node's own modules.
-  lab: ['core', 'protocols', 'faults', 'trace', 'fleet', 'code', 'node:', 'tinypool'],
+  lab: ['core', 'protocols', 'faults', 'trace', 'fleet', 'code'],
   // Nodes among real ones are for the terminal too.
   wire: ['core', 'protocols', 'fleet', 'node:', '@msgpack/msgpack'],
+  // It reaches into app only for the list of lessons, which it exports.
+  cli: [
+    'core',
+    'protocols',
+    'trace',
+    'fleet',
+    'code',
+    'lab',
+    'wire',
+    'lessons',
+    'locales',
+    'app',
+    'node:',
+    'commander',
+    'tinypool',
+    'sirv',
+    '@polka/compression',
+  ],
   locales: ['core'],
   // What every picture is made of, and what every part of the page is made of: they know no run.
   draw: ['locales', 'react'],
@@ -59,8 +76,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
 
 /** Where everything starts. What nothing here leads to is dead, even if a unit test keeps it warm. */
 const isEntry = ({ path }: Source) =>
-  ['src/main.tsx', 'src/lab/main.ts', 'src/wire/main.ts'].includes(path) ||
-  /^test\/(bench|browser)\//.test(path)
+  ['src/main.tsx', 'src/cli/main.ts'].includes(path) || /^test\/(bench|browser)\//.test(path)
 
 type Import = { readonly specifier: string | undefined; readonly start: number }
 
@@ -172,7 +188,7 @@ export const importTable: Rule = {
     { 'src/core/a.ts': `const sentence = "import { b } from '../app/b.ts'"` },
     { 'src/fleet/a.ts': "import url from './node.worker.ts?worker&url'" },
     { 'src/run/a.ts': "import { run } from '../fleet/host.ts'" },
-    { 'src/lab/main.ts': "import { argv } from 'node:process'" },
+    { 'src/cli/main.ts': "import { argv } from 'node:process'" },
     { 'src/wire/a.ts': "import { connect } from 'node:net'; import { decode } from '@msgpack/msgpack'" },
     { 'src/views/a.tsx': "import { forceLink } from 'd3'; import { en } from '../locales/en.ts'" },
     { 'src/app/a.tsx': "import { createRoot } from 'react-dom/client'; import './page.css'" },
@@ -292,8 +308,7 @@ export const noDeadFiles: Rule = {
       'src/fleet/c.ts': '',
       'src/app/vite.d.ts': '',
     },
-    { 'src/main.tsx': '', 'src/lab/main.ts': "await import('./a.ts')", 'src/lab/a.ts': '' },
-    { 'src/main.tsx': '', 'src/wire/main.ts': "import './a.ts'", 'src/wire/a.ts': '' },
+    { 'src/main.tsx': '', 'src/cli/main.ts': "await import('./a.ts')", 'src/cli/a.ts': '' },
     { 'src/main.tsx': '', 'src/fleet/bare.ts': '', 'test/bench/main.ts': "import '../../src/fleet/bare.ts'" },
     { 'src/core/a.ts': '' },
   ],

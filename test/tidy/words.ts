@@ -215,8 +215,11 @@ const sockets = new Set(['net', 'dgram', 'dns', 'http', 'http2', 'https', 'tls',
 const isSocket = (specifier = '') =>
   specifier.startsWith('node:') && sockets.has(specifier.slice('node:'.length).split('/')[0] ?? '')
 
+/** What `gossip-playground serve` listens with. */
+const isServerModule = (specifier = '') => ['node:http', 'node:net'].includes(specifier)
+
 export const noNetwork: Rule = {
-  sentence: 'nothing in src can reach a network, but the nodes among real ones',
+  sentence: 'nothing in src can reach a network, but the nodes among real ones and the server of the page',
   complaints: (sources) =>
     scripts(sources)
       .filter(within('src'))
@@ -225,6 +228,7 @@ export const noNetwork: Rule = {
         ...members(source, /\bsendBeacon\b/).map(({ node }) => at(source, node.start, 'uses sendBeacon')),
         ...importsOf(source)
           .filter(({ specifier }) => isSocket(specifier) && !within('src/wire')(source))
+          .filter(({ specifier }) => !(source.path === 'src/cli/server.ts' && isServerModule(specifier)))
           .map(({ specifier, start }) => at(source, start, `imports ${specifier}`)),
       ]),
   guilty: [
@@ -236,6 +240,7 @@ export const noNetwork: Rule = {
     { 'src/fleet/a.worker.ts': "importScripts('a.js')" },
     { 'src/lab/a.ts': "import { lookup } from 'node:dns/promises'" },
     { 'src/wire/a.ts': "fetch('data.json')" },
+    { 'src/cli/a.ts': "import { request } from 'node:http'" },
   ],
   innocent: [
     { 'src/app/a.ts': '// The page must never fetch(anything).\nconst chunk = trace.fetch(3)' },

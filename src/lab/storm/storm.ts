@@ -1,13 +1,10 @@
 /** Random faults upon random clusters, each held to every law; what breaks one is shrunk and printed as a link. */
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
-import { number } from '../../core/parameter.ts'
-import { good } from '../../core/problem.ts'
 import { leanScenario } from '../../core/scenario.ts'
 import { type FleetRegistry, LOCAL_REGISTRY } from '../../fleet/registry.ts'
-import { SEED_OPTION } from '../cluster.ts'
-import { command } from '../command.ts'
 import type { Law } from '../laws/law.ts'
 import { LAWS } from '../laws/registry.ts'
+import type { OnProgress } from '../progress.ts'
 import { drawSchedule, type Schedule } from './draw.ts'
 import { FALSE_ALARM, HEALED, happenedIn, RECOVERY } from './happened.ts'
 import { shrink, tryOut } from './trial.ts'
@@ -38,18 +35,6 @@ export interface StormReport {
 /** More broken laws than this say nothing new. */
 const MOST_BROKEN = 20
 
-export const storm = command({
-  name: 'storm',
-  summary: 'Random faults upon random clusters, each run held to every law; fails when one is broken.',
-  operand: null,
-  options: [
-    number('schedules', { unit: 'count', default: 2000, minimum: 1, maximum: 10_000_000 }),
-    SEED_OPTION,
-  ],
-  run: (options) => good(blow(options.seed, options.schedules)),
-  fails: (report) => !holds(report as StormReport),
-})
-
 /** Whether no law was broken, and everything occurred that had to. */
 export function holds({ broken, missing }: StormReport): boolean {
   return broken.length === 0 && missing.length === 0
@@ -61,6 +46,7 @@ export function blow(
   schedules: number,
   registry: FleetRegistry = LOCAL_REGISTRY,
   laws: readonly Law[] = LAWS,
+  onProgress?: OnProgress,
 ): StormReport {
   const wanted = [...registry.faults.map(({ kind }) => kind), FALSE_ALARM, RECOVERY, HEALED]
   const happened = new Map(wanted.map((what) => [what, 0]))
@@ -69,6 +55,7 @@ export function blow(
   for (let number = 0; number < schedules && broken.length < MOST_BROKEN; number++) {
     const schedule = drawSchedule(seed, number, registry)
     const { played, breach } = tryOut(schedule, registry, laws)
+    onProgress?.(number + 1, schedules)
     if (breach) {
       const least = shrink(schedule, registry, laws, breach.law)
       broken.push(describe(number, least, tryOut(least, registry, laws).breach ?? breach))

@@ -94,7 +94,7 @@ const COLUMNS = [
 
 /** The rows for a program, with the plan by which anybody can measure them again. */
 export function asJson(rows: readonly Row[], plan: string): string {
-  return JSON.stringify({ plan: JSON.parse(plan) as unknown, rows })
+  return JSON.stringify({ rules: RULES, plan: JSON.parse(plan) as unknown, rows })
 }
 
 /** The rows for a spreadsheet, and below them the plan, by which anybody can measure them again. */

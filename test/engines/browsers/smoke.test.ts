@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { buildIfNeeded } from '../../../scripts/build.mjs'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { drawSchedule } from '../../../src/lab/storm/draw.ts'
-import { sweep } from '../../../src/lab/sweep/command.ts'
+import { cli } from '../../support/cli.ts'
 import { CROWDS, expectAsInOneThread } from '../../support/crowd-agreement.ts'
 import { hearCrowd } from '../../support/crowd-in-page.ts'
 import { drawScenario } from '../../support/drawn.ts'
@@ -192,10 +192,10 @@ for (const { name, program, start, documents } of ENGINES) {
     test('measures many runs, and finds what a terminal finds, to the letter', async () => {
       const file = join(await mkdtemp(join(tmpdir(), 'gossip-plan-')), 'plan.json')
       await writeFile(file, JSON.stringify(PLAN))
-      const { output } = await sweep([file], '')
+      const { stdout } = await cli(['sweep', file])
       await openPage(`#plan=${Buffer.from(JSON.stringify(PLAN)).toString('base64url')}`)
       await keepSaved()
-      expect(await savedBy('Save as JSON')).toBe(output)
+      expect(await savedBy('Save as JSON')).toBe(stdout)
     })
 
     test('has room for all on a narrow window, and no bar to scroll a pixel by', async () => {

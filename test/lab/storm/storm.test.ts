@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import type { Fault } from '../../../src/core/fault.ts'
 import { drawStorm } from '../../../src/core/storm.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { dispatch } from '../../../src/lab/dispatch.ts'
 import { BrokenLaw, type Law } from '../../../src/lab/laws/law.ts'
 import { LAWS } from '../../../src/lab/laws/registry.ts'
 import { drawSchedule } from '../../../src/lab/storm/draw.ts'
@@ -10,6 +9,7 @@ import { blow, holds, linkTo } from '../../../src/lab/storm/storm.ts'
 import { tryOut } from '../../../src/lab/storm/trial.ts'
 import { readFragment, writeFragment } from '../../../src/run/share/link.ts'
 import { IS_FULL, measured, share } from '../../support/cases.ts'
+import { cli } from '../../support/cli.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const MANY = 2000
@@ -100,9 +100,9 @@ describe('the storm', () => {
 
   test('fails when something never happened', async () => {
     expect(holds(blow(1, 1))).toBe(false)
-    const { output, code } = await dispatch(['storm', '--schedules', '1'], () => '')
+    const { stdout, code } = await cli(['storm', '--schedules', '1'])
     expect(code).toBe(1)
-    expect(JSON.parse(output).missing.length).toBeGreaterThan(5)
+    expect(JSON.parse(stdout).missing.length).toBeGreaterThan(5)
   })
 
   test('links as the page does', () => {

@@ -1,16 +1,16 @@
 /** The questions of all lessons in GIFT, which Moodle and others import; what is right is computed, not copied. */
 
-import { LESSONS } from '../../src/app/lessons/registry.ts'
-import { say } from '../../src/app/lessons/say.ts'
-import { readScenario } from '../../src/core/scenario.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import type { Answer, Played, Question } from '../../src/lessons/lesson.ts'
-import { loadLaterMessages } from '../../src/locales/index.ts'
-import { LANGUAGES, type Language } from '../../src/locales/language.ts'
-import type { QuestionWords } from '../../src/locales/lesson-words.ts'
-import { nodeName } from '../../src/locales/node-name.ts'
-import { createTrace } from '../../src/trace/trace.ts'
+import { LESSONS } from '../app/lessons/registry.ts'
+import { say } from '../app/lessons/say.ts'
+import { readScenario } from '../core/scenario.ts'
+import { createLocalFleet } from '../fleet/local.ts'
+import { LOCAL_REGISTRY } from '../fleet/registry.ts'
+import type { Answer, Played, Question } from '../lessons/lesson.ts'
+import { loadLaterMessages } from '../locales/index.ts'
+import type { Language } from '../locales/language.ts'
+import type { QuestionWords } from '../locales/lesson-words.ts'
+import { nodeName } from '../locales/node-name.ts'
+import { createTrace } from '../trace/trace.ts'
 
 /** The signs that mean something in GIFT stand for themselves behind a backslash. */
 const plain = (text: string): string => text.replace(/[~=#{}:\\]/g, (sign) => `\\${sign}`)
@@ -52,8 +52,7 @@ const answersOf = ({ form }: Question, answer: Answer, said: QuestionWords): str
 }
 
 /** All questions in a language. */
-export const gift = async (wanted: string | undefined): Promise<string> => {
-  const language: Language = LANGUAGES.find((one) => one === wanted) ?? 'en'
+export const gift = async (language: Language): Promise<string> => {
   const words = await loadLaterMessages(language)
   const parts: string[] = []
   for (const { name, load } of LESSONS) {

@@ -1,12 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { createLocalRun } from '../../src/fleet/local-run.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import type { OpenThreads } from '../../src/lab/command.ts'
-import { dispatch } from '../../src/lab/dispatch.ts'
 import { runScenario } from '../../src/lab/run.ts'
-import { openThreads } from '../../src/lab/threads.ts'
 import { measured, PATIENCE_MS } from '../support/cases.ts'
+import { cli } from '../support/cli.ts'
 import { scenarioOf } from '../support/play.ts'
 
 /** In four shards n4 is alone, so that its thread ends with it and another begins. */
@@ -39,22 +35,20 @@ measured(
   3 * PATIENCE_MS,
 )
 
-test('as many threads are opened as were asked for, and never more than there are nodes', async () => {
-  const opened: number[] = []
-  const open: OpenThreads = (given, shards) => {
-    opened.push(shards)
-    return createLocalRun(given, LOCAL_REGISTRY)
-  }
-  expect((await dispatch(runIn(5), () => input, open)).code).toBe(0)
-  expect((await dispatch(runIn(6), () => input, open)).complaint).toContain('maximum 5')
-  expect(opened).toEqual([5])
+test('there are never more threads than nodes', async () => {
+  expect(await cli(runIn(6), { stdin: input })).toMatchObject({
+    stderr: 'error: --shards must be at most the number of nodes, 5, not 6.',
+    code: 2,
+  })
 })
 
-test('a run that loses its threads names the nodes in place of a report', async () => {
-  const open: OpenThreads = (given, shards) => openThreads(given, shards, './no-such-program.mjs')
-  expect(await dispatch(runIn(2), () => input, open)).toEqual({
-    output: '',
-    complaint: expect.stringContaining('n0, n1, n2 ended unplanned'),
+test.each([
+  [2, '(n0, n1, n2|n3, n4)'],
+  [5, 'n\\d'],
+])('a run in %i threads that crash names the nodes of one instead of reporting', async (shards, nodes) => {
+  expect(await cli(runIn(shards), { stdin: input, workerFile: './no-such-program.mjs' })).toEqual({
+    stdout: '',
+    stderr: expect.stringMatching(`The thread running ${nodes} crashed`),
     code: 1,
   })
 })

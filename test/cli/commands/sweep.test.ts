@@ -1,12 +1,14 @@
 import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
-import { afterEach, beforeEach, expect } from 'vitest'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 import { root } from '../../../scripts/project.mjs'
-import { merge, sweep } from '../../../src/lab/sweep/command.ts'
 import { measured } from '../../support/cases.ts'
+import { cli } from '../../support/cli.ts'
 
 const PLAN = {
   measure: 'calm',
@@ -24,10 +26,12 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
+const sweep = (args: string[]) => cli(['sweep', ...args])
+const merge = (args: string[]) => cli(['merge', ...args])
 const alone = async () => {
-  const { output, complaint } = await sweep([path('plan.json')], '')
-  expect(complaint).toBe('')
-  return output
+  const { stdout, stderr } = await sweep([path('plan.json')])
+  expect(stderr).toBe('')
+  return stdout
 }
 
 measured('shards come together to the table of one machine, and each of them is needed once', async () => {
@@ -35,11 +39,13 @@ measured('shards come together to the table of one machine, and each of them is 
   expect(JSON.parse(wanted)).toMatchObject({ plan: PLAN, rows: { length: 10 } })
   const shards: string[] = []
   for (const shard of ['3/3', '1/3', '2/3'])
-    shards.push((await sweep([path('plan.json'), '--shard', shard], '')).output)
-  expect(merge(shards).output).toBe(wanted)
-  expect(merge(shards.slice(1)).complaint).toBe('lab: missing, name cell 1, block 1')
-  expect(merge([...shards, ...shards.slice(1)]).complaint).toContain('already there')
-  const csv = merge([...shards, '--csv']).output.split('\n')
+    shards.push((await sweep([path('plan.json'), '--shard', shard])).stdout)
+  expect((await merge(shards)).stdout).toBe(wanted)
+  expect((await merge(shards.slice(1))).stderr).toBe(
+    'error: The results for cell 1, block 1 are missing. Pass the file of every shard exactly once.',
+  )
+  expect((await merge([...shards, ...shards.slice(1)])).stderr).toContain('appear twice')
+  const csv = (await merge([...shards, '--csv'])).stdout.split('\n')
   expect(csv).toHaveLength(12)
   expect(csv.at(-1), 'the plan is in it').toBe(`# ${JSON.stringify(PLAN)}`)
 })
@@ -50,10 +56,10 @@ measured('any number of shards comes to the same table', async () => {
     const files: string[] = []
     for (let shard = 1; shard <= shards; shard++) {
       const out = path(`${shard}-${shards}.jsonl`)
-      await sweep([path('plan.json'), '--shard', `${shard}/${shards}`, '--out', out], '')
+      await sweep([path('plan.json'), '--shard', `${shard}/${shards}`, '--out', out])
       files.push(out)
     }
-    expect(merge(files).output, `${shards} shards`).toBe(wanted)
+    expect((await merge(files)).stdout, `${shards} shards`).toBe(wanted)
   }
 })
 
@@ -103,7 +109,7 @@ measured(
         const env = { ...process.env, [name]: String(number) }
         return spawnSync('sh', ['-c', told], { cwd: root, encoding: 'utf8', env }).stdout.trim()
       })
-      expect(merge(parts).output, name).toBe(wanted)
+      expect((await merge(parts)).stdout, name).toBe(wanted)
       for (const part of parts) rmSync(part)
     }
   },
@@ -123,7 +129,7 @@ measured('what another plan has found is not written over', async () => {
   await alone()
   const before = read('plan.jsonl')
   writeFileSync(path('plan.json'), JSON.stringify({ ...PLAN, seed: 2 }))
-  expect((await sweep([path('plan.json')], '')).complaint).toContain('of another plan')
+  expect((await sweep([path('plan.json')])).stderr).toContain('of another plan')
   expect(read('plan.jsonl')).toBe(before)
 })
 
@@ -133,4 +139,63 @@ measured('two threads find what one does', async () => {
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' })
   expect(stdout.trim(), stderr).toBe(wanted)
   expect(read('other.jsonl')).toBe(read('plan.jsonl'))
+})
+
+measured(
+  'Ctrl-C says how to resume, and the next sweep does',
+  async ({ skip }) => {
+    skip(process.platform === 'win32', 'Windows cannot send SIGINT to a child process')
+    writeFileSync(path('plan.json'), JSON.stringify({ ...PLAN, trials: 100_000 }))
+    const part = path('plan.jsonl.part')
+    const saved = () => (existsSync(part) ? readFileSync(part, 'utf8').split('\n').length - 2 : 0)
+    const interrupt = async () => {
+      const before = saved()
+      const child = spawn(process.execPath, ['scripts/lab.mjs', 'sweep', path('plan.json')], { cwd: root })
+      while (child.exitCode === null && saved() <= before) await setTimeout(5)
+      child.kill('SIGINT')
+      const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')])
+      expect(code).toBe(130)
+      expect(stderr).toContain(
+        `${saved()} of 20000 blocks of trials saved in ${part}. Run the same command again`,
+      )
+      return read('plan.jsonl.part')
+    }
+    const first = await interrupt()
+    expect((await interrupt()).startsWith(first)).toBe(true)
+  },
+  60_000,
+)
+
+test('a missing output folder is reported before any work is done', async () => {
+  const out = path('missing/out.jsonl')
+  expect(await sweep([path('plan.json'), '--out', out])).toEqual({
+    stdout: '',
+    stderr: `error: Cannot write ${out}: the folder ${path('missing')} does not exist.`,
+    code: 2,
+  })
+})
+
+test('a file that holds no results is neither overwritten nor merged', async () => {
+  for (const args of [
+    ['sweep', path('plan.json'), '--out', path('plan.json')],
+    ['merge', path('plan.json')],
+  ])
+    expect((await cli(args)).stderr).toContain('plan.json is not a results file written by sweep.')
+  expect(JSON.parse(read('plan.json'))).toEqual(PLAN)
+})
+
+test('merge names the file that has another plan or another rules edition', async () => {
+  const small = { ...PLAN, trials: 1 }
+  for (const [name, seed] of [
+    ['a', 1],
+    ['b', 2],
+  ]) {
+    writeFileSync(path(`${name}.json`), JSON.stringify({ ...small, seed }))
+    await sweep([path(`${name}.json`)])
+  }
+  expect((await merge([path('a.jsonl'), path('b.jsonl')])).stderr).toMatch(
+    /b\.jsonl and .*a\.jsonl hold the results of different plans/,
+  )
+  writeFileSync(path('a.jsonl'), read('a.jsonl').replace(/"rules":\d+/, '"rules":1'))
+  expect((await merge([path('a.jsonl')])).stderr).toContain('a.jsonl was measured under rules edition 1')
 })

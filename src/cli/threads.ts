@@ -1,4 +1,4 @@
-/** The page's fleet in the threads of a terminal: the same conductor and shards, and channels between them. */
+/** The page's engine on Node's worker threads, with the same coordinator, shards and channels. */
 import { Worker, workerData } from 'node:worker_threads'
 import type { Scenario } from '../core/scenario.ts'
 import type { Fleet } from '../fleet/fleet.ts'
@@ -6,11 +6,11 @@ import { createConductedRun } from '../fleet/mesh/conducted-run.ts'
 import type { ShardWorker } from '../fleet/mesh/shard-workers.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { runShard } from '../fleet/shard/shard-thread.ts'
-import { LostNodes } from './command.ts'
+import { CliError, EXIT_FAILURE } from './errors.ts'
 
 /**
- * A run in so many threads, each of which loads `program`; that has to call `serveShard`.
- * Its `advance` rejects when nodes were lost whose end the scenario does not hold: what came of it would be another run.
+ * Runs a scenario on `shards` threads. Each loads `program`, which must call `serveShard`.
+ * `advance` rejects if a thread crashes, because the result would no longer be that of the scenario.
  */
 export function openThreads(
   scenario: Scenario,
@@ -29,7 +29,8 @@ export function openThreads(
       return worker
     },
     crashed({ nodes, message, recurs }) {
-      if (!recurs) loss ??= new LostNodes(`n${nodes.join(', n')} ended unplanned: ${message}`)
+      if (!recurs)
+        loss ??= new CliError(`The thread running n${nodes.join(', n')} crashed: ${message}`, EXIT_FAILURE)
     },
   })
   return {

@@ -1,0 +1,31 @@
+// Runs the `gossip-playground` command from a checkout, installing and bundling it first if needed.
+import './node.mjs'
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { bundle } from './bundle.mjs'
+import { install } from './install.mjs'
+
+/** Returns the path of the bundled command. */
+export const bundleCli = () => bundle('cli', 'src/cli/main.ts')
+
+/** @param {readonly string[]} args */
+export const runCli = async (args) => {
+  install()
+  const program = await bundleCli()
+  returnToCaller(args)
+  process.argv = [process.execPath, program, ...args]
+  await import(pathToFileURL(program).href)
+}
+
+/**
+ * `npm run` moves to the project root, so go back to the caller's folder. Stay if an argument names a file that exists
+ * only relative to the root, as scripts written for earlier releases do.
+ * @param {readonly string[]} args
+ */
+const returnToCaller = (args) => {
+  const { INIT_CWD: caller, npm_lifecycle_event: script = '' } = process.env
+  if (caller === undefined || !['lab', 'live'].includes(script)) return
+  const isOnlyInRoot = args.some((arg) => existsSync(arg) && !existsSync(resolve(caller, arg)))
+  if (!isOnlyInRoot) process.chdir(caller)
+}

@@ -1,0 +1,96 @@
+import { Command } from 'commander'
+import { parametersOf } from '../../core/cluster-parameters.ts'
+import { choice, type Params } from '../../core/parameter.ts'
+import { type Declaration, findProtocol } from '../../core/protocol.ts'
+import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
+import { MOST_COPIED } from '../../lab/cluster.ts'
+import { type DetectOptions, detect, NETWORK } from '../../lab/detect.ts'
+import { timestamps } from '../../protocols/timestamps.ts'
+import type { Context } from '../context.ts'
+import { CliError, unwrap } from '../errors.ts'
+import {
+  countOption,
+  lossOption,
+  nodesOption,
+  optionFor,
+  parseValue,
+  seedOption,
+  trialsOption,
+} from '../options.ts'
+import { examples, printReport } from '../output.ts'
+import { withProgress } from '../progress-bar.ts'
+
+interface Options extends Omit<DetectOptions, 'protocol' | 'params'> {
+  readonly protocol: string
+  readonly param?: readonly string[]
+}
+
+export function detectCommand(context: Context): Command {
+  const names = LOCAL_REGISTRY.protocols.map(({ name }) => name)
+  return new Command('detect')
+    .summary('measure failure detection')
+    .description(
+      'Kill a node at a random moment, many times. Measures the periods until the first node suspects it and until all declare it dead.',
+    )
+    .addOption(optionFor(choice('protocol', names, { default: timestamps.name }), 'protocol'))
+    .addOption(nodesOption())
+    .addOption(trialsOption(100))
+    .addOption(seedOption())
+    .addOption(countOption('rounds', 'rounds before a trial times out', { default: 200, maximum: 100_000 }))
+    .addOption(
+      countOption(
+        'quietRounds',
+        'rounds without failures in which messages and false positives are counted',
+        { default: 200, maximum: 1_000_000 },
+      ),
+    )
+    .addOption(lossOption())
+    .option(
+      '--param <name=value>',
+      'a parameter of the protocol; repeatable',
+      (setting, earlier: string[] = []) => [...earlier, setting],
+    )
+    .addHelpText('after', notes)
+    .addHelpText('after', examples('detect --protocol swim --nodes 8 --param dialect=memberlist'))
+    .action(async ({ param = [], ...options }: Options) => {
+      const protocol = findProtocol(options, LOCAL_REGISTRY)
+      const params = Object.fromEntries(param.map((setting) => parseParam(protocol, setting)))
+      const result = await withProgress(context, (onProgress) =>
+        detect({ ...options, protocol, params }, onProgress),
+      )
+      printReport(context, unwrap(result))
+    })
+}
+
+function parseParam(protocol: Declaration, setting: string): [string, unknown] {
+  const [, name, text] = /^([^=]*)=(.*)$/s.exec(setting) ?? []
+  if (name === undefined || text === undefined)
+    throw new CliError(`--param ${setting} is missing a value. Write --param name=value.`)
+  const parameters = parametersOf(protocol)
+  const parameter = parameters.find((candidate) => candidate.name === name)
+  if (parameter) return [name, parseValue(parameter, text)]
+  const known = parameters.map((candidate) => candidate.name).join(', ')
+  throw new CliError(`${protocol.name} has no parameter "${name}". Its parameters are ${known}.`)
+}
+
+function notes(): string {
+  const format = (params: Params): string =>
+    Object.entries(params)
+      .map(([name, value]) => `${name}=${value}`)
+      .join(' ')
+  const protocols = LOCAL_REGISTRY.protocols.map(({ name, measured, parameters }) => {
+    const defaults = measured ? ` (here with ${format(measured)})` : ''
+    return `  ${name}${defaults}: ${parameters.map((parameter) => parameter.name).join(' ')}`
+  })
+  return `
+Times are in periods since the kill. firstDetection counts whole periods, as the
+SWIM paper does: 1 is the first. "Suspicion" means stale or suspect, and "dead"
+means dead or removed.
+
+Above ${MOST_COPIED} nodes, timestamps and SWIM kill several nodes in one run (at most
+0.1% per period), sample once per period and count no false positives. SWIM's
+members then know each other from the start.
+
+Parameters (by default ${format(NETWORK)}):
+${protocols.join('\n')}`
+}

@@ -1,0 +1,81 @@
+import { Command } from 'commander'
+import { choice } from '../../core/parameter.ts'
+import { type Address, readAddress } from '../../wire/address.ts'
+import { createStopwatch } from '../../wire/clock.ts'
+import { type JoinOptions, join, PROFILES } from '../../wire/join.ts'
+import type { AgentNews } from '../../wire/news.ts'
+import { newsInWords, troubleInWords } from '../../wire/words.ts'
+import type { Context } from '../context.ts'
+import { CliError, EXIT_FAILURE, EXIT_INTERRUPTED } from '../errors.ts'
+import { optionFor } from '../options.ts'
+import { examples } from '../output.ts'
+
+/** npm forwards the terminal's signal, so one Ctrl-C can arrive twice within this time. */
+const SAME_KEYPRESS_MS = 200
+
+interface Options {
+  readonly name?: string
+  readonly bind?: Address
+  readonly profile: JoinOptions['profile']
+  readonly json?: true
+}
+
+export function joinCommand(context: Context): Command {
+  return new Command('join')
+    .summary('join a real memberlist, Serf or Alertmanager cluster')
+    .description(
+      "Join a real cluster with this project's SWIM, and print each change of its member list. Ctrl-C leaves gracefully, and a second Ctrl-C exits at once.",
+    )
+    .argument('<host:port>', 'the address of any member', (text) => parseAddress(text, 1))
+    .option('--name <name>', "this node's name (default: host name and port)", parseName)
+    .option('--bind <host:port>', 'UDP and TCP address to listen on (default: any free port)', (text) =>
+      parseAddress(text, 0),
+    )
+    .addOption(optionFor(choice('profile', PROFILES, { default: 'lan' }), "the cluster's timing profile"))
+    .option('--json', 'print one JSON object per line')
+    .addHelpText('after', examples('join 127.0.0.1:7946 --name ts1'))
+    .action((at: Address, options: Options) => runNode(at, options, context))
+}
+
+async function runNode(at: Address, options: Options, context: Context): Promise<void> {
+  const { name = null, bind = null, profile, json } = options
+  const elapsedMs = createStopwatch()
+  const print = (event: AgentNews): void => {
+    const atMs = Math.round(elapsedMs())
+    const line = json
+      ? JSON.stringify({ atMs, ...event })
+      : `${(atMs / 1000).toFixed(3).padStart(9)}  ${newsInWords(event)}`
+    context.stdout(`${line}\n`)
+  }
+  let stop = (): void => context.exit(EXIT_INTERRUPTED)
+  context.onInterrupt(() => stop())
+  const node = await join({ at, bind, name, profile }, (event) => {
+    print(event)
+    if (event.event === 'over') stop()
+  })
+  if (!node.ok) throw new CliError(troubleInWords(node.trouble), EXIT_FAILURE)
+
+  await new Promise<void>((resolve) => {
+    stop = resolve
+  })
+  const leavingMs = createStopwatch()
+  stop = () => {
+    if (leavingMs() > SAME_KEYPRESS_MS) context.exit(EXIT_INTERRUPTED)
+  }
+  await node.value.leave()
+  print({ event: 'left' })
+  // A connection attempt that nobody answers would keep the process alive.
+  context.exit(0)
+}
+
+function parseAddress(text: string, minPort: number): Address {
+  const address = readAddress(text)
+  if (address !== null && address.port >= minPort) return address
+  throw new CliError(`"${text}" is not an address such as 127.0.0.1:7946.`)
+}
+
+/** Accepts the names that Serf accepts. */
+function parseName(text: string): string {
+  if (/^[A-Za-z0-9.-]{1,128}$/.test(text)) return text
+  throw new CliError('--name must be 1 to 128 letters, digits, dots and hyphens.')
+}

@@ -1,0 +1,17 @@
+import { Argument, Command } from 'commander'
+import { LANGUAGES, type Language } from '../../locales/language.ts'
+import type { Context } from '../context.ts'
+import { examples } from '../output.ts'
+
+export function lessonsCommand(context: Context): Command {
+  return new Command('lessons')
+    .summary("export the lessons' questions for Moodle")
+    .description('Print the questions of all lessons, with their answers, in a format that Moodle imports.')
+    .addArgument(new Argument('<format>', 'export format').choices(['gift']))
+    .addArgument(new Argument('[language]', 'language of the questions').choices(LANGUAGES).default('en'))
+    .addHelpText('after', examples('lessons gift zh > questions.gift'))
+    .action(async (_format: string, language: Language) => {
+      const { gift } = await import('../gift.ts')
+      context.stdout(await gift(language))
+    })
+}

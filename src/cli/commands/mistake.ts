@@ -1,0 +1,29 @@
+import { Command } from 'commander'
+import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
+import { reportMistake } from '../../lab/mistake.ts'
+import type { Context } from '../context.ts'
+import { CliError } from '../errors.ts'
+import { countOption, lossOption, nodesOption, tfailOption } from '../options.ts'
+import { examples, printReport } from '../output.ts'
+
+type Options = Record<'nodes' | 'failed' | 'loss' | 'tfailRounds', number>
+
+export function mistakeCommand(context: Context): Command {
+  const maximum = LOCAL_REGISTRY.maximumNodes
+  return new Command('mistake')
+    .summary('compute the T_fail that makes false positives rare')
+    .description(
+      'Bound the probability of a false positive, and compute the T_fail that keeps it small (van Renesse, Minsky and Hayden 1998).',
+    )
+    .addOption(nodesOption({ maximum }))
+    .addOption(
+      countOption('failed', 'nodes that have failed', { default: 0, minimum: 0, maximum: maximum - 2 }),
+    )
+    .addOption(lossOption(99))
+    .addOption(tfailOption(20))
+    .addHelpText('after', examples('mistake --nodes 50 --loss 5'))
+    .action(({ nodes, failed, loss, tfailRounds }: Options) => {
+      if (failed > nodes - 2) throw new CliError('--failed must leave at least two nodes running.')
+      printReport(context, reportMistake(nodes, failed, loss, tfailRounds))
+    })
+}

@@ -1,0 +1,59 @@
+import { Command } from 'commander'
+import type { Scenario } from '../../core/scenario.ts'
+import type { OnProgress } from '../../lab/progress.ts'
+import { DEFAULT_ROUNDS, MAX_ROUNDS, runScenario } from '../../lab/run.ts'
+import { createReporter, type RunReport } from '../../lab/run-report.ts'
+import type { Context } from '../context.ts'
+import { CliError } from '../errors.ts'
+import { loadScenario } from '../input.ts'
+import { countOption } from '../options.ts'
+import { examples, printReport } from '../output.ts'
+import { withProgress } from '../progress-bar.ts'
+import { openThreads } from '../threads.ts'
+
+interface Options {
+  readonly rounds: number
+  readonly shards: number
+}
+
+export function runCommand(context: Context): Command {
+  return new Command('run')
+    .summary('run a scenario and report on it')
+    .description('Run a scenario. Reports its digest, its messages and when each failure was detected.')
+    .argument('<scenario>', 'a JSON file, or - for standard input')
+    .addOption(countOption('rounds', 'rounds to run', { default: DEFAULT_ROUNDS, maximum: MAX_ROUNDS }))
+    .addOption(countOption('shards', 'threads to spread the nodes over', { default: 1, maximum: 64 }))
+    .addHelpText('after', examples('run scenario.json --rounds 100'))
+    .action(async (path: string, options: Options) => {
+      const { rounds, shards } = options
+      const { workerFile } = context
+      const scenario = await loadScenario(path, context)
+      if (shards > scenario.nodes)
+        throw new CliError(`--shards must be at most the number of nodes, ${scenario.nodes}, not ${shards}.`)
+      const report = await withProgress(context, (onProgress) =>
+        shards > 1 && workerFile !== undefined
+          ? runInThreads(scenario, options, workerFile, onProgress)
+          : runScenario(scenario, rounds, { onProgress }),
+      )
+      printReport(context, report)
+    })
+}
+
+async function runInThreads(
+  scenario: Scenario,
+  { rounds, shards }: Options,
+  workerFile: string,
+  onProgress?: OnProgress,
+): Promise<RunReport> {
+  const engine = openThreads(scenario, shards, workerFile)
+  const { read, report } = createReporter(scenario)
+  try {
+    for (let round = 1; round <= rounds; round++) {
+      read(await engine.advance(round))
+      onProgress?.(round, rounds)
+    }
+  } finally {
+    engine.dispose()
+  }
+  return report(rounds)
+}

@@ -1,0 +1,33 @@
+import { Command } from 'commander'
+import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
+import { LAWS } from '../../lab/laws/registry.ts'
+import { blow, holds } from '../../lab/storm/storm.ts'
+import type { Context } from '../context.ts'
+import { CliError, EXIT_FAILURE } from '../errors.ts'
+import { countOption, seedOption } from '../options.ts'
+import { examples, printReport } from '../output.ts'
+import { withProgress } from '../progress-bar.ts'
+
+export function stormCommand(context: Context): Command {
+  return new Command('storm')
+    .summary('fuzz the protocols with random faults')
+    .description(
+      'Inject random faults into random clusters and check every invariant. Fails if one is violated, or if a kind of fault never occurred.',
+    )
+    .addOption(countOption('schedules', 'random runs', { default: 2000, maximum: 10_000_000 }))
+    .addOption(seedOption())
+    .addHelpText('after', examples('storm --schedules 100000 --seed 1'))
+    .action(async ({ schedules, seed }: { schedules: number; seed: number }) => {
+      const report = await withProgress(context, (onProgress) =>
+        blow(seed, schedules, LOCAL_REGISTRY, LAWS, onProgress),
+      )
+      printReport(context, report)
+      if (holds(report)) return
+      throw new CliError(
+        report.broken.length > 0
+          ? 'An invariant was violated. See "broken" in the report.'
+          : 'Some faults never occurred. See "missing" in the report, and raise --schedules.',
+        EXIT_FAILURE,
+      )
+    })
+}

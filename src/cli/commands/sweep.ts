@@ -1,0 +1,110 @@
+import { appendFileSync, existsSync, renameSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { Command } from 'commander'
+import { RULES } from '../../core/digest.ts'
+import { CROWD_REGISTRY } from '../../fleet/registry.ts'
+import { blocksOf, type Found } from '../../lab/sweep/block.ts'
+import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
+import { headLine, lineOf } from '../../lab/sweep/results.ts'
+import { asJson, tableOf } from '../../lab/sweep/table.ts'
+import type { Context } from '../context.ts'
+import { CliError, EXIT_INTERRUPTED, reasonOf, unwrap } from '../errors.ts'
+import { loadResults, parseJson, readInput } from '../input.ts'
+import { countOption } from '../options.ts'
+import { examples } from '../output.ts'
+import { runBlocks } from '../pool.ts'
+import { withProgress } from '../progress-bar.ts'
+
+const MAX_SHARDS = 1_000_000
+
+interface Options {
+  readonly jobs: number
+  readonly shard?: { readonly shard: number; readonly shards: number }
+  readonly out?: string
+}
+
+export function sweepCommand(context: Context): Command {
+  return new Command('sweep')
+    .summary('run the many trials of a plan')
+    .description(
+      'Run a plan and print its table. Results are saved as they come in, so an interrupted sweep resumes where it stopped.',
+    )
+    .argument('<plan>', 'a JSON file')
+    .addOption(countOption('jobs', 'threads', { default: 1, maximum: 1024 }))
+    .option('--shard <i/n>', 'run part i of n, and print the path of its results for "merge"', parseShard)
+    .option('--out <file>', "results file (default: the plan's path, ending in .jsonl)")
+    .addHelpText('after', examples('sweep plan.json --jobs 4', 'sweep plan.json --shard 2/8'))
+    .action((path: string, options: Options) => sweep(path, options, context))
+}
+
+async function sweep(path: string, options: Options, context: Context): Promise<void> {
+  const { jobs, shard: { shard, shards } = { shard: 1, shards: 1 } } = options
+  const text = readInput(path).toString()
+  const plan = unwrap(readPlan(parseJson(text, path), CROWD_REGISTRY), path)
+  const out =
+    options.out ?? `${path.replace(/\.json$/, '')}${shards > 1 ? `.${shard}-of-${shards}` : ''}.jsonl`
+  const partial = `${out}.part`
+  const found = savedResults(plan, [out, partial])
+  const save = (): void => writeFileSync(partial, headLine(text) + found.map(lineOf).join(''))
+  // Rewriting the file drops a torn last line, so that new lines follow whole ones.
+  writing(out, save)
+
+  const saved = new Set(found.map(({ cell, block }) => `${cell}/${block}`))
+  const blocks = blocksOf(plan, { shard, shards })
+  const pending = blocks.filter(({ cell, block }) => !saved.has(`${cell}/${block}`))
+  const interruption = new AbortController()
+  context.onInterrupt(() => interruption.abort())
+  let done = 0
+  await withProgress(context, (onProgress) =>
+    runBlocks(
+      pending,
+      { text, jobs, workerFile: context.workerFile, signal: interruption.signal },
+      (result) => {
+        found.push(result)
+        writing(out, () => appendFileSync(partial, lineOf(result)))
+        onProgress?.(++done, pending.length)
+      },
+    ),
+  )
+  if (interruption.signal.aborted)
+    throw new CliError(
+      `Interrupted with ${found.length} of ${blocks.length} blocks of trials saved in ${partial}. Run the same command again to resume.`,
+      EXIT_INTERRUPTED,
+    )
+
+  found.sort((a, b) => a.cell - b.cell || a.block - b.block)
+  writing(out, () => {
+    save()
+    renameSync(partial, out)
+  })
+  context.stdout(`${shards > 1 ? out : asJson(unwrap(tableOf(plan, found), out), text)}\n`)
+}
+
+function parseShard(text: string): Options['shard'] {
+  const [shard = 0, shards = 0] = /^(\d+)\/(\d+)$/.exec(text)?.slice(1).map(Number) ?? []
+  if (shard >= 1 && shard <= shards && shards <= MAX_SHARDS) return { shard, shards }
+  throw new CliError(`--shard must be a part and a total such as 2/8, counted from 1, not "${text}".`)
+}
+
+/** The results that an earlier sweep of this plan saved under the current rules. */
+function savedResults(plan: SweepPlan, paths: readonly string[]): Found[] {
+  for (const path of paths.filter((one) => existsSync(one))) {
+    const results = loadResults(path)
+    if (results.plan.key !== plan.key)
+      throw new CliError(`${path} holds the results of another plan. Delete it, or choose another --out.`)
+    const found = results.found.filter(({ rules }) => rules === RULES)
+    if (found.length > 0) return found
+  }
+  return []
+}
+
+/** Turns a failed write into a sentence. */
+function writing(path: string, write: () => void): void {
+  try {
+    write()
+  } catch (error) {
+    const folder = dirname(path)
+    const reason = existsSync(folder) ? reasonOf(error) : `the folder ${folder} does not exist`
+    throw new CliError(`Cannot write ${path}: ${reason}.`)
+  }
+}

@@ -1,0 +1,14 @@
+/** What a command needs from its process. Tests pass their own, so that commands run in process. */
+export interface Context {
+  stdout(text: string): void
+  stderr(text: string): void
+  readStdin(): Promise<string>
+  /** Whether standard error is a terminal, which can show a progress bar. */
+  readonly isTerminal: boolean
+  /** The file that worker threads load. Without it, a sweep runs on the calling thread. */
+  readonly workerFile?: string
+  /** Replaces the default reaction to Ctrl-C, SIGTERM and a closed standard output, which is to exit at once. */
+  onInterrupt(handler: () => void): void
+  /** Ends the process once its output is flushed, even if sockets are still open. */
+  exit(code: number): void
+}

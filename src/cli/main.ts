@@ -1,0 +1,33 @@
+#!/usr/bin/env node
+/** The entry point of the `gossip-playground` command. Its worker threads load this file too. */
+import { text } from 'node:stream/consumers'
+import { fileURLToPath } from 'node:url'
+import { isMainThread } from 'node:worker_threads'
+import { EXIT_INTERRUPTED } from './errors.ts'
+import { runCli } from './program.ts'
+import { serveShard } from './threads.ts'
+
+// The task of a sweep's thread pool.
+export { tryInThread } from '../lab/sweep/task.ts'
+
+async function main(): Promise<void> {
+  let interrupt = (): void => process.exit(EXIT_INTERRUPTED)
+  // The reader has closed the pipe, as `head` does.
+  process.stdout.on('error', () => interrupt())
+  process.exitCode = await runCli(process.argv.slice(2), {
+    stdout: (output) => void process.stdout.write(output),
+    stderr: (output) => void process.stderr.write(output),
+    readStdin: () => text(process.stdin),
+    isTerminal: process.stderr.isTTY === true && process.env.TERM !== 'dumb',
+    workerFile: fileURLToPath(import.meta.url),
+    onInterrupt(handler) {
+      interrupt = handler
+      for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, handler)
+    },
+    exit: (code) => void process.stdout.write('', () => process.exit(code)),
+  })
+}
+
+// Not awaited: lazily loaded chunks import this module, and would deadlock on a top-level await.
+if (isMainThread) void main()
+else serveShard()

@@ -1,0 +1,62 @@
+/** Builds command-line options from parameter declarations, so that flags are validated like scenario fields. */
+import { Option } from 'commander'
+import { MAXIMUM_MEMBERS } from '../core/event.ts'
+import { type NumberParameter, number, type Parameter, readValue } from '../core/parameter.ts'
+import { unwrap } from './errors.ts'
+
+/** The option for a parameter: `tfailRounds` becomes `--tfail-rounds <n>`. */
+export function optionFor(parameter: Parameter, description: string): Option {
+  const flag = `--${parameter.name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
+  const range = parameter.kind === 'number' ? `, ${parameter.minimum} to ${parameter.maximum}` : ''
+  const choices = parameter.kind === 'choice' ? `: ${parameter.choices.join(', ')}` : ''
+  return new Option(`${flag} ${PLACEHOLDERS[parameter.kind]}`, `${description}${range}${choices}`)
+    .default(parameter.default)
+    .argParser((text) => unwrap(readValue({ ...parameter, name: flag }, parseValue(parameter, text))))
+}
+
+// A switch takes an optional value, so that `--snapshot=false` works.
+const PLACEHOLDERS = { number: '<n>', choice: '<name>', switch: '[boolean]', members: '<nodes>' }
+
+/** An option that takes a whole number. */
+export function countOption(
+  name: string,
+  description: string,
+  bounds: Pick<NumberParameter, 'default' | 'maximum'> & { readonly minimum?: number },
+): Option {
+  return optionFor(number(name, { unit: 'count', minimum: 1, ...bounds }), description)
+}
+
+export function nodesOption(bounds: { readonly default?: number; readonly maximum?: number } = {}): Option {
+  return countOption('nodes', 'cluster size', {
+    default: 12,
+    minimum: 2,
+    maximum: MAXIMUM_MEMBERS,
+    ...bounds,
+  })
+}
+
+export function trialsOption(defaultValue: number): Option {
+  return countOption('trials', 'number of trials', { default: defaultValue, maximum: 1_000_000 })
+}
+
+export function seedOption(): Option {
+  return countOption('seed', 'random seed', { default: 1, minimum: 0, maximum: 4294967295 })
+}
+
+export function tfailOption(defaultValue: number): Option {
+  return countOption('tfailRounds', 'T_fail in rounds', { default: defaultValue, maximum: 100_000 })
+}
+
+export function lossOption(maximum = 100): Option {
+  const loss = number('loss', { unit: 'percent', default: 0, minimum: 0, maximum })
+  return optionFor(loss, 'message loss in percent')
+}
+
+/** Converts text to the parameter's type. Text that does not convert is returned as it is, and fails validation. */
+export function parseValue(parameter: Parameter, text: string): unknown {
+  if (parameter.kind === 'choice' || parameter.kind === 'members') return text
+  if (parameter.kind === 'switch') return text === 'true' ? true : text === 'false' ? false : text
+  // A percentage may also be written as a fraction: 10 or 0.1.
+  if (parameter.unit === 'percent' && /^0?\.\d+$/.test(text)) return Math.round(Number(text) * 100)
+  return /^-?\d+(\.\d+)?(e\d+)?$/i.test(text) ? Number(text) : text
+}

@@ -1,0 +1,71 @@
+import { Command, CommanderError } from 'commander'
+import { decodeCommand } from './commands/decode.ts'
+import { detectCommand } from './commands/detect.ts'
+import { followCommand } from './commands/follow.ts'
+import { joinCommand } from './commands/join.ts'
+import { lessonsCommand } from './commands/lessons.ts'
+import { mergeCommand } from './commands/merge.ts'
+import { mistakeCommand } from './commands/mistake.ts'
+import { rumourCommand } from './commands/rumour.ts'
+import { runCommand } from './commands/run.ts'
+import { serveCommand } from './commands/serve.ts'
+import { spreadCommand } from './commands/spread.ts'
+import { staleCommand } from './commands/stale.ts'
+import { stormCommand } from './commands/storm.ts'
+import { sweepCommand } from './commands/sweep.ts'
+import { theoryCommand } from './commands/theory.ts'
+import type { Context } from './context.ts'
+import { CliError, EXIT_USAGE } from './errors.ts'
+import { examples } from './output.ts'
+import { VERSION } from './package-info.ts'
+
+/** Every command, in the order of the help. */
+const COMMANDS: readonly ((context: Context) => Command)[] = [
+  serveCommand,
+  runCommand,
+  followCommand,
+  spreadCommand,
+  theoryCommand,
+  staleCommand,
+  mistakeCommand,
+  detectCommand,
+  rumourCommand,
+  sweepCommand,
+  mergeCommand,
+  stormCommand,
+  joinCommand,
+  decodeCommand,
+  lessonsCommand,
+]
+
+export function createProgram(context: Context): Command {
+  const program = new Command('gossip-playground')
+    .description('Watch, break and measure gossip protocols. Without a command, it serves the page.')
+    .version(VERSION, '-v, --version')
+    .addHelpText('after', examples('--port 8080', 'run scenario.json --rounds 100', 'detect --help'))
+    .configureOutput({ writeOut: context.stdout, writeErr: context.stderr })
+    .exitOverride()
+  for (const create of COMMANDS) program.addCommand(create(context).copyInheritedSettings(program))
+  return program
+}
+
+/** Runs a command line and returns its exit code. Only unexpected errors are thrown. */
+export async function runCli(args: readonly string[], context: Context): Promise<number> {
+  try {
+    await createProgram(context).parseAsync(withDefaultCommand(args), { from: 'user' })
+    return 0
+  } catch (error) {
+    // Commander has already printed its message, or the help.
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT_USAGE
+    if (!(error instanceof CliError)) throw error
+    context.stderr(`error: ${error.message}\n`)
+    return error.exitCode
+  }
+}
+
+/** Commander's own default command would take a misspelt command as its argument, and suggest nothing. */
+function withDefaultCommand(args: readonly string[]): readonly string[] {
+  const [first] = args
+  const isServeOption = first?.startsWith('-') && !['-h', '--help', '-v', '--version', '--'].includes(first)
+  return first === undefined || isServeOption ? ['serve', ...args] : args
+}

@@ -1,0 +1,25 @@
+import type { Context } from '../../src/cli/context.ts'
+import { runCli } from '../../src/cli/program.ts'
+
+/** Runs a `gossip-playground` command line in this process. The output has no final line break. */
+export async function cli(
+  args: string | readonly string[],
+  { stdin = '', ...overrides }: Partial<Context> & { stdin?: string } = {},
+) {
+  let stdout = ''
+  let stderr = ''
+  const code = await runCli(typeof args === 'string' ? args.split(' ').filter(Boolean) : args, {
+    stdout: (text) => {
+      stdout += text
+    },
+    stderr: (text) => {
+      stderr += text
+    },
+    readStdin: async () => stdin,
+    isTerminal: false,
+    onInterrupt() {},
+    exit() {},
+    ...overrides,
+  })
+  return { stdout: stdout.trimEnd(), stderr: stderr.trimEnd(), code }
+}
