@@ -63,6 +63,7 @@ export const enNews = ({ number, plural }: Format) => ({
     },
   },
   newsList: {
+    none: 'No events yet.',
     noneSuch: 'No such events yet.',
     seek: (time: string): string => `Go to ${time}`,
     ahead: (count: number): string => `${number(count)} later`,

@@ -36,7 +36,6 @@ export const enViews = ({ number, percent, plural }: Format) => ({
   believes: enBelieves,
   events: {
     heading: 'Events',
-    none: 'None yet.',
   },
   cell: {
     ended: (node: number): string => `${nodeName(node)} has ended and has no beliefs`,
@@ -105,7 +104,6 @@ export const enViews = ({ number, percent, plural }: Format) => ({
     lastAcked: 'Longest since last ack',
     oldestOf: (observer: number, member: number): string => `${nodeName(member)} at ${nodeName(observer)}`,
     noneTrusted: '–',
-    beliefs: 'What the nodes believe about each other',
     /** Of a node that is down or frozen. Who only suspects it, or never heard of it, is said when there are such. */
     noticed: (notice: Noticed): string => {
       const { node, truth, observers, noticed, suspicious, givenUp, strangers } = notice

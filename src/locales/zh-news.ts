@@ -58,6 +58,7 @@ export const zhNews = ({ number }: Format): ReturnType<typeof enNews> => ({
     },
   },
   newsList: {
+    none: '暂无事件。',
     noneSuch: '暂无此类事件。',
     seek: (time) => `转到 ${time}`,
     ahead: (count) => `之后还有 ${number(count)} 条`,

@@ -25,7 +25,6 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
   believes: zhBelieves,
   events: {
     heading: '事件记录',
-    none: '暂无。',
   },
   cell: {
     ended: (node) => `${nodeName(node)} 已结束，没有任何判断`,
@@ -83,7 +82,6 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
     lastAcked: '距上次 ack 最久',
     oldestOf: (observer, member) => `${nodeName(observer)} 中的 ${nodeName(member)}`,
     noneTrusted: '–',
-    beliefs: '节点之间的判断',
     noticed: ({ node, truth, observers, noticed, suspicious, givenUp, strangers }) => {
       const states = { up: '在运行', frozen: '已冻结', down: '已停止', left: '已离开' }
       const what = `${nodeName(node)} ${states[truth]}`

@@ -4,11 +4,10 @@ import type { Run } from '../../run/run.ts'
 import type { NewsItem } from '../../trace/questions/news-lines.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
-import { useNewsFeed } from './news-feed.ts'
+import { type NewsFeed, useNewsFeed } from './news-feed.ts'
 import { NewsFilter } from './news-filter.tsx'
 import { excerptOf, NEWS_GROUPS, type NewsWish } from './news-kinds.ts'
 import { keyOf, NewsRow } from './news-row.tsx'
-import { NoNews } from './no-news.tsx'
 
 interface Props {
   readonly run: Run
@@ -19,10 +18,33 @@ const PAGE = 40
 
 const EVERYTHING: NewsWish = { groups: new Set(NEWS_GROUPS), node: null }
 
-/** What happened up to the cursor, the newest first; each piece of news leads back to its moment. */
+/** The event list under its heading. Renders nothing until the cursor has passed an event. */
+export function NewsSection({ run }: Props) {
+  const { events } = useLaterWords().views
+  const feed = useNewsFeed(run)
+  if (!hasEvents(feed, run)) return null
+  return (
+    <section className="news-list">
+      <h2>{events.heading}</h2>
+      <EventList run={run} feed={feed} />
+    </section>
+  )
+}
+
+/** The event list alone, for a view that would otherwise be blank. */
 export function NewsList({ run }: Props) {
   const { newsList } = useLaterWords()
-  const { items, lines, say } = useNewsFeed(run)
+  const feed = useNewsFeed(run)
+  return hasEvents(feed, run) ? <EventList run={run} feed={feed} /> : <p className="note">{newsList.none}</p>
+}
+
+function hasEvents({ items: [first] }: NewsFeed, { frame }: Run): boolean {
+  return first !== undefined && first.tick < frame.tick
+}
+
+/** The events up to the cursor, newest first. Each one links to its moment. */
+function EventList({ run, feed: { items, lines, say } }: Props & { readonly feed: NewsFeed }) {
+  const { newsList } = useLaterWords()
   const [wish, setWish] = useState(EVERYTHING)
   const [pages, setPages] = useState(1)
   const { latest, older, ahead, next } = excerptOf(items, run.frame.tick, wish, pages * PAGE, lines)
@@ -33,14 +55,13 @@ export function NewsList({ run }: Props) {
   const goTo = (item: NewsItem): void => void run.player.seek(item.tick + 1)
   return (
     <>
-      {items.length > 0 && <NewsFilter nodes={run.trace.nodes} wish={wish} change={change} />}
+      <NewsFilter nodes={run.trace.nodes} wish={wish} change={change} />
       {next !== null && (
         <button type="button" className="quiet ahead" title={newsList.aheadTitle} onClick={() => goTo(next)}>
           <Icon name="up" /> {newsList.ahead(ahead)}
         </button>
       )}
-      {items.length === 0 && <NoNews />}
-      {items.length > 0 && latest.length + ahead === 0 && <p className="note">{newsList.noneSuch}</p>}
+      {latest.length + ahead === 0 && <p className="note">{newsList.noneSuch}</p>}
       <ol>
         {latest.map((line) => (
           <NewsRow key={keyOf(line[0])} run={run} line={line} say={say} goTo={goTo} />

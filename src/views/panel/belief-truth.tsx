@@ -8,14 +8,12 @@ import { sidesOf, sizesOf } from '../../trace/questions/sides.ts'
 import { Icon, type IconName } from '../../ui/icon.tsx'
 import { later } from '../../ui/later.tsx'
 import { useWords } from '../../ui/words.ts'
-import { beliefsShown, nameOf } from '../beliefs-shown.ts'
 import { aheadMsOf, strideOf } from '../node-state.ts'
 import { trueSides } from '../sides.ts'
 import { ages } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { NoticeList } from './notice-list.tsx'
 import { OldestTrusted } from './oldest-trusted.tsx'
-import { Shares } from './shares.tsx'
 
 const LastAcked = later(async () => (await import('./last-acked.tsx')).LastAcked)
 
@@ -91,13 +89,6 @@ export function BeliefTruth({ run }: Props) {
         {ages(protocol) && <OldestTrusted run={run} />}
         {protocol.stamp === 'incarnation' && <LastAcked run={run} />}
       </dl>
-      <Shares
-        label={truth.beliefs}
-        parts={beliefsShown(run.protocol).map((belief) => ({
-          belief: nameOf(belief),
-          count: metrics.counts[belief] as number,
-        }))}
-      />
       {detects && <NoticeList metrics={metrics} frame={frame} />}
     </section>
   )
