@@ -63,7 +63,7 @@ export const enCompare = {
     lit: 'Messages with a ring, and bold lines, are in only one of the two runs.',
     rows: {
       noticed: 'Failures noticed by all',
-      noticingFirst: 'Time until the first noticed',
+      noticingFirst: 'Time to first detection',
       noticing: 'Time until all noticed it',
       declaring: 'Time until all gave it up',
       doubts: 'False alarms',

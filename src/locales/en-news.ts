@@ -27,6 +27,19 @@ function byAll(name: string, belief: Belief | null): string {
   }
 }
 
+function action(name: string, belief: Belief): string {
+  switch (belief) {
+    case 'stale':
+      return `mark ${name} stale`
+    case 'dead':
+      return `declare ${name} dead`
+    case 'removed':
+      return `remove ${name}`
+    default:
+      return `suspect ${name}`
+  }
+}
+
 export const enNews = ({ number, plural }: Format) => ({
   happened: {
     killed: (node: number): string => `${nodeName(node)} was killed`,
@@ -39,6 +52,12 @@ export const enNews = ({ number, plural }: Format) => ({
     agreed: 'converged: all beliefs are correct',
     joined: (sentences: readonly string[]): string => `${sentences.join('; ')}.`,
     isFirst,
+    /** Several observers reach the same belief in one tick, before any other. */
+    tie: (count: number, member: number, belief: Belief): string =>
+      `${number(count)} nodes ${action(nodeName(member), belief)} at the same moment`,
+    /** The same, short enough for a timeline mark. */
+    tieMark: (count: number, member: number, belief: Belief): string =>
+      `${number(count)} nodes ${action(nodeName(member), belief)}`,
     falseAlarm: (what: string): string => `false alarm: ${what}`,
     over: (what: string): string => `ended: ${what}`,
     cutOff: (what: string): string => `cut off: ${what}`,

@@ -57,7 +57,7 @@ export const zhCompare: typeof enCompare = {
     lit: '带圈的消息和粗线只出现在其中一次运行中。',
     rows: {
       noticed: '全体已发觉的失效',
-      noticingFirst: '首个节点怀疑所需时间',
+      noticingFirst: '首次检测到所需时间',
       noticing: '全体怀疑所需时间',
       declaring: '全体判定失效所需时间',
       doubts: '误报',

@@ -29,6 +29,19 @@ function byAll(name: string, belief: Belief | null): string {
   }
 }
 
+function action(name: string, belief: Belief): string {
+  switch (belief) {
+    case 'stale':
+      return `将 ${name} 标记为过期`
+    case 'dead':
+      return `判定 ${name} 失效`
+    case 'removed':
+      return `移除 ${name}`
+    default:
+      return `怀疑 ${name}`
+  }
+}
+
 export const zhNews = ({ number }: Format): ReturnType<typeof enNews> => ({
   happened: {
     killed: (node) => `${nodeName(node)} 被终止`,
@@ -41,6 +54,8 @@ export const zhNews = ({ number }: Format): ReturnType<typeof enNews> => ({
     agreed: '已收敛：所有判断均正确',
     joined: (sentences) => `${sentences.join('；')}。`,
     isFirst,
+    tie: (count, member, belief) => `${number(count)} 个节点同时${action(nodeName(member), belief)}`,
+    tieMark: (count, member, belief) => `${number(count)} 个节点${action(nodeName(member), belief)}`,
     falseAlarm: (what) => `误报：${what}`,
     over: (what) => `已结束：${what}`,
     cutOff: (what) => `网络隔断：${what}`,

@@ -32,7 +32,7 @@ export function linesByWitness(witness: Witness, run: Run, words: LaterMessages)
     isCutOff,
   ).map((group) => {
     const [first] = group as [Fact & { text?: string }]
-    return { tick: first.tick, text: first.text ?? inWords(group, isCutOff, words) }
+    return { tick: first.tick, text: first.text ?? inWords(group, witness, isCutOff, words) }
   })
 }
 
@@ -75,7 +75,7 @@ export function factsOf(
 export function marksByWitness(
   witness: Witness,
   run: Run,
-  { ends, transport, views }: LaterMessages,
+  { ends, happened, transport, views }: LaterMessages,
 ): ReadonlySet<string> {
   return new Set(
     groupsOf(factsOf(witness, run)).map((group) => {
@@ -94,10 +94,13 @@ export function marksByWitness(
         'all-noticed': () => transport.allNoticed(node, belief),
         'all-declared': () => transport.allNoticed(node, belief),
       }
-      const noticed = (): string =>
-        belief === 'stale'
+      const noticed = (): string => {
+        const tied = ['first-noticed', 'declared'].includes(what) ? witness.tiedIn(group[0] as Fact) : 0
+        if (tied > 1) return happened.tieMark(tied, node, belief ?? 'unknown')
+        return belief === 'stale'
           ? transport.firstNoticed(node, observer)
           : views.believes[belief ?? 'unknown'](observer, node)
+      }
       return `${tick}: ${(texts[what] ?? noticed)()}`
     }),
   )
@@ -175,7 +178,12 @@ function manyInWords(
 }
 
 /** Facts that are told together, as a sentence. */
-function inWords(facts: readonly Fact[], isCutOff: (fact: Passing) => boolean, words: LaterMessages): string {
+function inWords(
+  facts: readonly Fact[],
+  witness: Witness,
+  isCutOff: (fact: Passing) => boolean,
+  words: LaterMessages,
+): string {
   const { happened } = words
   const [{ what, node = -1, observer = -1, to, reason }] = facts as [Fact]
   if (PASSING.includes(what)) return manyInWords(facts as readonly Passing[], isCutOff, words)
@@ -193,7 +201,9 @@ function inWords(facts: readonly Fact[], isCutOff: (fact: Passing) => boolean, w
     case 'all-noticed':
     case 'all-declared':
       return happened.byAll(node, to == null ? null : nameOf(to))
-    default:
-      return happened.isFirst[nameOf(to as number)](observer, node)
+    default: {
+      const [tied, belief] = [witness.tiedIn(facts[0] as Fact), nameOf(to as number)]
+      return tied > 1 ? happened.tie(tied, node, belief) : happened.isFirst[belief](observer, node)
+    }
   }
 }

@@ -5,6 +5,7 @@ import type { LaterMessages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { historyOf } from '../../src/trace/questions/history.ts'
 import { spreadOf } from '../../src/trace/questions/infection.ts'
+import { withTies } from '../../src/trace/questions/news-fold.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
 import { beliefsShown, nameOf } from '../../src/views/beliefs-shown.ts'
 import { spreadInWords } from '../../src/views/follow/followed-words.ts'
@@ -326,7 +327,7 @@ const marks: Saying = {
   name: 'the marks of the time line',
   says: (run, words) =>
     marksOfNews(
-      run.news.filter(({ tick }) => tick < run.frame.tick),
+      withTies(run.trace, run.news).filter(({ tick }) => tick < run.frame.tick),
       words,
     ).map(({ tick, text }) => `${tick}: ${text}`),
   should(witness, run, words) {

@@ -68,6 +68,8 @@ export class Witness {
   readonly learned: number[][]
   readonly facts: Fact[] = []
   readonly silences: Silence[] = []
+  /** Every belief change of a running observer about a node that does not answer, with the number of facts before it. */
+  private readonly detections: (Omit<Fact, 'what'> & { readonly after: number })[] = []
   /** By kind of message: when somebody last read one from each node. */
   readonly heard = new Map<number, (number | null)[]>()
   /** When which process began or ended. */
@@ -106,6 +108,16 @@ export class Witness {
   /** When a node's process last began or ended. */
   changedTick(node: number): number {
     return this.lives.findLast((life) => life.node === node)?.tick ?? 0
+  }
+
+  /** How many observers reached the belief that a fact reports, in the same tick. */
+  tiedIn(fact: Fact): number {
+    const at = this.facts.indexOf(fact)
+    const same = this.detections.filter(
+      ({ tick, node, to, after }) =>
+        after >= at && tick === fact.tick && node === fact.node && to === fact.to,
+    )
+    return new Set(same.map(({ observer }) => observer)).size
   }
 
   /** When a node was last frozen. */
@@ -256,6 +268,7 @@ export class Witness {
     if (observer === subject || this.truth[observer] !== 'up') return
     const judged = { tick: this.tick, node: subject, observer, to }
     if (this.truth[subject] !== 'up') {
+      this.detections.push({ ...judged, after: this.facts.length })
       this.tellAll(judged)
       return
     }

@@ -30,6 +30,15 @@ export function newsOf(trace: Trace): readonly News[] {
   return newsFolds(trace).upTo(trace.rounds)?.items ?? []
 }
 
+/** The same events, with `tied` set where several observers were first to detect or declare a failure in one tick. */
+export function withTies(trace: Trace, news: readonly News[]): readonly News[] {
+  const ties = newsFolds(trace).upTo(trace.rounds)?.ties
+  return news.map((item) => {
+    const tied = ties?.get(item)
+    return tied && tied.length > 1 ? { ...item, tied } : item
+  })
+}
+
 /** How many news are kept. Where there are more, the oldest false alarms are dropped. */
 const MOST_NEWS = 20_000
 
@@ -37,13 +46,19 @@ const MOST_NEWS = 20_000
 export interface NewsState {
   items: News[]
   tally: NewsTally
+  /** By event that names a first observer: all observers that reached the same belief in that tick. Omit to skip this. */
+  readonly ties?: WeakMap<News, number[]>
 }
 
 const newsFolds = perTrace((trace) =>
   createFold<NewsState>(trace, {
     start: (first) =>
       first === 0
-        ? { round: 0, late: false, state: { items: [], tally: tallyOf(trace.firstFrame(), []) } }
+        ? {
+            round: 0,
+            late: false,
+            state: { items: [], tally: tallyOf(trace.firstFrame(), []), ties: new WeakMap() },
+          }
         : null,
     round(state, words) {
       readNews(state, words)
@@ -63,9 +78,26 @@ const newsFolds = perTrace((trace) =>
 )
 
 /** Reads what the next round says into the news and the tally. */
-export function readNews({ items, tally }: NewsState, words: Uint32Array): void {
+export function readNews({ items, tally, ties }: NewsState, words: Uint32Array): void {
   /** Who is judging, and when. */
   let step: { readonly tick: number; readonly observer: number } | null = null
+  /** By node: the events of this round that name a first observer of its failure. */
+  const firsts = new Map<number, (News & Judged)[]>()
+  const noteFailureSeen = (judged: Judged): void => {
+    const { tick, node, observer, to } = judged
+    const known = firsts.get(node) ?? []
+    for (const first of known) {
+      const tied = first.tick === tick && first.to === to ? ties?.get(first) : undefined
+      if (tied && !tied.includes(observer)) tied.push(observer)
+    }
+    const count = items.length
+    tellStages(items, tally, node, tick, judged)
+    const added = items[count]
+    if (added?.kind === 'first-noticed' || (added?.kind === 'declared' && !added.wrongly)) {
+      ties?.set(added, [observer])
+      firsts.set(node, [...known, added])
+    }
+  }
   const tellAgreement = (tick: number): void => {
     const change = updateAgreed(tally)
     if (change === 'begun') items.push({ kind: 'agreed', tick, untilTick: NEVER })
@@ -124,7 +156,7 @@ export function readNews({ items, tally }: NewsState, words: Uint32Array): void 
       // The beliefs of a node that does not run do not count, but one that is frozen as it starts has judged once.
       if (observer === node || !isRunning(tally, observer)) return
       const judged = { tick, node, observer, to }
-      if (truthOf(tally, node) !== 'up') return tellStages(items, tally, node, tick, judged)
+      if (truthOf(tally, node) !== 'up') return noteFailureSeen(judged)
       if (from === LIVE && isDoubt(to)) items.push({ kind: 'false-alarm', ...judged })
       else if (isGivenUp(to) && !isGivenUp(from)) tellDeclared(items, tally, judged)
       if (isDoubt(from) && to === LIVE) {

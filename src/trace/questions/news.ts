@@ -10,9 +10,9 @@ export type News =
   | { readonly kind: 'up'; readonly tick: number; readonly node: number }
   | { readonly kind: 'goes-on'; readonly tick: number; readonly node: number }
   /** The first to doubt a node that is down or frozen. */
-  | (Judged & Staged & { readonly kind: 'first-noticed' })
+  | (Judged & Staged & Tied & { readonly kind: 'first-noticed' })
   /** The first to give a node up that was only doubted so far, be it so or not. */
-  | (Judged & Staged & { readonly kind: 'declared'; readonly wrongly: boolean })
+  | (Judged & Staged & Tied & { readonly kind: 'declared'; readonly wrongly: boolean })
   /** Every other node that runs doubts a node that is down or frozen, or has given it up, which is wrong of a frozen one. */
   | (ByAll & { readonly kind: 'all-noticed' | 'all-declared'; readonly wrongly: boolean })
   /** A node that runs, and was believed live, is doubted. */
@@ -36,6 +36,12 @@ export interface Judged {
   readonly observer: number
   /** What it believes now: an index into BELIEFS. */
   readonly to: number
+}
+
+/** Set by `withTies` only: the events that scripts and embedding pages receive do not have it. */
+export interface Tied {
+  /** Every observer that reached this belief in this tick, if there are several. None of them was the first. */
+  readonly tied?: readonly number[]
 }
 
 /** How far it has come that a node is doubted. */

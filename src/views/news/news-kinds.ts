@@ -66,6 +66,7 @@ export function isWanted(item: NewsItem, { groups, node }: NewsWish): boolean {
   if (!groups.has(groupOf(item))) return false
   if (node === null || item.kind === 'agreed') return true
   if ('span' in item) return strikes(item.span, node)
+  if ('tied' in item && item.tied?.includes(node)) return true
   return item.node === node || ('observer' in item && item.observer === node)
 }
 

@@ -1,5 +1,5 @@
 import type { LaterMessages } from '../../locales/index.ts'
-import type { News } from '../../trace/questions/news.ts'
+import type { Judged, News, Tied } from '../../trace/questions/news.ts'
 import type { PassingNews } from '../../trace/questions/news-lines.ts'
 import { nameOf } from '../beliefs-shown.ts'
 import { endOf } from '../moment.ts'
@@ -16,20 +16,27 @@ export function newsInWords(item: News, { happened, views }: LaterMessages): str
     case 'goes-on':
       return happened.goesOn(item.node)
     case 'first-noticed':
-      return happened.isFirst[nameOf(item.to)](item.observer, item.node)
+      return firstInWords(item, happened)
     case 'all-noticed':
     case 'all-declared':
       return happened.byAll(item.node, item.to === null ? null : nameOf(item.to))
     case 'declared':
       return item.wrongly
         ? happened.falseAlarm(views.believes[nameOf(item.to)](item.observer, item.node))
-        : happened.isFirst[nameOf(item.to)](item.observer, item.node)
+        : firstInWords(item, happened)
     case 'false-alarm':
     case 'recovered':
       return passingInWords([item], false, { happened, views })
     case 'agreed':
       return happened.agreed
   }
+}
+
+function firstInWords(
+  { node, observer, to, tied }: Judged & Tied,
+  happened: LaterMessages['happened'],
+): string {
+  return tied ? happened.tie(tied.length, node, nameOf(to)) : happened.isFirst[nameOf(to)](observer, node)
 }
 
 /**

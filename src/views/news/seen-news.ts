@@ -1,6 +1,7 @@
 import type { Run } from '../../run/run.ts'
 import { showAt } from '../../trace/questions/horizon.ts'
 import type { News } from '../../trace/questions/news.ts'
+import { withTies } from '../../trace/questions/news-fold.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 /** The news of a run as far as it has been shown. */
@@ -14,7 +15,7 @@ export interface SeenNews {
 export function useSeenNews(run: Run): SeenNews {
   useRefresh(run)
   const horizonTick = horizonOf(run)
-  return { news: newsBefore(run.news, horizonTick), horizonTick }
+  return { news: withTies(run.trace, newsBefore(run.news, horizonTick)), horizonTick }
 }
 
 /** The furthest tick that was ever shown. */

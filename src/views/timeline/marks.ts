@@ -1,7 +1,7 @@
 /** Marks on the time line: what happened when, and what matters most of it. */
 import { DEAD, STALE, SUSPECT } from '../../core/belief.ts'
 import { LEFT } from '../../core/event.ts'
-import type { Messages } from '../../locales/index.ts'
+import type { LaterMessages } from '../../locales/index.ts'
 import type { News } from '../../trace/questions/news.ts'
 import { linesOf, type NewsItem } from '../../trace/questions/news-lines.ts'
 import type { LaterIconName } from '../../ui/later-icon.tsx'
@@ -24,7 +24,7 @@ export interface TimelineMark {
 export const FALSE_ALARM_RANK = 4
 
 /** What the news say on the time line, a mark for each line of them. That an alarm was taken back is not told there. */
-export function marksOfNews(news: readonly News[], words: Messages): TimelineMark[] {
+export function marksOfNews(news: readonly News[], words: LaterMessages): TimelineMark[] {
   return linesOf(news).flatMap(([first, ...more], i) => {
     const sign = more.length === 0 ? sayNews(first, words) : sayAlarms([first, ...more], words)
     return sign === null ? [] : [{ ...sign, key: `${i} ${first.kind}`, tick: first.tick }]
@@ -34,7 +34,7 @@ export function marksOfNews(news: readonly News[], words: Messages): TimelineMar
 type Sign = Omit<TimelineMark, 'key' | 'tick'>
 
 /** Several false alarms, which have a line of their own. */
-function sayAlarms(items: readonly NewsItem[], { transport }: Messages): Sign | null {
+function sayAlarms(items: readonly NewsItem[], { transport }: LaterMessages): Sign | null {
   const nodes = new Set(items.flatMap((item) => (item.kind === 'false-alarm' ? [item.node] : [])))
   const [node] = nodes
   if (node === undefined) return null
@@ -42,7 +42,7 @@ function sayAlarms(items: readonly NewsItem[], { transport }: Messages): Sign | 
   return { look: 'stale', icon: 'alarm', text, rank: FALSE_ALARM_RANK }
 }
 
-function sayNews(item: NewsItem, { ends, transport, views }: Messages): Sign | null {
+function sayNews(item: NewsItem, { ends, happened, transport, views }: LaterMessages): Sign | null {
   switch (item.kind) {
     case 'down': {
       const text = transport.ended(item.node, ends[endOf(item.reason)])
@@ -67,6 +67,10 @@ function sayNews(item: NewsItem, { ends, transport, views }: Messages): Sign | n
     case 'first-noticed':
     case 'declared': {
       if (item.kind === 'declared' && (item.to !== DEAD || item.wrongly)) return null
+      if (item.tied) {
+        const text = happened.tieMark(item.tied.length, item.node, nameOf(item.to))
+        return { look: 'stale', icon: 'eye', text, rank: 3 }
+      }
       const text =
         item.to === STALE
           ? transport.firstNoticed(item.node, item.observer)

@@ -7,7 +7,7 @@ import type { News } from '../../trace/questions/news.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
 import { NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useWords } from '../../ui/words.ts'
+import { useLaterWords } from '../../ui/words.ts'
 import { useSeenNews } from '../news/seen-news.ts'
 import { usePlan } from '../use-run.ts'
 import { GoalLine } from './goal-line.tsx'
@@ -38,7 +38,7 @@ function isAction({ kind }: News): boolean {
 
 /** What happened when, above the time line. */
 export function TimelineMarks({ run, spanRounds, width }: Props) {
-  const words = useWords()
+  const words = useLaterWords()
   const { scenario } = usePlan(run)
   const hasLanes = !useMedia(NO_LANES)
   const { news } = useSeenNews(run)
@@ -79,7 +79,7 @@ interface PlacedProps {
 
 /** A mark brings the cursor right behind what it stands for. */
 const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
-  const { news } = useWords()
+  const { news } = useLaterWords()
   return (
     <div className="marks">
       {marks.map(({ key, tick, x, lane, look, icon, label, hidden, text, more = [] }) => {
