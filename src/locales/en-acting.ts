@@ -2,8 +2,7 @@
 import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'
 
-export const enActing = ({ number, plural }: Format) => {
-  const round = (at: number): string => `round ${number(at)}`
+export const enActing = ({ number }: Format) => {
   return {
     /** Over the dialog, by what was pointed at. */
     headings: {
@@ -22,16 +21,10 @@ export const enActing = ({ number, plural }: Format) => {
     },
     lanes: {
       label: 'Scheduled',
-      at: (what: string, at: number): string => `${what}, ${round(at)}`,
-      between: (what: string, from: number, until: number): string =>
-        `${what}, from ${round(from)} to ${round(until)}`,
-      open: (what: string, from: number): string => `${what}, from ${round(from)} on`,
-      when: (at: number): string => round(at),
-      whenBetween: (from: number, until: number): string => `rounds ${number(from)} – ${number(until)}`,
-      whenOpen: (from: number): string => `from ${round(from)} on`,
+      at: (what: string, when: string): string => `${what}, ${when}`,
+      whenOpen: (from: string): string => `from ${from} on`,
       keys: 'Left and right move it by one round; with Shift they move its end, with Alt its start. Up and down select another. Delete removes it, Enter shows more.',
-      many: (count: number, from: number, until: number): string =>
-        `${number(count)} scheduled between ${round(from)} and ${round(until)}: show all`,
+      many: (count: number, when: string): string => `${number(count)} scheduled in ${when}: show all`,
       fewer: 'Show fewer lanes',
     },
     menu: {
@@ -57,17 +50,15 @@ export const enActing = ({ number, plural }: Format) => {
       to: 'and',
       message: 'Message',
       noMessage: 'No message is in flight right now.',
-      messageOf: (kind: string, from: number, to: number, rounds: number): string =>
-        rounds <= 0
-          ? `${nodeName(from)} → ${nodeName(to)}: ${kind}, arrived, not yet read`
-          : `${nodeName(from)} → ${nodeName(to)}: ${kind}, arrives in ${number(rounds)} ${plural(rounds, 'round', 'rounds')}`,
+      /** `left` is the time until it arrives; null once it has. */
+      messageOf: (kind: string, from: number, to: number, left: string | null): string =>
+        `${nodeName(from)} → ${nodeName(to)}: ${kind}, ${left === null ? 'arrived, not yet read' : `arrives in ${left}`}`,
       truths: { up: 'up', frozen: 'frozen', down: 'down' },
     },
     form: {
       when: 'Round',
       now: 'now',
       whenHint: 'Leave empty for now. You can move it later on the timeline.',
-      rounds: (rounds: number): string => `= ${number(rounds)} ${plural(rounds, 'round', 'rounds')}`,
       newNode: (node: number): string => `${nodeName(node)} (new)`,
       sideA: 'A',
       sideB: 'B',
@@ -78,7 +69,7 @@ export const enActing = ({ number, plural }: Format) => {
     storm: {
       name: 'Fault storm',
       brief: 'Many random faults from one seed.',
-      does: (rounds: number): string => `Random faults for the next ${number(rounds)} rounds.`,
+      does: (duration: string): string => `Random faults for the next ${duration}.`,
       expect: 'When it is over, the cluster should converge again.',
       intensity: 'Strength',
       intensities: { breeze: 'Light', gale: 'Strong', hurricane: 'Extreme' },

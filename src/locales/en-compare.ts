@@ -29,7 +29,7 @@ export const enCompare = {
     atOnce: 'The two runs differ from the start.',
     otherPace: 'The two runs have rounds of different lengths, and so not one event in common.',
     parted: 'runs part',
-    part: (time: string): string => `Here they part, after ${time}.`,
+    part: (time: string): string => `Here they part, in ${time}.`,
     /** What an event is in a few words. */
     deeds: {
       send: (node: string, other: string): string => `${node} calls ${other}`,

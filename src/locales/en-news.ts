@@ -84,7 +84,7 @@ export const enNews = ({ number, plural }: Format) => ({
   newsList: {
     none: 'No events yet.',
     noneSuch: 'No such events yet.',
-    seek: (time: string): string => `Go to ${time}`,
+    seek: (round: string, seconds: string): string => `Go to ${round} (${seconds})`,
     ahead: (count: number): string => `${number(count)} later`,
     aheadTitle: 'Go to the next one',
     older: (count: number): string => `${number(count)} earlier`,

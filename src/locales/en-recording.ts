@@ -11,12 +11,11 @@ export const enRecording = (format: Format) => ({
     name: (branch: number): string => `Branch ${format.number(branch)}`,
     /** What made it branch off: something was done, changed or removed. */
     cause: {
-      act: (what: string, round: number): string => `${what}, round ${format.number(round)}`,
-      edit: (what: string, round: number): string => `Changed: ${what}, round ${format.number(round)}`,
-      removal: (what: string, round: number): string => `Removed: ${what}, round ${format.number(round)}`,
+      act: (what: string, when: string): string => `${what}, ${when}`,
+      edit: (what: string, when: string): string => `Changed: ${what}, ${when}`,
+      removal: (what: string, when: string): string => `Removed: ${what}, ${when}`,
     },
-    seen: (rounds: number): string =>
-      `${format.number(rounds)} ${format.plural(rounds, 'round', 'rounds')} seen`,
+    seen: (duration: string): string => `${duration} seen`,
     current: 'current',
     go: 'Open',
     choose: (name: string): string => `Open ${name}`,

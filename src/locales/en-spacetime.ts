@@ -8,10 +8,26 @@ interface Outage {
   readonly strangers: number
 }
 
+/** How long after a failure the observers reacted, formatted. */
+export interface Delays {
+  readonly first: string
+  readonly median: string
+  readonly last: string
+  /** How many observers share the earliest tick. */
+  readonly tied: number
+}
+
 export const enSpacetime = ({ number, plural }: Format) => {
   const rounds = (count: number): string => `${number(count)} ${plural(count, 'round', 'rounds')}`
   const unaware = (strangers: number): string =>
-    strangers === 0 ? '' : `, ${number(strangers)} do not know it`
+    strangers === 0 ? '' : `; ${number(strangers)} ${plural(strangers, 'does', 'do')} not know it`
+  /** Follows a count of observers. Calls nobody the first when several reacted in the same tick. */
+  const when = (count: number, { first, median, last, tied }: Delays, withMedian: boolean): string => {
+    if (count === 1) return `, after ${first}`
+    if (tied === count) return `, all at the same moment, after ${first}`
+    const earliest = tied === 1 ? 'the first' : `${number(tied)} at the same moment`
+    return `: ${earliest} after ${first}, ${withMedian ? `half after ${median}, ` : ''}the last after ${last}`
+  }
   const chain = (first: string, names: readonly string[]): string =>
     `${[`${first} ${names[1]}`, ...names.slice(2).map((name) => `who heard it from ${name}`)].join(', ')}.`
   return {
@@ -109,28 +125,23 @@ export const enSpacetime = ({ number, plural }: Format) => {
       truth: 'actually up',
       outagesHeading: 'Who noticed when',
       noOutages: 'No node has failed. Kill one to see how long the others take to notice.',
-      /** After how many rounds the first noticed, half of those who have, and the last. */
       noticed: (
         name: string,
         count: number,
         all: number,
-        [first, middle, last]: readonly [number, number, number],
+        delays: Delays,
         { isOver, strangers }: Outage,
       ): string =>
-        `${name}: ${number(count)} of ${number(all)} ${isOver ? 'had noticed before it was back' : 'have noticed'}${unaware(strangers)}: the first after ${rounds(first)}, half after ${number(middle)}, the last after ${number(last)}.`,
-      unnoticed: (name: string, all: number, since: number, { isOver, strangers }: Outage): string =>
+        `${name}: ${number(count)} of ${number(all)} ${isOver ? 'had noticed before it was back' : plural(count, 'has noticed', 'have noticed')}${when(count, delays, true)}${unaware(strangers)}.`,
+      unnoticed: (name: string, all: number, since: string, { isOver, strangers }: Outage): string =>
         isOver
-          ? `${name}: none of ${number(all)} had noticed when it was back after ${rounds(since)}${unaware(strangers)}.`
-          : `${name}: none of ${number(all)} has noticed after ${rounds(since)}${unaware(strangers)}.`,
-      /** How many have declared it dead: the first and the last after so many rounds. */
-      declared: (count: number, first: number, last: number): string =>
-        count === 1
-          ? `1 has declared it dead, after ${rounds(first)}.`
-          : `${number(count)} have declared it dead: the first after ${rounds(first)}, the last after ${number(last)}.`,
+          ? `${name}: none of ${number(all)} had noticed when it was back after ${since}${unaware(strangers)}.`
+          : `${name}: none of ${number(all)} has noticed after ${since}${unaware(strangers)}.`,
+      declared: (count: number, delays: Delays): string =>
+        `${number(count)} ${plural(count, 'has', 'have')} declared it dead${when(count, delays, false)}.`,
       strokes: 'Above the line: suspected. Below: declared dead.',
-      declaredBy: (name: string, after: number): string =>
-        `${name} declares it dead after ${number(after)} rounds`,
-      noticedBy: (name: string, after: number): string => `${name}: after ${number(after)} rounds`,
+      declaredBy: (name: string, after: string): string => `${name} declares it dead after ${after}`,
+      noticedBy: (name: string, after: string): string => `${name}: after ${after}`,
     },
     spaceTime: {
       label: 'Space–time diagram: one lane per node, time runs to the right, arrows are messages',
@@ -139,7 +150,7 @@ export const enSpacetime = ({ number, plural }: Format) => {
       startsAgain: (name: string): string => `${name} restarts`,
       wakes: (name: string): string => `${name}’s timer fires`,
       reads: (name: string, kind: string, from: string, time: string): string =>
-        `${name} reads from ${from}: ${kind}, sent at ${time}`,
+        `${name} reads from ${from}: ${kind}, sent in ${time}`,
       readsUnknown: (name: string, from: string): string => `${name} reads a message from ${from}`,
       learns: (count: number): string =>
         `learns news about ${number(count)} ${plural(count, 'member', 'members')}`,

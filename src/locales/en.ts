@@ -2,6 +2,7 @@
 import { choicesIn, messageKindsIn, protocolNamesIn } from './declared/protocols.ts'
 import { VIEW_NAMES } from './declared/views.ts'
 import { enStamps } from './en-stamps.ts'
+import { enTime } from './en-time.ts'
 import { enViews } from './en-views.ts'
 import { createFormat } from './format.ts'
 import type { Language } from './language.ts'
@@ -167,6 +168,7 @@ export const en = {
   choices: choicesIn('en'),
   messageKinds: messageKindsIn('en'),
   stamps: enStamps(format),
+  time: enTime(format),
   views: { ...enViews(format), names: inLanguage(VIEW_NAMES, 'en') },
   dismiss: 'Dismiss',
   later: { loading: 'Loading …', failed: 'This part of the page could not be loaded.', again: 'Try again' },

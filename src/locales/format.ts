@@ -10,6 +10,8 @@ export interface Format {
   seconds(ms: number): string
   /** Seconds with one place, for sentences that change while they are read. */
   roughly(ms: number): string
+  /** Seconds with as many places as they need, up to three. */
+  exactSeconds(ms: number): string
   /** A parameter's value, in ms or s, whichever is shorter. */
   duration(ms: number): string
   list(items: readonly string[]): string
@@ -35,6 +37,7 @@ export function createFormat(tag: string): Format {
     percent: (share) => percent.format(share),
     seconds: (ms) => spaced(seconds, ms / 1000),
     roughly: (ms) => spaced(roughly, ms / 1000),
+    exactSeconds: (ms) => spaced(exactly, ms / 1000),
     duration: (ms) => (ms < 1000 ? spaced(milliseconds, ms) : spaced(exactly, ms / 1000)),
     list: (items) => list.format(items),
     plural: (count, one, other) => (plurals.select(count) === 'one' ? one : other),

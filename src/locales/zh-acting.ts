@@ -4,7 +4,6 @@ import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'
 
 export const zhActing = ({ number }: Format): ReturnType<typeof enActing> => {
-  const round = (at: number): string => `第 ${number(at)} 轮`
   return {
     headings: {
       link: (from, to) => `链路 ${nodeName(from)} – ${nodeName(to)}`,
@@ -22,14 +21,10 @@ export const zhActing = ({ number }: Format): ReturnType<typeof enActing> => {
     },
     lanes: {
       label: '计划',
-      at: (what, at) => `${what}，${round(at)}`,
-      between: (what, from, until) => `${what}，${round(from)}到${round(until)}`,
-      open: (what, from) => `${what}，从${round(from)}起`,
-      when: round,
-      whenBetween: (from, until) => `第 ${number(from)}–${number(until)} 轮`,
-      whenOpen: (from) => `从${round(from)}起`,
+      at: (what, when) => `${what}，${when}`,
+      whenOpen: (from) => `从${from}起`,
       keys: '左右键移动一轮；按住 Shift 调整结束时间，按住 Alt 调整开始时间。上下键切换。Delete 删除，Enter 查看详情。',
-      many: (count, from, until) => `${round(from)}到${round(until)}之间有 ${number(count)} 项计划：全部显示`,
+      many: (count, when) => `${when}有 ${number(count)} 项计划：全部显示`,
       fewer: '收起',
     },
     menu: {
@@ -55,17 +50,14 @@ export const zhActing = ({ number }: Format): ReturnType<typeof enActing> => {
       to: '到',
       message: '消息',
       noMessage: '当前没有传输中的消息。',
-      messageOf: (kind, from, to, rounds) =>
-        rounds <= 0
-          ? `${nodeName(from)} → ${nodeName(to)}：${kind}，已到达，未处理`
-          : `${nodeName(from)} → ${nodeName(to)}：${kind}，${number(rounds)} 轮后到达`,
+      messageOf: (kind, from, to, left) =>
+        `${nodeName(from)} → ${nodeName(to)}：${kind}，${left === null ? '已到达，未处理' : `${left}后到达`}`,
       truths: { up: '运行', frozen: '冻结', down: '停止' },
     },
     form: {
       when: '轮次',
       now: '现在',
       whenHint: '留空表示现在。之后可在时间轴上调整。',
-      rounds: (rounds) => `= ${number(rounds)} 轮`,
       newNode: (node) => `${nodeName(node)}（新）`,
       sideA: 'A',
       sideB: 'B',
@@ -76,7 +68,7 @@ export const zhActing = ({ number }: Format): ReturnType<typeof enActing> => {
     storm: {
       name: '故障风暴',
       brief: '由一个随机种子生成的多个故障。',
-      does: (rounds) => `接下来 ${number(rounds)} 轮内随机发生故障。`,
+      does: (duration) => `接下来 ${duration}内随机发生故障。`,
       expect: '风暴结束后，集群应重新收敛。',
       intensity: '强度',
       intensities: { breeze: '弱', gale: '强', hurricane: '极强' },

@@ -29,7 +29,7 @@ export const zhCompare: typeof enCompare = {
     atOnce: '两次运行从一开始就不同。',
     otherPace: '两次运行每轮的时长不同，因此没有相同的事件。',
     parted: '由此分开',
-    part: (time) => `两次运行在 ${time} 处分开。`,
+    part: (time) => `两次运行在${time}分开。`,
     deeds: {
       send: (node, other) => `${node} 呼叫 ${other}`,
       deliver: (node) => `${node} 收到一条消息`,

@@ -75,7 +75,7 @@ export const zhNews = ({ number }: Format): ReturnType<typeof enNews> => ({
   newsList: {
     none: '暂无事件。',
     noneSuch: '暂无此类事件。',
-    seek: (time) => `转到 ${time}`,
+    seek: (round, seconds) => `转到${round}（${seconds}）`,
     ahead: (count) => `之后还有 ${number(count)} 条`,
     aheadTitle: '转到下一条',
     older: (count) => `更早的 ${number(count)} 条`,

@@ -1,5 +1,5 @@
 /** What the page says about who knows what from whom, in Chinese. */
-import type { enSpacetime } from './en-spacetime.ts'
+import type { Delays, enSpacetime } from './en-spacetime.ts'
 import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'
 
@@ -9,6 +9,12 @@ export const zhSpacetime = ({ number }: Format): ReturnType<typeof enSpacetime> 
       .slice(1)
       .map((name, i) => `${names[i]} 从 ${name} 得知`)
       .join('，')}。`
+  const when = (count: number, { first, median, last, tied }: Delays, withMedian: boolean): string => {
+    if (count === 1) return `用时 ${first}`
+    if (tied === count) return `均在同一时刻，用时 ${first}`
+    const earliest = tied === 1 ? '最早' : `最早的 ${number(tied)} 个同时在`
+    return `${earliest} ${first}后，${withMedian ? `半数 ${median}后，` : ''}最晚 ${last}后`
+  }
   const unaware = (strangers: number): string => (strangers === 0 ? '' : `，${number(strangers)} 个不知道它`)
   return {
     followed: {
@@ -87,19 +93,16 @@ export const zhSpacetime = ({ number }: Format): ReturnType<typeof enSpacetime> 
       truth: '实际运行',
       outagesHeading: '谁在何时发觉',
       noOutages: '没有节点失效。终止一个节点，查看其他节点多久后发觉。',
-      noticed: (name, count, all, [first, middle, last], { isOver, strangers }) =>
-        `${name}：${isOver ? '恢复之前，' : ''}${number(count)} / ${number(all)} 个节点已发觉${unaware(strangers)}，最早 ${number(first)} 轮后，半数 ${number(middle)} 轮后，最晚 ${number(last)} 轮后。`,
+      noticed: (name, count, all, delays, { isOver, strangers }) =>
+        `${name}：${isOver ? '恢复之前，' : ''}${number(count)} / ${number(all)} 个节点已发觉，${when(count, delays, true)}${unaware(strangers)}。`,
       unnoticed: (name, all, since, { isOver, strangers }) =>
         isOver
-          ? `${name}：${number(since)} 轮后恢复，此前 ${number(all)} 个节点均未发觉${unaware(strangers)}。`
-          : `${name}：${number(since)} 轮后，${number(all)} 个节点均未发觉${unaware(strangers)}。`,
-      declared: (count, first, last) =>
-        count === 1
-          ? `1 个已判定其失效（${number(first)} 轮后）。`
-          : `${number(count)} 个已判定其失效：首个 ${number(first)} 轮后，最后一个 ${number(last)} 轮后。`,
+          ? `${name}：${since}后恢复，此前 ${number(all)} 个节点均未发觉${unaware(strangers)}。`
+          : `${name}：${since}后，${number(all)} 个节点均未发觉${unaware(strangers)}。`,
+      declared: (count, delays) => `${number(count)} 个已判定其失效，${when(count, delays, false)}。`,
       strokes: '线上方：标记为可疑；线下方：判定为失效。',
-      declaredBy: (name, after) => `${name}：${number(after)} 轮后判定其失效`,
-      noticedBy: (name, after) => `${name}：${number(after)} 轮后`,
+      declaredBy: (name, after) => `${name}：${after}后判定其失效`,
+      noticedBy: (name, after) => `${name}：${after}后`,
     },
     spaceTime: {
       label: '时空图：每个节点一条泳道，时间向右，箭头表示消息',
@@ -107,7 +110,7 @@ export const zhSpacetime = ({ number }: Format): ReturnType<typeof enSpacetime> 
       starts: (name) => `${name} 启动`,
       startsAgain: (name) => `${name} 重启`,
       wakes: (name) => `${name} 定时器触发`,
-      reads: (name, kind, from, time) => `${name} 读取 ${from} 在 ${time}发出的${kind}`,
+      reads: (name, kind, from, time) => `${name} 读取 ${from} 在${time}发出的${kind}`,
       readsUnknown: (name, from) => `${name} 读取 ${from} 的一条消息`,
       learns: (count) => `得知 ${number(count)} 个成员的新信息`,
       sends: (kind, to) => `向 ${to} 发出${kind}`,

@@ -7,6 +7,7 @@ import { createFormat } from './format.ts'
 import { nodeName } from './node-name.ts'
 import { inLanguage } from './table.ts'
 import { zhStamps } from './zh-stamps.ts'
+import { zhTime } from './zh-time.ts'
 import { zhViews } from './zh-views.ts'
 
 const format = createFormat('zh-CN')
@@ -154,6 +155,7 @@ export const zh: Messages = {
   choices: choicesIn('zh'),
   messageKinds: messageKindsIn('zh'),
   stamps: zhStamps(format),
+  time: zhTime(format),
   views: { ...zhViews(format), names: inLanguage(VIEW_NAMES, 'zh') },
   dismiss: '关闭',
   later: { loading: '正在加载…', failed: '这部分页面加载失败。', again: '重试' },

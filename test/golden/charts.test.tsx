@@ -128,7 +128,7 @@ function spaceTimeOf(sight: Sight): string {
       cursorTick,
       horizonTick,
       chosen: cone && chosen,
-      roundName: String,
+      roundName: (round) => enLater.time.axisLabel(round, scenario.params.roundMs),
     })
     return sceneSvg([...below, ...above], palette, size)
   })
@@ -152,7 +152,16 @@ function spreadOf(sight: Sight): string {
     const label = curveInWords(curve, nodes, cursorTick, trace.ticksPerRound, premise, enLater)
     parts.push(`<p>${premiseInWords(premise, enLater)}</p>`)
     parts.push(
-      inEnglish(<CurveChart curve={curve} nodes={nodes} theory={premise.theory} label={label} width={600} />),
+      inEnglish(
+        <CurveChart
+          curve={curve}
+          roundMs={scenario.params.roundMs}
+          nodes={nodes}
+          theory={premise.theory}
+          label={label}
+          width={600}
+        />,
+      ),
     )
   }
   const rounds = historyOf(trace, Math.floor(cursorTick / trace.ticksPerRound))
@@ -167,8 +176,8 @@ function spreadOf(sight: Sight): string {
         suspects={scenario.protocol === 'swim'}
       />,
     ),
-    inEnglish(<BelievedSection rounds={rounds} nodes={scenario.nodes} width={600} />),
-    inEnglish(<RatesSection rounds={rounds} width={600} />),
+    inEnglish(<BelievedSection rounds={rounds} roundMs={pace.roundMs} nodes={scenario.nodes} width={600} />),
+    inEnglish(<RatesSection rounds={rounds} roundMs={pace.roundMs} width={600} />),
   )
   return `${parts.join('\n').replaceAll('><', '>\n<')}\n`
 }

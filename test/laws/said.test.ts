@@ -104,8 +104,8 @@ const LIES: Readonly<Record<string, Lie>> = {
     words: ({ spread }) => ({
       spread: {
         ...spread,
-        noticed: (name, count, all, [first, middle, last], about) =>
-          spread.noticed(name, count, all, [last, middle, first], about),
+        noticed: (name, count, all, delays, about) =>
+          spread.noticed(name, count, all, { ...delays, first: delays.last, last: delays.first }, about),
       },
     }),
   },

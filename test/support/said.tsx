@@ -260,24 +260,29 @@ const outages: Saying = {
     )
     return textsOf(part, words, /<td>(.*?)<\/td>/g)
   },
-  should: (witness, run, { spread }) =>
+  should: (witness, run, { spread, time }) =>
     witness.silences
       .filter(({ tick, endTick }) => tick !== endTick)
       .slice(-8)
       .map(({ node, tick, endTick, opinions, noticed, lost }) => {
-        const rounds = (at: number): number => round((at - tick) / run.trace.ticksPerRound, 10)
-        const times = noticed.map(([, at]) => rounds(at)).sort((a, b) => a - b)
+        const after = (at: number): string =>
+          time.duration((at - tick) / run.trace.ticksPerRound, paceOf(run).roundMs)
+        const delaysOf = (those: typeof noticed) => {
+          const ticks = those.map(([, at]) => at).sort((a, b) => a - b)
+          return {
+            first: after(Math.min(...ticks)),
+            median: after(ticks[Math.ceil(ticks.length / 2) - 1] as number),
+            last: after(Math.max(...ticks)),
+            tied: ticks.filter((at) => at === ticks[0]).length,
+          }
+        }
         const about = { isOver: endTick !== null, strangers: opinions[0] as number }
         const observers = sum(opinions)
-        const [first] = times
-        if (first === undefined)
-          return spread.unnoticed(`n${node}`, observers, rounds(endTick ?? run.frame.tick), about)
-        const middle = times[Math.ceil(times.length / 2) - 1] as number
-        const last = times.at(-1) as number
-        const said = spread.noticed(`n${node}`, times.length, observers, [first, middle, last], about)
-        const deaths = lost.map(([, at]) => rounds(at)).sort((a, b) => a - b)
-        if (deaths.length === 0 || !run.protocol.beliefs.includes(4)) return said
-        return `${said} ${spread.declared(deaths.length, deaths[0] as number, deaths.at(-1) as number)}`
+        if (noticed.length === 0)
+          return spread.unnoticed(`n${node}`, observers, after(endTick ?? run.frame.tick), about)
+        const said = spread.noticed(`n${node}`, noticed.length, observers, delaysOf(noticed), about)
+        if (lost.length === 0 || !run.protocol.beliefs.includes(4)) return said
+        return `${said} ${spread.declared(lost.length, delaysOf(lost))}`
       })
       .map(plain),
 }
@@ -288,8 +293,8 @@ const believed: Saying = {
     const rounds = historyOf(run.trace, Math.floor(run.frame.tick / run.trace.ticksPerRound)).slice(-3)
     const parts = (
       <>
-        <BelievedSection rounds={rounds} nodes={run.trace.nodes} width={600} />
-        <RatesSection rounds={rounds} width={600} />
+        <BelievedSection rounds={rounds} roundMs={paceOf(run).roundMs} nodes={run.trace.nodes} width={600} />
+        <RatesSection rounds={rounds} roundMs={paceOf(run).roundMs} width={600} />
       </>
     )
     return textsOf(parts, words, /<p>(.*?)<\/p>/g)
@@ -320,7 +325,11 @@ const news: Saying = {
     linesByWitness(witness, run, words)
       .slice(-40)
       .reverse()
-      .map(({ tick, text }) => plain(`${text} = ${words.format.roughly(clockAt(tick, paceOf(run)))}`)),
+      .map(({ tick, text }) =>
+        plain(
+          `${text} = round ${Math.floor(tick / run.trace.ticksPerRound)} ${words.format.roughly(clockAt(tick, paceOf(run)))}`,
+        ),
+      ),
 }
 
 const marks: Saying = {

@@ -1,10 +1,13 @@
 import { useId } from 'react'
+import type { Pace } from '../../core/clock.ts'
 import type { Parameter } from '../../core/parameter.ts'
 import type { Problem } from '../../core/problem.ts'
 import { labelOf } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { useLaterWords } from '../../ui/words.ts'
+import { isTickDuration } from '../../views/rounds-input.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
+import { RoundsField } from '../settings/rounds-field.tsx'
 import type { DraftValue } from '../settings/settings-draft.ts'
 import { MembersField, MOST_LISTED } from './members-field.tsx'
 
@@ -14,13 +17,13 @@ interface Props {
   readonly nodes: number
   /** Whether it may name the next node, which is not there yet. */
   readonly newcomer: boolean
-  readonly ticksPerRound: number
+  readonly pace: Pace
   readonly problem: Problem | null
   change(value: DraftValue): void
 }
 
 /** The form of one field of a fault, made from its declaration. */
-export function FaultField({ field, value, nodes, newcomer, ticksPerRound, problem, change }: Props) {
+export function FaultField({ field, value, nodes, newcomer, pace, problem, change }: Props) {
   const words = useLaterWords()
   const id = useId()
   const label = labelOf(words.faultFields, field.name)
@@ -73,15 +76,9 @@ export function FaultField({ field, value, nodes, newcomer, ticksPerRound, probl
         </p>
       </div>
     )
-  const isTime = field.kind === 'number' && field.unit === 'ticks' && Number(value) > 0
-  return (
-    <ParameterField
-      parameter={field}
-      named={words.faultFields}
-      value={value}
-      aside={isTime ? words.acting.form.rounds(Number(value) / ticksPerRound) : undefined}
-      problem={problem}
-      change={change}
-    />
-  )
+  const common = { named: words.faultFields, value, problem, change }
+  if (isTickDuration(field)) return <RoundsField parameter={field} pace={pace} {...common} />
+  // What is left of the fields declared in ticks is a factor.
+  const isFactor = field.kind === 'number' && field.unit === 'ticks'
+  return <ParameterField parameter={field} unit={isFactor ? '×' : undefined} {...common} />
 }

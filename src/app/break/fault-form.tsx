@@ -2,6 +2,7 @@ import '../../ui/form.css'
 import './expect.css'
 import './fault-form.css'
 import { type FormEvent, type ReactNode, useId, useState } from 'react'
+import { clockAt } from '../../core/clock.ts'
 import type { Fault } from '../../core/fault.ts'
 import type { Parameter } from '../../core/parameter.ts'
 import type { Problem, Result } from '../../core/problem.ts'
@@ -10,6 +11,7 @@ import { FAULTS } from '../../faults/registry.ts'
 import { actionInWords } from '../../locales/label.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
+import { inRounds } from '../settings/rounds-field.tsx'
 import type { DraftValue } from '../settings/settings-draft.ts'
 import { askedOf, type FaultDraft, fieldsOf } from './fault-draft.ts'
 import { FaultField } from './fault-field.tsx'
@@ -76,7 +78,7 @@ export function FaultForm(props: Props) {
             value={draft[field.name] as DraftValue}
             nodes={moment.nodes}
             newcomer={field.name === fault.newcomer && moment.nodes < moment.mostNodes}
-            ticksPerRound={ticksPerRound}
+            pace={moment.pace}
             problem={concerns(field.name) ? problem : null}
             change={(value) => change(field.name, value)}
           />
@@ -95,10 +97,13 @@ export function FaultForm(props: Props) {
               aria-describedby={`${id}-hint`}
               onChange={(event) => setRound(event.target.value)}
             />
+            <small>
+              {tick !== null && tick > 0 && words.format.exactSeconds(clockAt(tick, moment.pace))}
+            </small>
           </span>
           <p className={concerns('at') ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
             {concerns('at') && problem
-              ? words.problems[problem.code](problem.values)
+              ? words.problems[problem.code]({ ...inRounds(problem, ticksPerRound).values, name: form.when })
               : (props.whenHint ?? form.whenHint)}
           </p>
         </div>

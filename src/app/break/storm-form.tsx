@@ -6,6 +6,7 @@ import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { LaterIcon } from '../../ui/later-icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
+import { paceOf } from '../../views/moment.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
 import { meantBy, problemWith, SEED } from '../settings/settings-draft.ts'
 import { INTENSITIES, type Intensity, remove, STORM_ROUNDS, startStorm, stormIn } from './storm.ts'
@@ -38,7 +39,7 @@ export function StormForm({ run, back, close }: Props) {
   return (
     <form className="fault-form" onSubmit={start} noValidate>
       <div className="fault-body">
-        <p>{storm.does(STORM_ROUNDS)}</p>
+        <p>{storm.does(words.time.duration(STORM_ROUNDS, paceOf(run).roundMs))}</p>
         <p className="expect">
           <Icon name="eye" />
           {storm.expect}

@@ -29,7 +29,11 @@ export function TargetPicker({ run, moment, struck, choose }: Props) {
   const id = useId()
   const { kind } = struck
   const messages = kind === 'message' ? messagesUnderWay(run) : []
-  const { ticksPerRound } = run.trace
+  const timeLeft = (dueTick: number): string | null => {
+    const { ticksPerRound, roundMs } = moment.pace
+    const ticks = dueTick - Math.floor(run.shownTick)
+    return ticks > 0 ? words.time.duration(ticks / ticksPerRound, roundMs) : null
+  }
   const chooseKind = (next: Struck['kind']): void => {
     const node = Math.min(run.looks.get().selected ?? 0, moment.nodes - 1)
     const [first] = messagesUnderWay(run)
@@ -91,7 +95,7 @@ export function TargetPicker({ run, moment, struck, choose }: Props) {
                     kindName(words.messageKinds, run.protocol.messageKinds[flight.kind]),
                     flight.from,
                     flight.to,
-                    (dueAt(flight, run.shownTick) - Math.floor(run.shownTick)) / ticksPerRound,
+                    timeLeft(dueAt(flight, run.shownTick)),
                   )}
                 </option>
               ))}

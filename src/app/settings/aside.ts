@@ -1,6 +1,6 @@
 /** What stands beside a field of the form: the same value in other words, and what follows from it. */
 
-import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../core/cluster-parameters.ts'
+import { parametersOf, ROUND_MS } from '../../core/cluster-parameters.ts'
 import { gossipMistake, SMALLEST_MISTAKE } from '../../core/mistake.ts'
 import { isReadBy, type Parameter, type Params, valueIn } from '../../core/parameter.ts'
 import { workersFor } from '../../core/shards.ts'
@@ -13,7 +13,7 @@ import { nodesUpTo, numberIn, problemWith, type SettingsDraft } from './settings
 /** DefaultLANConfig in memberlist's config.go. */
 const MEMBERLIST_PROBE_TIMEOUT_MS = 500
 
-/** A time in the unit that says more: ms as seconds and rounds, ticks as ms. */
+/** The hint beside a field: a time in ms as seconds and rounds, or what follows from the value. */
 export function asideOf(
   parameter: Parameter,
   draft: SettingsDraft,
@@ -28,8 +28,6 @@ export function asideOf(
     return inSwim(nodes, values, words)
   const roundMs = valueIn(values, ROUND_MS)
   if (parameter.kind !== 'number' || typeof value !== 'number' || !(value > 0)) return undefined
-  if (parameter.unit === 'ticks' && parameter.name !== 'ticksPerRound')
-    return words.format.duration((value * roundMs) / valueIn(values, TICKS_PER_ROUND))
   if (parameter.unit !== 'ms') return undefined
   // Below a second the field itself says it in ms.
   const time = value < 1000 ? [] : [words.format.duration(value)]

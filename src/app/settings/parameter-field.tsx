@@ -15,6 +15,10 @@ interface Props {
   readonly value: DraftValue
   /** What the real system calls it. */
   readonly real?: string | undefined
+  /** Replaces the declared unit. */
+  readonly unit?: string | undefined
+  /** Whether the number may have decimals. */
+  readonly fractional?: boolean
   /** The same value in other words, for example in rounds. */
   readonly aside?: string
   /** What there is to say of this value beside the hint. */
@@ -24,7 +28,8 @@ interface Props {
 }
 
 /** The form of one parameter, made from its declaration. */
-export function ParameterField({ parameter, named, real, value, aside, note, problem, change }: Props) {
+export function ParameterField(props: Props) {
+  const { parameter, named, real, value, unit, fractional, aside, note, problem, change } = props
   const words = useLaterWords()
   const names = named ?? words.parameters
   const id = useId()
@@ -44,14 +49,15 @@ export function ParameterField({ parameter, named, real, value, aside, note, pro
             <input
               id={id}
               type="number"
-              inputMode="numeric"
+              inputMode={fractional ? 'decimal' : 'numeric'}
+              step={fractional ? 'any' : undefined}
               min={parameter.minimum}
               max={parameter.maximum}
               value={String(value)}
               onChange={(event) => change(event.target.value)}
               {...described}
             />
-            <span>{wordOf(words.units, parameter.unit)}</span>
+            <span>{unit ?? wordOf(words.units, parameter.unit)}</span>
             <small>{aside}</small>
           </span>
         </>

@@ -1,7 +1,8 @@
 /** What is being filled in, before it becomes a scenario. Numbers are kept as they are typed. */
 
 import { inTicks } from '../../core/change.ts'
-import { parametersOf, TICKS_PER_ROUND } from '../../core/cluster-parameters.ts'
+import type { Pace } from '../../core/clock.ts'
+import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../core/cluster-parameters.ts'
 import type { Code } from '../../core/code.ts'
 import { declarationOf, OWN } from '../../core/own-protocol.ts'
 import {
@@ -83,6 +84,15 @@ export function valuesOf(draft: SettingsDraft): Params {
     values[parameter.name] = typed === undefined ? defaultOf(parameter, values) : meantBy(parameter, typed)
   }
   return values
+}
+
+/** The time base of these values. A field that is invalid, as it is while being retyped, counts as its default. */
+export function paceIn(values: Params): Pace {
+  const valid = (parameter: NumberParameter): number =>
+    readValue(parameter, values[parameter.name]).ok
+      ? valueIn(values, parameter)
+      : defaultOf(parameter, values)
+  return { roundMs: valid(ROUND_MS), ticksPerRound: valid(TICKS_PER_ROUND) }
 }
 
 /** What was typed, as the value it means. */

@@ -5,16 +5,20 @@ import { LOSS } from '../../core/steady-loss.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
 import { ownCode } from '../../views/code/editor/own-code.ts'
+import { isTickDuration } from '../../views/rounds-input.ts'
 import { asideOf, noteOn, workersOf } from './aside.ts'
 import { ParameterField } from './parameter-field.tsx'
 import { ProtocolChoice } from './protocol-choice.tsx'
 import { realName } from './real-names.ts'
+import { RoundsField } from './rounds-field.tsx'
 import { SeedField } from './seed-field.tsx'
 import {
   brokenPremise,
+  type DraftValue,
   declarationsOf,
   nodesUpTo,
   ownOf,
+  paceIn,
   problemWith,
   type SettingsDraft,
   valuesOf,
@@ -38,18 +42,17 @@ export function SettingsFields({ draft, maximumNodes, change }: Props) {
   const fieldOf = (parameter: Parameter) => {
     const value = draft.own[parameter.name] ?? valueIn(values, parameter)
     const typed = typeof value === 'number' ? String(value) : value
-    return (
-      <ParameterField
-        key={parameter.name}
-        parameter={parameter}
-        real={realName(draft.protocol, parameter.name, values)}
-        value={typed}
-        aside={asideOf(parameter, draft, values, maximumNodes, words)}
-        note={noteOn(parameter, draft, words)}
-        problem={problemWith(parameter, typed)}
-        change={(next) => change({ own: { ...draft.own, [parameter.name]: next } })}
-      />
-    )
+    const field = {
+      real: realName(draft.protocol, parameter.name, values),
+      value: typed,
+      note: noteOn(parameter, draft, words),
+      problem: problemWith(parameter, typed),
+      change: (next: DraftValue) => change({ own: { ...draft.own, [parameter.name]: next } }),
+    }
+    if (isTickDuration(parameter))
+      return <RoundsField key={parameter.name} parameter={parameter} pace={paceIn(values)} {...field} />
+    const aside = asideOf(parameter, draft, values, maximumNodes, words)
+    return <ParameterField key={parameter.name} parameter={parameter} aside={aside} {...field} />
   }
   const declared = declarationsOf(draft).filter(({ applies }) => applies?.(values) ?? true)
   const broken = brokenPremise(draft, values)

@@ -4,6 +4,7 @@ import { number, type Parameter, type ParameterValue, valueIn } from '../../core
 import { LOSS } from '../../core/steady-loss.ts'
 import type { Run } from '../../run/run.ts'
 import { useLaterWords } from '../../ui/words.ts'
+import { formatRounds, isTickDuration, parseRounds } from '../rounds-input.ts'
 import { useRun } from '../use-run.ts'
 import { compareWith } from './begin.ts'
 import { MOST_NODES } from './twin-keeper.ts'
@@ -34,7 +35,10 @@ export function ChangeForm({ run, close }: Props) {
   const [typed, setTyped] = useState<string | null>(null)
   const parameter = parameters.find((one) => one.name === name)
   const first = firstValue(name, parameter, run)
-  const value = typed ?? String(first ?? '')
+  const { ticksPerRound, roundMs } = scenario.params
+  const inRounds = isTickDuration(parameter)
+  const value = typed ?? (inRounds ? formatRounds(Number(first), ticksPerRound) : String(first ?? ''))
+  const ticks = inRounds ? parseRounds(value, ticksPerRound) : null
   const choices = choicesOf(name, parameter, run)
   const id = useId()
   return (
@@ -42,7 +46,7 @@ export function ChangeForm({ run, close }: Props) {
       className="compare-form"
       onSubmit={(event) => {
         event.preventDefault()
-        void compareWith(run, { changes: [{ name, value: meant(value, first) }] })
+        void compareWith(run, { changes: [{ name, value: ticks ?? meant(value, first) }] })
         close()
       }}
     >
@@ -72,12 +76,16 @@ export function ChangeForm({ run, close }: Props) {
       ) : (
         <input
           type="number"
+          step={inRounds ? 'any' : undefined}
           aria-label={compare.value}
           value={value}
           onChange={(event) => setTyped(event.target.value)}
         />
       )}
-      <span>{unitOf(parameter, words)}</span>
+      <span>
+        {inRounds ? words.time.rounds : unitOf(parameter, words)}
+        {ticks !== null && ticks > 0 && ` = ${words.format.exactSeconds((ticks * roundMs) / ticksPerRound)}`}
+      </span>
       <button type="submit" className="prime">
         {compare.start}
       </button>

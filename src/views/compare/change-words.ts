@@ -6,6 +6,8 @@ import type { LaterMessages } from '../../locales/index.ts'
 import { actionInWords } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import type { Difference } from '../../run/twin/difference.ts'
+import { paceOf } from '../moment.ts'
+import { isTickDuration } from '../rounds-input.ts'
 import { nameInWords, unitOf, valueInWords } from './value-words.ts'
 
 /** More differences than these are counted. */
@@ -13,10 +15,12 @@ const MOST_NAMED = 2
 
 /** One change, with its unit. */
 export function changeInWords({ name, value }: Variation, run: Run, words: LaterMessages): string {
-  const unit = unitOf(
-    [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name),
-    words,
-  )
+  const parameter = [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name)
+  if (isTickDuration(parameter) && typeof value === 'number') {
+    const { ticksPerRound, roundMs } = paceOf(run)
+    return words.compare.is(nameInWords(name, words), words.time.duration(value / ticksPerRound, roundMs))
+  }
+  const unit = unitOf(parameter, words)
   // A seed is a name, and has no thousands.
   const said =
     name === 'seed' ? String(value) : valueInWords(name, value, run.store.get().scenario.protocol, words)

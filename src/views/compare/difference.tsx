@@ -3,6 +3,7 @@ import type { Run } from '../../run/run.ts'
 import type { Comparison } from '../../run/twin/comparison.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { measureWish } from '../measure-wish.ts'
+import { paceOf } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { type ComparedFigure, figuresOf } from './figures.ts'
 import { areTogether } from './parting-words.ts'
@@ -35,21 +36,25 @@ const NOT_YET = Object.fromEntries(FIGURES.map((name) => [name, null])) as Reado
 export function Difference({ run, twin, comparison }: Props) {
   useRefresh(run)
   useRefresh(twin)
-  const { compare, format } = useLaterWords()
+  const { compare, format, time } = useLaterWords()
   const here = figuresOf(run)
   // What they came to at different times is no difference.
   const there = areTogether(run, twin) ? figuresOf(twin) : NOT_YET
   // A time that neither of them knows says nothing.
   const figures = FIGURES.filter((name) => here[name] !== null || there[name] !== null)
-  const write = (name: ComparedFigure, value: number | null): string => {
+  const [roundMs, twinRoundMs] = [paceOf(run).roundMs, paceOf(twin).roundMs]
+  const write = (name: ComparedFigure, value: number | null, perRoundMs: number | null): string => {
     if (value === null) return '–'
-    return TIMES.includes(name) ? format.seconds(value) : format.number(inThreeDigits(value))
+    if (!TIMES.includes(name)) return format.number(inThreeDigits(value))
+    return perRoundMs === null ? format.exactSeconds(value) : time.duration(value / perRoundMs, perRoundMs)
   }
   const by = (name: ComparedFigure): string => {
     const [one, other] = [here[name], there[name]]
     if (one === null || other === null) return '–'
     if (one === other) return compare.same
-    return `${other > one ? '+' : '−'}${write(name, Math.abs(other - one))}`
+    // Rounds of different lengths cannot be subtracted, so the difference is then in seconds only.
+    const amount = write(name, Math.abs(other - one), roundMs === twinRoundMs ? roundMs : null)
+    return `${other > one ? '+' : '−'}${amount}`
   }
   const { changes, without, also } = comparison
   const [change = null, ...others] = changes
@@ -69,8 +74,8 @@ export function Difference({ run, twin, comparison }: Props) {
         </thead>
         <tbody>
           {[
-            { heading: compare.here, say: (name: ComparedFigure) => write(name, here[name]) },
-            { heading: compare.there, say: (name: ComparedFigure) => write(name, there[name]) },
+            { heading: compare.here, say: (name: ComparedFigure) => write(name, here[name], roundMs) },
+            { heading: compare.there, say: (name: ComparedFigure) => write(name, there[name], twinRoundMs) },
             { heading: compare.difference, say: by },
           ].map(({ heading, say }) => (
             <tr key={heading}>

@@ -2,6 +2,7 @@ import './events.css'
 import type { Run } from '../../run/run.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useExtent } from '../common.ts'
+import { paceOf } from '../moment.ts'
 import { NewsList } from '../news/news-list.tsx'
 import { horizonOf } from '../news/seen-news.ts'
 import { spanFor } from '../timeline/time-scale.ts'
@@ -23,7 +24,7 @@ export function Events({ run }: Props) {
       <div className="timeline-place" ref={ref}>
         <div className="timeline">
           <TimelineMarks run={run} spanRounds={spanRounds} width={width} />
-          <TimelineAxis spanRounds={spanRounds} width={width} />
+          <TimelineAxis spanRounds={spanRounds} roundMs={paceOf(run).roundMs} width={width} />
         </div>
       </div>
       <div className="news-list">

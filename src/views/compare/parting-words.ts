@@ -1,6 +1,5 @@
 /** Where two runs part, in words. */
 import { BELIEFS } from '../../core/belief.ts'
-import { clockAt } from '../../core/clock.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
@@ -35,9 +34,11 @@ export function partingNow(run: Run, twin: Run): Parting | null {
 
 /** When they part, and by what; to be said where it happens. */
 export function partingInWords(run: Run, parting: Parting, words: LaterMessages): string {
-  const { compare, format } = words
+  const { compare } = words
   const { tick, first, second } = parting
-  const when = tick === 0 ? compare.atOnce : compare.part(format.seconds(clockAt(tick, paceOf(run))))
+  const pace = paceOf(run)
+  const when =
+    tick === 0 ? compare.atOnce : compare.part(words.time.moment(tick / pace.ticksPerRound, pace.roundMs))
   return `${when} ${firstInWords(first, second, words)}`.trim()
 }
 

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { clockAt } from '../../core/clock.ts'
+import { clockAt, roundOf } from '../../core/clock.ts'
 import type { Run } from '../../run/run.ts'
 import type { NewsItem, NewsLine } from '../../trace/questions/news-lines.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
@@ -19,23 +19,27 @@ const MOST_ITEMS = 100
 
 /** One line of the news. It leads to its moment, or, where it stands for several, opens and shows each of them. */
 export function NewsRow({ run, line, say, goTo }: Props) {
-  const { format, newsList, news } = useLaterWords()
+  const { format, newsList, news, transport } = useLaterWords()
   const [open, setOpen] = useState(false)
   const [item] = line
-  const time = format.roughly(clockAt(item.tick, paceOf(run)))
+  const pace = paceOf(run)
+  const round = transport.round(roundOf(item.tick, pace))
+  const seconds = format.roughly(clockAt(item.tick, pace))
   const several = line.length > 1
   return (
     <li className={item.kind}>
       <button
         type="button"
         className="bare"
-        title={several ? undefined : newsList.seek(time)}
+        title={several ? undefined : newsList.seek(round, seconds)}
         aria-expanded={several ? open : undefined}
         onClick={() => (several ? setOpen(!open) : goTo(item))}
       >
         <LaterIcon name={several && open ? 'up' : iconOf(item)} />
         <span className="what">{say(line)}</span>
-        <span className="when">{time}</span>
+        <span className="when">
+          {round} <small>{seconds}</small>
+        </span>
       </button>
       {several && open && (
         <ol>

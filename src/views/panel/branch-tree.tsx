@@ -1,4 +1,5 @@
 import './branch-tree.css'
+import { roundOf } from '../../core/clock.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { actionInWords } from '../../locales/label.ts'
 import type { Branch } from '../../run/branches.ts'
@@ -18,7 +19,10 @@ export function branchName(branch: Branch, words: LaterMessages): string {
   if (branch.cause === null) return branches.name(branch.id + 1)
   const { params } = branch.scenario
   const what = actionInWords(words.faultWords, branch.cause, params)
-  return branches.cause[branch.change](what, Math.floor(branch.cause.at / params.ticksPerRound))
+  return branches.cause[branch.change](
+    what,
+    words.time.moment(roundOf(branch.cause.at, params), params.roundMs),
+  )
 }
 
 /** All branches as a small tree; each can be named, and brought back to the page. */
@@ -50,7 +54,7 @@ function BranchRow({ run, branch }: Props & { readonly branch: Branch }) {
   const words = useLaterWords()
   const current = useRun(run, (state) => state.branch)
   const { branches } = words.recording
-  const ticksPerRound = branch.scenario.params.ticksPerRound
+  const { ticksPerRound, roundMs } = branch.scenario.params
   const name = branchName(branch, words)
   const isCurrent = branch.id === current
   // Of the branch on the page it is known only how far it has come, until it is left.
@@ -67,7 +71,9 @@ function BranchRow({ run, branch }: Props & { readonly branch: Branch }) {
         value={branch.name ?? ''}
         onChange={(event) => run.rename(branch.id, event.target.value || null)}
       />
-      <span className="hint">{branches.seen(Math.ceil(seenTick / ticksPerRound))}</span>
+      <span className="hint">
+        {branches.seen(words.time.duration(Math.ceil(seenTick / ticksPerRound), roundMs))}
+      </span>
       {isCurrent ? (
         <strong>{branches.current}</strong>
       ) : (

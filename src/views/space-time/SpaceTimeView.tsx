@@ -8,6 +8,7 @@ import { usePainter } from '../../ui/visible.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { BesideContext } from '../beside.ts'
 import { useLead } from '../common.ts'
+import { paceOf } from '../moment.ts'
 import { useRun } from '../use-run.ts'
 import { createSpaceTimePicture, type SpaceTimePicture } from './picture.ts'
 import { StepCaption } from './step-caption.tsx'
@@ -50,11 +51,12 @@ export function SpaceTimeView({ run }: Props) {
   }, [run, lead, beside])
   useStage(stage, picture)
 
-  const painted = useRef({ choices, names, roundName: words.format.number })
-  painted.current = { choices, names, roundName: words.format.number }
+  const roundName = (round: number): string => words.time.axisLabel(round, paceOf(run).roundMs)
+  const painted = useRef({ choices, names, roundName })
+  painted.current = { choices, names, roundName }
   const paint = useCallback(() => {
-    const { choices: now, names: called, roundName } = painted.current
-    picture.current?.paint(now, called, roundName)
+    const { choices: now, names: called, roundName: axisLabel } = painted.current
+    picture.current?.paint(now, called, axisLabel)
   }, [])
   usePainter(paint)
 

@@ -176,6 +176,10 @@ function addCone(shapes: Shape[], { plane, content, chosen, cone }: GroundInput)
   }
 }
 
+/** An axis label holds a round and its seconds. One that would be clipped at the right edge ends at its tick. */
+const AXIS_SPACING_PX = 140
+const HALF_LABEL_PX = 36
+
 /** The names of the lanes and the rounds, on paper that hides what is outside. */
 function addMargins(shapes: Shape[], input: TopInput): void {
   const { plane, names, selected, ticksPerRound, textScale, roundName } = input
@@ -204,12 +208,13 @@ function addMargins(shapes: Shape[], input: TopInput): void {
   const from = plane.tickAt(left) / ticksPerRound
   const to = plane.tickAt(plane.right) / ticksPerRound
   const fontPx = 12 * textScale
-  for (const round of numberedRounds(to - from, plane.right - left, 64 * textScale, from)) {
+  for (const round of numberedRounds(to - from, plane.right - left, AXIS_SPACING_PX * textScale, from)) {
     const x = plane.xOf(round * ticksPerRound)
     shapes.push(line(x, bottom, x, bottom + 5, 'soft', 1, 1))
     shapes.push({
       shape: 'label',
       x,
+      ...(size.width - x < HALF_LABEL_PX * textScale && { anchor: 'end' }),
       y: bottom + 8 + fontPx,
       text: roundName(round),
       size: fontPx,

@@ -13,7 +13,7 @@ import { endOf, paceOf } from '../moment.ts'
 const MOST_NAMED = 4
 
 /** When a step was, as a round and a time. */
-export function stepTime(run: Run, { tick }: NodeStep, words: LaterMessages): string {
+export function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, words: LaterMessages): string {
   const pace = paceOf(run)
   return words.transport.positionOf(roundOf(tick, pace), clockAt(tick, pace))
 }
@@ -46,8 +46,7 @@ function beginningOf(run: Run, step: NodeStep, words: LaterMessages): string {
       const sending = sendingOf(run.trace, round, step)
       if (!sending) return spaceTime.readsUnknown(name, nodeName(step.from))
       const kind = kindName(run, sending.posted, words)
-      const sentMs = clockAt(sending.tick, paceOf(run))
-      return spaceTime.reads(name, kind, nodeName(step.from), words.format.seconds(sentMs))
+      return spaceTime.reads(name, kind, nodeName(step.from), stepTime(run, sending, words))
     }
   }
 }

@@ -25,6 +25,7 @@ export function SpreadView({ run }: Props) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { trace, frame } = run
+  const pace = paceOf(run)
   const late = historyOf(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-MOST_ROUNDS)
   return (
     <div className="spread" ref={ref}>
@@ -34,14 +35,14 @@ export function SpreadView({ run }: Props) {
           {detectsFailures(run.protocol) && (
             <OutagesSection
               outages={outagesAt(trace, frame.tick)}
-              pace={paceOf(run)}
+              pace={pace}
               tick={frame.tick}
               width={width}
               suspects={run.protocol.beliefs.includes(SUSPECT)}
             />
           )}
-          <BelievedSection rounds={late} nodes={trace.nodes} width={width} />
-          <RatesSection rounds={late} width={width} />
+          <BelievedSection rounds={late} roundMs={pace.roundMs} nodes={trace.nodes} width={width} />
+          <RatesSection rounds={late} roundMs={pace.roundMs} width={width} />
         </>
       )}
     </div>

@@ -8,14 +8,15 @@ import { Chart, fieldOf } from './chart.tsx'
 interface Props {
   readonly rounds: readonly RoundFigures[]
   readonly nodes: number
+  readonly roundMs: number
   readonly width: number
 }
 
 const HEIGHT_PX = 180
 
 /** How many are believed live, and how many are. */
-export function BelievedSection({ rounds, nodes, width }: Props) {
-  const { spread, format } = useLaterWords()
+export function BelievedSection({ rounds, nodes, roundMs, width }: Props) {
+  const { spread, format, time } = useLaterWords()
   const most = useExtent('nodes', nodes)
   const last = rounds.at(-1)
   if (last === undefined) return null
@@ -36,7 +37,12 @@ export function BelievedSection({ rounds, nodes, width }: Props) {
     <section className="spread-part">
       <h2>{spread.believedHeading}</h2>
       <p>{sentence}</p>
-      <Chart field={field} label={sentence} xLabel={spread.roundAxis} number={format.number}>
+      <Chart
+        field={field}
+        label={sentence}
+        xLabel={time.axisTitle(spread.roundAxis, roundMs)}
+        number={format.number}
+      >
         <path className="range" d={range([...rounds]) ?? ''}>
           <title>{spread.believedRange}</title>
         </path>

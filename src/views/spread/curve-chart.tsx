@@ -11,6 +11,7 @@ interface Props {
   readonly theory: SpreadTheory | null
   /** The summary that stands beside the chart, in words. */
   readonly label: string
+  readonly roundMs: number
   readonly width: number
 }
 
@@ -20,8 +21,8 @@ const ROOM_ROUNDS = 1
 const LEAST_ROUNDS = 4
 
 /** The curve of how many have it, and, where arithmetic knows it, what was to be expected. */
-export function CurveChart({ curve, nodes, theory, label, width }: Props) {
-  const { spread, format } = useLaterWords()
+export function CurveChart({ curve, nodes, theory, label, roundMs, width }: Props) {
+  const { spread, format, time } = useLaterWords()
   const expectedEnd = theory ? theory.band.to + ROOM_ROUNDS : 0
   const full = roundsTo(curve, nodes)
   const needed = Math.max(LEAST_ROUNDS, expectedEnd, (full ?? Math.ceil(curve.now.rounds)) + ROOM_ROUNDS)
@@ -37,7 +38,7 @@ export function CurveChart({ curve, nodes, theory, label, width }: Props) {
     ([, count]) => y(count),
   )
   return (
-    <Chart field={field} label={label} xLabel={spread.rounds} number={format.number}>
+    <Chart field={field} label={label} xLabel={time.axisTitle(spread.rounds, roundMs)} number={format.number}>
       {theory && <Expected theory={theory} last={last} x={x} y={y} />}
       <path className="measured" d={path([...points, ...now]) ?? ''} />
       {points.map(([round, count]) => (

@@ -73,6 +73,7 @@ export function CurveSection({ run, width }: Props) {
       {width > 0 && (
         <CurveChart
           curve={curve}
+          roundMs={scenario.params.roundMs}
           nodes={nodes}
           theory={premise.theory}
           label={`${heading}. ${sentence}`}

@@ -1,4 +1,4 @@
-import { clockAt } from '../../core/clock.ts'
+import { clockAt, roundOf } from '../../core/clock.ts'
 import type { SpreadTheory } from '../../core/theory.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
@@ -69,7 +69,11 @@ export function CurveTable({ run, curve, theory }: Props) {
             {holders.map(({ node, tick, from, hops }) => (
               <tr key={node}>
                 <th scope="row">{nodeName(node)}</th>
-                <td>{tick < 0 ? words.members.none : format.seconds(clockAt(tick, pace))}</td>
+                <td>
+                  {tick < 0
+                    ? words.members.none
+                    : words.transport.positionOf(roundOf(tick, pace), clockAt(tick, pace))}
+                </td>
                 <td>{from < 0 ? words.members.none : nodeName(from)}</td>
                 <td>{hops === null ? words.members.none : format.number(hops)}</td>
               </tr>

@@ -1,8 +1,8 @@
-import { clockAt, type Pace } from '../../core/clock.ts'
+import { clockAt, type Pace, roundOf } from '../../core/clock.ts'
+import type { Delays } from '../../locales/en-spacetime.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Outage } from '../../trace/questions/outages.ts'
-import { oneDecimal } from '../../ui/round-off.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { useExtent } from '../common.ts'
 import { Chart, type Field, fieldOf } from './chart.tsx'
@@ -25,7 +25,7 @@ const FRAME_PX = 48
 /** Of each node that did not answer: by whom it was noticed when. */
 export function OutagesSection({ outages, pace, tick, width, suspects }: Props) {
   const words = useLaterWords()
-  const { spread, format } = words
+  const { spread, format, time, transport } = words
   const shown = outages.slice(-MOST_OUTAGES)
   const inWords = (outage: Outage): string =>
     [outageInWords(outage, tick, pace, words), suspects && deathInWords(outage, pace, words)]
@@ -53,7 +53,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
           <Chart
             field={field}
             label={shown.map((outage) => inWords(outage)).join(' ')}
-            xLabel={spread.sinceOutage}
+            xLabel={time.axisTitle(spread.sinceOutage, pace.roundMs)}
             number={format.number}
           >
             {shown.map((outage, row) => (
@@ -73,7 +73,9 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
             <tbody>
               {shown.map((outage) => (
                 <tr key={`${outage.node} ${outage.tick}`}>
-                  <th scope="row">{format.seconds(clockAt(outage.tick, pace))}</th>
+                  <th scope="row">
+                    {transport.positionOf(roundOf(outage.tick, pace), clockAt(outage.tick, pace))}
+                  </th>
                   <td>{inWords(outage)}</td>
                 </tr>
               ))}
@@ -85,39 +87,49 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
   )
 }
 
-/** By how many of those who run it has been noticed, and after how many rounds. */
-export function outageInWords(
-  { node, tick, endTick, noticed, notice }: Outage,
-  nowTick: number,
-  { ticksPerRound }: Pace,
-  { spread }: LaterMessages,
-): string {
-  const roundsTo = (at: number): number => oneDecimal((at - tick) / ticksPerRound)
-  const times = [...noticed.values()].map(roundsTo)
+/** How many running nodes have detected the outage, and when. */
+export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words: LaterMessages): string {
+  const { node, endTick, noticed, notice } = outage
   const { observers, strangers } = notice
   const over = { isOver: endTick !== null, strangers }
-  const [first] = times
-  if (first === undefined)
-    return spread.unnoticed(nodeName(node), observers, roundsTo(endTick ?? nowTick), over)
-  const middle = times[Math.ceil(times.length / 2) - 1] ?? first
-  return spread.noticed(
-    nodeName(node),
-    notice.noticed,
-    observers,
-    [first, middle, times.at(-1) ?? first],
-    over,
-  )
+  const delays = delaysOf(outage, noticed, pace, words)
+  return delays === null
+    ? words.spread.unnoticed(
+        nodeName(node),
+        observers,
+        delayTo(outage, endTick ?? nowTick, pace, words),
+        over,
+      )
+    : words.spread.noticed(nodeName(node), notice.noticed, observers, delays, over)
 }
 
-/** How many have declared it dead, and after how many rounds; null while nobody has. */
-function deathInWords(
-  { tick, givenUp }: Outage,
-  { ticksPerRound }: Pace,
-  { spread }: LaterMessages,
-): string | null {
-  const times = [...givenUp.values()].map((at) => oneDecimal((at - tick) / ticksPerRound))
-  const [first] = times
-  return first === undefined ? null : spread.declared(times.length, first, times.at(-1) ?? first)
+/** How many have declared the node dead, and when; null while nobody has. */
+function deathInWords(outage: Outage, pace: Pace, words: LaterMessages): string | null {
+  const delays = delaysOf(outage, outage.givenUp, pace, words)
+  return delays && words.spread.declared(outage.givenUp.size, delays)
+}
+
+/** `times` holds a tick per observer, in ascending order. */
+function delaysOf(
+  outage: Outage,
+  times: ReadonlyMap<number, number>,
+  pace: Pace,
+  words: LaterMessages,
+): Delays | null {
+  const ticks = [...times.values()]
+  const [first] = ticks
+  if (first === undefined) return null
+  const delayAt = (index: number): string => delayTo(outage, ticks.at(index) ?? first, pace, words)
+  return {
+    first: delayAt(0),
+    median: delayAt(Math.ceil(ticks.length / 2) - 1),
+    last: delayAt(-1),
+    tied: ticks.lastIndexOf(first) + 1,
+  }
+}
+
+function delayTo(outage: Outage, tick: number, pace: Pace, { time }: LaterMessages): string {
+  return time.duration((tick - outage.tick) / pace.ticksPerRound, pace.roundMs)
 }
 
 interface StripProps extends Pick<Props, 'pace' | 'suspects'> {
@@ -134,19 +146,19 @@ const LOW_PX = 7
  * and the declaration below it.
  */
 function Strip({ outage, row, field, pace, suspects }: StripProps) {
-  const { spread } = useLaterWords()
+  const { spread, time } = useLaterWords()
   const y = field.top + ROW_PX * (row + 0.5)
   const strokes = (
     times: ReadonlyMap<number, number>,
     [up, down]: readonly [number, number],
-    inWords: (name: string, rounds: number) => string,
+    inWords: (name: string, delay: string) => string,
   ) =>
     [...times].map(([observer, at], i) => {
       const rounds = (at - outage.tick) / pace.ticksPerRound
       const [x, length] = [field.x(rounds), i === 0 || i === times.size - 1 ? TALL_PX : LOW_PX]
       return (
         <line key={`${observer} ${down}`} x1={x} x2={x} y1={y - up * length} y2={y + down * length}>
-          <title>{inWords(nodeName(observer), oneDecimal(rounds))}</title>
+          <title>{inWords(nodeName(observer), time.duration(rounds, pace.roundMs))}</title>
         </line>
       )
     })

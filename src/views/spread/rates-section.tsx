@@ -5,13 +5,14 @@ import { Chart, fieldOf } from './chart.tsx'
 
 interface Props {
   readonly rounds: readonly RoundFigures[]
+  readonly roundMs: number
   readonly width: number
 }
 
 const HEIGHT_PX = 130
 
 /** What a node sends a round: messages, and bytes. */
-export function RatesSection({ rounds, width }: Props) {
+export function RatesSection({ rounds, roundMs, width }: Props) {
   const { spread, format } = useLaterWords()
   const last = rounds.at(-1)
   if (last === undefined) return null
@@ -37,6 +38,7 @@ export function RatesSection({ rounds, width }: Props) {
               name={name}
               rounds={rounds}
               amountOf={amountOf}
+              roundMs={roundMs}
               width={half}
               label={`${name}. ${sentence}`}
               titleOf={(one) => spread.rateAt(one.round, tidy(amountOf(one)))}
@@ -73,21 +75,27 @@ interface BarsProps {
   /** What is measured. */
   readonly name: string
   readonly rounds: readonly RoundFigures[]
+  readonly roundMs: number
   readonly width: number
   readonly label: string
   amountOf(one: RoundFigures): number
   titleOf(one: RoundFigures): string
 }
 
-function Bars({ name, rounds, width, label, amountOf, titleOf }: BarsProps) {
-  const { spread, format } = useLaterWords()
+function Bars({ name, rounds, roundMs, width, label, amountOf, titleOf }: BarsProps) {
+  const { spread, format, time } = useLaterWords()
   const from = rounds[0]?.round ?? 0
   const to = from + Math.max(rounds.length, 10)
   const most = useExtent(name, Math.max(1, ...rounds.map(amountOf)))
   const field = fieldOf(width, HEIGHT_PX, from, to, most * 1.1)
   const thick = Math.max(1, field.x(from + 1) - field.x(from) - 1)
   return (
-    <Chart field={field} label={label} xLabel={spread.roundAxis} number={format.number}>
+    <Chart
+      field={field}
+      label={label}
+      xLabel={time.axisTitle(spread.roundAxis, roundMs)}
+      number={format.number}
+    >
       {rounds.map((one) => {
         const y = field.y(amountOf(one))
         return (

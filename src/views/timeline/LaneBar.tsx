@@ -29,7 +29,7 @@ interface Props {
 /** A label with less room would be a letter or two, which say less than the sign alone. */
 const LEAST_LABEL_PX = 36
 /** About as wide as the tip is; nearer to the left end it stands behind the bar. */
-const TIP_PX = 140
+const TIP_PX = 190
 const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 }
 
 /** One scheduled thing on its lane: it can be moved, stretched, opened and taken out. */
@@ -109,7 +109,7 @@ export function LaneBar(props: Props) {
       {stretches && grip('end')}
       {isMoving && (
         <output className={bar.x < TIP_PX ? 'lane-tip behind' : 'lane-tip'}>
-          {timesInWords(span, pace.ticksPerRound, words)}
+          {timesInWords(span, pace, words)}
         </output>
       )}
     </div>

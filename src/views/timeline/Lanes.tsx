@@ -3,6 +3,7 @@ import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
+import { paceOf } from '../moment.ts'
 import { usePointing } from '../pointing.ts'
 import { usePlan } from '../use-run.ts'
 import { GroupButton } from './group-button.tsx'
@@ -79,7 +80,7 @@ export function Lanes({ run, spanRounds, width }: Props) {
             key={group.keys[0]}
             group={group}
             spans={members}
-            ticksPerRound={ticksPerRound}
+            pace={paceOf(run)}
             open={showAll(true)}
           />
         ))}

@@ -1,3 +1,4 @@
+import type { Pace } from '../../core/clock.ts'
 import type { Span } from '../../core/span.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useLaterWords } from '../../ui/words.ts'
@@ -6,16 +7,17 @@ import type { PlacedGroup } from './lane-layout.ts'
 interface GroupProps {
   readonly group: PlacedGroup
   readonly spans: readonly Span[]
-  readonly ticksPerRound: number
+  readonly pace: Pace
   open(): void
 }
 
 /** Several things where there is room for one. */
-export function GroupButton({ group, spans, ticksPerRound, open }: GroupProps) {
-  const { format, acting } = useLaterWords()
+export function GroupButton({ group, spans, pace, open }: GroupProps) {
+  const { format, acting, time } = useLaterWords()
+  const { ticksPerRound, roundMs } = pace
   const from = Math.min(...spans.map((span) => span.from)) / ticksPerRound
   const until = Math.max(...spans.map((span) => span.from)) / ticksPerRound
-  const name = acting.lanes.many(spans.length, from, until)
+  const name = acting.lanes.many(spans.length, time.range(from, until, roundMs))
   return (
     <button
       type="button"

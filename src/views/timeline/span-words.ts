@@ -6,19 +6,21 @@ import { isOpen, lasts } from './reschedule.ts'
 
 /** What is scheduled, and from when until when, in words. */
 export function spanInWords(span: Span, pace: Pace, words: LaterMessages): string {
-  const { lanes } = words.acting
-  const { ticksPerRound } = pace
-  const what = actionInWords(words.faultWords, span.action, pace)
-  const from = span.from / ticksPerRound
-  if (!lasts(span)) return lanes.at(what, from)
-  return isOpen(span) ? lanes.open(what, from) : lanes.between(what, from, span.until / ticksPerRound)
+  return words.acting.lanes.at(
+    actionInWords(words.faultWords, span.action, pace),
+    timesInWords(span, pace, words),
+  )
 }
 
 /** Only from when until when. */
-export function timesInWords(span: Span, ticksPerRound: number, { acting }: LaterMessages): string {
+export function timesInWords(
+  span: Span,
+  { ticksPerRound, roundMs }: Pace,
+  { acting, time }: LaterMessages,
+): string {
   const from = span.from / ticksPerRound
-  if (!lasts(span)) return acting.lanes.when(from)
+  if (!lasts(span)) return time.moment(from, roundMs)
   return isOpen(span)
-    ? acting.lanes.whenOpen(from)
-    : acting.lanes.whenBetween(from, span.until / ticksPerRound)
+    ? acting.lanes.whenOpen(time.moment(from, roundMs))
+    : time.range(from, span.until / ticksPerRound, roundMs)
 }

@@ -5,22 +5,29 @@ import { numberedRounds } from './time-scale.ts'
 
 interface Props {
   readonly spanRounds: number
+  readonly roundMs: number
   readonly width: number
 }
 
-const SPACING_PX = 110
+const SPACING_PX = 150
+/** A label closer to the right end than this is aligned to it, so that it stays inside. */
+const HALF_LABEL_PX = 40
 
-/** The rounds below the time line. */
-export const TimelineAxis = memo(function TimelineAxis({ spanRounds, width }: Props) {
-  const { format } = useWords()
+/** The rounds below the timeline, with seconds beside them. */
+export const TimelineAxis = memo(function TimelineAxis({ spanRounds, roundMs, width }: Props) {
+  const { time } = useWords()
   if (width === 0) return null
   return (
     <div className="axis" aria-hidden="true">
-      {numberedRounds(spanRounds, width, SPACING_PX).map((round) => (
-        <span key={round} style={{ transform: `translateX(${(round / spanRounds) * width}px)` }}>
-          {format.number(round)}
-        </span>
-      ))}
+      {numberedRounds(spanRounds, width, SPACING_PX).map((round) => {
+        const x = (round / spanRounds) * width
+        const edge = round === 0 ? 'start' : width - x < HALF_LABEL_PX ? 'end' : undefined
+        return (
+          <span key={round} className={edge} style={{ transform: `translateX(${x}px)` }}>
+            {time.axisLabel(round, roundMs)}
+          </span>
+        )
+      })}
     </div>
   )
 })

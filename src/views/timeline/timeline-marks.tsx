@@ -1,6 +1,7 @@
 import './timeline-marks.css'
 import { memo, useMemo } from 'react'
 import type { Action } from '../../core/action.ts'
+import { clockAt, roundOf } from '../../core/clock.ts'
 import { labelWidth } from '../../draw/label-width.ts'
 import type { Run } from '../../run/run.ts'
 import type { News } from '../../trace/questions/news.ts'
@@ -8,6 +9,7 @@ import { LaterIcon } from '../../ui/later-icon.tsx'
 import { NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useLaterWords } from '../../ui/words.ts'
+import { paceOf } from '../moment.ts'
 import { useSeenNews } from '../news/seen-news.ts'
 import { usePlan } from '../use-run.ts'
 import { GoalLine } from './goal-line.tsx'
@@ -79,7 +81,8 @@ interface PlacedProps {
 
 /** A mark brings the cursor right behind what it stands for. */
 const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
-  const { news } = useLaterWords()
+  const { news, transport } = useLaterWords()
+  const pace = paceOf(run)
   return (
     <div className="marks">
       {marks.map(({ key, tick, x, lane, look, icon, label, hidden, text, more = [] }) => {
@@ -90,7 +93,9 @@ const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
             type="button"
             className={`timeline-mark ${look} lane-${lane}`}
             style={{ transform: `translateX(${x}px)` }}
-            title={[text, ...others].join(', ')}
+            title={[text, transport.positionOf(roundOf(tick, pace), clockAt(tick, pace)), ...others].join(
+              ', ',
+            )}
             aria-label={[...nameOf(label, text), ...others].join(', ')}
             onClick={() => void run.player.seek(tick + 1)}
           >

@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
 import { useWidth } from '../../ui/use-width.ts'
+import { paceOf } from '../moment.ts'
 import { horizonOf } from '../news/seen-news.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useLooks, usePlan } from '../use-run.ts'
@@ -38,7 +39,7 @@ export function Timeline({ run }: Props) {
       <div className="timeline">
         <TimelineMarks run={run} spanRounds={spanRounds} width={width} />
         <Scrubber run={run} spanRounds={spanRounds} width={width} />
-        <TimelineAxis spanRounds={spanRounds} width={width} />
+        <TimelineAxis spanRounds={spanRounds} roundMs={paceOf(run).roundMs} width={width} />
       </div>
       <div className="lanes-place">
         {spans.length > 0 && <Lanes run={run} spanRounds={spanRounds} width={width} />}

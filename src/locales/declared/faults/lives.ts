@@ -164,7 +164,7 @@ export const FIELDS: WordTable<ParameterWords> = {
   },
   every: {
     en: { label: 'Slowdown', hint: 'How many times slower it runs.' },
-    zh: { label: '减速倍数', hint: '每 N 个 tick 运行一次。' },
+    zh: { label: '减速倍数', hint: '运行速度降为原来的几分之一。' },
   },
   through: {
     en: { label: 'Through', hint: 'The member it contacts first.' },

@@ -1,0 +1,24 @@
+/** Scenarios store times in ticks; people type them in rounds. */
+import { TICKS_PER_ROUND } from '../core/cluster-parameters.ts'
+import type { NumberParameter, Parameter } from '../core/parameter.ts'
+
+/** Declared in ticks, but ratios: the resolution of a round, and the slowdown of a slow node. */
+const RATIOS: readonly string[] = [TICKS_PER_ROUND.name, 'every']
+
+/** Whether a parameter is a length of time that is stored in ticks. */
+export function isTickDuration(
+  parameter: Parameter | undefined,
+): parameter is NumberParameter & { unit: 'ticks' } {
+  return parameter?.kind === 'number' && parameter.unit === 'ticks' && !RATIOS.includes(parameter.name)
+}
+
+/** The nearest whole number of ticks; NaN for empty input. Only 0 gives 0, because 0 can mean "forever". */
+export function parseRounds(text: string, ticksPerRound: number): number {
+  const rounds = text.trim() === '' ? Number.NaN : Number(text)
+  return Math.sign(rounds) * Math.max(1, Math.round(Math.abs(rounds) * ticksPerRound))
+}
+
+/** The text for an input. Four decimals are enough to get the same ticks back at any resolution. */
+export function formatRounds(ticks: number, ticksPerRound: number): string {
+  return Number.isFinite(ticks) ? String(Number((ticks / ticksPerRound).toFixed(4))) : ''
+}

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { FaultField } from '../../src/app/break/fault-field.tsx'
+import { inRounds } from '../../src/app/settings/rounds-field.tsx'
+import { draftOf } from '../../src/app/settings/settings-draft.ts'
+import { SettingsFields } from '../../src/app/settings/settings-fields.tsx'
+import { FAULTS } from '../../src/faults/registry.ts'
+import { enLater } from '../../src/locales/en-later.ts'
+import { zhLater } from '../../src/locales/zh-later.ts'
+import { formatRounds, parseRounds } from '../../src/views/rounds-input.ts'
+import { scenarioOf } from '../support/play.ts'
+import { markupOf, plain } from '../support/saying.tsx'
+
+test('typed rounds become the nearest tick, and only 0 becomes 0', () => {
+  const ticks = ['2', '0.25', '0.001', '0', '-1', '', 'x'].map((text) => parseRounds(text, 10))
+  expect(ticks).toEqual([20, 3, 1, 0, -10, Number.NaN, Number.NaN])
+})
+
+test('ticks survive being shown as rounds at any resolution', () => {
+  for (const perRound of [2, 3, 7, 10, 999, 1000])
+    for (const ticks of [0, 1, 2, 499, 10_000])
+      expect(parseRounds(formatRounds(ticks, perRound), perRound)).toBe(ticks)
+})
+
+test('a range error is restated in rounds', () => {
+  const values = { name: 'ticks', value: 2000, minimum: 1, maximum: 1000 }
+  expect(inRounds({ code: 'out-of-range', values }, 10).values).toEqual({
+    name: 'ticks',
+    value: 200,
+    minimum: 0.1,
+    maximum: 100,
+  })
+})
+
+test.each([enLater, zhLater])('no field of a fault mentions ticks ($language)', (words) => {
+  const pace = { roundMs: 250, ticksPerRound: 10 }
+  const props = { value: '20', nodes: 24, newcomer: false, pace, problem: null, change() {} }
+  const texts = FAULTS.flatMap(({ fields }) => fields)
+    .filter(({ kind }) => kind === 'number')
+    .map((field) => plain(markupOf(<FaultField field={field} {...props} />, words)))
+  expect(texts.filter((text) => /tick/i.test(text))).toEqual([])
+})
+
+test('the settings show latency in rounds and seconds, and ticks only under "More"', () => {
+  const form = <SettingsFields draft={draftOf(scenarioOf({}))} maximumNodes={256} change={() => {}} />
+  const [basic = '', advanced = ''] = markupOf(form, enLater).split('<summary>More: rounds')
+  expect(basic).toMatch(/value="0.3"[^>]*><span>rounds<\/span><small>0.075\ss/)
+  expect(plain(basic)).not.toMatch(/\bticks?\b/i)
+  expect(plain(advanced)).toContain('Ticks per round')
+})

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { enLater } from '../../../src/locales/en-later.ts'
+import { zhLater } from '../../../src/locales/zh-later.ts'
+import type { Outage } from '../../../src/trace/questions/outages.ts'
+import { outageInWords } from '../../../src/views/spread/outages-section.tsx'
+
+/** The sentence for an outage at tick 100 that some of three observers detect at these ticks. */
+function sentence(ticks: readonly number[], words = enLater): string {
+  const notice = { observers: 3, noticed: ticks.length, strangers: 0 }
+  const outage = { node: 3, tick: 100, endTick: null, noticed: new Map(ticks.entries()), notice }
+  const pace = { roundMs: 250, ticksPerRound: 10 }
+  return outageInWords(outage as unknown as Outage, 999, pace, words).replaceAll('\u00a0', ' ')
+}
+
+test.each([
+  [[300], 'n3: 1 of 3 has noticed, after 20 rounds (5 s).'],
+  [[300, 300, 300], 'n3: 3 of 3 have noticed, all at the same moment, after 20 rounds (5 s).'],
+  [
+    [300, 300, 320],
+    'n3: 3 of 3 have noticed: 2 at the same moment after 20 rounds (5 s), half after 20 rounds (5 s), the last after 22 rounds (5.5 s).',
+  ],
+  [
+    [300, 310, 320],
+    'n3: 3 of 3 have noticed: the first after 20 rounds (5 s), half after 21 rounds (5.25 s), the last after 22 rounds (5.5 s).',
+  ],
+])('detections at ticks %j', (ticks, expected) => {
+  expect(sentence(ticks)).toBe(expected)
+})
+
+test('a tie in Chinese', () => {
+  expect(sentence([300, 300, 300], zhLater)).toBe(
+    'n3：3 / 3 个节点已发觉，均在同一时刻，用时 20 轮（5 秒）。',
+  )
+})
