@@ -18,7 +18,7 @@ export const clock: Lesson = {
   questions: [
     {
       scenario: {
-        nodes: 12,
+        nodes: 6,
         seed: 7,
         actions: [{ at: SET_TICK, kind: 'offset', node: WRONG, aheadMs: -6000 }],
       },
@@ -41,7 +41,7 @@ export const clock: Lesson = {
     },
     {
       scenario: {
-        nodes: 12,
+        nodes: 6,
         seed: 7,
         actions: [
           { at: SET_TICK, kind: 'offset', node: WRONG, aheadMs: 60_000 },
@@ -62,7 +62,7 @@ export const clock: Lesson = {
   turn: {
     scenario: {
       protocol: 'heartbeats',
-      nodes: 12,
+      nodes: 6,
       seed: 7,
       actions: [{ at: SET_TICK, kind: 'offset', node: WRONG, aheadMs: -6000 }],
     },

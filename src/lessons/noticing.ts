@@ -9,6 +9,8 @@ import type { Lesson, Played } from './lesson.ts'
 const DEAD = 5
 const KILLED_TICK = 200
 const SWIM_KILLED_TICK = 100
+/** In lock step, two of so few nodes often ping the dead one in the same period, and neither is the first. */
+const SWIM_PARAMS = { stagger: true, roundMs: 2000 }
 
 /** From the first who noticed to the last. */
 const spreadOf = (played: Played, tick: number) =>
@@ -26,7 +28,7 @@ const EACH_BY_ITSELF = 1
 export const noticing: Lesson = {
   questions: [
     {
-      scenario: { nodes: 12, seed: 7, actions: [{ at: KILLED_TICK, kind: 'kill', node: DEAD }] },
+      scenario: { nodes: 6, seed: 7, actions: [{ at: KILLED_TICK, kind: 'kill', node: DEAD }] },
       looks: { view: 'graph' },
       roundsPerSecond: 4,
       askedTick: KILLED_TICK + 1,
@@ -34,17 +36,15 @@ export const noticing: Lesson = {
       form: { kind: 'choice', choices: 3 },
       end: (played) => newsAbout(played, 'all-noticed', DEAD),
       answer: (played, tick) => [spreadOf(played, tick).value <= 1500 ? EACH_BY_ITSELF : TOLD],
-      figures: (played, tick) => ({
-        first: between(played, KILLED_TICK, newsAbout(played, 'first-noticed', DEAD) ?? tick),
-        all: between(played, KILLED_TICK, tick),
-      }),
+      figures: (played, tick) => ({ all: between(played, KILLED_TICK, tick) }),
       claim: { ofHundred: 95, holds: ([how]) => how === EACH_BY_ITSELF },
     },
     {
       scenario: {
         protocol: 'swim',
-        nodes: 12,
+        nodes: 6,
         seed: 7,
+        params: SWIM_PARAMS,
         actions: [{ at: SWIM_KILLED_TICK, kind: 'kill', node: DEAD }],
       },
       looks: { view: 'graph' },
@@ -68,5 +68,9 @@ export const noticing: Lesson = {
       },
     },
   ],
-  turn: { scenario: { protocol: 'swim', nodes: 24, seed: 2 }, looks: { view: 'graph' }, roundsPerSecond: 1 },
+  turn: {
+    scenario: { protocol: 'swim', nodes: 6, seed: 2, params: SWIM_PARAMS },
+    looks: { view: 'graph' },
+    roundsPerSecond: 1,
+  },
 }

@@ -9,7 +9,7 @@ import type { Lesson, Played } from './lesson.ts'
 
 const SILENT = 5
 const SILENT_TICK = 200
-const WAKES_TICK = 280
+const WAKES_TICK = 300
 /** SWIM's messages, by their place in what it declares. */
 const PING = 0
 const PING_REQ = 1
@@ -44,8 +44,8 @@ export const suspicion: Lesson = {
     {
       scenario: {
         protocol: 'swim',
-        nodes: 12,
-        seed: 7,
+        nodes: 6,
+        seed: 11,
         actions: [{ at: SILENT_TICK, kind: 'kill', node: SILENT }],
       },
       looks: { view: 'graph' },
@@ -70,8 +70,8 @@ export const suspicion: Lesson = {
     {
       scenario: {
         protocol: 'swim',
-        nodes: 12,
-        seed: 7,
+        nodes: 6,
+        seed: 11,
         actions: [{ at: SILENT_TICK, kind: 'freeze', node: SILENT, forTicks: WAKES_TICK - SILENT_TICK }],
       },
       looks: { view: 'graph' },
@@ -95,8 +95,8 @@ export const suspicion: Lesson = {
   turn: {
     scenario: {
       protocol: 'swim',
-      nodes: 12,
-      seed: 7,
+      nodes: 6,
+      seed: 11,
       actions: [{ at: SILENT_TICK, kind: 'freeze', node: SILENT, forTicks: 300 }],
     },
     looks: { view: 'graph' },

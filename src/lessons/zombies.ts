@@ -29,7 +29,7 @@ const STILL_BELIEVED = 1
 const death = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim'> => ({
   scenario: {
     protocol: 'heartbeats',
-    nodes: 10,
+    nodes: 6,
     seed: 7,
     params: {
       roundMs: 1000,

@@ -15,15 +15,15 @@ export const LESSON_TITLES: WordTable<LessonTitle> = {
     zh: { title: '告诉与询问', asks: '对最后几个节点来说，哪种更快？' },
   },
   noticing: {
-    en: { title: 'Who noticed?', asks: 'A node dies. How do the others find out?' },
-    zh: { title: '谁发觉了？', asks: '一个节点失效了，其他节点怎样发觉？' },
+    en: { title: 'Detecting a failure', asks: 'A node dies. How do the others find out?' },
+    zh: { title: '故障检测', asks: '一个节点失效了，其他节点怎样检测到？' },
   },
   suspicion: {
     en: {
       title: 'From silence to death',
-      asks: 'A node does not answer. What happens before it is declared dead?',
+      asks: 'A ping gets no ack. What happens before it is declared dead?',
     },
-    zh: { title: '从沉默到失效', asks: '一个节点没有回答。宣布它失效之前会发生什么？' },
+    zh: { title: '从沉默到失效', asks: 'ping 没有收到 ack。判定对方失效之前会发生什么？' },
   },
   patience: {
     en: { title: 'Five seconds of patience', asks: 'How often is a healthy node taken for dead?' },

@@ -6,63 +6,70 @@ export const clockWords: InAll<LessonWords> = {
     questions: [
       {
         scene:
-          'Each node stamps its messages with the time on its own clock. A node whose newest stamp is 5 seconds old is doubted. Now the clock of n3 is set back by 6 seconds.',
-        question: 'Which nodes are now taken for dead?',
+          'Each node writes the time on its own clock into its own row, as a timestamp. A member whose timestamp is 5 seconds old times out and is marked stale. Now the clock of n3 is set back by 6 seconds. Watch the row of n3 in every table.',
+        question: 'Who will be marked stale?',
         choices: [
           {
-            answer: 'None: all go on sending',
-            reply:
-              'n3 does go on sending. But its new stamps look older than its last good one, and do not count.',
+            answer: 'Nobody: all nodes keep sending',
+            reply: 'n3 does keep sending. But each of its new timestamps is already older than the timeout.',
           },
           {
-            answer: 'n3 thinks that all others are dead',
-            reply: 'To n3, the others seem to live in the future. Nothing that new is doubted.',
+            answer: 'n3 marks all the others stale',
+            reply:
+              'In the table of n3, the other timestamps lie in the future. They have plenty of time left.',
           },
-          { answer: 'All others think that n3 is dead', reply: 'So it is.' },
+          {
+            answer: 'All the others mark n3 stale',
+            reply: 'Correct.',
+          },
         ],
-        happened: '{doubters} doubt n3. n3 itself doubts {doubted}.',
-        why: 'The time is read off one clock and judged by another. The new stamps of n3 look older than its last good one, which grows old. No two clocks agree exactly, so their times cannot be compared safely.',
+        happened: '{doubters} marked n3 stale. n3 itself marked {doubted} stale.',
+        why: 'A timestamp is written by one clock and checked against another. The new timestamps of n3 are 6 seconds behind, which is more than the timeout. So in the other tables its time left runs out, although it is up: a false positive. Times from two clocks cannot be compared safely.',
         source: 'Lamport 1978',
       },
       {
-        scene: 'This time the clock of n3 was set 60 seconds ahead. Then n3 was killed.',
-        question: 'How long until all have noticed its death?',
-        happened: 'All noticed it after {after}.',
-        why: 'The last sign of n3 came from the future. It took 60 seconds to reach the present, and 5 more to grow old. So a dead node looked alive for more than a minute. Counters avoid this: each node notes by its own clock when a count grew.',
+        scene:
+          'This time the clock of n3 was set 60 seconds ahead. Then n3 was killed. Look at its timestamp and its time left in the other tables.',
+        question: 'How long until all nodes have detected the failure?',
+        happened: 'All had marked n3 stale after {after}.',
+        why: 'The last timestamp of n3 lay 60 seconds in the future. The other clocks had to reach it first, and the timeout took 5 more. So a dead node looked alive for over a minute. Heartbeat counters avoid this: each node records by its own clock when a counter last grew.',
         source: 'van Renesse et al. 1998',
       },
     ],
-    turn: 'These nodes send a counter instead of the time. At round 20 the clock of n3 goes wrong. Does it matter? Press play.',
+    turn: 'These tables hold heartbeat counters instead of timestamps. In round 20 (5 s), the clock of n3 is set back. Does its time left still run out? Press play.',
   },
   zh: {
     questions: [
       {
         scene:
-          '每个节点用自己时钟上的时间给消息盖时间戳。最新时间戳已有 5 秒的节点会被怀疑。现在 n3 的时钟被拨慢 6 秒。',
-        question: '现在谁被当成死了？',
+          '每个节点按自己的时钟，在自己那一行写入时间戳。某成员的时间戳落后 5 秒即超时，被标记为过期。现在 n3 的时钟被拨慢 6 秒。请留意各表中 n3 所在的行。',
+        question: '谁会被标记为过期？',
         choices: [
           {
-            answer: '没有谁：大家都在继续发送',
-            reply: 'n3 确实在继续发送。但新的时间戳看上去比最后一个正常的还旧，不算数。',
+            answer: '没有节点：大家都在继续发送',
+            reply: 'n3 确实在继续发送，但它的每个新时间戳一写入就已超时。',
           },
           {
-            answer: 'n3 以为其他节点都死了',
-            reply: '在 n3 看来，其他节点像是来自未来。这么新的时间不会引起怀疑。',
+            answer: 'n3 将其他节点都标记为过期',
+            reply: '在 n3 的表中，其他节点的时间戳都在未来，剩余时间很充足。',
           },
-          { answer: '其他节点都以为 n3 死了', reply: '正是这样。' },
+          {
+            answer: '其他节点都将 n3 标记为过期',
+            reply: '正确。',
+          },
         ],
-        happened: '{doubters}怀疑 n3。n3 自己怀疑 {doubted}。',
-        why: '时间由一个时钟写下，却由另一个时钟来判断。n3 新的时间戳比最后一个正常的还旧，于是那个正常的越来越旧。两个时钟从不完全一致，所以这样的时间不能放心比较。',
+        happened: '{doubters}将 n3 标记为过期。n3 自己将 {doubted}标记为过期。',
+        why: '时间戳由一个时钟写入，却用另一个时钟检查。n3 的新时间戳落后 6 秒，超过了超时时间。因此它虽在运行，在其他表中的剩余时间却会耗尽，这就是误报。来自两个时钟的时间不能直接比较。',
         source: 'Lamport，1978',
       },
       {
-        scene: '这次 n3 的时钟被拨快 60 秒。随后 n3 被终止。',
-        question: '要多久，所有节点才发觉它已失效？',
-        happened: '{after}后，所有节点才发觉。',
-        why: 'n3 最后的迹象来自未来，要先过 60 秒才算现在，再过 5 秒才算旧。死去的节点看上去活了一分多钟。用计数器就没有这个问题：每个节点按自己的时钟，记下计数何时增长。',
+        scene: '这次 n3 的时钟被拨快 60 秒，随后 n3 被终止。请看其他表中它的时间戳和剩余时间。',
+        question: '所有节点要多久才能检测到这一故障？',
+        happened: '{after}后，所有节点才将 n3 标记为过期。',
+        why: 'n3 的最后一个时间戳超前 60 秒。其他时钟要先走到这一时刻，再过 5 秒才超时。于是失效的节点被当作存活达一分多钟。心跳计数器没有这个问题：每个节点按本地时钟记录计数器上次增长的时间。',
         source: 'van Renesse 等，1998',
       },
     ],
-    turn: '这些节点不写时间，只发送计数。第 20 轮，n3 的时钟出错。有影响吗？请按播放。',
+    turn: '这些表记录的是心跳计数器，而不是时间戳。第 20 轮（5 秒），n3 的时钟被拨慢。它的剩余时间还会耗尽吗？请按播放。',
   },
 }

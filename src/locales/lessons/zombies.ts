@@ -6,67 +6,83 @@ export const zombiesWords: InAll<LessonWords> = {
     questions: [
       {
         scene:
-          'Each node counts its signs of life, and lists of these counts go round. If a count has not grown for 8 seconds, the node is taken for dead. It is removed from the list at once. n5 has just been killed.',
-        question: 'A minute later, does any node still believe that n5 is alive?',
+          'Each node increases its own heartbeat counter every round, and the tables hold the highest counter seen. A counter that has not grown for 8 seconds times out. Here the row is then removed at once. n5 has just been killed: watch its counter and its time left.',
+        question: 'A minute later, does any table still show n5 as alive?',
         choices: [
           {
-            answer: 'No, it is long forgotten',
-            reply: 'It was forgotten, again and again. But there was always a node with an older list.',
+            answer: 'No, it was removed long ago',
+            reply: 'It was removed, again and again. But some other table always still had the row.',
           },
-          { answer: 'Yes, some do', reply: 'So it is.' },
+          {
+            answer: 'Yes, some do',
+            reply: 'Correct.',
+          },
         ],
-        happened: 'In the last 10 rounds, {believers} still believed that n5 was alive.',
-        why: 'A node that has forgotten n5 gets a list from one that has not. There it finds n5 with an old count. It takes n5 for a new node, trusts it, and passes it on. So the dead node wanders from list to list: a zombie.',
+        happened: 'In the last 10 rounds, {believers} still listed n5 as alive.',
+        why: 'A node that has removed n5 receives a list from one that has not. It takes the old heartbeat counter for a new member, and adds the row with a full timeout. Then it passes the row on. The counter never grows, yet n5 keeps returning: a zombie.',
         source: 'van Renesse et al. 1998',
       },
       {
         scene:
-          'Two things are different now. A node that is taken for dead stays on the list for another 8 seconds. But it is no longer passed on to others.',
-        question: 'A minute later, does any node still believe that n5 is alive?',
+          'Two things are different now. After the timeout, the row stays in the table for another 8 seconds, marked stale. And stale rows are no longer sent to others.',
+        question: 'A minute later, does any table still show n5 as alive?',
         choices: [
-          { answer: 'No, now it is forgotten', reply: 'So it is.' },
+          {
+            answer: 'No, now it is gone for good',
+            reply: 'Correct.',
+          },
           {
             answer: 'Yes, that changes little',
             reply:
-              'It changes everything. When the first node forgets n5, its old count is no longer sent by any other.',
+              'It changes the outcome. By the time a node removes n5, no other is still sending its old counter.',
           },
         ],
-        happened: 'In the last 10 rounds, {believers} believed that n5 was alive.',
-        why: 'A node that still remembers n5 cannot take it for a new one. By the time the first forgets it, all have stopped passing it on. To forget well, one must remember for a while.',
+        happened: 'In the last 10 rounds, {believers} listed n5 as alive.',
+        why: 'The stale row acts as a tombstone: a record that the member is gone. A node that still has it knows that the old heartbeat counter is nothing new. By the time a tombstone is removed, every node has stopped sending the row. So nothing can bring n5 back.',
         source: 'van Renesse et al. 1998',
       },
     ],
-    turn: 'Here dead nodes stay on the list for longer, but they are still passed on. Is that enough? Press play.',
+    turn: 'Here stale rows stay in the tables, but they are still sent to others. Is that enough? Press play and watch the row of n5.',
   },
   zh: {
     questions: [
       {
         scene:
-          '每个节点数自己的生命迹象，计数表在节点之间流传。8 秒没有增长的节点会被当成死了，并立刻从表中删去。n5 刚刚被终止。',
-        question: '一分钟后，还有节点相信 n5 活着吗？',
+          '每个节点每轮把自己的心跳计数器加一，表中记录见过的最大值。计数器 8 秒未增长即超时，这里会立即删除该行。n5 刚刚被终止，请留意它的计数器和剩余时间。',
+        question: '一分钟后，还有表显示 n5 存活吗？',
         choices: [
-          { answer: '没有，早就忘了', reply: '确实忘了，而且忘了一次又一次。可总有节点手里还有旧表。' },
-          { answer: '有，还有一些', reply: '正是这样。' },
+          {
+            answer: '没有，早已被删除',
+            reply: '它确实被一次次删除，但总有别的表还留着这一行。',
+          },
+          {
+            answer: '有，还有一些',
+            reply: '正确。',
+          },
         ],
-        happened: '最近 10 轮仍有 {believers}相信 n5 活着。',
-        why: '忘了 n5 的节点，会从还没忘的节点那里收到表，上面有 n5 的旧计数。在它看来这是新节点，于是相信并继续传。失效的节点在表与表之间游荡，成了僵尸。',
+        happened: '最近 10 轮中，仍有 {believers}把 n5 列为存活。',
+        why: '已删除 n5 的节点，会收到尚未删除它的节点发来的列表。它把旧的心跳计数器当作新成员，重新加入该行，超时也从头算起。随后它又把这一行转发出去。计数器不再增长，n5 却反复出现，这就是僵尸节点。',
         source: 'van Renesse 等，1998',
       },
       {
-        scene: '现在有两点不同：被当成死了的节点，还会在表中保留 8 秒；而且谁也不再把它传给别人。',
-        question: '一分钟后，还有节点相信 n5 活着吗？',
+        scene:
+          '现在有两点不同。超时后，该行被标记为过期，并在表中再保留 8 秒。而且过期的行不再发给其他节点。',
+        question: '一分钟后，还有表显示 n5 存活吗？',
         choices: [
-          { answer: '没有，现在真的忘了', reply: '正是这样。' },
+          {
+            answer: '没有，这次被彻底删除了',
+            reply: '正确。',
+          },
           {
             answer: '有，变化不大',
-            reply: '变化很大。第一个节点忘记 n5 时，已经没有谁再发送它的旧计数。',
+            reply: '结果完全不同。有节点删除 n5 时，已经没有节点在发送它的旧计数器。',
           },
         ],
-        happened: '最近 10 轮有 {believers}相信 n5 活着。',
-        why: '还记得 n5 的节点，不会把它当成新节点。等到第一个节点忘记它时，大家早已不再传它。想要忘得干净，先得多记一会儿。',
+        happened: '最近 10 轮中，有 {believers}把 n5 列为存活。',
+        why: '过期的行起到墓碑的作用，记录该成员已失效。保留着墓碑的节点，不会把旧的心跳计数器当作更新。等到墓碑被删除时，所有节点都已停止发送这一行。因此 n5 不会再出现。',
         source: 'van Renesse 等，1998',
       },
     ],
-    turn: '这里失效的节点会在表中多留一会儿，但仍被传来传去。这样够吗？请按播放。',
+    turn: '这里过期的行会留在表中，但仍会发给其他节点。这样够吗？请按播放，留意 n5 所在的行。',
   },
 }

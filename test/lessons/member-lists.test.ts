@@ -1,0 +1,46 @@
+/** The lessons about member lists describe what their tables show in the run that the student sees. */
+import { expect, test } from 'vitest'
+import { SUSPECT } from '../../src/core/belief.ts'
+import { clock } from '../../src/lessons/clock.ts'
+import type { Question } from '../../src/lessons/lesson.ts'
+import { noticing } from '../../src/lessons/noticing.ts'
+import { suspicion } from '../../src/lessons/suspicion.ts'
+import { zombies } from '../../src/lessons/zombies.ts'
+import { frameAt } from '../../src/trace/derived.ts'
+import { newsOf, withTies } from '../../src/trace/questions/news-fold.ts'
+import { play, scenarioOf, traceOf } from '../support/play.ts'
+
+function traceFor(question: Question | undefined) {
+  if (!question) throw new Error('no such question')
+  const scenario = scenarioOf(question.scenario)
+  return traceOf(scenario, play(scenario, question.lastRound))
+}
+
+/** How many observers share the first detection. */
+function firstDetectors(question: Question | undefined): number {
+  const trace = traceFor(question)
+  const first = withTies(trace, newsOf(trace)).find((item) => item.kind === 'first-noticed')
+  return first ? (first.tied?.length ?? 1) : 0
+}
+
+test.each(Object.entries({ noticing, clock, zombies, suspicion }))(
+  '%s has few enough nodes for a full table each',
+  (_, { questions, turn }) => {
+    for (const { scenario } of [...questions, turn]) expect(scenarioOf(scenario).nodes).toBe(6)
+  },
+)
+
+test('with timestamps, all five survivors time out at the same moment', () => {
+  expect(firstDetectors(noticing.questions[0])).toBe(5)
+})
+
+test('where a lesson speaks of one first node, there is no tie', () => {
+  expect(firstDetectors(noticing.questions[1])).toBe(1)
+  expect(firstDetectors(suspicion.questions[0])).toBe(1)
+})
+
+test('every other table shows the paused node as suspect when it resumes', () => {
+  const question = suspicion.questions[1]
+  const { nodes, beliefs } = frameAt(traceFor(question), question?.askedTick ?? 0)
+  expect([0, 1, 2, 3, 4].map((observer) => beliefs[observer * nodes + 5])).toEqual(Array(5).fill(SUSPECT))
+})
