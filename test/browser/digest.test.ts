@@ -9,16 +9,19 @@ import { digestOf, endTick, play } from '../support/play.ts'
 import { drawTold, TEACHING_TEXTS } from '../support/told.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
-const SCENARIOS = 200
-const ACTED = 20
+// Node runs hundreds of such scenarios through the same worker code (test/laws). These check real workers.
+const SCENARIOS = 20
+const ACTED = 8
 /** Of any protocol, with storms. */
-const SCHEDULES = 500
+const SCHEDULES = 36
 /** For each protocol that a text tells. */
-const TOLD = 20
+const TOLD = 2
 
 test.describe.configure({ timeout: 600_000 })
 
-test(`${SCENARIOS} random scenarios give the same digest in workers and on one thread`, async ({ page }) => {
+test(`${SCENARIOS} random scenarios give the same digest in workers and on one thread @smoke`, async ({
+  page,
+}) => {
   await openPage(page)
   for (let number = 0; number < SCENARIOS; number++) {
     const { scenario, rounds } = drawScenario(number)

@@ -34,7 +34,7 @@ const host = async (page: Page, frame: string, script = documented()) => {
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
 }
 
-test('a page around it steps it, kills a node and reads what the others make of it', async ({
+test('a page around it steps it, kills a node and reads what the others make of it @smoke', async ({
   page,
   baseURL,
 }) => {
@@ -114,14 +114,28 @@ test('nobody but the page around it is heard', async ({ page, baseURL }) => {
   await host(page, `src="${baseURL}" width="900" height="500"`, other)
   await expect(page.frameLocator('iframe').first().locator('.position b')).toBeVisible()
   const stranger = page.frames().find((frame) => frame.url().endsWith('/other'))
-  const heard = await stranger?.evaluate(async () => {
+  const pingAsHost = () =>
+    page.evaluate(
+      () =>
+        new Promise<void>((resolve) => {
+          const ping = setInterval(() => frames[0]?.postMessage('PING', '*'), 50)
+          addEventListener('message', ({ data }) => {
+            if (data !== 'PONG') return
+            clearInterval(ping)
+            resolve()
+          })
+        }),
+    )
+  await pingAsHost()
+  const heard = await stranger?.evaluateHandle(() => {
     const answers: unknown[] = []
     addEventListener('message', ({ data }) => answers.push(data))
     for (let i = 0; i < 10; i++) parent.frames[0]?.postMessage('PING', '*')
-    await new Promise((done) => setTimeout(done, 500))
     return answers
   })
-  expect(heard).toEqual([])
+  // Messages are handled in order, so an answer to the other frame would have come before this one.
+  await pingAsHost()
+  expect(await heard?.jsonValue()).toEqual([])
 })
 
 test('an address says what is hidden, in which language and colours', async ({ page }) => {

@@ -64,8 +64,13 @@ export function call<Name extends keyof Playground>(
 ): ReturnType<Playground[Name]> {
   return page.evaluate(
     async ([command, given]) => {
-      // A page that was loaded again a moment ago has no door yet.
-      while (window.playground === undefined) await new Promise((done) => setTimeout(done, 20))
+      // A page that has just been reloaded has no API yet. One that has navigated away never gets it.
+      const deadlineMs = performance.now() + 30_000
+      while (window.playground === undefined) {
+        if (performance.now() > deadlineMs)
+          throw new Error(`window.playground is missing at ${location.href}`)
+        await new Promise((done) => setTimeout(done, 20))
+      }
       const door = window.playground[command as keyof Playground] as (...all: unknown[]) => Promise<unknown>
       return door(...(given as unknown[]))
     },

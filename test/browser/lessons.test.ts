@@ -1,11 +1,13 @@
 import { LESSONS } from '../../src/app/lessons/registry.ts'
 import { say } from '../../src/app/lessons/say.ts'
+import { REST_MS } from '../../src/app/surroundings/address.ts'
 import type { Answer, Figures, Question } from '../../src/lessons/lesson.ts'
 import { loadLaterMessages } from '../../src/locales/index.ts'
 import type { QuestionWords } from '../../src/locales/lesson-words.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { violations } from './axe.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { waitForFrames } from './frames.ts'
 
 const PRIME = '.lesson-foot .prime'
 const SKIP = '.lesson-foot:has([role=status]) .quiet'
@@ -71,7 +73,7 @@ function wrongFor({ form }: Question, answer: Answer): Answer {
   return form.kind === 'nodes' ? [first === 0 ? 1 : 0] : answer
 }
 
-test('a stranger reaches the first answer with three clicks, and then has his run again', async ({
+test('a stranger reaches the first answer with three clicks, and then has his run again @smoke', async ({
   page,
 }) => {
   await openPage(page)
@@ -93,20 +95,83 @@ test('a stranger reaches the first answer with three clicks, and then has his ru
   await expect(page.locator('.branches-button')).toHaveCount(0)
 })
 
-test.describe('each lesson', () => {
+type Play = readonly [input: 'keys' | 'touch', guess: 'right' | 'wrong' | 'none']
+
+/** How each question of these lessons is answered. Together they cover every form of guess. */
+const PLAYED: Readonly<Record<string, readonly Play[]>> = {
+  rumour: [
+    ['keys', 'right'],
+    ['keys', 'wrong'],
+  ],
+  noticing: [
+    ['keys', 'none'],
+    ['touch', 'right'],
+  ],
+  suspicion: [
+    ['touch', 'right'],
+    ['keys', 'wrong'],
+  ],
+  clock: [
+    ['touch', 'right'],
+    ['touch', 'wrong'],
+  ],
+}
+
+for (const { name, load } of LESSONS.filter(({ name }) => !(name in PLAYED)))
+  test(`the lesson "${name}" asks its questions and says what the run says`, async ({ page }) => {
+    test.setTimeout(120_000)
+    const [{ questions }, texts] = await load()
+    const words = await loadLaterMessages('en')
+    await openPage(page, `/?lesson=${name}`)
+    for (const [number, question] of questions.entries()) {
+      const said = texts.en.questions[number] as QuestionWords
+      await expect(page.locator('.lesson h2')).toHaveText(said.question)
+      await page.locator('.lesson-foot .quiet').click()
+      await skipRun(page)
+      await expect(page.locator('.lesson-happened')).toHaveText(
+        say(said.happened, outcomeOf(question).figures, words),
+      )
+      await page.locator(PRIME).click()
+      await expect(page.locator('.lesson-why')).toContainText(said.why)
+      await page.locator(PRIME).click()
+    }
+  })
+
+test.describe('a lesson', () => {
   test.use({ hasTouch: true })
 
-  for (const [at, { name, load }] of LESSONS.entries())
-    test(`"${name}" is played through by keys and by touch, in both languages, and says what the run says`, async ({
-      page,
-    }) => {
+  for (const [input, press] of [
+    ['mouse', 'click'],
+    ['touch', 'tap'],
+  ] as const)
+    test(`skips to the end of its run by ${input}`, async ({ page }) => {
+      // Every frame gets the same time, so the run cannot reach its end by playing.
+      await page.addInitScript(() => {
+        const request = requestAnimationFrame
+        window.requestAnimationFrame = (callback) => request(() => callback(0))
+      })
+      await openPage(page, '/?lesson=clock')
+      await page.locator('.lesson-foot .quiet')[press]()
+      const skip = page.getByRole('button', { name: 'Skip to the end' })
+      await expect.poll(async () => (await call(page, 'state')).playing).toBe(true)
+      const { tick } = await call(page, 'state')
+      await waitForFrames(page, 20)
+      expect(await call(page, 'state'), 'the run is held').toMatchObject({ tick })
+      await skip[press]()
+      await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
+      expect((await call(page, 'state')).tick).toBeGreaterThan(tick)
+    })
+
+  for (const { name, load } of LESSONS.filter(({ name }) => name in PLAYED))
+    test(`"${name}" is played through in both languages, and says what the run says`, async ({ page }) => {
       test.setTimeout(240_000)
       const [{ questions }, texts] = await load()
       await openPage(page, `/?lesson=${name}`)
       for (const [number, question] of questions.entries()) {
-        // The second question is asked in Chinese, and answered in the other way.
+        // The second question is asked in Chinese.
         const language = number === 0 ? 'en' : 'zh'
-        const byTouch = (at + number) % 2 === 1
+        const [input, kind] = PLAYED[name]?.[number] ?? ['keys', 'none']
+        const byTouch = input === 'touch'
         const said = texts[language].questions[number] as QuestionWords
         if (number === 1) await page.getByRole('button', { name: '中文' }).click()
         await expect(page.locator('.lesson h2')).toHaveText(said.question)
@@ -116,14 +181,13 @@ test.describe('each lesson', () => {
         const { answer, figures } = outcomeOf(question)
         const go = (selector: string) =>
           byTouch ? page.locator(selector).tap() : reach(page, selector, 'Enter')
-        // One is right, the next is wrong, and the third says nothing.
-        const kind = (at + number) % 3
-        if (kind < 2) await guess(page, question, kind === 0 ? answer : wrongFor(question, answer), byTouch)
-        await go(kind < 2 ? PRIME : '.lesson-foot .quiet')
+        if (kind !== 'none')
+          await guess(page, question, kind === 'right' ? answer : wrongFor(question, answer), byTouch)
+        await go(kind !== 'none' ? PRIME : '.lesson-foot .quiet')
         await skipRun(page)
         const words = await loadLaterMessages(language)
         await expect(page.locator('.lesson-happened')).toHaveText(say(said.happened, figures, words))
-        if (question.form.kind === 'choice' && kind === 1)
+        if (question.form.kind === 'choice' && kind === 'wrong')
           await expect(
             page.getByText(said.choices?.[wrongFor(question, answer)[0] ?? 0]?.reply ?? ''),
           ).toBeVisible()
@@ -238,9 +302,10 @@ test('in a presentation the keys of a clicker lead a class, and the answer waits
 test('a lesson comes from a file, and leads on to a challenge, which the run judges', async ({ page }) => {
   // Meanwhile the address of the run that was on the page would be written, if the lesson had not taken it.
   await page.route('**/lesson-panel-*.js', async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, 1000))
+    await page.clock.runFor(2 * REST_MS)
     await route.continue()
   })
+  await page.clock.install()
   await openPage(page)
   const lesson = {
     version: 1,

@@ -121,12 +121,3 @@ test.describe('on a phone', () => {
     expect((await call(page, 'state')).nodes[6]?.truth).toBe('down')
   })
 })
-
-test('with reduced motion a step does not glide', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  await openPage(page)
-  await call(page, 'step', 1)
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
-  await page.waitForTimeout(200)
-  await expect(page.locator('.position')).toHaveText('round 1 0.25 s', { timeout: 100 })
-})

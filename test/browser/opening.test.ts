@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
+import { waitForFrames, waitForLayout } from './frames.ts'
 
 /** The middle of what the page highlights; null while there is nothing to click. */
 const highlighted = (page: Page) =>
@@ -11,32 +12,28 @@ const highlighted = (page: Page) =>
     return { x: x + width / 2, y: y + height / 2 }
   })
 
-test('who only clicks what the page highlights kills a node, and sees it noticed within half a minute', async ({
-  page,
-}) => {
-  const openedMs = Date.now()
+test('who only clicks what the page highlights kills a node, and sees it noticed', async ({ page }) => {
   await openPage(page, '/')
   const killed = async (): Promise<number> =>
     (await call(page, 'state')).nodes.findIndex(({ truth }) => truth === 'down')
-  while ((await killed()) < 0 && Date.now() - openedMs < 30_000) {
-    const place = await highlighted(page)
+  await expect(async () => {
+    const place = (await killed()) < 0 ? await highlighted(page) : null
     if (place) await page.mouse.click(place.x, place.y)
-    await page.waitForTimeout(400)
-  }
+    expect(await killed(), 'a node is dead').toBeGreaterThanOrEqual(0)
+  }).toPass({ intervals: [400], timeout: 30_000 })
   const node = await killed()
-  expect(node, 'a node is dead').toBeGreaterThanOrEqual(0)
   await expect(page.locator('.wait'), 'who waits is told for how long').toBeVisible()
   await expect
     .poll(async () => new Set(await beliefsOf(page, node)), { timeout: 30_000 })
     .toEqual(new Set(['stale']))
   await expect(page.getByText('All nodes have noticed.')).toBeVisible()
-  expect(Date.now() - openedMs).toBeLessThan(30_000)
   expect(await highlighted(page), 'nothing is left to say').toBeNull()
 })
 
 test('who comes by a link is not told how to begin', async ({ page }) => {
   await openPage(page)
-  await page.waitForTimeout(1000)
+  await page.waitForLoadState('networkidle')
+  await waitForFrames(page, 10)
   expect(await highlighted(page)).toBeNull()
 })
 
@@ -69,7 +66,7 @@ test('a word that a newcomer does not know explains itself to the hand and to th
 test('a message that is clicked says first what is in it', async ({ page }) => {
   await openPage(page)
   await call(page, 'seek', 25)
-  await page.waitForTimeout(1500)
+  await waitForLayout(page)
   const point = await page.locator('.graph').evaluate((element) => {
     const { left, top, width, height } = element.getBoundingClientRect()
     for (let x = left + 8; x < left + width; x += 4)

@@ -1,5 +1,6 @@
 import type { Locator, Page, Response } from '@playwright/test'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
+import { waitForFrames } from './frames.ts'
 
 const nodeButton = (page: Page, node: number) => page.locator('.graph-node').nth(node)
 const position = (page: Page) => page.locator('.position')
@@ -8,7 +9,7 @@ const position = (page: Page) => page.locator('.position')
 const FAIL_ROUNDS = 20
 const SPREAD_ROUNDS = 16
 
-test('the page opens, and twelve nodes come alive', async ({ page }) => {
+test('the page opens, and twelve nodes come alive @smoke', async ({ page }) => {
   await openPage(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Gossip Playground')
   await expect(page.locator('.graph-node')).toHaveCount(12)
@@ -54,7 +55,7 @@ test('a key that is pressed before anybody listens is not lost', async ({ page }
   await expect(page.locator('header')).toBeHidden()
 })
 
-test('a step is exactly one round, forward and back', async ({ page }) => {
+test('a step is exactly one round, forward and back @smoke', async ({ page }) => {
   await openPage(page)
   await page.getByRole('button', { name: 'Round', exact: true }).click()
   await expect(position(page)).toHaveText('round 1 0.25 s')
@@ -66,7 +67,7 @@ test('a step is exactly one round, forward and back', async ({ page }) => {
   expect((await call(page, 'state')).tick).toBe(10)
 })
 
-test('Space plays and pauses', async ({ page }) => {
+test('Space plays and pauses @smoke', async ({ page }) => {
   await openPage(page)
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '8 rounds/s' })
   await page.getByRole('heading', { level: 1 }).click()
@@ -77,11 +78,11 @@ test('Space plays and pauses', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
   const { tick, playing } = await call(page, 'state')
   expect(playing).toBe(false)
-  await page.waitForTimeout(400)
+  await waitForFrames(page, 24)
   expect((await call(page, 'state')).tick).toBe(tick)
 })
 
-test('a node is killed by the keyboard alone, and all others notice in time', async ({ page }) => {
+test('a node is killed by the keyboard alone, and all others notice in time @smoke', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? '')
@@ -112,7 +113,7 @@ test('a node is killed by the keyboard alone, and all others notice in time', as
   await expect(page.locator('[aria-live=polite].unseen')).toContainText('n3')
 })
 
-test('a killed node that is restarted is known to all again', async ({ page }) => {
+test('a killed node that is restarted is known to all again @smoke', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 7).click()
@@ -126,7 +127,7 @@ test('a killed node that is restarted is known to all again', async ({ page }) =
   expect(await beliefsOf(page, 7)).toEqual(Array(11).fill('live'))
 })
 
-test('a member list says what its node believes', async ({ page }) => {
+test('a member list says what its node believes @smoke', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 5).click()
@@ -156,7 +157,9 @@ test('a timestamp that is followed is counted as the trace has it', async ({ pag
   await expect(caption).toHaveCount(0)
 })
 
-test('a changed setting makes a new run, and the run before it can be brought back', async ({ page }) => {
+test('a changed setting makes a new run, and the run before it can be brought back @smoke', async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', 9)
   const before = await call(page, 'digest')
@@ -263,7 +266,7 @@ test('the table says of each node what the graph says', async ({ page }) => {
   await expect(rows.nth(11)).toContainText('up since')
 })
 
-test('the language is switched, and kept', async ({ page }) => {
+test('the language is switched, and kept @smoke', async ({ page }) => {
   await openPage(page)
   await page.getByRole('button', { name: '中文' }).click()
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
@@ -294,7 +297,7 @@ test('whoever reads one language fetches no other', async ({ page }) => {
   for (const words of ['时间戳', '心跳']) expect(read).not.toContain(words)
 })
 
-test('a link opens the same run elsewhere', async ({ page, browser }) => {
+test('a link opens the same run elsewhere @smoke', async ({ page, browser }) => {
   await openPage(page)
   await call(page, 'load', { nodes: 9, seed: 41, params: { exchange: 'push-pull' } })
   await call(page, 'step', 6)

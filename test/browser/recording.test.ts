@@ -222,8 +222,15 @@ test.describe('with reduced motion', () => {
 
   test('a step jumps instead of gliding', async ({ page }) => {
     await openPage(page)
+    const position = page.locator('.position')
+    const shown = await position.evaluateHandle((element) => {
+      const texts = new Set<string | null>()
+      const changes = { subtree: true, childList: true, characterData: true }
+      new MutationObserver(() => texts.add(element.textContent)).observe(element, changes)
+      return texts
+    })
     await call(page, 'step', 1)
-    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
-    await expect(page.locator('.position b')).toHaveText('round 1', { timeout: 300 })
+    await expect(position).toHaveText('round 1 0.25 s')
+    expect(await shown.evaluate((texts) => [...texts])).toEqual([await position.textContent()])
   })
 })

@@ -1,4 +1,5 @@
 import { test as unwatched } from '@playwright/test'
+import { REST_MS } from '../../src/app/surroundings/address.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const branches = (page: Page) =>
@@ -50,14 +51,14 @@ test('whoever loads the page again has all that was there, other branches too', 
 })
 
 test('a reload that takes so long that the address moves on meanwhile loses nothing', async ({ page }) => {
-  await page.route('/', async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, 1500))
-    await route.continue()
-  })
   await openPage(page)
   await branchOff(page)
   const link = await call(page, 'link')
   await expect.poll(() => page.url()).toBe(link)
+  await page.route('/', async (route) => {
+    await expect.poll(() => page.url(), { timeout: 15_000 }).not.toBe(link)
+    await route.continue()
+  })
   const again = page.waitForEvent('load')
   const digest = await page.evaluate(async () => {
     await window.playground.step(2)
@@ -71,6 +72,7 @@ test('a reload that takes so long that the address moves on meanwhile loses noth
 })
 
 test('a link is kept while its moment is not reached, and leads there after a reload', async ({ page }) => {
+  await page.clock.install()
   let areWorkersSlow = false
   await page.route('**/assets/conductor.worker-*.js', async (route) => {
     if (!areWorkersSlow) await route.continue()
@@ -80,11 +82,12 @@ test('a link is kept while its moment is not reached, and leads there after a re
   const [link, digest] = [await call(page, 'link'), await call(page, 'digest')]
   await page.goto('about:blank')
   areWorkersSlow = true
+  const commands = page.waitForEvent('requestfinished', (request) => /later-commands/.test(request.url()))
   await page.goto(link)
-  await page.waitForFunction(() => performance.getEntries().some(({ name }) => /later-commands/.test(name)))
+  await commands
   await page.getByRole('tab', { name: 'Matrix' }).click()
   // By then the address would have followed.
-  await page.waitForTimeout(1000)
+  await page.clock.runFor(2 * REST_MS)
   expect.soft(page.url()).toBe(link)
   areWorkersSlow = false
   await loadAgain(page)
@@ -152,9 +155,12 @@ unwatched(
 unwatched('whoever goes elsewhere is not brought back by a part that came too late', async ({ page }) => {
   const remove = await holdSpread(page)
   await page.route('**/elsewhere', async (route) => {
+    // The page asks for its icon to find out whether there is another version.
+    const probe = page.waitForEvent('requestfinished', (request) =>
+      request.url().includes('favicon.svg?there'),
+    )
     remove()
-    // The page has time to ask whether there is another version.
-    await new Promise((resolve) => setTimeout(resolve, 1000))
+    await probe
     await route.fulfill({ contentType: 'text/html', body: '<p>Elsewhere</p>' })
   })
   await openPage(page)

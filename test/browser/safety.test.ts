@@ -40,7 +40,7 @@ test('the page itself carries the policy before anything that it loads', async (
   expect(meta?.index).toBeLessThan(page.search(/<(link|script)/))
 })
 
-test('the page opens without a complaint and asks nobody else', async ({ page, baseURL }) => {
+test('the page opens without a complaint and asks nobody else @smoke', async ({ page, baseURL }) => {
   const complaints: string[] = []
   const requests: string[] = []
   page.on('console', (message) => isComplaint(message) && complaints.push(message.text()))

@@ -3,8 +3,8 @@ import { drawSchedule } from '../../src/lab/storm/draw.ts'
 import { digestOf, play } from '../support/play.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-/** Of any protocol, for each number of workers. */
-const STORMS = 40
+/** Of any protocol, for each number of workers. test/laws/shards.test.ts runs many more in Node. */
+const STORMS = 6
 
 /** Has every cluster of the page run in so many workers, or in one a node where there are fewer nodes. */
 async function runIn(page: Page, shards: number): Promise<void> {

@@ -1,6 +1,7 @@
 /** Views of one run: one on the page, two side by side, or pages that one swipes between. */
 import type { Page } from '@playwright/test'
 import { call, expect, openPage, test } from './fixture.ts'
+import { waitForLayout } from './frames.ts'
 
 const phone = { width: 390, height: 844 }
 
@@ -62,12 +63,12 @@ test('a graph that nobody sees paints nothing, and stands where it stood when it
   const paints = () => page.evaluate(() => (window as unknown as { paints: number }).paints)
   const node = page.locator('.graph-node').nth(3)
   await expect.poll(() => node.boundingBox()).not.toBeNull()
-  await page.waitForTimeout(4000)
+  await waitForLayout(page)
   const stood = await node.boundingBox()
   await page.getByRole('tab').last().click()
   const before = await paints()
   await call(page, 'play')
-  await page.waitForTimeout(1000)
+  await expect.poll(async () => (await call(page, 'state')).round, { timeout: 30_000 }).toBeGreaterThan(3)
   await call(page, 'pause')
   expect(await paints()).toBe(before)
   await page.locator('body').press('v')
@@ -124,7 +125,7 @@ test('the matrix is read by keyboard, cell by cell, and a cell answers with the 
   expect(then.timestamps[10]?.[11], 'at that moment it had just learned it').toBe(timestamps[10]?.[11])
 })
 
-test('the matrix is sorted, and a click asks about the cell under the pointer', async ({ page }) => {
+test('the matrix is sorted, and a click asks about the cell under the pointer @smoke', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 0 })
