@@ -1,22 +1,66 @@
-import { configDefaults, mergeConfig } from 'vitest/config'
+import { readdirSync, readFileSync } from 'node:fs'
+import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import vite from './vite.config.ts'
 
-export default mergeConfig(vite, {
+const NOT_UNIT = ['test/browser/', 'test/bench/', 'test/engines/browsers/', 'test/live/', 'test/package/']
+
+const unitFiles = readdirSync('test', { recursive: true, encoding: 'utf8' })
+  .map((name) => `test/${name.replaceAll('\\', '/')}`)
+  .filter((path) => /\.test\.tsx?$/.test(path) && !NOT_UNIT.some((folder) => path.startsWith(folder)))
+
+/** Only these files do more with a larger sample, so the full suite repeats no others. */
+const usesSample = (path: string) => /support\/(cases|law)\.ts/.test(readFileSync(path, 'utf8'))
+
+const inNode = {
+  // Generous, because a busy machine is not a bug.
+  testTimeout: 60_000,
+  setupFiles: ['test/support/seed.ts'],
+  // The tests leave no global state behind, so the files of one thread can share their imports.
+  pool: 'threads',
+  isolate: false,
+  maxWorkers: '100%',
+} as const
+
+/** Tests that start other programs run alone, one file at a time: real clusters fail when they get no CPU. */
+const serial = (name: string, folder: string, groupOrder: number): TestProjectInlineConfiguration => ({
   test: {
-    include: ['test/**/*.test.ts', 'test/**/*.test.tsx'],
-    exclude: [
-      ...configDefaults.exclude,
-      ...['test/browser/**', 'test/engines/browsers/**', 'test/live/**', 'test/bench/**'],
-    ],
-    // A busy machine is no bug: a test that hangs is found a minute later.
-    testTimeout: 60_000,
-    setupFiles: ['test/support/seed.ts'],
-    // What has not changed since the last run is not translated again.
-    experimental: { fsModuleCache: true },
-    // No test leaves anything behind, so that the files of one thread share what they import.
-    pool: 'threads',
-    isolate: false,
-    // The machine has nothing else to do: one thread for each of its cores.
-    maxWorkers: '100%',
+    name,
+    include: [`${folder}/**/*.test.ts`],
+    sequence: { groupOrder },
+    fileParallelism: false,
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
   },
 })
+
+const unit = {
+  ...inNode,
+  include: ['test/**/*.test.{ts,tsx}'],
+  exclude: NOT_UNIT.map((folder) => `${folder}**`),
+}
+
+const full = (): TestProjectInlineConfiguration[] => [
+  {
+    extends: true,
+    test: {
+      ...inNode,
+      name: 'properties',
+      include: unitFiles.filter(usesSample),
+      env: { LAWS_RUNS: process.env.LAWS_RUNS ?? '1' },
+      sequence: { groupOrder: 1 },
+    },
+  },
+  serial('package', 'test/package', 2),
+  serial('live', 'test/live', 3),
+  serial('engines', 'test/engines/browsers', 4),
+]
+
+// With this cache Stryker runs no test after its first mutant, and reports all the others as survivors.
+const fsModuleCache = process.env.STRYKER_MUTATOR_WORKER === undefined
+
+// `vitest` runs the unit tests with a small random sample; `vitest --mode full` runs everything else.
+export default defineConfig(({ mode }) =>
+  mergeConfig(vite, {
+    test: { experimental: { fsModuleCache }, ...(mode === 'full' ? { projects: full() } : unit) },
+  }),
+)

@@ -2,7 +2,7 @@
 import './node.mjs'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { findBrowser } from './browser.mjs'
+import { ensureBrowser } from './browser.mjs'
 import { buildIfNeeded } from './build.mjs'
 import { bundle } from './bundle.mjs'
 import { install } from './install.mjs'
@@ -10,7 +10,7 @@ import { giveUp } from './project.mjs'
 import { serve } from './serve.mjs'
 
 install()
-const browser = await findBrowser()
+const browser = ensureBrowser()
 if (!browser) giveUp('There is no Chromium, and none could be fetched: set CHROME_PATH to one.')
 if (!buildIfNeeded()) giveUp('The page could not be built: the messages above say why.')
 const program = await bundle('bench', 'test/bench/main.ts')

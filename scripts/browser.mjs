@@ -1,59 +1,72 @@
-// A Chromium to test in: the machine's own, Playwright's, or the package manager's, in this order.
+// Finds a Chromium-based browser for the tests and the benchmark, and installs one if there is none.
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { homedir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
+import { onPath } from './programs.mjs'
 import { runTool } from './project.mjs'
 
-const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
-const onMac = ['Google Chrome', 'Chromium'].map((app) => `Applications/${app}.app/Contents/MacOS/${app}`)
+const { env, platform } = process
 
-const onPath = () =>
-  (process.env.PATH ?? '').split(delimiter).flatMap((folder) => names.map((name) => join(folder, name)))
-
-/** @returns {string[]} */
-const known = () => [
-  ...[process.env.GOSSIP_BROWSER, process.env.CHROME_PATH].filter((path) => path !== undefined),
-  ...onPath(),
-  ...['/', homedir()].flatMap((folder) => onMac.map((app) => join(folder, app))),
+const COMMANDS = [
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'google-chrome-stable',
+  'chrome',
+  'microsoft-edge',
+]
+const MAC_APPS = ['Google Chrome', 'Chromium', 'Microsoft Edge']
+const WINDOWS_APPS = [
+  'Google/Chrome/Application/chrome.exe',
+  'Chromium/Application/chrome.exe',
+  'Microsoft/Edge/Application/msedge.exe',
 ]
 
+const installed = () => {
+  if (platform === 'win32') {
+    const folders = [env.LOCALAPPDATA, env.PROGRAMFILES, env['PROGRAMFILES(X86)']]
+    return WINDOWS_APPS.flatMap((app) => folders.flatMap((folder) => (folder ? join(folder, app) : [])))
+  }
+  const apps = MAC_APPS.flatMap((app) =>
+    ['/', homedir()].map((folder) => join(folder, `Applications/${app}.app/Contents/MacOS/${app}`)),
+  )
+  return [...COMMANDS.flatMap(onPath), ...apps]
+}
+
+/** Playwright is loaded late because the packages may have been installed only a moment ago. */
+const downloaded = () => String(createRequire(import.meta.url)('@playwright/test').chromium.executablePath())
+
 /**
- * A file that is there may still be a stub or lack its libraries, so it has to say its name.
- * @param {string} path
+ * On Linux the file may be a snap stub or lack its libraries, so it has to start. On Windows `--version` opens a window.
+ * @param {string | undefined} path
  */
 const works = (path) =>
+  path !== undefined &&
   existsSync(path) &&
-  /chrom/i.test(spawnSync(path, ['--version'], { timeout: 30_000, encoding: 'utf8' }).stdout ?? '')
+  (platform !== 'linux' || spawnSync(path, ['--version'], { timeout: 30_000 }).status === 0)
 
-const playwrights = async () => (await import('@playwright/test')).chromium.executablePath()
+/** The path of an installed Chrome, Chromium or Edge, or of Playwright's download. */
+export const findBrowser = () =>
+  [env.GOSSIP_BROWSER, env.CHROME_PATH, ...installed()].find(works) ?? [downloaded()].find(works)
 
-/** @param {...string} args */
-const playwright = (...args) => runTool('node_modules/@playwright/test/cli.js', args, { stdout: 2 })
-
-const isRoot = process.getuid?.() === 0
-
-/** Only where it can be done without a question: as root, or as one who may become root silently. */
 const installWithApt = () => {
-  const become = isRoot ? [] : ['sudo', '-n']
-  return ['update', 'install -y --no-install-recommends chromium'].every((task) => {
-    const [command = 'apt-get', ...args] = [...become, 'apt-get', ...task.split(' ')]
-    const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-    return spawnSync(command, args, { stdio: ['ignore', 2, 'inherit'], env }).status === 0
-  })
+  if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
+  console.error('No browser found. Installing the chromium package with apt-get.')
+  for (const args of [['update'], ['install', '-y', '--no-install-recommends', 'chromium']])
+    spawnSync('apt-get', args, {
+      stdio: ['ignore', 2, 'inherit'],
+      env: { ...env, DEBIAN_FRONTEND: 'noninteractive' },
+    })
+  return findBrowser()
 }
 
-/** The path of a browser that works, fetched if need be, or undefined if there is no way to get one. */
-export const findBrowser = async () => {
-  const own = known().find(works)
-  if (own) return own
-  const path = await playwrights()
-  if (works(path)) return path
-  console.error('Fetching a browser to test in. This is needed only once.')
-  const downloaded = playwright('install', 'chromium')
-  if (downloaded && works(path)) return path
-  // A bare container lacks the libraries that every desktop has.
-  if (downloaded && isRoot && playwright('install-deps', 'chromium') && works(path)) return path
-  if (installWithApt()) return known().find(works)
-  return undefined
+const download = () => {
+  console.error("No browser found. Downloading Playwright's Chromium.")
+  runTool('node_modules/@playwright/test/cli.js', ['install', '--no-shell', 'chromium'], { stdout: 2 })
+  return findBrowser()
 }
+
+/** Like `findBrowser`, but gets a browser if there is none: from apt as root on Debian, otherwise from Playwright. */
+export const ensureBrowser = () => findBrowser() ?? installWithApt() ?? download()

@@ -1,27 +1,33 @@
-// `npm run test:one -- WHICH`: the tests of one file or folder, or those whose name holds some words.
+// `npm run test:one -- WHICH`: runs a test file or folder with the right runner, or the unit tests whose name matches.
 import './node.mjs'
-import { existsSync } from 'node:fs'
-import { inWords } from './counts.mjs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { install } from './install.mjs'
 import { giveUp, inProject } from './project.mjs'
-import { runBrowserTests, runEngineTests, runLiveTests, runUnitTests } from './runners.mjs'
+import { playwright, vitest } from './runners.mjs'
 
 const [which, ...rest] = process.argv.slice(2)
 if (which === undefined)
   throw giveUp(
-    'Name a test: npm run test:one -- test/core/dice.test.ts, or: npm run test:one -- "some words of its name"',
+    'Name a test: npm run test:one -- test/core/dice.test.ts, or: npm run test:one -- "part of its name"',
   )
 
+const path = which.replaceAll('\\', '/').replace(/^\.\//, '')
+const fullSample = { LAWS_RUNS: process.env.LAWS_RUNS ?? '1' }
+
+/** Vitest succeeds when a name matches no test, so its report is checked. */
+const runByName = () => {
+  const report = inProject('.cache/test-one.json')
+  rmSync(report, { force: true })
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
+  if (!vitest(['-t', which, ...reporters, ...rest], fullSample)) return false
+  return JSON.parse(readFileSync(report, 'utf8')).numPassedTests > 0 || giveUp(`No test matches "${which}".`)
+}
+
+const run = () => {
+  if (path.startsWith('test/browser')) return playwright([path, ...rest])
+  if (/^test\/(live|package|engines\/browsers)\b/.test(path)) return vitest(['--mode', 'full', path, ...rest])
+  return existsSync(inProject(path)) ? vitest([path, ...rest], fullSample) : runByName()
+}
+
 install()
-const inBrowser = which.startsWith('test/browser')
-const isPath = existsSync(inProject(which))
-const counts = inBrowser
-  ? await runBrowserTests([which, ...rest])
-  : which.startsWith('test/live')
-    ? runLiveTests([which, ...rest])
-    : which.startsWith('test/engines/browsers')
-      ? runEngineTests([which, ...rest])
-      : runUnitTests(isPath ? [which, ...rest] : ['-t', which, ...rest])
-console.log(inWords(counts))
-// Words that no test's name holds are an error, not a success.
-process.exitCode = counts.failed === 0 && counts.passed > 0 ? 0 : 1
+process.exitCode = run() === true ? 0 : 1

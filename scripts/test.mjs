@@ -1,51 +1,33 @@
-// `npm test`: everything, one stage after the other, and the sum on the last line.
+// `npm test` and, with --full, `npm run test:full`. Every step runs even if an earlier one failed.
 import './node.mjs'
-import { rmSync } from 'node:fs'
-import { build } from './build.mjs'
-import { add, inWords, none, one } from './counts.mjs'
-import { allFailures } from './failures.mjs'
 import { install } from './install.mjs'
-import { inProject, runTool } from './project.mjs'
-import { runBrowserTests, runEngineTests, runLiveTests, runUnitTests } from './runners.mjs'
+import { runTool } from './project.mjs'
+import { playwright, vitest } from './runners.mjs'
 
-/** @typedef {import('./counts.mjs').Counts} Counts */
-
-/**
- * @param {string} name
- * @param {() => Counts | Promise<Counts>} run
- */
-const stage = async (name, run) => {
-  console.log(`\n── ${name} ${'─'.repeat(60 - name.length)}\n`)
-  const counts = await run()
-  return { name, counts }
-}
+/** @type {Record<string, () => boolean | 'no browser'>} */
+const steps = process.argv.includes('--full')
+  ? {
+      'Node, real clusters, Firefox and WebKit': () => vitest(['--mode', 'full']),
+      'Chromium tests (test/browser, not tagged @smoke)': () => playwright(['--grep-invert', '@smoke']),
+    }
+  : {
+      'Type check': () => runTool('node_modules/typescript/bin/tsc', ['-b']),
+      Lint: () => runTool('node_modules/@biomejs/biome/bin/biome', ['check', '--error-on-warnings']),
+      'Unit tests': () => vitest([]),
+      'Chromium smoke tests (test/browser, tagged @smoke)': () => playwright(['--grep', '@smoke']),
+    }
 
 install()
-// What an earlier run has left would be told as if it were of this one.
-rmSync(inProject('.cache/reports'), { recursive: true, force: true })
 
-const stages = [
-  await stage('types', () => one(runTool('node_modules/typescript/bin/tsc', ['-b']))),
-  await stage('lint', () =>
-    one(runTool('node_modules/@biomejs/biome/bin/biome', ['check', '--error-on-warnings'])),
-  ),
-  await stage('unit tests', () => runUnitTests()),
-  await stage('real clusters', () => runLiveTests()),
-  await stage('build', () => one(build())),
-]
-const built = stages.at(-1)?.counts.failed === 0
-// Without a page there is nothing to open, and the old one would prove nothing.
-if (built) {
-  stages.push(await stage('browser tests', () => runBrowserTests()))
-  stages.push(await stage('Firefox and WebKit', () => runEngineTests()))
+const results = Object.entries(steps).map(([name, run]) => {
+  console.log(`\n── ${name}\n`)
+  const startMs = performance.now()
+  return { name, result: run(), seconds: Math.round((performance.now() - startMs) / 1000) }
+})
+
+console.log()
+for (const { name, result, seconds } of results) {
+  if (result === 'no browser') console.log(`${name}: NOT RUN, because there is no browser`)
+  else console.log(`${name}: ${result ? 'ok' : 'FAILED'} (${seconds} s)`)
+  if (result === false || (result === 'no browser' && process.env.CI)) process.exitCode = 1
 }
-
-for (const failure of allFailures()) console.log(`\nfailed: ${failure}`)
-
-const sum = stages.map(({ counts }) => counts).reduce(add, none)
-console.log()
-for (const { name, counts } of stages) console.log(`${name}: ${inWords(counts)}`)
-if (!built) console.log('tests in browsers: not run, because the page could not be built')
-console.log()
-console.log(inWords(sum))
-process.exitCode = sum.failed === 0 && sum.passed > 0 ? 0 : 1

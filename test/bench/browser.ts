@@ -1,20 +1,10 @@
 import { type Browser, chromium, type Page } from '@playwright/test'
-
-// Nothing of the browser's own may talk to a network or take time while something is measured.
-const quiet = [
-  '--no-sandbox',
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-]
+import { QUIET_ARGS } from '../../scripts/browser-args.mjs'
 
 /** A Chromium that is as quiet as the one of the tests. */
 export function launchBrowser(more: readonly string[] = []): Promise<Browser> {
   const executablePath = process.env.GOSSIP_BROWSER ?? '/usr/bin/chromium'
-  return chromium.launch({ executablePath, args: [...quiet, ...more] })
+  return chromium.launch({ executablePath, args: [...QUIET_ARGS, ...more] })
 }
 
 /** Opens the page, and waits until its door is there. */

@@ -2,7 +2,7 @@
  * `npm run bench`: tables for people and, last, one line of JSON for programs. Bars that are missed are said and do not
  * fail the command; what could not be measured does.
  *
- *     npm run bench -- --only crowd,fleet,frames,lab,recording,size,sweep,texts,twins   some parts; all nine when left out
+ *     npm run bench -- --only crowd,fleet,frames,lab,limits,recording,size,sweep,texts,twins   some parts; all ten when left out
  *     npm run bench -- --only fleet --nodes 12,64 --repeats 9
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief     a quarter of the rounds, in a minute
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
@@ -21,6 +21,7 @@ import { benchFleet } from './fleet.ts'
 import { benchFrames } from './frames.ts'
 import { benchLab } from './lab/lab.ts'
 import { benchSweep } from './lab/sweep.ts'
+import { benchLimits } from './limits.ts'
 import { benchRecording } from './recording.ts'
 import { project } from './site.ts'
 import { benchSize } from './size.ts'
@@ -30,7 +31,7 @@ import { benchTwins } from './twins.ts'
 
 const { values } = parseArgs({
   options: {
-    only: { type: 'string', default: 'size,lab,sweep,crowd,fleet,frames,recording,texts,twins' },
+    only: { type: 'string', default: 'size,limits,lab,sweep,crowd,fleet,frames,recording,texts,twins' },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },
     rounds: { type: 'string', default: '10000' },
@@ -57,6 +58,7 @@ const parts: Readonly<Record<string, () => unknown>> = {
   'crowd-memberlist': () => measureSwim(NODES, 'memberlist', Number(values.repeats)),
   frames: () => benchFrames(url, Number(values.repeats), values.views),
   lab: () => benchLab(Number(values.repeats)),
+  limits: benchLimits,
   sweep: () => benchSweep(url),
   recording: () => benchRecording(url),
   texts: () => benchTexts(url, Number(values.repeats)),

@@ -8,7 +8,7 @@ import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { timestamps } from '../../src/protocols/timestamps.ts'
 import { alone } from '../support/alone.ts'
-import { IS_FULL, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
 import { HEAD } from '../support/complaints.ts'
 import { drawTold, programOf, TEACHING_TEXTS } from '../support/told.ts'
 import { type Asked, type Kept, type Watched, watchCall } from './oracle.ts'
@@ -73,7 +73,7 @@ const recordOf = (named: readonly { readonly name: string; readonly value: unkno
   Object.fromEntries(named.map(({ name, value }) => [name, value]))
 
 describe('a call that is followed', () => {
-  test.each(someOf(TEACHING_TEXTS.map((told) => [told.protocol, told] as const)))(
+  test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
     '%s: has the lines, the values and the messages that the engine itself comes by',
     (_, told) => {
       let calls = 0

@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { measured } from '../support/cases.ts'
 import { conformPhi, PHI_DIALECTS } from './accrual.ts'
 import { COUNTER_DIALECTS, conformCounters } from './counters.ts'
 import { conformHeartbeat, HEARTBEAT_DIALECTS } from './heartbeat.ts'
@@ -57,7 +56,7 @@ for (const folder of others ? [own, others] : [own])
         if (conform) {
           test(vector.name, () => conform(vector))
           if (folder === own)
-            measured(`${vector.name}: nothing else would pass`, () => {
+            test(`${vector.name}: nothing else would pass`, () => {
               for (const other of altered(vector))
                 expect(() => conform(other), JSON.stringify(other)).toThrow()
             })

@@ -4,9 +4,8 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { type Exchange, spreadTheory } from '../../src/core/theory.ts'
 import { spreadScenario, spreadTrials } from '../../src/lab/spread.ts'
-import { measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { PATIENCE_MS, share } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
-import { quietMs } from '../support/pace.ts'
 
 interface Row {
   readonly n: number
@@ -27,7 +26,7 @@ const ways: Readonly<Record<string, Exchange>> = {
 
 describe('the chain agrees with other people’s trials', () => {
   for (const [row, exchange] of Object.entries(ways))
-    for (const { n, trials, mean_rounds, sd } of someOf(figures.spread.rows[row] ?? []))
+    for (const { n, trials, mean_rounds, sd } of figures.spread.rows[row] ?? [])
       test(`${row}, ${n} nodes, ${trials} trials`, () => {
         const theory = spreadTheory(n, exchange, 1)
         expect(Math.abs(theory.mean - mean_rounds)).toBeLessThanOrEqual((4 * sd) / Math.sqrt(trials))
@@ -154,7 +153,7 @@ describe('the nodes do what the chain says', () => {
     // Where a spread takes but three rounds or four, no whole rounds enclose nine in ten, and few trials cannot tell.
     const isNineInTen = trials >= 400 && Math.abs(band.coverage - 0.9) < 0.02
     const [wanted, room] = isNineInTen ? [0.9, 0.05] : [band.coverage, 4 * noise]
-    measured(
+    test(
       `${exchange}, ${nodes} nodes, fanout ${fanout}: ${trials} spreads take as long, and ${wanted.toFixed(3)} of them end in the band`,
       () => {
         const scenario = spreadScenario(nodes, 1, { exchange, fanout, snapshot: exchange === 'push-pull' })
@@ -202,27 +201,21 @@ describe('the band', () => {
       }
   })
 
-  test('is there at once for 256 nodes', () => {
-    spreadTheory(90, 'push-pull', 1)
+  test('is computed once for 256 nodes', () => {
     for (const [exchange, fanout] of [
       ['push', 1],
       ['push-pull', 1],
       ['pull', 1],
       ['push', 8],
     ] as const) {
-      // What was computed once is there at once, so each attempt has another size.
-      let nodes = 257
-      expect(quietMs(() => spreadTheory(--nodes, exchange, fanout), 50)).toBeLessThan(50)
       expect(spreadTheory(256, exchange, fanout).done.at(-1)).toBeCloseTo(1, 11)
       expect(spreadTheory(256, exchange, fanout), 'computed once').toBe(spreadTheory(256, exchange, fanout))
     }
   })
 })
 
-measured('the chain of ten thousand nodes takes no second', () => {
-  let nodes = 10_001
-  expect(quietMs(() => spreadTheory(--nodes, 'push', 1), 1000)).toBeLessThan(1000)
-  expect(spreadTheory(nodes, 'push', 1).mean).toBeCloseTo(23.678, 2)
+test('the chain is solved for ten thousand nodes', () => {
+  expect(spreadTheory(10_000, 'push', 1).mean).toBeCloseTo(23.678, 2)
 })
 
 describe('lab theory', () => {

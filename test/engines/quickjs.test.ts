@@ -1,8 +1,8 @@
 /** A second engine, with other numbers inside and another sort, computes the same runs to the last bit. */
 import fc from 'fast-check'
 import { getQuickJS, type QuickJSContext } from 'quickjs-emscripten'
-import { afterAll, beforeAll, expect } from 'vitest'
-import { measured, PATIENCE_MS } from '../support/cases.ts'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { PATIENCE_MS } from '../support/cases.ts'
 import { digestOf, play } from '../support/play.ts'
 import { cases } from '../support/scenarios.ts'
 import { logarithmDigest } from './logarithms.ts'
@@ -24,7 +24,7 @@ function ask(call: string): string {
   return text
 }
 
-measured(
+test(
   'QuickJS computes the same bits of every logarithm and exponential',
   () => expect(ask('logarithmDigest(7, 2000)')).toBe(logarithmDigest(7, 2000)),
   PATIENCE_MS,
@@ -32,7 +32,7 @@ measured(
 
 const SCENARIOS = 10
 
-measured(
+test(
   `QuickJS computes the same digests of ${SCENARIOS} scenarios`,
   () => {
     const options = { nodes: { min: 2, max: 6 }, rounds: { min: 5, max: 12 } }

@@ -6,7 +6,7 @@ import { createLocalRun } from '../../src/fleet/local-run.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { progressOf } from '../../src/trace/questions/flight.ts'
 import { flightsBetween } from '../../src/trace/questions/flights.ts'
-import { IS_FULL, someOf } from '../support/cases.ts'
+import { IS_FULL } from '../support/cases.ts'
 import { expectOfEach } from '../support/each.ts'
 import { digestOf, hear, play, scenarioOf, traceOf } from '../support/play.ts'
 import { some } from '../support/some.ts'
@@ -92,7 +92,7 @@ describe('a fault that strikes nobody', () => {
       { kind: 'drop', from: 3, seq: 4_000_000 },
       { kind: 'partition', members: '0-3', forTicks: 1 },
     ]
-    for (const action of someOf(harmless, 4))
+    for (const action of harmless)
       expect(digestOf(play(cluster({ at: 151, ...action }), ROUNDS)), action.kind).toBe(plain)
   })
 

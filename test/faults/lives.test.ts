@@ -7,7 +7,6 @@ import { createLocalFleet } from '../../src/fleet/local.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { newsOf } from '../../src/trace/questions/news-fold.ts'
-import { measured } from '../support/cases.ts'
 import { digestOf, endTick, hear, play, scenarioOf, traceOf } from '../support/play.ts'
 import { watch } from '../support/watch.ts'
 
@@ -105,7 +104,7 @@ describe('a frozen node that is killed', () => {
 })
 
 describe('a pause', () => {
-  measured('survives being computed again, and being cut short by another future', async () => {
+  test('survives being computed again, and being cut short by another future', async () => {
     const long = cluster([{ at: AT, kind: 'freeze', node: 3, forTicks: 300 }])
     const short = cluster([{ at: AT, kind: 'freeze', node: 3, forTicks: 137 }])
     const run = createLocalRun(long, LOCAL_REGISTRY)

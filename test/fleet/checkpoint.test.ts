@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { type Checkpoint, createCheckpoints } from '../../src/fleet/checkpoint.ts'
-import { measured } from '../support/cases.ts'
 
 const at = (now: number): Checkpoint => ({
   conductor: { now, digest: { high: 0, low: 0 }, nodes: [], traffic: { pending: [], waiting: [] } },
@@ -48,7 +47,7 @@ describe('checkpoints', () => {
   })
 })
 
-measured('the ninth checkpoint of a crowd thins out the older half, and leaves the newer one whole', () => {
+test('the ninth checkpoint of a crowd thins out the older half, and leaves the newer one whole', () => {
   const checkpoints = createCheckpoints(4096)
   const ticks = [0, 1, 2, 3, 4, 5, 6, 7, 8]
   for (const now of ticks) checkpoints.add(at(now))

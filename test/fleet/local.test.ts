@@ -1,8 +1,7 @@
-import { describe, expect, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { packComplaint, unpackComplaint } from '../../src/core/complaint.ts'
 import { answersIn } from '../../src/fleet/behaviour.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
-import { measured } from '../support/cases.ts'
 import { act, at, type Scene, stage } from '../support/diary.ts'
 import { wordsBy } from '../support/written.ts'
 
@@ -23,7 +22,7 @@ function failing(scene: Scene, tick: number, message: string, members = '') {
 }
 
 describe('where nodes live by a text', () => {
-  measured('a mistake ends a node at the start of its window, with what it knew before', () => {
+  test('a mistake ends a node at the start of its window, with what it knew before', () => {
     const { fleet, tell } = failing({ wakes: [1, 25] }, 25, OWN)
     fleet.run(40)
     expect(fleet.crashes).toEqual([{ nodes: [0], tick: 20, message: `Error: ${OWN}`, recurs: true }])
@@ -31,7 +30,7 @@ describe('where nodes live by a text', () => {
     expect(tell, 'the text is read once for all').toHaveBeenCalledTimes(1)
   })
 
-  measured('who fails as it starts leaves what was left before, and may start again', () => {
+  test('who fails as it starts leaves what was left before, and may start again', () => {
     const { fleet } = failing(
       { wakes: [1], actions: [at(5, 'restart'), at(12, 'restart', { memory: true })] },
       5,
@@ -41,13 +40,13 @@ describe('where nodes live by a text', () => {
     expect([fleet.crashes, fleet.hosts[0]?.memory()]).toMatchObject([[{ tick: 5 }], { woke: 2 }])
   })
 
-  measured('who fails at its first start leaves nothing', () => {
+  test('who fails at its first start leaves nothing', () => {
     const { fleet } = failing({}, 0, OWN)
     fleet.run(10)
     expect(fleet.memories).toEqual([null, null, null])
   })
 
-  measured.each([
+  test.each([
     ['what makes no sense to it', 'oops', 0],
     ['a complaint', OWN, 7],
   ])('a node without a text is ended by %s', (_, message, line) => {
@@ -58,13 +57,13 @@ describe('where nodes live by a text', () => {
     ])
   })
 
-  measured('what no text is to blame for is thrown', () => {
+  test('what no text is to blame for is thrown', () => {
     expect(() => failing({}, 0, 'oops').fleet.run(1)).toThrow('oops')
     const { plain, registry } = failing({}, 0, OWN)
     expect(() => createLocalFleet({ scenario: plain, registry }).run(1)).toThrow(OWN)
   })
 
-  measured('any message may be answered, and the language has to be known', () => {
+  test('any message may be answered, and the language has to be known', () => {
     const { scenario, plain } = failing({}, 0, OWN)
     const { registry } = stage({})
     expect([scenario, plain].map((one) => answersIn(one, registry))).toEqual([true, false])
@@ -74,7 +73,7 @@ describe('where nodes live by a text', () => {
   })
 })
 
-measured.each([0, 10])('a fleet follows another scenario from tick %i', (tick) => {
+test.each([0, 10])('a fleet follows another scenario from tick %i', (tick) => {
   const scene = { wakes: [14] }
   const next = stage({
     ...scene,
@@ -90,7 +89,7 @@ measured.each([0, 10])('a fleet follows another scenario from tick %i', (tick) =
   )
 })
 
-measured('who has left has no host, and a checkpoint keeps what it left behind', () => {
+test('who has left has no host, and a checkpoint keeps what it left behind', () => {
   const { fleet, scenario, registry } = act({ wakes: [1], actions: [at(5, 'leave')] })
   const { hosts, memories } = createLocalFleet({ scenario, registry, from: fleet.checkpoint() })
   expect([hosts.map(Boolean), memories]).toMatchObject([
@@ -99,7 +98,7 @@ measured('who has left has no host, and a checkpoint keeps what it left behind',
   ])
 })
 
-measured('a fleet knows what a message carries from when it is posted until it is read', () => {
+test('a fleet knows what a message carries from when it is posted until it is read', () => {
   const held: number[] = []
   const count = (): number => held.push([...fleet.bodies()].length)
   const fleet = createLocalFleet({
@@ -113,7 +112,7 @@ measured('a fleet knows what a message carries from when it is posted until it i
   expect(held).toEqual([1, 2, 2, 1, 0])
 })
 
-measured.each([0, 100])('a copy that a link makes is garbled like its message, at %i percent', (percent) => {
+test.each([0, 100])('a copy that a link makes is garbled like its message, at %i percent', (percent) => {
   const garble = percent > 0 ? [{ at: 0, kind: 'garble', percent }] : []
   const params = { latencyMinTicks: 1, latencyMaxTicks: 1 }
   const { fates, deeds } = act({
@@ -125,7 +124,7 @@ measured.each([0, 100])('a copy that a link makes is garbled like its message, a
   expect(fates.match(/garbled/g) ?? []).toHaveLength(2 * garble.length)
 })
 
-measured.each([
+test.each([
   [true, 3],
   [false, 1],
 ])('a process that starts again with memory %s has woken %i times', (memory, woke) => {
@@ -134,14 +133,11 @@ measured.each([
   ).toMatchObject({ woke })
 })
 
-measured(
-  'the trace of a cluster that nobody is in at first begins with who joins, if only for no time',
-  () => {
-    const actions = [0, 1, 2].flatMap((node) => [
-      at(1, 'join', { node, through: (node + 1) % 3 }),
-      at(1, 'kill', { node }),
-    ])
-    const [chunk] = createLocalFleet(stage({ actions })).run(10)
-    expect(chunk?.words).toEqual(wordsBy((pen) => pen.tick(1).up(0).down(0).up(1).down(1).up(2).down(2)))
-  },
-)
+test('the trace of a cluster that nobody is in at first begins with who joins, if only for no time', () => {
+  const actions = [0, 1, 2].flatMap((node) => [
+    at(1, 'join', { node, through: (node + 1) % 3 }),
+    at(1, 'kill', { node }),
+  ])
+  const [chunk] = createLocalFleet(stage({ actions })).run(10)
+  expect(chunk?.words).toEqual(wordsBy((pen) => pen.tick(1).up(0).down(0).up(1).down(1).up(2).down(2)))
+})

@@ -6,7 +6,7 @@ import type { Scenario } from '../../src/core/scenario.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { createWorkerFleet } from '../../src/fleet/workers.ts'
-import { IS_FULL, measured, someOf } from '../support/cases.ts'
+import { IS_FULL } from '../support/cases.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'
 
@@ -56,7 +56,7 @@ function onOneThread(scenario: Scenario) {
 }
 
 describe('nodes that live by a text', () => {
-  measured('do what it says, and not what their protocol does', async () => {
+  test('do what it says, and not what their protocol does', async () => {
     const changed = told(text.replace('return pick(callable(), count', 'return pick(callable(), 1'))
     const { chunks, crashes } = await inThreads(changed)
     expect(crashes).toEqual([])
@@ -85,7 +85,7 @@ describe('nodes that live by a text', () => {
     ['before it starts, for it is none', 'let memberList = 3 +'],
   ] as const
 
-  test.each(someOf(endings))(
+  test.each(endings)(
     'end where it fails %s, and the others go on: the same in threads and on one',
     async (_, failing) => {
       const scenario = told(failing)

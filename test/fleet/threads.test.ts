@@ -3,7 +3,6 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type Scenario, withAction } from '../../src/core/scenario.ts'
 import type { Fleet } from '../../src/fleet/fleet.ts'
 import { createWorkerFleet } from '../../src/fleet/workers.ts'
-import { measured, someOf } from '../support/cases.ts'
 import { digestOf, play, scenarioOf } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'
 
@@ -50,7 +49,7 @@ describe('a fleet in threads', () => {
     ['redis', scenarioOf({ protocol: 'redis', nodes: 6, actions: [...eventful.actions, removal] })],
   ] as const
 
-  test.each(someOf(scenarios))('is the same run as on one thread: %s', async (_, scenario) => {
+  test.each(scenarios)('is the same run as on one thread: %s', async (_, scenario) => {
     const fleet = open(scenario)
     const chunks = [...(await fleet.advance(7)), ...(await fleet.advance(20, true))]
     expect(chunks.map(({ round }) => round)).toEqual(Array.from({ length: 20 }, (_, round) => round))
@@ -58,27 +57,24 @@ describe('a fleet in threads', () => {
     expect(heard).toEqual([])
   })
 
-  measured(
-    'goes on under another scenario from where it is, from the past, and from before a checkpoint',
-    async () => {
-      const fleet = open(eventful)
-      await fleet.advance(70)
-      const later = withAction(eventful, { at: 705, kind: 'kill', node: 0 })
-      expect(await fleet.fork(later, 700)).toBe(70)
-      expect(digestOf(await fleet.advance(72))).toBe(digestOf(play(later, 72)))
-      // What is done much later changes nothing of where it is.
-      const muchLater = withAction(later, { at: 1300, kind: 'kill', node: 1 })
-      expect(await fleet.fork(muchLater, 1300)).toBe(72)
-      const sooner = withAction(eventful, { at: 668, kind: 'restart', node: 0, memory: true })
-      expect(await fleet.fork(sooner, 668)).toBe(66)
-      const after = await fleet.advance(70)
-      expect(after.map(({ round }) => round)).toEqual([66, 67, 68, 69])
-      expect(digestOf(after)).toBe(digestOf(play(sooner, 70)))
-      const early = withAction(eventful, { at: 85, kind: 'kill', node: 0 })
-      expect(await fleet.fork(early, 85)).toBe(8)
-      expect(digestOf(await fleet.advance(30))).toBe(digestOf(play(early, 30)))
-    },
-  )
+  test('goes on under another scenario from where it is, from the past, and from before a checkpoint', async () => {
+    const fleet = open(eventful)
+    await fleet.advance(70)
+    const later = withAction(eventful, { at: 705, kind: 'kill', node: 0 })
+    expect(await fleet.fork(later, 700)).toBe(70)
+    expect(digestOf(await fleet.advance(72))).toBe(digestOf(play(later, 72)))
+    // What is done much later changes nothing of where it is.
+    const muchLater = withAction(later, { at: 1300, kind: 'kill', node: 1 })
+    expect(await fleet.fork(muchLater, 1300)).toBe(72)
+    const sooner = withAction(eventful, { at: 668, kind: 'restart', node: 0, memory: true })
+    expect(await fleet.fork(sooner, 668)).toBe(66)
+    const after = await fleet.advance(70)
+    expect(after.map(({ round }) => round)).toEqual([66, 67, 68, 69])
+    expect(digestOf(after)).toBe(digestOf(play(sooner, 70)))
+    const early = withAction(eventful, { at: 85, kind: 'kill', node: 0 })
+    expect(await fleet.fork(early, 85)).toBe(8)
+    expect(digestOf(await fleet.advance(30))).toBe(digestOf(play(early, 30)))
+  })
 
   test('computes settled rounds again', async () => {
     const fleet = open(eventful)
@@ -115,18 +111,15 @@ describe('a fleet in threads', () => {
     expect([...before, ...after]).toEqual(play(crashed, 20))
   })
 
-  test.each(someOf([5, 1, 2]))(
-    'hears a farewell before the window of the same tick: %i workers',
-    async (shards) => {
-      const scenario = scenarioOf({
-        protocol: 'swim',
-        nodes: 6,
-        params: { ticksPerRound: 4, latencyMaxTicks: 1 },
-        actions: [21, 21, 24].map((at, i) => ({ at, kind: 'leave', node: [2, 4, 1][i] })),
-      })
-      expect(await open(scenario, shards).advance(10)).toEqual(play(scenario, 10))
-    },
-  )
+  test.each([5, 1, 2])('hears a farewell before the window of the same tick: %i workers', async (shards) => {
+    const scenario = scenarioOf({
+      protocol: 'swim',
+      nodes: 6,
+      params: { ticksPerRound: 4, latencyMaxTicks: 1 },
+      actions: [21, 21, 24].map((at, i) => ({ at, kind: 'leave', node: [2, 4, 1][i] })),
+    })
+    expect(await open(scenario, shards).advance(10)).toEqual(play(scenario, 10))
+  })
 
   test('tells of a call that cannot be carried out', async () => {
     const fleet = open(scenarioOf({ nodes: 3 }))

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { FromConductor, ToConductor } from '../../src/fleet/thread/wire.ts'
 import { createWorkerFleet } from '../../src/fleet/workers.ts'
-import { measured } from '../support/cases.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { play, scenarioOf } from '../support/play.ts'
 import { stubPage } from '../support/threads.ts'
@@ -115,7 +114,7 @@ describe('a fleet in workers', () => {
     vi.useRealTimers()
   })
 
-  measured('gives each call its own answer, and passes a crash on', async () => {
+  test('gives each call its own answer, and passes a crash on', async () => {
     const { fleet, conductor, say, crashed } = open()
     const answers = Promise.all([fleet.advance(1), fleet.fork(scenario, 50)])
     expect(conductor.told.slice(1)).toMatchObject([
@@ -129,20 +128,17 @@ describe('a fleet in workers', () => {
     expect([await answers, crashed.mock.calls]).toEqual([[[], 5], [[crash]]])
   })
 
-  measured(
-    'is lost after 61 silent seconds, and answers with nothing from then on without asking',
-    async () => {
-      const { fleet, conductor, failed } = open()
-      vi.advanceTimersByTime(60_999)
-      expect(failed).not.toHaveBeenCalled()
-      vi.advanceTimersByTime(1)
-      const answers = Promise.all([fleet.recall(0, 1), fleet.fork(scenario, 50)])
-      expect(conductor.told).toHaveLength(1)
-      expect(await answers).toEqual([[], 0])
-    },
-  )
+  test('is lost after 61 silent seconds, and answers with nothing from then on without asking', async () => {
+    const { fleet, conductor, failed } = open()
+    vi.advanceTimersByTime(60_999)
+    expect(failed).not.toHaveBeenCalled()
+    vi.advanceTimersByTime(1)
+    const answers = Promise.all([fleet.recall(0, 1), fleet.fork(scenario, 50)])
+    expect(conductor.told).toHaveLength(1)
+    expect(await answers).toEqual([[], 0])
+  })
 
-  measured('that is given back leaves no timer and no listener', () => {
+  test('that is given back leaves no timer and no listener', () => {
     const { fleet, conductor } = open()
     const ended = vi.spyOn(conductor, 'terminate')
     fleet.dispose()

@@ -25,7 +25,6 @@ import { curveInWords, premiseInWords } from '../../src/views/spread/curve-words
 import { OutagesSection } from '../../src/views/spread/outages-section.tsx'
 import { premiseOf } from '../../src/views/spread/premise.ts'
 import { RatesSection } from '../../src/views/spread/rates-section.tsx'
-import { measured } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { expectKept } from './kept.ts'
 
@@ -192,7 +191,7 @@ for (const [view, draw] of Object.entries({ 'space-time': spaceTimeOf, spread: s
       })
   })
 
-measured('the band is drawn where the theory holds, and nowhere else', () => {
+test('the band is drawn where the theory holds, and nowhere else', () => {
   const drawn = (name: string): boolean => spreadOf(SIGHTS[name] as Sight).includes('class="band"')
   expect(drawn('push')).toBe(true)
   expect(drawn('push-pull')).toBe(true)

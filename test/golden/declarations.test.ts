@@ -4,7 +4,6 @@ import { parametersOf } from '../../src/core/cluster-parameters.ts'
 import { type Params, readParams } from '../../src/core/parameter.ts'
 import { type Declaration, kindsInUse } from '../../src/core/protocol.ts'
 import { DECLARATIONS } from '../../src/protocols/registry.ts'
-import { someOf } from '../support/cases.ts'
 import { expectKept } from './kept.ts'
 
 const inWords = (value: unknown): string =>
@@ -55,7 +54,7 @@ const PUBLISHED = [
 ]
 const published = DECLARATIONS.filter(({ name }) => PUBLISHED.includes(name))
 
-test.each(someOf(published))('$name declares what it has always declared', (declaration) => {
+test.each(published)('$name declares what it has always declared', (declaration) => {
   const { parameters, ...rest } = declaration
   const usual = factsUnder(declaration, {})
   const changes = (given: Params) => factsUnder(declaration, given).filter((fact) => !usual.includes(fact))

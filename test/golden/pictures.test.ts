@@ -17,7 +17,6 @@ import { readMatrix } from '../../src/views/matrix/read-matrix.ts'
 import { matrixScene } from '../../src/views/matrix/scene.ts'
 import { signsOf } from '../../src/views/node-state.ts'
 import { trueSides } from '../../src/views/sides.ts'
-import { measured } from '../support/cases.ts'
 import { lightPalette } from '../support/light-palette.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -129,8 +128,7 @@ describe.each(pictures)('the picture of $name', ({ name, scenario, tick, choose 
     expectKept(`${view}-${name}`, draw(await open()))
   })
 
-  const either = name === 'partition' ? test : measured
-  either('is the same to the letter, whichever way the cursor came', async () => {
+  test('is the same to the letter, whichever way the cursor came', async () => {
     const run = await open()
     const first = [graphOf(run), matrixOf(run)]
     for (const away of [tick + 137, 0, tick - 15]) {

@@ -1,11 +1,10 @@
 /** A published link shows the same run for ever. These say only that a rule has changed; test/protocols says which. */
 import { createHash } from 'node:crypto'
-import { describe } from 'vitest'
+import { describe, test } from 'vitest'
 import type { Message } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
-import { measured } from '../support/cases.ts'
 import { ORDEAL_TICKS, ordealsOf, VARIANTS } from '../support/ordeals.ts'
 import { digestOf } from '../support/play.ts'
 import { keptRows } from './kept.ts'
@@ -25,5 +24,5 @@ for (const protocol of Object.keys(VARIANTS) as (keyof typeof VARIANTS)[])
   describe(`${protocol} does what it has always done`, () => {
     const rows = new Map(ordealsOf(protocol).map(({ name, scenario }) => [name, () => summaryOf(scenario())]))
     const expectRow = keptRows(`ordeals-${protocol}`, rows)
-    for (const row of rows.keys()) measured(row, () => expectRow(row))
+    for (const row of rows.keys()) test(row, () => expectRow(row))
   })

@@ -37,16 +37,20 @@ test('in a crowd each death of a trial is found out', () => {
   expect(quiet.messages).toEqual({ sent: 2, received: 2 })
 })
 
-measured('whoever took a member for dead before finds out nothing when it dies', () => {
+test('whoever took a member for dead before finds out nothing when it dies', () => {
   const halves = crowdOf(16, 'paper', [{ at: 0, kind: 'partition', members: '0-7' }])
   const { found } = detectInCrowd(halves, { trials: 2, rounds: 60, quietRounds: 1 })
   for (const { firstSuspicion, firstDead } of found) expect(firstSuspicion).toBeLessThan(firstDead ?? 0)
 })
 
-measured.each(['paper', 'memberlist'])(
-  'the first of a thousand notices a death after e / (e − 1) periods: %s',
-  (dialect) => {
-    const { found } = detectInCrowd(crowdOf(1000, dialect), { trials: 300, rounds: 9, quietRounds: 1 })
+// Spreading a death costs memberlist many messages, so its cluster is smaller.
+measured.each([
+  [1000, 'paper'],
+  [256, 'memberlist'],
+])(
+  'the first of %i notices a death after e / (e − 1) periods: %s',
+  (nodes, dialect) => {
+    const { found } = detectInCrowd(crowdOf(nodes, dialect), { trials: 300, rounds: 9, quietRounds: 1 })
     const [mean, expected] = [
       meanOf(found.map(({ firstDetection }) => firstDetection)),
       Math.E / (Math.E - 1),

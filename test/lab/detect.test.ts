@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { DetectReport } from '../../src/lab/detect.ts'
 import { PROTOCOLS } from '../../src/protocols/registry.ts'
-import { IS_FULL, measured, PATIENCE_MS, someOf } from '../support/cases.ts'
+import { IS_FULL, measured, PATIENCE_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
 const detect = async (line: string): Promise<DetectReport> => {
@@ -10,7 +10,7 @@ const detect = async (line: string): Promise<DetectReport> => {
   expect(stderr).toBe('')
   return JSON.parse(stdout) as DetectReport
 }
-/** A quick run has time for few trials; their mean is allowed some standard errors more. */
+/** `npm test` has time for few trials; their mean is allowed some standard errors more. */
 const slack = ({ sd = 0 } = {}, trials: number, wanted: number): number =>
   IS_FULL ? 0 : (100 * 3 * sd) / Math.sqrt(trials) / wanted
 const within = (found: number | undefined, wanted: number, percent: number): void => {
@@ -38,7 +38,7 @@ describe('a cluster of memberlist finds out as a real one does', () => {
     PATIENCE_MS,
   )
 
-  measured(
+  test(
     'of three, where nobody could confirm, a suspicion lasts as short as it can',
     async () => {
       const { firstSuspicion, firstDead } = await detect(
@@ -68,7 +68,7 @@ describe('SWIM with lock-step periods and random targets', () => {
       3 * PATIENCE_MS,
     )
 
-  measured(
+  test(
     'costs each member two messages a period, however many they are and however many help',
     async () => {
       for (const nodes of [4, 16, 32])
@@ -84,7 +84,7 @@ describe('SWIM with lock-step periods and random targets', () => {
     PATIENCE_MS,
   )
 
-  measured(
+  test(
     'gives a suspect three periods for each unit of the logarithm',
     async () => {
       const { firstSuspicion, firstDead } = await detect(
@@ -101,7 +101,7 @@ describe('the lab measures detection', () => {
   test(
     'with every protocol there is',
     async () => {
-      for (const { name, beliefs } of someOf(PROTOCOLS, 2)) {
+      for (const { name, beliefs } of PROTOCOLS) {
         const report = await detect(`--protocol ${name} --nodes 5 --trials 2 --quiet-rounds 20`)
         expect(report, name).toMatchObject({ protocol: name, nodes: 5, trials: 2, seed: 1 })
         const notices = beliefs.length > 1
@@ -124,7 +124,7 @@ describe('the lab measures detection', () => {
     expect(allDead?.mean).toBeCloseTo(20 - 0.5, 0)
   })
 
-  measured('and false alarms where messages get lost', async () => {
+  test('and false alarms where messages get lost', async () => {
     const line = `--protocol swim --nodes 8 --trials 1 --rounds 1 --quiet-rounds ${IS_FULL ? 300 : 120}`
     expect((await detect(line)).falseAlarmsPerNodeHour).toBe(0)
     const { falseAlarmsPerNodeHour, falseDeathsPerNodeHour } = await detect(

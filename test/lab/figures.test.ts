@@ -79,7 +79,7 @@ describe('the spread of a timestamp', () => {
     const trials = IS_FULL ? 60 : 16
     const fast = spreadOf(50, trials, { ...gossip, exchange: 'push-pull' })
     const published = spreadOf(50, trials, ways['pushpull-sync'])
-    // In a quick run each mean may be off by chance.
+    // In `npm test` each mean may be off by chance.
     const room = 0.25 * Math.sqrt(60 / trials)
     expect(Math.abs(fast.mean - 5.0)).toBeLessThan(room)
     expect(Math.abs(published.mean - 5.7)).toBeLessThan(room)

@@ -2,9 +2,9 @@
  * How loss makes healthy members look stale, against a second opinion: a simulation of the same rules that shares no
  * line with the nodes, the fleet or the faults.
  */
-import { describe, expect } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { measureStaleness } from '../../src/lab/stale.ts'
-import { IS_FULL, measured } from '../support/cases.ts'
+import { IS_FULL } from '../support/cases.ts'
 
 const WARM_UP = 60
 const T_FAIL = 5
@@ -60,11 +60,11 @@ function shareAt(loss: number): number {
 }
 
 describe('the share of healthy pairs held stale', () => {
-  measured.each(LOSSES)('when %i %% of the messages get lost is that of the simulation', (loss) =>
+  test.each(LOSSES)('when %i %% of the messages get lost is that of the simulation', (loss) =>
     expect(shareAt(loss) / simulate(NODES, ROUNDS, loss / 100, 1)).toBeCloseTo(1, 1),
   )
 
-  measured('grows with the loss', () => {
+  test('grows with the loss', () => {
     const shares = LOSSES.map(shareAt)
     for (const [i, stale] of shares.entries()) expect(stale).toBeGreaterThan(shares[i - 1] ?? 0)
   })

@@ -1,7 +1,6 @@
 /** Elapsed time is not the time of day: who measures a silence by a clock that can be set accuses the innocent. */
 import { describe, expect, test } from 'vitest'
 import { LIVE } from '../../src/core/belief.ts'
-import { someOf } from '../support/cases.ts'
 import { hear, play, scenarioOf } from '../support/play.ts'
 
 /** How often somebody gave up a member after 40 rounds in which all is well but a wall clock. */
@@ -35,7 +34,7 @@ describe('a step of the wall clock', () => {
     ['central', { tFailMs: 3000 }],
   ] as const
 
-  test.each(someOf(detectors, 2))('changes nothing to %s %j', (protocol, params) => {
+  test.each(detectors)('changes nothing to %s %j', (protocol, params) => {
     for (const aheadMs of [60_000, -60_000]) expect(alarms(protocol, params, aheadMs)).toBe(0)
   })
 

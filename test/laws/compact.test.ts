@@ -8,7 +8,7 @@ import { isLean, type LeanFleet } from '../../src/fleet/lean/lean.ts'
 import { createLocalFleet, type LocalFleet } from '../../src/fleet/local.ts'
 import type { NodeRecord } from '../../src/fleet/node/node-record.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { IS_FULL, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
 import { law } from '../support/law.ts'
 import type { Case } from '../support/scenarios.ts'
 
@@ -50,7 +50,7 @@ const BUSY = { spread: 'gossip', exchange: 'push-pull', fanout: 2, ticksPerRound
 const options = { protocols: ['timestamps'], actions: 10 }
 
 describe('compact lists come to what the whole ones come to', () => {
-  law('and what is sent is the same, in a storm', share(500), options, ({ scenario, rounds }) => {
+  law('and what is sent is the same, in a storm', share(150), options, ({ scenario, rounds }) => {
     const heard = listen()
     const whole = createLocalFleet({ scenario, registry, recordOf: heard.recordOf })
     const heardCompact = listen()
@@ -86,7 +86,7 @@ describe('compact lists come to what the whole ones come to', () => {
     expect(compact).toEqual(whole)
   })
 
-  law('and a crowd goes on as it does under what is done to it', share(500), options, (one) => {
+  law('and a crowd goes on as it does under what is done to it', share(150), options, (one) => {
     const { rounds, scenario: any } = one
     const scenario = known(any)
     const { actions } = scenario
@@ -121,10 +121,10 @@ describe('members of SWIM whose lists are kept in rows do what others do', () =>
   const swim = { protocols: ['swim'], actions: 10 }
   // All of them take minutes where others are at work, too.
   const patienceMs = 5 * PATIENCE_MS
-  law('in a storm', share(500), swim, agree, patienceMs)
+  law('in a storm', share(150), swim, agree, patienceMs)
 
   const acquainted = { ...swim, params: () => ({ acquainted: true }) }
-  law('in a storm upon those that know each other from the start', share(500), acquainted, agree, patienceMs)
+  law('in a storm upon those that know each other from the start', share(150), acquainted, agree, patienceMs)
 
   const many = {
     ...acquainted,
@@ -133,15 +133,12 @@ describe('members of SWIM whose lists are kept in rows do what others do', () =>
   }
   law('among hundreds', share(8), many, agree, patienceMs)
 
-  test.each(someOf(['paper', 'memberlist']))(
-    'when half of many are cut off, and come back: %s',
-    (dialect) => {
-      const nodes = IS_FULL ? 32 : 16
-      const cut = { at: 20, kind: 'partition', members: `0-${nodes / 2 - 1}`, forTicks: 120 }
-      const params = { dialect, acquainted: true, ticksPerRound: 10 }
-      const read = readScenario({ protocol: 'swim', nodes, params, actions: [cut] }, registry)
-      if (!read.ok) throw new Error(read.problem.code)
-      agree({ scenario: read.value, rounds: 20 })
-    },
-  )
+  test.each(['paper', 'memberlist'])('when half of many are cut off, and come back: %s', (dialect) => {
+    const nodes = IS_FULL ? 32 : 16
+    const cut = { at: 20, kind: 'partition', members: `0-${nodes / 2 - 1}`, forTicks: 120 }
+    const params = { dialect, acquainted: true, ticksPerRound: 10 }
+    const read = readScenario({ protocol: 'swim', nodes, params, actions: [cut] }, registry)
+    if (!read.ok) throw new Error(read.problem.code)
+    agree({ scenario: read.value, rounds: 20 })
+  })
 })

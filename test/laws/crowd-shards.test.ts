@@ -1,18 +1,20 @@
 /** In however many shards a crowd runs, it tells the same: who sent to whom, what was lost, and who believes what. */
-import { describe, expect, test } from 'vitest'
+import { deepStrictEqual } from 'node:assert'
+import { describe, test } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
 import { shardsFor, unsharded } from '../../src/run/crowd/shards.ts'
-import { measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { measured, PATIENCE_MS, share } from '../support/cases.ts'
 import { columnFrom, openCrowdHere } from '../support/crowd.ts'
 import { law } from '../support/law.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
 
 /** The shards hear of each action only in its round, as they do when a person acts. */
-async function agree(scenario: Scenario, rounds: number, shards: number): Promise<void> {
+async function agree(scenario: Scenario, rounds: number, ...shardCounts: number[]): Promise<void> {
   const { nodes, params } = scenario
-  const [one, several] = [openCrowdHere(1), openCrowdHere(shardsFor(scenario, shards))]
+  const one = openCrowdHere(1)
+  const several = shardCounts.map((shards) => openCrowdHere(shardsFor(scenario, shards)))
   try {
     for (let round = 1; round <= rounds; round++) {
       const actions = scenario.actions.filter(({ at }) => at < round * params.ticksPerRound)
@@ -22,11 +24,12 @@ async function agree(scenario: Scenario, rounds: number, shards: number): Promis
         block: { row: round % 2, column: 0 },
       }
       const order = { ...looks, scenario: { ...scenario, actions }, rounds: round }
-      expect(await columnFrom(several, order)).toEqual(await columnFrom(one, order))
+      const expected = await columnFrom(one, order)
+      // Node compares typed arrays much faster than `toEqual` does.
+      for (const crowd of several) deepStrictEqual(await columnFrom(crowd, order), expected)
     }
   } finally {
-    one.dispose()
-    several.dispose()
+    for (const crowd of [one, ...several]) crowd.dispose()
   }
 }
 
@@ -35,7 +38,7 @@ function agreeInStorm({ scenario, rounds }: Case): Promise<void> {
   return agree({ ...scenario, actions }, rounds, 2 + (scenario.seed % 3))
 }
 
-describe.each(someOf(registry.protocols))('a crowd of $name is the same in shards', ({ name }) => {
+describe.each(registry.protocols)('a crowd of $name is the same in shards', ({ name }) => {
   law('in a storm', share(100), { protocols: [name], actions: 16 }, agreeInStorm, 5 * PATIENCE_MS)
 })
 
@@ -51,8 +54,7 @@ measured.each([
       { at: 41, kind: 'freeze', node: 9 },
       { at: 52, kind: 'partition', members: '100-120' },
     ]
-    for (const shards of [2, 3, 4])
-      await agree(scenarioOf({ protocol, nodes: 400, params, actions }), 12, shards)
+    await agree(scenarioOf({ protocol, nodes: 400, params, actions }), 12, 2, 3, 4)
   },
 )
 
@@ -69,7 +71,7 @@ const OF_SOME_MESSAGES = registry.faults.filter(({ fields }) => fields.some(({ n
 describe.each(['timestamps', 'heartbeats', 'swim', 'rumour'])(
   'a crowd of %s is the same in shards',
   (protocol) => {
-    measured.each(OF_SOME_MESSAGES)('when $kind strikes every second message', ({ kind }) =>
+    test.each(OF_SOME_MESSAGES)('when $kind strikes every second message', ({ kind }) =>
       agree(scenarioOf({ protocol, nodes: 8, actions: [{ at: 0, kind, percent: 50 }] }), 20, 2),
     )
   },

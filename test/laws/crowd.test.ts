@@ -9,7 +9,7 @@ import { createCrowdFleet } from '../../src/fleet/crowd/crowd-fleet.ts'
 import { isLean, type LeanFleet } from '../../src/fleet/lean/lean.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
-import { IS_FULL, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
 import { law } from '../support/law.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
@@ -57,9 +57,9 @@ function agreeInBothFleets({ scenario, rounds }: Case): void {
   if (actions.length < scenario.actions.length) agree({ ...scenario, actions }, rounds)
 }
 
-describe.each(someOf(registry.protocols))('a crowd of $name agrees with the ordinary fleet', ({ name }) => {
+describe.each(registry.protocols)('a crowd of $name agrees with the ordinary fleet', ({ name }) => {
   const storm = { protocols: [name], actions: 10 }
-  law('in a storm', share(500), storm, agreeInBothFleets, 5 * PATIENCE_MS)
+  law('in a storm', share(150), storm, agreeInBothFleets, 5 * PATIENCE_MS)
 })
 
 const exchanging = {

@@ -21,7 +21,7 @@ import {
   MIDDLE_BUDGET,
   SMALL_BUDGET,
 } from '../support/battered.ts'
-import { CASES, PATIENCE_MS, someOf } from '../support/cases.ts'
+import { CASES, PATIENCE_MS } from '../support/cases.ts'
 
 const nodes = Array.from({ length: BATTERED_NODES }, (_, node) => node)
 
@@ -130,7 +130,7 @@ test(
       }),
       {
         numRuns: CASES.law,
-        examples: someOf([MIDDLE_BUDGET, SMALL_BUDGET, 1_000_000]).map((budget) => [budget, REWRITTEN]),
+        examples: [MIDDLE_BUDGET, SMALL_BUDGET, 1_000_000].map((budget) => [budget, REWRITTEN]),
       },
     )
   },

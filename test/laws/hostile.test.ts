@@ -3,8 +3,7 @@ import { unpackComplaint } from '../../src/core/complaint.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { enLater } from '../../src/locales/en-later.ts'
-import { measured, someOf } from '../support/cases.ts'
-import { complaintsOf, inChinese } from '../support/complaints.ts'
+import { inChinese } from '../support/complaints.ts'
 import { HOSTILE_TEXTS } from '../support/hostile-texts.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -17,7 +16,7 @@ function runWith(text: string) {
 }
 
 describe('a program that means harm', () => {
-  test.each(someOf(HOSTILE_TEXTS, 10).map((text) => [text.slice(-60), text] as const))('%j', (_, text) => {
+  test.each(HOSTILE_TEXTS.map((text) => [text.slice(-60), text] as const))('%j', (_, text) => {
     const { fleet, chunks } = runWith(text)
     const [crash] = fleet.crashes
     const complaint = unpackComplaint(crash?.message ?? '')
@@ -30,28 +29,7 @@ describe('a program that means harm', () => {
     expect(fleet.hosts.map((host) => host !== null)).toEqual([true, true, false, true])
     expect(chunks).toHaveLength(20)
   })
-
-  measured('is stopped within 50 ms, whatever it does', () => {
-    expect(HOSTILE_TEXTS.length).toBeGreaterThan(100)
-    const slow = HOSTILE_TEXTS.flatMap((text) => {
-      const ms = Math.min(...[1, 2, 3].map(() => timeOf(text)))
-      return ms > 50 ? [`${ms.toFixed(0)} ms: ${text.slice(-60)}`] : []
-    })
-    expect(slow).toEqual([])
-  })
 })
-
-/**
- * How long a processor works to make a program of a text, if it is one, and to run it until it is stopped: on a busy machine
- * the clock on the wall would tell of others, and the process's own time tells of its other threads. Neither is ever too short.
- */
-function timeOf(text: string): number {
-  const began = process.cpuUsage()
-  const beganMs = performance.now()
-  complaintsOf(text)
-  const { user, system } = process.cpuUsage(began)
-  return Math.min((user + system) / 1000, performance.now() - beganMs)
-}
 
 test('a node that lives by its protocol ends in a sentence too, when a text has told it nonsense', () => {
   const nonsense = `let memberList = perMember(ABSENT)

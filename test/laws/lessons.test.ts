@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { LESSONS } from '../../src/app/lessons/registry.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import type { Question } from '../../src/lessons/lesson.ts'
-import { IS_FULL, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { measured, PATIENCE_MS, share } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 const SEEDS = share(100)
@@ -16,15 +16,14 @@ function holds(question: Question, scenario: Scenario): boolean {
   return question.claim.holds(question.answer(played, tick), question.figures(played, tick))
 }
 
-for (const { name, load } of someOf(LESSONS, 5))
+for (const { name, load } of LESSONS)
   describe(`the lesson "${name}"`, async () => {
     const [{ questions }] = await load()
-    for (const [at, question] of someOf([...questions.entries()])) {
+    for (const [at, question] of [...questions.entries()]) {
       const { ofHundred } = question.claim
       const scenario = scenarioOf(question.scenario)
 
-      // A quick run tries the seed alone that the lesson shows.
-      test.runIf(IS_FULL)(
+      measured(
         `claims of question ${at + 1} what holds in ${ofHundred} of 100 seeds`,
         {
           timeout: PATIENCE_MS,

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, STALE, UNKNOWN } from '../../src/core/belief.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { someOf } from '../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'
 import { some } from '../support/some.ts'
 
@@ -51,12 +50,12 @@ const restart = (node: number, at: number) => ({ at, kind: 'restart', node })
 const halves = { at: CALM, kind: 'partition', members: '0-2' }
 
 describe('gossip', () => {
-  test.each(someOf(['timestamps', 'heartbeats']))(
+  test.each(['timestamps', 'heartbeats'])(
     'of %s fails somebody healthy where T_fail is short for the number of nodes',
     (protocol) => expect(accusers(protocol, { params: { tFailMs: 1000 } }, 200, 3)).toEqual([0, 1, 2, 4, 5]),
   )
 
-  test.each(someOf(['heartbeats', 'timestamps']))(
+  test.each(['heartbeats', 'timestamps'])(
     'of %s lets two sides meet again no sooner than they have forgotten each other',
     (protocol) => {
       // Failed after 20 rounds, forgotten after 100; the network is whole again after 45.

@@ -10,7 +10,6 @@ import { LAWS } from '../../src/lab/laws/registry.ts'
 import { tryOut } from '../../src/lab/storm/trial.ts'
 import type { PlainState } from '../../src/protocols/swim/state.ts'
 import { byStream, letterTo, PUSH_PULL } from '../../src/protocols/swim/wire.ts'
-import { someOf } from '../support/cases.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -292,7 +291,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
 }
 
 describe('a mistake about the real systems is caught:', () => {
-  test.each(someOf(Object.entries(PLANTED), 3))('%s', (_name, { law, scenario, bug }) => {
+  test.each(Object.entries(PLANTED))('%s', (_name, { law, scenario, bug }) => {
     const schedule = { scenario: scenarioOf(scenario), rounds: 60 }
     const asked = LAWS.filter(({ name }) => name === law)
     const breachOf = (planted: Bug) =>

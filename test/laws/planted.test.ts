@@ -15,7 +15,7 @@ import { LAWS } from '../../src/lab/laws/registry.ts'
 import { drawSchedule, type Schedule } from '../../src/lab/storm/draw.ts'
 import { type Play, shrink, tryOut } from '../../src/lab/storm/trial.ts'
 import { type TimestampsState, timestamps } from '../../src/protocols/timestamps.ts'
-import { measured, share } from '../support/cases.ts'
+import { share } from '../support/cases.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'
 import { digestOf } from '../support/play.ts'
 
@@ -190,7 +190,7 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
 
 describe('a bug is caught by a law that is asked alone:', () => {
   for (const [name, { laws }] of Object.entries(BUGS))
-    for (const law of laws) measured(`${name} – ${law}`, () => expect(firstCaught(name, law)).not.toBe(null))
+    for (const law of laws) test(`${name} – ${law}`, () => expect(firstCaught(name, law)).not.toBe(null))
 
   test('there is one for every law', () => {
     const asked = new Set(Object.values(BUGS).flatMap(({ laws }) => laws))
@@ -199,7 +199,7 @@ describe('a bug is caught by a law that is asked alone:', () => {
     expect(asked).toEqual(new Set(all.map(({ name }) => name)))
   })
 
-  measured('the schedules that show them shrink to five faults or fewer, as a rule', () => {
+  test('the schedules that show them shrink to five faults or fewer, as a rule', () => {
     const sizes = Object.entries(BUGS).map(
       ([
         name,

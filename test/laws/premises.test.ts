@@ -16,7 +16,7 @@ function brokenBy(declaration: Declaration, said: Params): string | null {
   return declaration.premise?.(read.value)?.code ?? null
 }
 
-/** How much longer the next period is that is tried; more in a quick run. */
+/** How much longer the next period is that is tried; more in `npm test`. */
 const STEP_MS = IS_FULL ? 10 : 330
 
 const namedSwim = DECLARATIONS.find(({ name }) => name === 'swim') as Declaration

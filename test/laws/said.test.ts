@@ -2,14 +2,14 @@
  * The page says what is so: at every round of random runs of every protocol, with any fault, each figure and sentence is
  * held against a witness that reads the trace by itself. And lies, planted one by one, are caught.
  */
-import { describe, expect } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { enLater } from '../../src/locales/en-later.ts'
 import type { LaterMessages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { cloneFrame, type Frame } from '../../src/trace/frame.ts'
-import { IS_FULL, measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
 import { law } from '../support/law.ts'
 import { momentsOf } from '../support/moments.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -20,7 +20,7 @@ const RUNS = IS_FULL ? share(200) : 1
 const SIZES = { nodes: { min: 1, max: IS_FULL ? 6 : 5 }, rounds: { min: 3, max: IS_FULL ? 24 : 8 } }
 
 describe('what the page says is so, after every round of any run', () => {
-  for (const { name } of someOf(LOCAL_REGISTRY.protocols, 3))
+  for (const { name } of LOCAL_REGISTRY.protocols)
     law(
       `of ${name}`,
       RUNS,
@@ -129,8 +129,8 @@ const EVENTFUL = {
   rounds: 24,
 }
 
-measured('a lie is caught, and who tells none is not', { timeout: 5 * PATIENCE_MS }, async () => {
-  const free = new Set(someOf(Object.keys(LIES), 5))
+test('a lie is caught, and who tells none is not', { timeout: 5 * PATIENCE_MS }, async () => {
+  const free = new Set(Object.keys(LIES))
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break
     const should = SAYINGS.map((one) => one.should(witness, run, enLater))

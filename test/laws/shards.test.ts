@@ -3,15 +3,15 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { createWorkerFleet } from '../../src/fleet/workers.ts'
 import { drawSchedule } from '../../src/lab/storm/draw.ts'
-import { IS_FULL, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { PATIENCE_MS, share } from '../support/cases.ts'
 import { digestOf, play } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'
 
 /** In how many workers, beside one for each node. */
-const COUNTS = someOf([3, 1, 2, 4])
+const COUNTS = [1, 2, 3, 4]
 
-/** A quick run tries few: each runs in up to five fleets. */
-const STORMS = IS_FULL ? share(500) : share(200)
+/** Each runs in up to five engines. */
+const STORMS = share(300)
 
 let stub: ReturnType<typeof stubWorkers>
 beforeEach(() => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { measured, PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { measured, PATIENCE_MS, share } from '../support/cases.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 import { drawTold, TEACHING_TEXTS, type TeachingText } from '../support/told.ts'
 
@@ -9,7 +9,7 @@ import { drawTold, TEACHING_TEXTS, type TeachingText } from '../support/told.ts'
 const MOST_LINES: Readonly<Record<string, number>> = { swim: 180, redis: 185 }
 
 describe('a teaching text gives the runs of the protocol that it tells, event for event', () => {
-  test.each(someOf(TEACHING_TEXTS.map((told) => [told.protocol, told] as const)))(
+  test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
     '%s',
     (_, told) => {
       for (let number = 0; number < share(200); number++) {

@@ -8,7 +8,7 @@ import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { type Difference, NO_DIFFERENCE, twinOf } from '../../src/run/twin/difference.ts'
 import { type Parting, partingOf } from '../../src/trace/questions/parting.ts'
 import type { PlainEvent } from '../../src/trace/questions/plain-events.ts'
-import { PATIENCE_MS, share, someOf } from '../support/cases.ts'
+import { PATIENCE_MS, share } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { digestOf, endTick, hear, play, traceOf } from '../support/play.ts'
 
@@ -100,7 +100,7 @@ const TOUCHED: Readonly<
   },
 }
 
-for (const [what, { difference, kinds }] of someOf(Object.entries(TOUCHED)))
+for (const [what, { difference, kinds }] of Object.entries(TOUCHED))
   test(
     `runs that differ in ${what} are alike up to the first event that it touches`,
     () => {

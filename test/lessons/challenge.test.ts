@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../src/lessons/challenge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
-import { IS_FULL, measured, someOf } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 /** A solution: what is done, and what else is another scenario. */
@@ -128,22 +127,18 @@ test('every challenge is tried', () => {
   expect(Object.keys(TRIES).sort()).toEqual(CHALLENGES.map(({ name }) => name).sort())
 })
 
-for (const challenge of someOf(CHALLENGES, 2)) {
+for (const challenge of CHALLENGES) {
   const { rounds, right, wrong } = TRIES[challenge.name] as (typeof TRIES)[string]
-  // A quick run leaves out the one with very many nodes.
-  describe.skipIf(!IS_FULL && scenarioOf(challenge.scenario).nodes > 12)(
-    `the challenge "${challenge.name}"`,
-    () => {
-      test('is not won by waiting', () => expect(reached(challenge, { actions: [] }, 60)).toBeNull())
+  describe(`the challenge "${challenge.name}"`, () => {
+    test('is not won by waiting', () => expect(reached(challenge, { actions: [] }, 60)).toBeNull())
 
-      measured('is won at par by what solves it', () => {
-        expect(right.actions).toHaveLength(challenge.par)
-        expect(reached(challenge, right, rounds)).toBeGreaterThan(0)
-      })
+    test('is won at par by what solves it', () => {
+      expect(right.actions).toHaveLength(challenge.par)
+      expect(reached(challenge, right, rounds)).toBeGreaterThan(0)
+    })
 
-      test.each(someOf(wrong))('is not won by $actions with $params', (one) => {
-        expect(reached(challenge, one, rounds)).toBeNull()
-      })
-    },
-  )
+    test.each(wrong)('is not won by $actions with $params', (one) => {
+      expect(reached(challenge, one, rounds)).toBeNull()
+    })
+  })
 }

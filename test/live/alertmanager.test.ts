@@ -15,9 +15,6 @@ import {
 
 const QUIET_S = 10
 
-if (ALERTMANAGER === undefined)
-  console.log('skipped: there is no Alertmanager on this machine (apt-get install prometheus-alertmanager)')
-
 describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two nodes of ours', () => {
   let managers: Manager[] = []
   let ours: Ours[] = []

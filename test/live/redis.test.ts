@@ -10,9 +10,6 @@ const TRIALS = 4
 /** What a busy machine and asking for it take more, in seconds. */
 const SLACK_S = 0.5
 
-if (REDIS === undefined)
-  console.log('skipped: there is no Redis 7, and none could be fetched (apt-get install redis-tools)')
-
 describe.skipIf(REDIS === undefined)(`${NODES} masters of a real Redis Cluster`, () => {
   let servers: readonly Server[] = []
   // A period is a second here.

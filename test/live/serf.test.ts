@@ -20,9 +20,6 @@ const QUIET_S = Number(process.env.QUIET_S ?? 60)
 /** What messages, the other's log and the pipe between take more in reality, in periods of a second. */
 const SLACK = 0.5
 
-if (SERF === undefined)
-  console.log('skipped: there is no serf, and none could be fetched (apt-get install serf)')
-
 describe.skipIf(SERF === undefined)('three agents of Serf and three nodes of ours', () => {
   let agents: Agent[] = []
   let ours: Ours[] = []

@@ -4,7 +4,6 @@ import { UNKNOWN } from '../../src/core/belief.ts'
 import { type Declaration, kindsInUse } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { DECLARATIONS } from '../../src/protocols/registry.ts'
-import { someOf } from '../support/cases.ts'
 import { hear, play, scenarioOf } from '../support/play.ts'
 
 /** A death, a removal, a return, a leave, a partition and two of one name: enough to make whatever can be believed believed by somebody. */
@@ -54,7 +53,7 @@ function scenariosOf({ name: protocol, parameters }: Declaration): Scenario[] {
   )
 }
 
-test.each(someOf(DECLARATIONS, 3))(
+test.each(DECLARATIONS)(
   '$name declares what its nodes believe, what they send, and whether they answer',
   (declaration) => {
     const { messageKinds, beliefs } = declaration

@@ -6,7 +6,6 @@ import { drawStorm } from '../../src/core/storm.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import type { Run } from '../../src/run/run.ts'
-import { measured, someOf } from '../support/cases.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { digestOf, play, scenarioOf } from '../support/play.ts'
 
@@ -157,8 +156,8 @@ describe('what is planned', () => {
     }
   })
 
-  measured('can be stretched and shortened in the past', async () => {
-    for (const forTicks of someOf([30, 199, 400, 0]))
+  test('can be stretched and shortened in the past', async () => {
+    for (const forTicks of [30, 199, 400, 0])
       for (const [index, action] of spans.actions.entries()) {
         const { run } = open(spans)
         await run.player.seek(400)

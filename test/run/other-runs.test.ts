@@ -1,7 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { type OtherRun, runOthers, withOtherSeeds } from '../../src/run/other-runs.ts'
-import { measured } from '../support/cases.ts'
 import { turn, withDummyWorkers } from '../support/dummy-worker.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
@@ -28,7 +27,7 @@ describe('other runs', () => {
     }
   }
 
-  measured('are run one after the other, each into its trace, and then the worker ends', async () => {
+  test('are run one after the other, each into its trace, and then the worker ends', async () => {
     const { scenarios, told, lost } = open()
     for (const scenario of scenarios) {
       expect([worker().told.splice(0), worker().isEnded]).toEqual([[{ scenario, rounds: 2 }], false])
@@ -44,14 +43,14 @@ describe('other runs', () => {
     expect([lost.mock.calls, worker().isEnded]).toEqual([[], true])
   })
 
-  measured('are given up when the worker is lost, which is said once', async () => {
+  test('are given up when the worker is lost, which is said once', async () => {
     const { told, lost } = open()
     worker().throws('lost')
     await turn()
     expect([told, lost.mock.calls, worker().told.length, worker().isEnded]).toEqual([[], [[]], 1, true])
   })
 
-  measured('end at once when nobody wants them, and what still comes is not told', async () => {
+  test('end at once when nobody wants them, and what still comes is not told', async () => {
     const { told, lost, end } = open()
     end()
     expect(worker().isEnded).toBe(true)
@@ -60,7 +59,7 @@ describe('other runs', () => {
     expect([told, lost.mock.calls, worker().told.length]).toEqual([[], [], 1])
   })
 
-  measured('may be ended by who is told of the first', async () => {
+  test('may be ended by who is told of the first', async () => {
     const scenario = scenarioOf({ nodes: 3 })
     const end = runOthers([scenario, scenario], LOCAL_REGISTRY, 1, () => end())
     worker().says(play(scenario, 1))

@@ -1,38 +1,35 @@
 import { test } from 'vitest'
 
 /**
- * How much of their random cases the tests try: `npm test` all of them, a quick run a part, and LAWS_RUNS says another
- * multiple, for a long search by night.
+ * The share of their random cases that the tests try: a small one in `npm test`, all of them in `npm run test:full`.
+ * LAWS_RUNS sets another, for example 50 for a long search.
  */
-const FACTOR = Number(process.env.LAWS_RUNS ?? 0.005)
+const FACTOR = Number(process.env.LAWS_RUNS ?? 0.03)
 
-const IS_QUICK = process.env.LAWS_RUNS === undefined
-
-/** A test that takes many trials or much time to say anything: a quick run leaves it out, unless LAWS_RUNS is given. */
-export const measured = test.skipIf(IS_QUICK)
-
-/** Of cases that are alike a quick run tries the first, or a few from all over them, unless LAWS_RUNS is given. */
-export function someOf<T>(cases: readonly T[], few = 1): readonly T[] {
-  const stride = IS_QUICK ? Math.ceil(cases.length / few) : 1
-  return cases.filter((_, i) => i % stride === 0)
-}
-
-/** Whether all of them are tried. */
 export const IS_FULL = FACTOR >= 1
 
-/** A long search takes its time. */
+/** A test that needs many trials or a very large cluster. It runs in the full suite only. */
+export const measured = test.runIf(IS_FULL)
+
+/** A test's timeout, which grows with the sample. */
 export const PATIENCE_MS = 60_000 * Math.max(1, FACTOR)
 
 export const CASES = {
   /** A property of a single function. */
-  plain: Math.max(8, share(200)),
-  /** A law over a whole run. */
+  plain: Math.max(25, share(200)),
+  /** An invariant over a whole run. */
   law: share(120),
-  /** A law that needs several runs of one scenario. */
+  /** An invariant that needs several runs of one scenario. */
   costly: share(40),
 }
 
-/** The part of so many cases that is tried now, and at least one. */
+/** How many of `count` cases to try in this run: at least one. */
 export function share(count: number): number {
   return Math.max(1, Math.round(count * FACTOR))
+}
+
+/** All of these similar cases in the full suite, and otherwise `count` of them, evenly spread. */
+export function someOf<T>(cases: readonly T[], count: number): readonly T[] {
+  const stride = IS_FULL ? 1 : Math.ceil(cases.length / count)
+  return cases.filter((_, i) => i % stride === 0)
 }

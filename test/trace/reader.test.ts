@@ -1,7 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { BY_STREAM } from '../../src/core/event.ts'
 import { type EventListener, readEvents } from '../../src/trace/reader.ts'
-import { measured } from '../support/cases.ts'
 import { WRITTEN_BYTES, wordsBy } from '../support/written.ts'
 
 /** What a listener hears, each event as its name and values; `at` comes last and is left out. */
@@ -80,7 +79,7 @@ describe('the reader of a round', () => {
   })
 })
 
-measured('a message of the first kind can be a stream, too', () => {
+test('a message of the first kind can be a stream, too', () => {
   const send = vi.fn()
   readEvents(
     wordsBy((pen) => pen.tick(0).wake(0).send(1, 0, 4, BY_STREAM)),

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Digest } from '../../src/core/digest.ts'
 import { createRounds, type Rounds } from '../../src/trace/rounds.ts'
-import { measured } from '../support/cases.ts'
 
 const WORDS = 10
 const WEIGHT = 4 * WORDS
@@ -103,7 +102,7 @@ describe('rounds within a budget', () => {
   })
 })
 
-measured('a round is not the same when either half of its digest differs, or when it was cut off', () => {
+test('a round is not the same when either half of its digest differs, or when it was cut off', () => {
   const { rounds } = fortyRounds()
   rounds.cut(30)
   const others = [
@@ -115,14 +114,14 @@ measured('a round is not the same when either half of its digest differs, or whe
     expect(rounds.recall([chunk], { from: 0, to: 31 })).toEqual({ back: [], same: false })
 })
 
-measured('the round right behind the wanted ones has to go for them', () => {
+test('the round right behind the wanted ones has to go for them', () => {
   const { rounds } = fortyRounds()
   recall(rounds, 5, 6)
   recall(rounds, 0, 5)
   expect(rounds.missing({ from: 0, to: 6 })).toEqual({ from: 5, to: 6 })
 })
 
-measured('after a cut among those that were let go, the oldest new round is the first to go', () => {
+test('after a cut among those that were let go, the oldest new round is the first to go', () => {
   const { rounds } = fortyRounds()
   rounds.cut(5)
   for (let round = 5; round < 26; round++) rounds.append(wordsOf(round), digestOf(round))

@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/core/digest.ts'
 import { cloneFrame, emptyFrame, type Frame, foldFrame } from '../../src/trace/frame.ts'
 import type { Trace } from '../../src/trace/trace.ts'
-import { CASES, measured } from '../support/cases.ts'
+import { CASES } from '../support/cases.ts'
 import { law } from '../support/law.ts'
 import { digestOf, endTick, play, scenarioOf, traceOf } from '../support/play.ts'
 import { traceBy, wordsBy } from '../support/written.ts'
@@ -126,7 +126,7 @@ test('a trace weighs what its rounds and keyframes weigh, and is not cut where i
   expect([trace.rounds, cuts]).toEqual([39, [39]])
 })
 
-measured.each([3, 16, 17])(
+test.each([3, 16, 17])(
   'a trace that is cut at round %i keeps no frame and no weight of the future that was left',
   (round) => {
     const goOn = (trace: Trace, node: number): Trace => {
@@ -184,26 +184,26 @@ describe('a trace of forty rounds', () => {
     return { trace, chunks, readIn, readFor }
   }
 
-  measured('goes on from where a frame is, or from a keyframe that is nearer', () => {
+  test('goes on from where a frame is, or from a keyframe that is nearer', () => {
     const { readFor } = open()
     expect([readFor(185, 195), readFor(5, 175), readFor(185, 185)]).toEqual([[18, 19], [16, 17], []])
   })
 
-  measured('goes back by a keyframe, and further back in that round by the round alone', () => {
+  test('goes back by a keyframe, and further back in that round by the round alone', () => {
     const { trace, readFor, readIn } = open()
     expect([readFor(300, 187), readFor(187, 183)]).toEqual([[16, 17, 18], [18]])
     expect(readIn(() => trace.cut(34))).toEqual([32, 33])
     expect(readFor(183, 181), 'also when later rounds were cut off').toEqual([18])
   })
 
-  measured('has the digest of nothing at its start, and of the first round right after its events', () => {
+  test('has the digest of nothing at its start, and of the first round right after its events', () => {
     const { trace } = open()
     expect([0, 1].map(trace.digestAt).map(digestHex)).toEqual(
       [EMPTY_DIGEST, foldDigest(EMPTY_DIGEST, trace.wordsOf(0))].map(digestHex),
     )
   })
 
-  measured('cannot show a round that it let go, and tells when that is back', () => {
+  test('cannot show a round that it let go, and tells when that is back', () => {
     const { trace, chunks, readFor } = open(100)
     expect(() => readFor(0, 5)).toThrow('round 0 has been let go')
     const recall = vi.fn()

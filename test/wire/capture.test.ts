@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import { linesOf } from '../../src/wire/capture/in-words.ts'
 import { readCapture } from '../../src/wire/capture/pcap.ts'
 import { plain } from '../../src/wire/words.ts'
-import { measured } from '../support/cases.ts'
 import { CAPTURE, packetsOf } from './support/capture.ts'
 
 describe('a capture', () => {
@@ -25,7 +24,7 @@ describe('a capture', () => {
     expect(lines.filter((line) => line.includes('t1 leaves'))).not.toEqual([])
   })
 
-  measured('is read in either order of bytes, and with nanoseconds', () => {
+  test('is read in either order of bytes, and with nanoseconds', () => {
     const view = new DataView(CAPTURE.slice().buffer)
     const turn = (at: number) => view.setUint32(at, view.getUint32(at, true))
     for (let at = 0; at < 24; at += 4) turn(at)

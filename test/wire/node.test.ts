@@ -14,7 +14,7 @@ import type { AgentNews } from '../../src/wire/news.ts'
 import { type RealNode, startNode } from '../../src/wire/node.ts'
 import { openSockets } from '../../src/wire/sockets/sockets.ts'
 import { troubleInWords } from '../../src/wire/words.ts'
-import { measured, share } from '../support/cases.ts'
+import { share } from '../support/cases.ts'
 import { DATAGRAMS, STREAMS } from './support/capture.ts'
 
 const anyPort = { host: '127.0.0.1', port: 0 }
@@ -69,7 +69,7 @@ afterAll(async () => {
 })
 
 describe('nodes of ours, over real sockets', () => {
-  measured('come to know each other, doubt nobody, and take leave', async () => {
+  test('come to know each other, doubt nobody, and take leave', async () => {
     const others = await Promise.all(['second', 'third'].map((name) => joined(first.address, name)))
     const all = [first, ...others]
     await vi.waitFor(

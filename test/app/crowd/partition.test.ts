@@ -5,13 +5,12 @@ import { readColumn } from '../../../src/fleet/crowd/column.ts'
 import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import type { CrowdState } from '../../../src/run/crowd/crowd.ts'
-import { someOf } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const NODES = 64
 const MEMBER = 40
 
-test.each(someOf([1, 2, 3, 4, 5, 6, 7, 8]))(
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   'the news that is followed after a partition stays in the half where it was made (seed %i)',
   (seed) => {
     const actions = [{ at: 200, kind: 'partition', members: '0-31' }]

@@ -3,10 +3,10 @@ import { amplePatience, patienceOf, withPatience } from '../../../src/app/crowd/
 import { readColumn } from '../../../src/fleet/crowd/column.ts'
 import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { IS_FULL, someOf } from '../../support/cases.ts'
+import { IS_FULL } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-test.each(someOf(['push', 'push-pull']))(
+test.each(['push', 'push-pull'])(
   'among hundreds that %s their lists, nobody is doubted with ample patience',
   (exchange) => {
     const short = scenarioOf({

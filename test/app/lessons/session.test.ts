@@ -4,7 +4,6 @@ import { startSession } from '../../../src/app/lessons/session.ts'
 import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { rumour } from '../../../src/lessons/rumour.ts'
 import type { Run } from '../../../src/run/run.ts'
-import { someOf } from '../../support/cases.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 
 const names = { nameOf: (question: number) => `lesson ${question}`, home: 'home' }
@@ -114,7 +113,7 @@ describe('a lesson', () => {
     expect(run.store.get().scenario.nodes).toBe(8)
   })
 
-  test.each(someOf([false, true]))(
+  test.each([false, true])(
     'goes on when what was asked for never happens (in class: %s)',
     async (inClass) => {
       const own = readOwnLesson(neverAnswered, WORKER_REGISTRY)

@@ -5,7 +5,7 @@ import { blocksOf } from '../../../src/lab/sweep/block.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
 import { rowsOf } from '../../../src/lab/sweep/table.ts'
 import { tryBlock } from '../../../src/lab/sweep/task.ts'
-import { IS_FULL, measured, PATIENCE_MS, someOf } from '../../support/cases.ts'
+import { IS_FULL, measured, PATIENCE_MS } from '../../support/cases.ts'
 
 const expected = (raw: object, outcome = 'allKnow') => {
   const across = { name: 'nodes', values: [2, 3] }
@@ -48,7 +48,7 @@ const held = (raw: object, ...outcomes: readonly string[]) => {
 }
 
 test('lists cost what they hold, whoever asks for them', () => {
-  for (const exchange of someOf(['push-pull', 'push', 'pull'])) {
+  for (const exchange of ['push-pull', 'push', 'pull']) {
     const across = { name: 'nodes', values: IS_FULL ? [4, 16] : [4, 8] }
     const plan = { measure: 'calm', trials: 2, across, scenario: { params: { exchange, fanout: 2 } } }
     for (const { outcome, found, wanted } of held(plan, 'messages', 'bytes'))
@@ -56,7 +56,7 @@ test('lists cost what they hold, whoever asks for them', () => {
   }
 })
 
-measured('no more false alarms come than theory allows, and not much fewer where there are some', () => {
+test('no more false alarms come than theory allows, and not much fewer where there are some', () => {
   const across = { name: 'tFailMs', values: [1500, 2000, 2500] }
   const params = { latencyMinTicks: 1, latencyMaxTicks: 1, tCleanupMs: 60_000 }
   const rates = held(

@@ -8,7 +8,6 @@ import { enLater } from '../../../src/locales/en-later.ts'
 import { zhLater } from '../../../src/locales/zh-later.ts'
 import { readFragment } from '../../../src/run/share/link.ts'
 import { LaterWordsContext } from '../../../src/ui/words.ts'
-import { someOf } from '../../support/cases.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -57,7 +56,7 @@ describe('the address', () => {
     expect(linkOf(long)).toEqual({ ok: false, problem: { code: 'too-long-for-link', values: {} } })
   })
 
-  test.each(someOf([enLater, zhLater]))(
+  test.each([enLater, zhLater])(
     'is not offered by the panel for such a run, and the file is named instead',
     (words) => {
       const panelOf = (count: number): string =>

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { buildIfNeeded } from '../../../scripts/build.mjs'
+import { findProgram } from '../../../scripts/programs.mjs'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { drawSchedule } from '../../../src/lab/storm/draw.ts'
 import { cli } from '../../support/cli.ts'
@@ -27,14 +28,14 @@ declare global {
 const ENGINES = [
   {
     name: 'Firefox',
-    program: process.env.GOSSIP_FIREFOX,
+    program: findProgram('firefox'),
     start: startFirefox,
     // It keeps pages that were left, and lets 512 workers run.
     documents: [256, 256, ...Array<number>(10).fill(64)],
   },
   {
     name: 'WebKit',
-    program: process.env.GOSSIP_WEBKIT,
+    program: findProgram('webkit'),
     start: startWebKit,
     documents: [64],
   },

@@ -1,5 +1,6 @@
 /** Texts by which nodes live come to the same in Firefox and WebKit as here: runs, mistakes and harm. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { findProgram } from '../../../scripts/programs.mjs'
 import { TEACHING_TEXTS } from '../../support/told.ts'
 import { bundle } from '../bundle.ts'
 import { endsOf, inBrief, toldDigests } from '../texts.ts'
@@ -15,8 +16,8 @@ declare global {
 }
 
 const ENGINES = [
-  { name: 'Firefox', program: process.env.GOSSIP_FIREFOX, start: startFirefox },
-  { name: 'WebKit', program: process.env.GOSSIP_WEBKIT, start: startWebKit },
+  { name: 'Firefox', program: findProgram('firefox'), start: startFirefox },
+  { name: 'WebKit', program: findProgram('webkit'), start: startWebKit },
 ]
 const STORMS = Number(process.env.STORMS ?? 20)
 const ENDS = Number(process.env.ENDS ?? 400)

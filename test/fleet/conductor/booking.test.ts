@@ -1,7 +1,6 @@
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import { GONE, LINK_COPY, reasonOf } from '../../../src/core/event.ts'
 import { createLocalFleet } from '../../../src/fleet/local.ts'
-import { measured } from '../../support/cases.ts'
 import { act, at, type Scene, stage } from '../../support/diary.ts'
 import { hear } from '../../support/play.ts'
 
@@ -10,7 +9,7 @@ const kill = (tick: number) => at(tick, 'kill')
 const pause = at(3, 'freeze', { forTicks: 3 })
 
 // Unless a scene says otherwise, the message is sent at tick 2 and due at tick 4.
-measured.each<[string, Scene, string, string]>([
+test.each<[string, Scene, string, string]>([
   ['is lost when its receiver ends as it is due', { actions: [kill(4)] }, '', '4 n0 killed, 4 #0 lost'],
   ['is read when its receiver ends a tick later', { actions: [kill(5)] }, '4 reads #0', '5 n0 killed'],
   [
@@ -90,7 +89,7 @@ measured.each<[string, Scene, string, string]>([
   expect([played.deeds(), played.fates]).toEqual([deeds, fates])
 })
 
-measured('what is lost at one tick is told by sender and number, each with its reason', () => {
+test('what is lost at one tick is told by sender and number, each with its reason', () => {
   const delay = (from: number) => ({ at: 3, kind: 'delay', from, seq: 0, ticks: 1 })
   const actions = [at(0, 'kill', { node: 2 }), { at: 0, kind: 'cut', from: 0, to: 1 }, delay(1), delay(0)]
   const lost: number[][] = []
@@ -106,7 +105,7 @@ measured('what is lost at one tick is told by sender and number, each with its r
   ])
 })
 
-measured('a message to who has not joined yet is lost with its copy, though it joins meanwhile', () => {
+test('a message to who has not joined yet is lost with its copy, though it joins meanwhile', () => {
   const actions = [{ at: 0, kind: 'duplicates', percent: 100 }, at(3, 'join', { through: 1 })]
   expect(act({ sends: [2], actions }).fates).toBe(`3 n0 up, 4 #0 lost, 4 #${LINK_COPY} lost`)
 })

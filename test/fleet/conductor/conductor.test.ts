@@ -4,7 +4,6 @@ import { headWord, TICK, WAKE } from '../../../src/core/event.ts'
 import { type Account, createConductor } from '../../../src/fleet/conductor/conductor.ts'
 import { packPosting } from '../../../src/fleet/posting.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { measured } from '../../support/cases.ts'
 import { act } from '../../support/diary.ts'
 import { hear, scenarioOf } from '../../support/play.ts'
 
@@ -255,7 +254,7 @@ describe('a window in which n0 is slow', () => {
   }
   const kill = (at: number) => ({ at, kind: 'kill', node: 2 })
 
-  measured.each([
+  test.each([
     [
       'does not open it for what it does as the window ends',
       [kill(10)],
@@ -302,7 +301,7 @@ describe('a window in which n0 is slow', () => {
   })
 })
 
-measured('who is lost has crashed once, unless it was down, and its next process lives', () => {
+test('who is lost has crashed once, unless it was down, and its next process lives', () => {
   const conductor = conduct({
     ...three,
     actions: [
@@ -325,7 +324,7 @@ measured('who is lost has crashed once, unless it was down, and its next process
   ])
 })
 
-measured('the streams of who runs on do not break when another leaves', () => {
+test('the streams of who runs on do not break when another leaves', () => {
   expect(act({ sends: [2], transport: 'stream', actions: [{ at: 3, kind: 'leave', node: 2 }] }).deeds()).toBe(
     '6 reads #0',
   )

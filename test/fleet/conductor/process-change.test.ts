@@ -1,5 +1,4 @@
-import { expect } from 'vitest'
-import { measured } from '../../support/cases.ts'
+import { expect, test } from 'vitest'
 import { act, at, type Scene } from '../../support/diary.ts'
 
 const kill = at(3, 'kill')
@@ -8,7 +7,7 @@ const join = at(6, 'join', { through: 2, running: true })
 const commands = [join, at(6, 'remove', { node: 2, by: 0 }), at(6, 'leave')]
 const pose = at(6, 'conflict', { other: 1, running: true })
 
-measured.each<[string, Scene['actions'], string, string]>([
+test.each<[string, Scene['actions'], string, string]>([
   [
     'who is down cannot end or pause',
     [kill, ...['kill', 'crash', 'freeze', 'thaw'].map((kind) => at(6, kind))],
@@ -45,7 +44,7 @@ measured.each<[string, Scene['actions'], string, string]>([
   expect([played.fates, played.deeds()]).toEqual([fates, deeds])
 })
 
-measured.each([
+test.each([
   ['name', true, { self: 1, postedAt: 0 }],
   ['address', true, { self: 0, postedAt: 1 }],
   ['name', false, { self: 0, postedAt: 0 }],
@@ -57,6 +56,6 @@ measured.each([
   expect(calls.at(-1)).toMatchObject(who)
 })
 
-measured('who starts in order to join knows only the member that it joins through', () => {
+test('who starts in order to join knows only the member that it joins through', () => {
   expect(act({ actions: [kill, join] }).calls.at(-1)?.seeds).toEqual([2])
 })

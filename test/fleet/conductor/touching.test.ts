@@ -1,6 +1,5 @@
-import { expect, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { HAND_COPY } from '../../../src/core/event.ts'
-import { measured } from '../../support/cases.ts'
 import { act, at, type Scene } from '../../support/diary.ts'
 
 /** Done at tick 3 to the message that is due at tick 4; as a stream it is due at tick 6. */
@@ -9,7 +8,7 @@ const double = touch('duplicate', { ticks: 3 })
 const flip = touch('flip', { subject: 1, bit: 3 })
 const twice = `4 reads #0, 7 reads #${HAND_COPY}`
 
-measured.each<[string, Scene, string, string]>([
+test.each<[string, Scene, string, string]>([
   ['that is dropped is lost at once', { actions: [touch('drop')] }, '', '3 #0 lost'],
   ['that has come is left alone', { actions: [touch('drop', { at: 5 })] }, '4 reads #0', ''],
   ['that is delivered is read at once', { actions: [touch('deliver')] }, '3 reads #0', '3 #0 moved'],
@@ -56,19 +55,19 @@ measured.each<[string, Scene, string, string]>([
   expect([played.deeds(), played.fates]).toEqual([deeds, fates])
 })
 
-measured('a message that is garbled comes with that one bit turned over', () => {
+test('a message that is garbled comes with that one bit turned over', () => {
   const onMessage = vi.fn(() => [])
   act({ sends: [2], actions: [flip], protocol: { onMessage } })
   expect(onMessage.mock.calls).toMatchObject([[{}, { body: [0, 8, 0] }, {}]])
 })
 
-measured('what is done to a message holds, though somebody leaves in the same tick', () => {
+test('what is done to a message holds, though somebody leaves in the same tick', () => {
   expect(act({ wakes: [5], sends: [2], actions: [touch('drop'), at(3, 'leave', { node: 2 })] }).deeds()).toBe(
     '5 wakes',
   )
 })
 
-measured('a new process is told nothing of what befell messages to the last one', () => {
+test('a new process is told nothing of what befell messages to the last one', () => {
   const restart = at(3, 'restart')
   for (const actions of [
     [touch('drop'), restart],
@@ -77,6 +76,6 @@ measured('a new process is told nothing of what befell messages to the last one'
     expect(act({ sends: [2], transport: 'stream', actions }).deeds()).toBe('3 starts')
 })
 
-measured('a copy can be dropped under its own name', () => {
+test('a copy can be dropped under its own name', () => {
   expect(act({ sends: [2], actions: [double, touch('drop', { seq: HAND_COPY })] }).deeds()).toBe('4 reads #0')
 })

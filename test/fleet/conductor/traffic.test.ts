@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { createTraffic, NO_LIFE, type Traffic, type Unread } from '../../../src/fleet/conductor/traffic.ts'
-import { measured } from '../../support/cases.ts'
 
 const row = (from: number, seq: number, to = 2, life = 1, isStream = 0): Unread => ({
   from,
@@ -94,23 +93,20 @@ describe('the messages under way', () => {
   })
 })
 
-measured(
-  'the streams of a node break off in the order of their numbers, but for those that get lost anyway',
-  () => {
-    const traffic = createTraffic()
-    for (const [from, seq, life] of [
-      [2, 3, 1],
-      [0, 3, 1],
-      [0, 2, NO_LIFE - 1],
-      [0, 1, NO_LIFE],
-    ] as const)
-      traffic.post(5, { from, seq, to: 1, life, isStream: 1 })
-    expect(traffic.takeStreams(0).map(({ seq }) => seq)).toEqual([1, 3])
-    expect([traffic.has(2, 3), traffic.has(0, 3), traffic.has(0, 2)]).toEqual([true, false, true])
-  },
-)
+test('the streams of a node break off in the order of their numbers, but for those that get lost anyway', () => {
+  const traffic = createTraffic()
+  for (const [from, seq, life] of [
+    [2, 3, 1],
+    [0, 3, 1],
+    [0, 2, NO_LIFE - 1],
+    [0, 1, NO_LIFE],
+  ] as const)
+    traffic.post(5, { from, seq, to: 1, life, isStream: 1 })
+  expect(traffic.takeStreams(0).map(({ seq }) => seq)).toEqual([1, 3])
+  expect([traffic.has(2, 3), traffic.has(0, 3), traffic.has(0, 2)]).toEqual([true, false, true])
+})
 
-measured('what comes to wait later does not change the snapshot that one went on from', () => {
+test('what comes to wait later does not change the snapshot that one went on from', () => {
   const snapshot = { pending: [], waiting: [[1, [0, 0, 4]]] } as const
   createTraffic(snapshot).wait({ from: 0, seq: 1, to: 1, life: 1, isStream: 0 }, 5)
   expect(snapshot.waiting).toEqual([[1, [0, 0, 4]]])

@@ -3,7 +3,6 @@ import { BELIEFS, LIVE, STALE } from '../../../src/core/belief.ts'
 import { KINDS, readBlocks, SILENT } from '../../../src/fleet/crowd/blocks.ts'
 import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { measured } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const read = (nodes: number, actions: readonly object[], rounds: number) => {
@@ -66,20 +65,17 @@ function observersAmong(nodes: number): readonly number[] {
   return [...asked].map((node) => node - side).filter((place) => place >= 0 && place < side)
 }
 
-measured('of a large block fifteen at most are asked, each from the middle of its part', () => {
+test('of a large block fifteen at most are asked, each from the middle of its part', () => {
   expect(observersAmong(256)).toEqual([0, 1, 2, 3, 4, 5, 6, 8, 9, 10, 11, 12, 13, 14, 15])
   expect(observersAmong(3600)).toEqual([3, 11, 18, 26, 33, 41, 48, 56])
 })
 
-measured(
-  'in a last block that is not full the last member counts for the missing, who are silent up close',
-  () => {
-    const hosts = Array.from({ length: 10 }, (_, node) => ({
-      glance: (member: number) => ({ belief: node === 9 && member === 9 ? STALE : LIVE }),
-    }))
-    const { side, across, counts, pairs } = readBlocks({ hosts: hosts as never }, { row: 2, column: 2 })
-    expect([side, across, counts.length]).toEqual([4, 3, 9 * (BELIEFS.length + 1)])
-    expect([LIVE, STALE].map((kind) => counts[8 * KINDS + kind])).toEqual([7, 9])
-    expect([...pairs]).toEqual([LIVE, LIVE, SILENT, SILENT, LIVE, STALE, ...Array(10).fill(SILENT)])
-  },
-)
+test('in a last block that is not full the last member counts for the missing, who are silent up close', () => {
+  const hosts = Array.from({ length: 10 }, (_, node) => ({
+    glance: (member: number) => ({ belief: node === 9 && member === 9 ? STALE : LIVE }),
+  }))
+  const { side, across, counts, pairs } = readBlocks({ hosts: hosts as never }, { row: 2, column: 2 })
+  expect([side, across, counts.length]).toEqual([4, 3, 9 * (BELIEFS.length + 1)])
+  expect([LIVE, STALE].map((kind) => counts[8 * KINDS + kind])).toEqual([7, 9])
+  expect([...pairs]).toEqual([LIVE, LIVE, SILENT, SILENT, LIVE, STALE, ...Array(10).fill(SILENT)])
+})

@@ -1,7 +1,6 @@
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import type { FollowOrder } from '../../../src/fleet/follow/follow-thread.ts'
 import { startFollower } from '../../../src/fleet/follow/follower.ts'
-import { measured } from '../../support/cases.ts'
 import { turn, withDummyWorkers } from '../../support/dummy-worker.ts'
 
 const worker = withDummyWorkers()
@@ -14,7 +13,7 @@ function open() {
   return { follower, answers, ask }
 }
 
-measured('of calls and of lines the last that was asked for is answered, and calls come first', async () => {
+test('of calls and of lines the last that was asked for is answered, and calls come first', async () => {
   const { answers, ask } = open()
   ask('a')
   ask('b', 1)
@@ -31,14 +30,11 @@ measured('of calls and of lines the last that was asked for is answered, and cal
   ])
 })
 
-measured(
-  'a follower whose worker throws answers with nothing, and ends it when it is given back',
-  async () => {
-    const { follower, answers, ask } = open()
-    ask('a')
-    worker().throws('lost')
-    await turn()
-    follower.dispose()
-    expect([answers, worker().isEnded]).toEqual([[['a', null]], true])
-  },
-)
+test('a follower whose worker throws answers with nothing, and ends it when it is given back', async () => {
+  const { follower, answers, ask } = open()
+  ask('a')
+  worker().throws('lost')
+  await turn()
+  follower.dispose()
+  expect([answers, worker().isEnded]).toEqual([[['a', null]], true])
+})

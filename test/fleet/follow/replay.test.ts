@@ -10,7 +10,7 @@ import { type CallName, createReplay } from '../../../src/fleet/follow/replay.ts
 import { createLocalFleet } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { type Call, callBefore, nextCall } from '../../../src/trace/questions/calls.ts'
-import { measured, share } from '../../support/cases.ts'
+import { share } from '../../support/cases.ts'
 import { at, stage } from '../../support/diary.ts'
 import { DummyWorker } from '../../support/dummy-worker.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
@@ -40,28 +40,25 @@ describe('a run that is run once more', () => {
   const protocol = codeProtocol(programOf(TIMESTAMPS, told), told)
   const replay = createReplay({ ...scenario, code: { text: TIMESTAMPS, members: '' } }, LOCAL_REGISTRY)
 
-  measured(
-    'comes to every call of the trace, in whatever order they are asked for, with the node as it was',
-    () => {
-      const calls = allCalls()
-      expect(calls.length).toBeGreaterThan(400)
-      const asked = pickSome(calls, Math.max(5, share(250)), openDice(7, 0, 0, 'calls'))
-      for (const call of asked) {
-        const frame = trace.firstFrame()
-        const before = callBefore(trace, call, call.node)
-        trace.seek(frame, before?.position ?? 0)
-        const met = replay.meet(call, (made, state, env) => {
-          const from = made.does === 'message' ? made.message.from : -1
-          expect([env.self, env.tick, from]).toEqual([call.node, call.tick, call.from])
-          if (state === null || call.kind === 'up') return
-          const { stamps } = protocol.members(state, env)
-          expect([...stamps]).toEqual([...frame.stamps.subarray(call.node * 5, call.node * 5 + 5)])
-        })
-        // Who goes on from all that it remembers is called only when it wakes.
-        expect(met, JSON.stringify(call)).toBe(!(call.kind === 'up' && call.tick === 118))
-      }
-    },
-  )
+  test('comes to every call of the trace, in whatever order they are asked for, with the node as it was', () => {
+    const calls = allCalls()
+    expect(calls.length).toBeGreaterThan(400)
+    const asked = pickSome(calls, Math.max(5, share(250)), openDice(7, 0, 0, 'calls'))
+    for (const call of asked) {
+      const frame = trace.firstFrame()
+      const before = callBefore(trace, call, call.node)
+      trace.seek(frame, before?.position ?? 0)
+      const met = replay.meet(call, (made, state, env) => {
+        const from = made.does === 'message' ? made.message.from : -1
+        expect([env.self, env.tick, from]).toEqual([call.node, call.tick, call.from])
+        if (state === null || call.kind === 'up') return
+        const { stamps } = protocol.members(state, env)
+        expect([...stamps]).toEqual([...frame.stamps.subarray(call.node * 5, call.node * 5 + 5)])
+      })
+      // Who goes on from all that it remembers is called only when it wakes.
+      expect(met, JSON.stringify(call)).toBe(!(call.kind === 'up' && call.tick === 118))
+    }
+  })
 
   test('says so when the scenario never comes to a call, and goes on', () => {
     const never: CallName = { kind: 'deliver', node: 1, tick: 50, from: 2, seq: 9999 }
@@ -69,7 +66,7 @@ describe('a run that is run once more', () => {
     expect(replay.meet(allCalls()[70] as Call, () => undefined)).toBe(true)
   })
 
-  measured('finds the next call in which a line runs, and none where it does not soon', () => {
+  test('finds the next call in which a line runs, and none where it does not soon', () => {
     const lineOf = (piece: string): number =>
       TIMESTAMPS.split('\n').findIndex((text) => text.includes(piece)) + 1
     const run = followRun(scenario, TIMESTAMPS, LOCAL_REGISTRY)
@@ -139,7 +136,7 @@ describe('a replay of a few calls', () => {
   }
   const read = named('deliver', 0, 4, 1, 0)
 
-  measured('shows the first call that has all of a name, as often as it is asked', () => {
+  test('shows the first call that has all of a name, as often as it is asked', () => {
     const { shown } = open()
     for (const other of [{ kind: 'wake' as const }, { node: 1 }, { tick: 3 }, { from: 2 }, { seq: 1 }])
       expect(shown({ ...read, ...other })).toEqual([])
@@ -148,11 +145,11 @@ describe('a replay of a few calls', () => {
     ).toEqual([['4 message'], ['4 message'], ['7 remove'], ['12 start'], ['14 resume'], ['0 start']])
   })
 
-  measured('shows all calls of a node up to the end of the round in which it went down', () => {
+  test('shows all calls of a node up to the end of the round in which it went down', () => {
     expect(open().shown(named('down', 0, 2))).toEqual(['4 message', '4 tick', '7 remove', '7 tick', '9 tick'])
   })
 
-  measured('finds the next call, in the same tick or a later one, but not at the limit', () => {
+  test('finds the next call, in the same tick or a later one, but not at the limit', () => {
     const { replay } = open()
     const next = (after: CallName, limit = 20) => replay.find(after, limit, () => true)
     const order = [
@@ -168,7 +165,7 @@ describe('a replay of a few calls', () => {
     expect([9, 10].map((limit) => next(named('wake', 2, 8), limit))).toEqual([null, named('wake', 0, 9)])
   })
 
-  measured('runs no further than what it finds, and shows nobody what it passes later', () => {
+  test('runs no further than what it finds, and shows nobody what it passes later', () => {
     const { replay, calls, shown } = open()
     replay.find(read, 20, (_call, _state, { tick }) => tick > 7)
     expect(calls.at(-1)?.tick).toBe(9)
@@ -180,7 +177,7 @@ describe('a replay of a few calls', () => {
     expect(never).not.toHaveBeenCalled()
   })
 
-  measured.each([
+  test.each([
     [165, '160 wakes, 165 wakes'],
     [325, '320 wakes, 325 wakes'],
     [326, ''],
@@ -193,7 +190,7 @@ describe('a replay of a few calls', () => {
   })
 })
 
-measured('a thread follows each order by its own text, and looks for a line for a hundred rounds', () => {
+test('a thread follows each order by its own text, and looks for a line for a hundred rounds', () => {
   const thread = new DummyWorker()
   runFollower(thread)
   const ask = (round: number, order: Partial<FollowOrder>) => {

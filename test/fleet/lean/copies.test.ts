@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { createCopies } from '../../../src/fleet/lean/copies.ts'
-import { measured } from '../../support/cases.ts'
 
 test('a copy stays what it was, whatever becomes of the list and however many follow', () => {
   const copy = createCopies()
@@ -10,7 +9,7 @@ test('a copy stays what it was, whatever becomes of the list and however many fo
   expect(copy(new Float64Array(5000).fill(9)), 'however long it is').toEqual(new Float64Array(5000).fill(9))
 })
 
-measured('copies share their room until it is full', () => {
+test('copies share their room until it is full', () => {
   const copy = createCopies()
   const rooms = [1, 2047, 1].map((length) => copy(new Float64Array(length)).buffer)
   expect(rooms.map((room) => room === rooms[0])).toEqual([true, true, false])

@@ -1,8 +1,7 @@
-import { describe, expect, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { planOf } from '../../../src/core/plan.ts'
 import type { Message } from '../../../src/core/protocol.ts'
 import { createLeanHost } from '../../../src/fleet/lean/lean-host.ts'
-import { measured } from '../../support/cases.ts'
 import { act, type Scene, stage } from '../../support/diary.ts'
 
 function open(scene: Scene = {}) {
@@ -31,7 +30,7 @@ function open(scene: Scene = {}) {
 const message = { seq: 0 } as Message
 
 describe('a lean process', () => {
-  measured('is told of each tick once, and once more when it has read in it', () => {
+  test('is told of each tick once, and once more when it has read in it', () => {
     const { host, diary } = open()
     const process = host.start(0)
     host.elapse(process, 0)
@@ -43,7 +42,7 @@ describe('a lean process', () => {
     expect(diary()).toBe('3 rests, 4 reads #0, 4 reads #0, 4 rests, 5 reads #0, 5 rests, 6 reads #0, 6 wakes')
   })
 
-  measured('may begin a round as it starts, and later only after the tick that it is in', () => {
+  test('may begin a round as it starts, and later only after the tick that it is in', () => {
     const { host, calls, record } = open()
     const process = host.start(0, undefined, { tick: 10, nextSeq: 0, memory: null })
     for (const tick of [19, 20]) host.wake(process, tick)
@@ -57,7 +56,7 @@ describe('a lean process', () => {
     ])
   })
 
-  measured('has its own seeds, name and time, whoever was at work before', () => {
+  test('has its own seeds, name and time, whoever was at work before', () => {
     const { host, calls } = open()
     const [one, other] = [host.start(0), host.start(1)]
     host.wake(one, 3)
@@ -67,7 +66,7 @@ describe('a lean process', () => {
     expect(host.glance(other, 1).stamp).toBe(7)
   })
 
-  measured('goes on from a snapshot as who it was', () => {
+  test('goes on from a snapshot as who it was', () => {
     const { host, calls, record, post } = open({ says: [12] })
     const state = { wakeTick: 12, sendTick: 12 }
     const process = host.start(0, { tick: 9, state, inbox: [], nextSeq: 5, seeds: [2], guise: { name: 1 } })
@@ -78,7 +77,7 @@ describe('a lean process', () => {
     expect(post.mock.calls).toMatchObject([[{ from: 0, seq: 5 }]])
   })
 
-  measured('sends under the plan that it follows, and what is lost is only heard of', () => {
+  test('sends under the plan that it follows, and what is lost is only heard of', () => {
     const { host, post, overhear, record, planUnder } = open({ says: [2, 4] })
     const process = host.start(0)
     host.follow(planUnder([{ at: 3, kind: 'loss', percent: 100 }]))
@@ -91,7 +90,7 @@ describe('a lean process', () => {
   })
 })
 
-measured('a lean process that needs no time starts with its seeds, reads, and answers', () => {
+test('a lean process that needs no time starts with its seeds, reads, and answers', () => {
   const onMessage = () => [{ to: 2, kind: 0, body: null, bytes: 1 }]
   const { host, record, post } = open({ protocol: { elapse: undefined, onMessage } })
   const process = host.start(0)
@@ -103,7 +102,7 @@ measured('a lean process that needs no time starts with its seeds, reads, and an
   ])
 })
 
-measured.each([
+test.each([
   [9, 10],
   [10, 20],
 ])('a lean process from a snapshot of tick %i has its next round at tick %i', (tick, nextRoundTick) => {

@@ -1,8 +1,7 @@
-import { expect, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { createLeanFleet } from '../../../src/fleet/lean/lean.ts'
 import type { LeanProcess } from '../../../src/fleet/lean/lean-host.ts'
 import { createQuits } from '../../../src/fleet/lean/quits.ts'
-import { measured } from '../../support/cases.ts'
 import { act, at, type Scene, stage } from '../../support/diary.ts'
 
 const pause = at(5, 'freeze', { forTicks: 5 })
@@ -16,7 +15,7 @@ function actLean(scene: Scene) {
   return { ...staged, fleet, sent: overhear.mock.calls.map(([{ seq }]) => seq) }
 }
 
-measured.each<[string, Scene]>([
+test.each<[string, Scene]>([
   ['reads before it wakes', { wakes: [4, 5], sends: [2] }],
   ['goes on with an overdue timer', { wakes: [5], sends: [3, 4, 12], actions: [pause] }],
   ['goes on as a timer is due', { wakes: [10], sends: [4, 8], actions: [pause] }],
@@ -40,19 +39,19 @@ measured.each<[string, Scene]>([
   expect(lean).toEqual(whole)
 })
 
-measured('a lean node knows no time since it was first frozen, and holds what comes in', () => {
+test('a lean node knows no time since it was first frozen, and holds what comes in', () => {
   const { diary, fleet } = actLean({ sends: [4, 6], actions: [at(5, 'freeze'), at(9, 'freeze')] })
   expect(diary()).toBe('4 rests')
   expect([...fleet.bodies()]).toHaveLength(2)
 })
 
-measured('a lean node counts its messages over all its lives', () => {
+test('a lean node counts its messages over all its lives', () => {
   expect(
     actLean({ says: [2, 3, 8], actions: [at(0, 'kill'), at(1, 'restart'), at(5, 'restart')] }).sent,
   ).toEqual([0, 1, 2])
 })
 
-measured('a lean node wakes when a message has told it to, and knows the time at the end', () => {
+test('a lean node wakes when a message has told it to, and knows the time at the end', () => {
   const onMessage = (state: { wakeTick: number }) => {
     state.wakeTick = 7
     return []
@@ -60,7 +59,7 @@ measured('a lean node wakes when a message has told it to, and knows the time at
   expect(actLean({ sends: [2], protocol: { onMessage } }).diary()).toBe('3 rests, 7 wakes, 29 rests')
 })
 
-measured('from a checkpoint, who was down stays so, and who had made up its mind ends', () => {
+test('from a checkpoint, who was down stays so, and who had made up its mind ends', () => {
   const staged = act({ wakes: [28], quits: 5, actions: [at(3, 'kill', { node: 2 })] })
   const fleet = createLeanFleet({ ...staged, from: staged.fleet.checkpoint() })
   const upBefore = (tick: number) => {
@@ -73,7 +72,7 @@ measured('from a checkpoint, who was down stays so, and who had made up its mind
   ])
 })
 
-measured('of those that end by themselves each has its own tick', () => {
+test('of those that end by themselves each has its own tick', () => {
   const quits = createQuits([7, 5].map((quitTick, node) => ({ node, state: { quitTick } }) as LeanProcess))
   expect([4, 5, 7].map(quits.dueAt)).toEqual([[], [1], [0, 1]])
   quits.forget(1)

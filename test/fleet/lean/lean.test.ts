@@ -3,7 +3,6 @@ import type { Scenario } from '../../../src/core/scenario.ts'
 import { createLeanFleet, isLean, type LeanFleet } from '../../../src/fleet/lean/lean.ts'
 import { createLocalFleet } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { someOf } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const registry = LOCAL_REGISTRY
@@ -37,7 +36,7 @@ const stateOf = (fleet: LeanFleet) => ({
 
 const names = registry.protocols.map(({ name }) => name)
 
-describe.each(someOf(names, 2))('the lean fleet, of %s', (protocol) => {
+describe.each(names)('the lean fleet, of %s', (protocol) => {
   const scenario = scenarioOf({ nodes: 5, seed: 3, protocol, actions: TROUBLE })
 
   test('comes to what the whole one comes to, wherever it is looked at', () => {

@@ -1,10 +1,9 @@
-import { describe, expect, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { packComplaint } from '../../../src/core/complaint.ts'
 import { createLocalFleet } from '../../../src/fleet/local.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'
 import { createConductedRun } from '../../../src/fleet/mesh/conducted-run.ts'
 import { runShard } from '../../../src/fleet/shard/shard-thread.ts'
-import { measured } from '../../support/cases.ts'
 import { at, type Scene, stage } from '../../support/diary.ts'
 import { DummyWorker } from '../../support/dummy-worker.ts'
 
@@ -41,7 +40,7 @@ describe.each([
   ['in workers', open],
   ['on one thread', openLocal],
 ])('a run %s', (_, begin) => {
-  measured.each([
+  test.each([
     [63, 0],
     [64, 64],
     [127, 64],
@@ -54,7 +53,7 @@ describe.each([
     expect(calls.find(({ does }) => does === 'wakes')?.tick).toBe(10 * first + 5)
   })
 
-  measured.each([
+  test.each([
     [0, 0],
     [2, 3],
     [2, 19],
@@ -75,14 +74,14 @@ describe.each([
     for (const again of [63, 67]) expect(await run.recall(again, again + 1)).toEqual([whole[again]])
   })
 
-  measured('computes nothing again to be changed where it stands', async () => {
+  test('computes nothing again to be changed where it stands', async () => {
     const { run, scenario, calls } = begin()
     await run.advance(2)
     calls.length = 0
     expect([await run.fork(scenario, 20), calls]).toEqual([2, []])
   })
 
-  measured('takes no checkpoint of a future that was left for one of its own', async () => {
+  test('takes no checkpoint of a future that was left for one of its own', async () => {
     const { run } = begin()
     const actions = [at(12, 'kill')]
     await run.advance(66)
@@ -92,13 +91,13 @@ describe.each([
   })
 })
 
-measured('a run in workers goes back only to the round that is changed', async () => {
+test('a run in workers goes back only to the round that is changed', async () => {
   const { run, scenario } = open()
   await run.advance(4)
   expect(await run.fork(scenario, 29)).toBe(2)
 })
 
-measured('nodes that are lost between two calls remember what they would after a planned crash', async () => {
+test('nodes that are lost between two calls remember what they would after a planned crash', async () => {
   const actions = [at(33, 'restart', { memory: true })]
   const { run, workers, crashed } = open({ actions })
   await run.advance(2)
@@ -109,14 +108,14 @@ measured('nodes that are lost between two calls remember what they would after a
   expect(await run.recall(0, 5)).toEqual(whole)
 })
 
-measured('a run in workers goes back from the nearest checkpoint', async () => {
+test('a run in workers goes back from the nearest checkpoint', async () => {
   const { run, scenario, deeds } = open()
   await run.advance(67)
   await run.fork(scenario, 660)
   expect(deeds()).toBe('645 wakes, 655 wakes')
 })
 
-measured('a run on one thread keeps the checkpoints before a change', async () => {
+test('a run on one thread keeps the checkpoints before a change', async () => {
   const { run, scenario, calls, deeds } = openLocal()
   expect(await run.advance(1)).toHaveLength(1)
   await run.advance(130)
@@ -126,24 +125,19 @@ measured('a run on one thread keeps the checkpoints before a change', async () =
   expect(deeds()).toBe('645 wakes')
 })
 
-measured(
-  'a node that a text ends does so each time, and leaves behind what it would on one thread',
-  async () => {
-    const list = stage({}).protocol.members
-    const members: typeof list = (state, env) => {
-      if (env.tick !== 15) return list(state, env)
-      throw new Error(
-        packComplaint({ code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} }),
-      )
-    }
-    const { run, crashed, scenario, registry } = open({
-      actions: [at(25, 'restart', { memory: true })],
-      protocol: { members },
-      hasText: true,
-    })
-    const whole = createLocalFleet({ scenario, registry })
-    expect(await run.advance(4)).toEqual(whole.run(40))
-    expect(crashed.mock.calls.map(([crash]) => crash)).toEqual(whole.crashes)
-    expect(whole.crashes).toMatchObject([{ nodes: [0], recurs: true }])
-  },
-)
+test('a node that a text ends does so each time, and leaves behind what it would on one thread', async () => {
+  const list = stage({}).protocol.members
+  const members: typeof list = (state, env) => {
+    if (env.tick !== 15) return list(state, env)
+    throw new Error(packComplaint({ code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} }))
+  }
+  const { run, crashed, scenario, registry } = open({
+    actions: [at(25, 'restart', { memory: true })],
+    protocol: { members },
+    hasText: true,
+  })
+  const whole = createLocalFleet({ scenario, registry })
+  expect(await run.advance(4)).toEqual(whole.run(40))
+  expect(crashed.mock.calls.map(([crash]) => crash)).toEqual(whole.crashes)
+  expect(whole.crashes).toMatchObject([{ nodes: [0], recurs: true }])
+})

@@ -1,8 +1,7 @@
-import { afterEach, describe, expect, vi } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createCrew } from '../../../src/fleet/mesh/crew.ts'
 import { createPlacement } from '../../../src/fleet/mesh/placement.ts'
 import { packReports } from '../../../src/fleet/shard/parcel.ts'
-import { measured } from '../../support/cases.ts'
 import { DummyWorker, turn } from '../../support/dummy-worker.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -40,7 +39,7 @@ const calling = (shard: number, isFirst = true) =>
   packReports([], [{ shard, isFirst }], (length) => new Uint32Array(length))
 
 describe('a worker', () => {
-  measured('that is of no use ends with its nodes, which the others and the run hear once', () => {
+  test('that is of no use ends with its nodes, which the others and the run hear once', () => {
     const { dummies, told, losses, workers, placement } = open()
     dummies[1].says({ type: 'rejected', message: 'why' })
     workers.terminate([1])
@@ -49,7 +48,7 @@ describe('a worker', () => {
     expect([workers.there(), dummies[1].isEnded, placement.nodesIn(1).size]).toEqual([[0, 2], true, 0])
   })
 
-  measured('is still waited for when one node has thrown, and ends with the last', async () => {
+  test('is still waited for when one node has thrown, and ends with the last', async () => {
     const { dummies, ask, losses } = open()
     const asked = ask([0], vi.fn())
     for (const message of ['a', 'again']) dummies[0].says({ type: 'threw', node: 1, message })
@@ -67,7 +66,7 @@ describe('a worker', () => {
     await asked
   })
 
-  measured('that has ended is not taken for the one in its place', () => {
+  test('that has ended is not taken for the one in its place', () => {
     const { dummies, workers, spawn } = open()
     dummies[0].says(DONE)
     workers.terminate([0])
@@ -77,7 +76,7 @@ describe('a worker', () => {
     expect([workers.isThere(0), workers.hasAnswered(0)]).toEqual([true, false])
   })
 
-  measured('that falls silent is lost after 31 seconds', () => {
+  test('that falls silent is lost after 31 seconds', () => {
     const { dummies, ask, losses } = open()
     dummies[0].says(DONE)
     void ask([0], vi.fn())
@@ -87,13 +86,13 @@ describe('a worker', () => {
     expect(losses()).toEqual([[{ nodes: [0, 1], message: 'no answer' }]])
   })
 
-  measured('that never spoke did not start, and the first of them is named', async () => {
+  test('that never spoke did not start, and the first of them is named', async () => {
     const asked = open().ask([1, 2], vi.fn())
     vi.runAllTimers()
     await expect(asked).rejects.toThrow('n2–n3 did not start')
   })
 
-  measured('that is lost before its turn is not asked', () => {
+  test('that is lost before its turn is not asked', () => {
     const { dummies, ask, setPace } = open()
     const say = vi.fn()
     setPace(true)
@@ -103,24 +102,21 @@ describe('a worker', () => {
     expect(say.mock.calls).toEqual([[0], [1]])
   })
 
-  measured(
-    'ends with its last nodes, by an exception if any of them crashes, and nobody is lost by that',
-    async () => {
-      const { dummies, lifecycle, told, losses, remember } = open()
-      void lifecycle.end([0, 1, 2, 3, 4, 4].map((node) => ({ node, crash: node > 2 })))
-      expect(told()).toEqual([[0, 1], [2, 3], [4]].map((nodes) => [{ type: 'end', nodes, peers: [0, 1, 2] }]))
-      for (const dummy of dummies) dummy.says({ type: 'memories', memories: new Map([[4, null]]) })
-      await turn()
-      expect(remember).toHaveBeenCalledWith(4, null)
-      expect(told()).toEqual([[], [hangUp(0), { type: 'crash' }], [hangUp(0)]])
-      dummies[1].throws('made to crash')
-      expect([dummies.map(({ isEnded }) => isEnded), losses()]).toEqual([[true, true, false], []])
-    },
-  )
+  test('ends with its last nodes, by an exception if any of them crashes, and nobody is lost by that', async () => {
+    const { dummies, lifecycle, told, losses, remember } = open()
+    void lifecycle.end([0, 1, 2, 3, 4, 4].map((node) => ({ node, crash: node > 2 })))
+    expect(told()).toEqual([[0, 1], [2, 3], [4]].map((nodes) => [{ type: 'end', nodes, peers: [0, 1, 2] }]))
+    for (const dummy of dummies) dummy.says({ type: 'memories', memories: new Map([[4, null]]) })
+    await turn()
+    expect(remember).toHaveBeenCalledWith(4, null)
+    expect(told()).toEqual([[], [hangUp(0), { type: 'crash' }], [hangUp(0)]])
+    dummies[1].throws('made to crash')
+    expect([dummies.map(({ isEnded }) => isEnded), losses()]).toEqual([[true, true, false], []])
+  })
 })
 
 describe('the end of a new channel', () => {
-  measured('reaches who was called before any worker ends', () => {
+  test('reaches who was called before any worker ends', () => {
     const { dummies, workers } = open()
     const [end, posted] = [{}, vi.spyOn(dummies[1], 'postMessage')]
     dummies[0].says(calling(1), [end])
@@ -128,7 +124,7 @@ describe('the end of a new channel', () => {
     expect(posted.mock.calls).toEqual([[{ type: 'dialled', callers: [0] }, [end]]])
   })
 
-  measured('to nobody is closed, and the callers hang up once when somebody is there again', () => {
+  test('to nobody is closed, and the callers hang up once when somebody is there again', () => {
     const { dummies, workers, spawn, told } = open()
     const close = vi.fn()
     const renew = (callers: readonly DummyWorker[]) => {
@@ -144,7 +140,7 @@ describe('the end of a new channel', () => {
   })
 })
 
-measured('blocks count when their window is over, and copies are taken once', () => {
+test('blocks count when their window is over, and copies are taken once', () => {
   const { dummies, answers } = open()
   dummies[0].says(calling(1, false))
   expect(answers.posted(1)).toBe(0)
@@ -155,7 +151,7 @@ measured('blocks count when their window is over, and copies are taken once', ()
   expect([answers.takeCopies(), answers.takeCopies()]).toEqual([hosts, new Map()])
 })
 
-measured('only a first call brings a channel, and a block counts once', () => {
+test('only a first call brings a channel, and a block counts once', () => {
   const { dummies, answers, workers, told } = open()
   dummies[0].says(calling(1, false))
   dummies[2].says(calling(1), [{}])

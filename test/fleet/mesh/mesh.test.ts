@@ -9,7 +9,6 @@ import { createRoom } from '../../../src/fleet/shard/room.ts'
 import { unpackWork } from '../../../src/fleet/shard/work-order.ts'
 import type { FromShard, ToShard } from '../../../src/fleet/thread/wire.ts'
 import type { TickWindow } from '../../../src/fleet/tick-window.ts'
-import { measured } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 /** What a shard can be told; a plain order of work is a row of numbers. */
@@ -218,7 +217,7 @@ describe('a mesh of two workers', () => {
   }
   const lastTo = (worker: number) => dummies[worker]?.told.at(-1)
 
-  measured('hands a process what the last one left only if it is to remember', () => {
+  test('hands a process what the last one left only if it is to remember', () => {
     const { mesh } = open(2)
     for (const node of [0, 1]) mesh.remember(node, memory)
     const starts = [0, 1, 2].map((node) => ({ node, tick: 0, firstSeq: 0, memory: node > 0 }))
@@ -226,20 +225,17 @@ describe('a mesh of two workers', () => {
     expect(lastTo(0)).toMatchObject({ opens: [], starts: [{ memory: null }, { memory }, { memory: null }] })
   })
 
-  measured(
-    'tells those that run of another scenario, and begins a new worker with it and with no block',
-    async () => {
-      const { mesh } = await begun()
-      const scenario = scenarioOf({ nodes: NODES, seed: 99 })
-      mesh.follow(scenario)
-      expect([0, 1].map(lastTo)).toEqual(Array(2).fill({ type: 'follow', scenario }))
-      dummies[0]?.throws('lost')
-      void mesh.settle(windowOf(3, [0], [0]), false)
-      expect(dummies[2]?.told).toMatchObject([{ type: 'begin', scenario }, { expect: 0 }])
-    },
-  )
+  test('tells those that run of another scenario, and begins a new worker with it and with no block', async () => {
+    const { mesh } = await begun()
+    const scenario = scenarioOf({ nodes: NODES, seed: 99 })
+    mesh.follow(scenario)
+    expect([0, 1].map(lastTo)).toEqual(Array(2).fill({ type: 'follow', scenario }))
+    dummies[0]?.throws('lost')
+    void mesh.settle(windowOf(3, [0], [0]), false)
+    expect(dummies[2]?.told).toMatchObject([{ type: 'begin', scenario }, { expect: 0 }])
+  })
 
-  measured('ends who has left when its window is over', async () => {
+  test('ends who has left when its window is over', async () => {
     const { mesh } = await begun()
     void mesh.settle({ ...windowOf(3, []), opens: [{ node: 0 }, { node: 1, leaves: true }] }, false)
     says(0)
@@ -247,28 +243,25 @@ describe('a mesh of two workers', () => {
     expect(lastTo(0)).toMatchObject({ type: 'end', nodes: [1] })
   })
 
-  measured(
-    'is copied and put back in windows of their own, and keeps only what the checkpoint has',
-    async () => {
-      const { mesh, losses } = await begun()
-      const { window } = lastTo(0) as { window: number }
-      void mesh.snapshots()
-      expect(lastTo(0)).toEqual({ type: 'snapshot', window: window + 1, expect: 1 })
-      for (const shard of [0, 1]) says(shard)
-      void mesh.restore({ hosts: [null, host], memories: [memory] })
-      expect(dummies[0]?.told.slice(-2)).toEqual([
-        { type: 'hangup', peer: 1 },
-        { type: 'restore', window: window + 2, hosts: new Map([[1, host]]) },
-      ])
-      says(0)
-      void mesh.settle(windowOf(0, [1]), false)
-      expect(unpackWork(lastTo(0) as never)).toMatchObject({ window: window + 3, expect: 0 })
-      dummies[0]?.throws('lost')
-      expect([mesh.memories, losses]).toEqual([[memory], [[{ nodes: [1], message: 'lost' }]]])
-    },
-  )
+  test('is copied and put back in windows of their own, and keeps only what the checkpoint has', async () => {
+    const { mesh, losses } = await begun()
+    const { window } = lastTo(0) as { window: number }
+    void mesh.snapshots()
+    expect(lastTo(0)).toEqual({ type: 'snapshot', window: window + 1, expect: 1 })
+    for (const shard of [0, 1]) says(shard)
+    void mesh.restore({ hosts: [null, host], memories: [memory] })
+    expect(dummies[0]?.told.slice(-2)).toEqual([
+      { type: 'hangup', peer: 1 },
+      { type: 'restore', window: window + 2, hosts: new Map([[1, host]]) },
+    ])
+    says(0)
+    void mesh.settle(windowOf(0, [1]), false)
+    expect(unpackWork(lastTo(0) as never)).toMatchObject({ window: window + 3, expect: 0 })
+    dummies[0]?.throws('lost')
+    expect([mesh.memories, losses]).toEqual([[memory], [[{ nodes: [1], message: 'lost' }]]])
+  })
 
-  measured('keeps the exception of a shard from rising to the page, where it would end the run', async () => {
+  test('keeps the exception of a shard from rising to the page, where it would end the run', async () => {
     await begun()
     const preventDefault = vi.fn()
     dummies[0]?.onerror?.({ message: 'lost', preventDefault })

@@ -1,6 +1,5 @@
-import { describe, expect, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { createHost } from '../../../src/fleet/node/host.ts'
-import { measured } from '../../support/cases.ts'
 import { type Scene, stage } from '../../support/diary.ts'
 
 function open(scene: Scene = {}, records = true) {
@@ -26,19 +25,19 @@ const dueAt = (dueTick: number) => ({
 })
 
 describe('a host', () => {
-  measured('has nothing to run or to leave behind before it starts', () => {
+  test('has nothing to run or to leave behind before it starts', () => {
     const { host } = open()
     expect(host.memory()).toBeNull()
     expect(() => host.members()).toThrow('node 0 has no process')
   })
 
-  measured('reports events only where they are recorded', () => {
+  test('reports events only where they are recorded', () => {
     const hasEvents = (records: boolean) =>
       started({}, records).host.open({ from: 0, until: 5 }).words.length > 0
     expect([true, false].map(hasEvents)).toEqual([true, false])
   })
 
-  measured('goes on from a snapshot as the one does of which it was taken', () => {
+  test('goes on from a snapshot as the one does of which it was taken', () => {
     const [one, other] = [started({ says: [3, 9] }), open({ says: [3, 9] })]
     one.host.open({ from: 0, until: 5 })
     for (const tick of [8, 6]) one.host.receive(dueAt(tick))
@@ -49,7 +48,7 @@ describe('a host', () => {
     expect(other.calls.at(-1)).toMatchObject({ self: 1, postedAt: 2, seeds: [2] })
   })
 
-  measured.each([
+  test.each([
     [9, 10],
     [10, 20],
   ])('that is put back to tick %i has its next round at tick %i', (tick, nextRoundTick) => {
@@ -58,20 +57,20 @@ describe('a host', () => {
     expect(members.mock.lastCall?.[1]).toMatchObject({ tick, nextRoundTick })
   })
 
-  measured('refuses a message that is due in a window that is over', () => {
+  test('refuses a message that is due in a window that is over', () => {
     const { host } = started()
     host.open({ from: 0, until: 5 })
     host.receive(dueAt(4))
     expect(() => host.open({ from: 5, until: 9 })).toThrow('is at tick 5 and cannot go back to 4')
   })
 
-  measured('refuses to drop a message that it does not have', () => {
+  test('refuses to drop a message that it does not have', () => {
     const edits = [{ does: 'drop', from: 1, seq: 7 }] as const
     expect(() => started().host.open({ from: 0, until: 5 }, { edits })).toThrow('has no message 7 of 1')
   })
 })
 
-measured('a host that is put back where it runs reports what it reported the first time', () => {
+test('a host that is put back where it runs reports what it reported the first time', () => {
   const { host } = started({ says: [1] })
   host.open({ from: 0, until: 1 })
   const snapshot = structuredClone(host.snapshot())

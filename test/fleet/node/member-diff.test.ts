@@ -11,7 +11,6 @@ import {
   nodeOf,
 } from '../../../src/core/event.ts'
 import { createMemberDiff } from '../../../src/fleet/node/member-diff.ts'
-import { measured } from '../../support/cases.ts'
 import { wordsBy } from '../../support/written.ts'
 
 function watched(nodes: number) {
@@ -90,7 +89,7 @@ describe('the diff', () => {
   })
 })
 
-measured.each([0, 2])(
+test.each([0, 2])(
   'a list of %i notes in which all has changed fills just the words that it asks for',
   (count) => {
     const notes = Array.from({ length: count }, () => Int32Array.of(7))

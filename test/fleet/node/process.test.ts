@@ -5,7 +5,6 @@ import { LEFT } from '../../../src/core/event.ts'
 import { createLocalFleet } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { timestamps } from '../../../src/protocols/timestamps.ts'
-import { measured } from '../../support/cases.ts'
 import { act, at, type Scene, stage } from '../../support/diary.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { type Pen, wordsBy } from '../../support/written.ts'
@@ -29,7 +28,7 @@ const slow = at(0, 'slow', { every: 5 })
 const join = at(9, 'join', { through: 2, running: true })
 const remove = at(9, 'remove', { node: 2, by: 0 })
 
-measured.each<[string, Scene, string]>([
+test.each<[string, Scene, string]>([
   [
     'is told of the time before each thing that it does, and at the end',
     { wakes: [4] },
@@ -112,19 +111,16 @@ measured.each<[string, Scene, string]>([
   expect(act(scene).diary()).toBe(diary)
 })
 
-measured.each([9, 10])(
-  'whatever a process does at tick %i, its next round is the first after that',
-  (tick) => {
-    for (const action of [join, remove, at(0, 'leave'), at(0, 'offset'), at(0, 'freeze', { forTicks: 1 })]) {
-      const calls = act({ wakes: [21], actions: [{ ...action, at: tick }] }).calls.slice(1)
-      expect(calls.map((call) => call.nextRoundTick)).toEqual(
-        calls.map((call) => call.tick - (call.tick % 10) + 10),
-      )
-    }
-  },
-)
+test.each([9, 10])('whatever a process does at tick %i, its next round is the first after that', (tick) => {
+  for (const action of [join, remove, at(0, 'leave'), at(0, 'offset'), at(0, 'freeze', { forTicks: 1 })]) {
+    const calls = act({ wakes: [21], actions: [{ ...action, at: tick }] }).calls.slice(1)
+    expect(calls.map((call) => call.nextRoundTick)).toEqual(
+      calls.map((call) => call.tick - (call.tick % 10) + 10),
+    )
+  }
+})
 
-measured('a process wakes for a command, even if a message has put its timers off', () => {
+test('a process wakes for a command, even if a message has put its timers off', () => {
   const onMessage = (state: object) => {
     Object.assign(state, { wakeTick: NEVER, sendTick: NEVER })
     return []
@@ -132,13 +128,13 @@ measured('a process wakes for a command, even if a message has put its timers of
   expect(act({ sends: [7], actions: [join], protocol: { onMessage } }).deeds()).toBe('9 joins n2, 9 wakes')
 })
 
-measured('whom a process is to join through becomes its seed only where it knows no other way', () => {
+test('whom a process is to join through becomes its seed only where it knows no other way', () => {
   const seedsUnder = (protocol: Scene['protocol']) => act({ actions: [join], protocol }).calls.at(-1)?.seeds
   expect(seedsUnder({ onJoin: undefined })).toEqual([2])
   expect(seedsUnder({})).toEqual(act({}).calls[0]?.seeds)
 })
 
-measured.each([
+test.each([
   ['onJoin', join],
   ['onRemove', remove],
   ['onLeave', at(9, 'leave')],
@@ -151,33 +147,30 @@ measured.each([
   }
 })
 
-measured.each([-1, 0, 3, Number.NaN])('n0 of three cannot send to node %d', (to) => {
+test.each([-1, 0, 3, Number.NaN])('n0 of three cannot send to node %d', (to) => {
   const onLeave = () => [{ to, kind: 0, body: null, bytes: 1 }]
   expect(() => act({ actions: [at(9, 'leave')], protocol: { onLeave } })).toThrow(`to node ${to} cannot be`)
 })
 
-measured(
-  'the trace tells all that a process does, what it answers too, from the tick at which it joins',
-  () => {
-    const members = () => ({ stamps: new Float64Array(3).fill(ABSENT), beliefs: new Uint8Array(3) })
-    const onMessage = () => [{ to: 2, kind: 0, body: null, bytes: 8 }]
-    const actions = [at(1, 'join', { through: 1 }), remove, at(9, 'leave')]
-    const [chunk] = createLocalFleet(
-      stage({
-        sends: [6],
-        actions,
-        protocol: { members, onMessage, answers: () => true, onLeave: undefined },
-      }),
-    ).run(10)
-    const write = (pen: Pen) => {
-      pen.tick(0).up(1).up(2).tick(1).up(0).tick(6).wake(1).send(0, 0, 8)
-      pen.tick(8).deliver(1, 0, 0).send(2, 0, 10).tick(9).wake(0).wake(0).down(0, LEFT)
-    }
-    expect(chunk?.words).toEqual(wordsBy(write))
-  },
-)
+test('the trace tells all that a process does, what it answers too, from the tick at which it joins', () => {
+  const members = () => ({ stamps: new Float64Array(3).fill(ABSENT), beliefs: new Uint8Array(3) })
+  const onMessage = () => [{ to: 2, kind: 0, body: null, bytes: 8 }]
+  const actions = [at(1, 'join', { through: 1 }), remove, at(9, 'leave')]
+  const [chunk] = createLocalFleet(
+    stage({
+      sends: [6],
+      actions,
+      protocol: { members, onMessage, answers: () => true, onLeave: undefined },
+    }),
+  ).run(10)
+  const write = (pen: Pen) => {
+    pen.tick(0).up(1).up(2).tick(1).up(0).tick(6).wake(1).send(0, 0, 8)
+    pen.tick(8).deliver(1, 0, 0).send(2, 0, 10).tick(9).wake(0).wake(0).down(0, LEFT)
+  }
+  expect(chunk?.words).toEqual(wordsBy(write))
+})
 
-measured('what a process sends as it wakes for a command comes in time', () => {
+test('what a process sends as it wakes for a command comes in time', () => {
   const { onTick } = stage({}).protocol
   const greeting: typeof onTick = (state, env) => [
     ...onTick(state, env),
@@ -186,6 +179,6 @@ measured('what a process sends as it wakes for a command comes in time', () => {
   expect(act({ actions: [{ ...remove, by: 1 }], protocol: { onTick: greeting } }).deeds()).toBe('11 reads #0')
 })
 
-measured('a process that is frozen for its first tick wakes at the second', () => {
+test('a process that is frozen for its first tick wakes at the second', () => {
   expect(act({ wakes: [0], actions: [at(0, 'freeze', { forTicks: 1 })] }).deeds()).toBe('1 wakes')
 })

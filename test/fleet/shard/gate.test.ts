@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { createGate } from '../../../src/fleet/shard/gate.ts'
-import { measured } from '../../support/cases.ts'
 
 type Letters = ReturnType<typeof createGate<string>>
 
@@ -60,7 +59,7 @@ describe('the gate', () => {
   })
 })
 
-measured('a gate that begins anew does not open for who waited before', () => {
+test('a gate that begins anew does not open for who waited before', () => {
   const gate = createGate<string>()
   const held = heldBy(gate, 1, 5)
   gate.reset(3)

@@ -11,7 +11,7 @@ import { packBlock, unpackBlock, windowOf } from '../../../src/fleet/shard/block
 import { packReports, unpackReports } from '../../../src/fleet/shard/parcel.ts'
 import { createRoom } from '../../../src/fleet/shard/room.ts'
 import { packWork, unpackWork } from '../../../src/fleet/shard/work-order.ts'
-import { CASES, measured } from '../../support/cases.ts'
+import { CASES } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test('reports read back from their parcel as they were packed, over whatever was packed before', () => {
@@ -104,7 +104,7 @@ test('a node begins its rounds on a phase of its own, and not before the tick th
   expect(Math.max(...phases)).toBeLessThan(10)
 })
 
-measured('lists travel as one bare row, out of which a list is copied unless it is alone there', () => {
+test('lists travel as one bare row, out of which a list is copied unless it is alone there', () => {
   const message = {
     from: 0,
     to: 1,
@@ -123,7 +123,7 @@ measured('lists travel as one bare row, out of which a list is copied unless it 
   expect([1, 2].map(heldBy)).toEqual([[12], [2, 2]])
 })
 
-measured('parcels of about the same length are written into the same row', () => {
+test('parcels of about the same length are written into the same row', () => {
   const room = createRoom<Uint32Array>(Uint32Array)
   const [one, other, long] = [0, 247, 248].map((length) =>
     packReports(
@@ -135,13 +135,13 @@ measured('parcels of about the same length are written into the same row', () =>
   expect([one === other, one?.length, long?.length]).toEqual([true, 256, 512])
 })
 
-measured('chance garbles the stamp that it falls on, up to bit 41, and only in a list', () => {
+test('chance garbles the stamp that it falls on, up to bit 41, and only in a list', () => {
   const highest = { next: () => 0, below: (sides: number) => sides - 1 }
   expect(garbleAny({}, [0, 0, 0], 3, highest)).toEqual([0, 0, 2 ** 41])
   expect(garbleAny({}, null, 3, highest)).toBeNull()
 })
 
-measured('an order is no row of numbers when there is more to say of any one node', () => {
+test('an order is no row of numbers when there is more to say of any one node', () => {
   const work = {
     window: 1,
     expect: 0,

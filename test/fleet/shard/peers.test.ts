@@ -1,7 +1,6 @@
-import { afterEach, expect, vi } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { ALL_CAME } from '../../../src/fleet/shard/last-words.ts'
 import { createPeers } from '../../../src/fleet/shard/peers.ts'
-import { measured } from '../../support/cases.ts'
 import { DummyWorker } from '../../support/dummy-worker.ts'
 
 afterEach(() => {
@@ -26,7 +25,7 @@ function open() {
   return { peers, arrived, theirs, port1, port2 }
 }
 
-measured('a peer is dialled once, and not at all when it has dialled, until it has ended', () => {
+test('a peer is dialled once, and not at all when it has dialled, until it has ended', () => {
   const { peers, theirs, port1, port2 } = open()
   expect(peers.post(1, block)).toBeNull()
   peers.hangUp(1)
@@ -35,7 +34,7 @@ measured('a peer is dialled once, and not at all when it has dialled, until it h
   expect([theirs.told, port1.told]).toEqual([[block], [block, block]])
 })
 
-measured('where both dialled at once, a shard speaks through its own channel and hears both', () => {
+test('where both dialled at once, a shard speaks through its own channel and hears both', () => {
   const { peers, arrived, port1 } = open()
   const second = new DummyWorker()
   peers.post(2, block)
@@ -51,7 +50,7 @@ measured('where both dialled at once, a shard speaks through its own channel and
   ])
 })
 
-measured('a shard has been heard when each peer that it has a channel to has said so, or has ended', () => {
+test('a shard has been heard when each peer that it has a channel to has said so, or has ended', () => {
   const { peers, arrived, theirs } = open()
   const goOn = vi.fn()
   peers.post(2, block)

@@ -1,6 +1,5 @@
-import { afterEach, expect, vi } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { unpackReports } from '../../../src/fleet/shard/parcel.ts'
-import { measured } from '../../support/cases.ts'
 import { DummyWorker, turn } from '../../support/dummy-worker.ts'
 import { play, scenarioOf } from '../../support/play.ts'
 
@@ -33,11 +32,11 @@ async function start(name: string) {
 /** A newcomer's protocol need not have a script of its own. */
 const shards = Object.keys(scripts).flatMap((path) => /\/scripts\/(.+)\.worker/.exec(path)?.slice(1) ?? [])
 
-measured('the scripts of single protocols are found', () => {
+test('the scripts of single protocols are found', () => {
   expect(shards).toEqual(expect.arrayContaining(['timestamps', 'swim']))
 })
 
-measured.each([...shards.map((name) => [name, name]), ['shard', 'swim']])(
+test.each([...shards.map((name) => [name, name]), ['shard', 'swim']])(
   'the script %s runs nodes of %s, and reports its rejections',
   async (name, protocol) => {
     const { thread, events } = await start(name)
@@ -51,7 +50,7 @@ measured.each([...shards.map((name) => [name, name]), ['shard', 'swim']])(
   },
 )
 
-measured('the script of trials answers with the rounds, and with none where they cannot be run', async () => {
+test('the script of trials answers with the rounds, and with none where they cannot be run', async () => {
   const { thread } = await start('trial')
   const scenario = scenarioOf({ nodes: 3 })
   thread.says({ scenario, rounds: 2 })
@@ -60,13 +59,13 @@ measured('the script of trials answers with the rounds, and with none where they
   expect(thread.told).toEqual([play(scenario, 2), []])
 })
 
-measured('the script of the conductor listens, and says that it is there', async () => {
+test('the script of the conductor listens, and says that it is there', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] })
   const { thread } = await start('conductor')
   expect(thread).toMatchObject({ told: [{ type: 'alive' }], onmessage: expect.any(Function) })
 })
 
-measured('the script that follows calls listens, and says nothing unasked', async () => {
+test('the script that follows calls listens, and says nothing unasked', async () => {
   const { thread } = await start('follow')
   expect(thread).toMatchObject({ told: [], onmessage: expect.any(Function) })
 })

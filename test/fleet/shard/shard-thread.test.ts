@@ -1,10 +1,9 @@
-import { afterEach, describe, expect, vi } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { type Block, packBlock, unpackBlock } from '../../../src/fleet/shard/block.ts'
 import { ALL_CAME } from '../../../src/fleet/shard/last-words.ts'
 import { unpackReports } from '../../../src/fleet/shard/parcel.ts'
 import type { ShardRegistry } from '../../../src/fleet/shard/shard.ts'
 import { runShard } from '../../../src/fleet/shard/shard-thread.ts'
-import { measured } from '../../support/cases.ts'
 import { type Scene, stage } from '../../support/diary.ts'
 import { DummyWorker, turn } from '../../support/dummy-worker.ts'
 
@@ -42,7 +41,7 @@ const blockIn = (window: number) =>
   )
 
 describe('a shard', () => {
-  measured('that has to fetch what it runs does then what it was told meanwhile, and goes on', async () => {
+  test('that has to fetch what it runs does then what it was told meanwhile, and goes on', async () => {
     const [late, soon] = [open({ wakes: [3] }, async (registry) => registry), open({ wakes: [3] })]
     expect(late.thread.told).toEqual([])
     await turn()
@@ -50,13 +49,13 @@ describe('a shard', () => {
     expect([late.deeds(), late.report()]).toEqual(['3 wakes', soon.report()])
   })
 
-  measured('that cannot fetch it says why', async () => {
+  test('that cannot fetch it says why', async () => {
     const { thread } = open({}, () => Promise.reject('gone'))
     await turn()
     expect(thread.told).toEqual([{ type: 'rejected', message: 'gone' }])
   })
 
-  measured('waits for what a peer has posted, whose channel comes with the order', () => {
+  test('waits for what a peer has posted, whose channel comes with the order', () => {
     const { thread, peer, deeds } = open({ sends: [0] })
     thread.says([2, 1, 1, 5, 1, 0, 1], [peer])
     expect(deeds()).toBe('')
@@ -64,7 +63,7 @@ describe('a shard', () => {
     expect(deeds()).toBe('2 reads #0, 2 reads #1')
   })
 
-  measured('posts a peer one block a window, and hands over the end of a channel that is new', () => {
+  test('posts a peer one block a window, and hands over the end of a channel that is new', () => {
     const { thread, peer, report } = open({ says: [1, 2, 6] })
     vi.stubGlobal(
       'MessageChannel',
@@ -82,7 +81,7 @@ describe('a shard', () => {
     expect(posted.mock.calls.map((call) => call.slice(1))).toEqual([[['end']], []])
   })
 
-  measured('says what a node leaves behind when no peer is waited for any more', () => {
+  test('says what a node leaves behind when no peer is waited for any more', () => {
     const { thread, peer } = open({ wakes: [0] })
     thread.says({ type: 'dialled', callers: [1] }, [peer])
     thread.says({ type: 'end', nodes: [0, 2], peers: [1] })
@@ -95,7 +94,7 @@ describe('a shard', () => {
     expect(thread.told.slice(1)).toEqual([{ type: 'memories', memories }])
   })
 
-  measured('that is put back has only the nodes that it is given, and nothing that was posted before', () => {
+  test('that is put back has only the nodes that it is given, and nothing that was posted before', () => {
     const { thread, peer, deeds } = open()
     thread.says({ type: 'dialled', callers: [1] }, [peer])
     peer.says(blockIn(1))
@@ -111,7 +110,7 @@ describe('a shard', () => {
     expect(deeds()).toBe('2 reads #1, 2 reads #4')
   })
 
-  measured.each(['start', 'onTick'] as const)('ends the node alone that throws in %s', (call) => {
+  test.each(['start', 'onTick'] as const)('ends the node alone that throws in %s', (call) => {
     const fail = vi.fn(stage({}).protocol[call]).mockImplementationOnce(() => {
       throw new Error('oops')
     })
@@ -122,7 +121,7 @@ describe('a shard', () => {
     expect(thread.told.at(-2)).toMatchObject({ message: 'Error: n0 is to run, and has ended' })
   })
 
-  measured('throws when it is told to crash', () => {
+  test('throws when it is told to crash', () => {
     expect(() => open().thread.says({ type: 'crash' })).toThrow('made to crash')
   })
 })

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { createErrands } from '../../../src/fleet/mesh/errands.ts'
 import { createWatchdog, keepBeating } from '../../../src/fleet/thread/watchdog.ts'
-import { measured } from '../../support/cases.ts'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -123,7 +122,7 @@ test('who keeps beating says so at once, and every five seconds', () => {
   expect(say).toHaveBeenCalledTimes(4)
 })
 
-measured('the watchdog spares who answers in the last second, as after the sleep of a machine', () => {
+test('the watchdog spares who answers in the last second, as after the sleep of a machine', () => {
   const bite = vi.fn()
   const dog = createWatchdog(10_000, bite)
   for (const ms of [20_500, 10_000]) {

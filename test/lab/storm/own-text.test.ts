@@ -8,7 +8,7 @@ import { TEXT_LAWS, type TextVerdict, tryText } from '../../../src/lab/storm/own
 import { TASKS, TASKS_OF, withMistake } from '../../../src/lessons/tasks.ts'
 import { TASK_WORDS } from '../../../src/locales/declared/tasks.ts'
 import { enLater } from '../../../src/locales/en-later.ts'
-import { IS_FULL, PATIENCE_MS, share, someOf } from '../../support/cases.ts'
+import { IS_FULL, PATIENCE_MS, share } from '../../support/cases.ts'
 
 function living(text: string): Scenario {
   const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
@@ -83,7 +83,7 @@ describe('a text that is held to the laws', () => {
     ['an old stamp is taken for news', 'list[id] > memberList[id]', 'list[id] !== ABSENT', 'forward'],
   ] as const
 
-  test.each(someOf(mistakes))(
+  test.each(mistakes)(
     '%s: the law falls that says so, and the run that shows it breaks it by itself',
     (_, from, to, law) => {
       const text = changed(from, to)
@@ -99,7 +99,7 @@ describe('a text that is held to the laws', () => {
     expect(Object.keys(enLater.ownText.laws).sort()).toEqual(TEXT_LAWS.map(({ name }) => name).sort())
   })
 
-  test.each(someOf(TASKS.map((task) => [task.name, task] as const)))(
+  test.each(TASKS.map((task) => [task.name, task] as const))(
     'the mistake of the task “%s” is found, and the task has its words',
     (name, task) => {
       expect(TIMESTAMPS.split(task.right), 'what is replaced stands there once').toHaveLength(2)
@@ -116,7 +116,7 @@ describe('a text that is held to the laws', () => {
     expect(new Set(MENDS.map(([name]) => name))).toEqual(new Set(TASKS.map(({ name }) => name)))
   })
 
-  test.each(someOf(MENDS))(
+  test.each(MENDS)(
     'the plain mend of the task “%s” is taken: in place of “%s”, “%s”',
     (name, from, to) => {
       const task = TASKS.find((one) => one.name === name)

@@ -8,7 +8,7 @@ import { drawSchedule } from '../../../src/lab/storm/draw.ts'
 import { blow, holds, linkTo } from '../../../src/lab/storm/storm.ts'
 import { tryOut } from '../../../src/lab/storm/trial.ts'
 import { readFragment, writeFragment } from '../../../src/run/share/link.ts'
-import { IS_FULL, measured, share } from '../../support/cases.ts'
+import { IS_FULL, share } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -62,7 +62,7 @@ describe('the storm', () => {
     expect(blow(10, FEW).digest).not.toBe(digest)
   })
 
-  measured('fails when a law is broken, with a link to the round, and the fewest faults', () => {
+  test('fails when a law is broken, with a link to the round, and the fewest faults', () => {
     const noCrash: Law = {
       name: 'no crash',
       sentence: 'nobody crashes',
@@ -85,7 +85,7 @@ describe('the storm', () => {
     )
   })
 
-  measured('fails when a run ends by an exception', () => {
+  test('fails when a run ends by an exception', () => {
     const passes = (): never => {
       throw new Error('boom')
     }

@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { tryText } from '../../../src/lab/storm/own-text.ts'
 import { TASKS, withMistake } from '../../../src/lessons/tasks.ts'
 import { lastCall } from '../../../src/trace/questions/calls.ts'
-import { PATIENCE_MS, someOf } from '../../support/cases.ts'
+import { PATIENCE_MS } from '../../support/cases.ts'
 import { play, traceOf } from '../../support/play.ts'
 
 /** Of each task the line at which a student can see the mistake in the values: it is in it, or where it is missing. */
@@ -22,7 +22,7 @@ const TELLING = [
   ['oversleeper', 'beliefs[id] = LIVE'],
 ] as const
 
-test.each(someOf(TELLING))(
+test.each(TELLING)(
   'the run that shows the mistake of the task “%s” leads to the line “%s”',
   (name, expected) => {
     const text = withMistake(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])

@@ -6,7 +6,6 @@ import { readPlan } from '../../../src/lab/sweep/plan.ts'
 import { asJson, rowsOf } from '../../../src/lab/sweep/table.ts'
 import { tryBlock, tryOne } from '../../../src/lab/sweep/task.ts'
 import { turnsOf } from '../../../src/lab/sweep/turn.ts'
-import { measured } from '../../support/cases.ts'
 
 const planOf = (trials: number) => {
   const across = { name: 'nodes', values: [3, 4, 5] }
@@ -32,7 +31,7 @@ test('every cluster has a run before any has a second, and each run is made once
   expect(trialsOf(turnsOf(planOf(2), nothing))).toHaveLength(6)
 })
 
-measured('runs that came one by one, in any order, with a break, say what whole blocks do', () => {
+test('runs that came one by one, in any order, with a break, say what whole blocks do', () => {
   const plan = planOf(23)
   const wanted = blocksOf(plan).map((block) => tryBlock(plan, block))
   const before = gather(plan)

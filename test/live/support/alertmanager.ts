@@ -1,10 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { findProgram } from '../../../scripts/programs.mjs'
 import { freePorts, type Talker, talk } from './processes.ts'
 
 /** The program; undefined where there is none. */
-export const ALERTMANAGER = process.env.GOSSIP_ALERTMANAGER
+export const ALERTMANAGER = findProgram('alertmanager')
 
 /** A real Alertmanager, which embeds memberlist without Serf. */
 export interface Manager extends Talker {

@@ -3,10 +3,11 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { findProgram } from '../../../scripts/programs.mjs'
 import { endAll, isFree, soon, type Talker, talk } from './processes.ts'
 
 /** The program; undefined where there is none. */
-export const REDIS = process.env.GOSSIP_REDIS
+export const REDIS = findProgram('redis')
 
 /** A real server of a Redis Cluster. */
 export interface Server extends Talker {

@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
+import { findProgram } from '../../../scripts/programs.mjs'
 import { freePorts, type Line, type Talker, talk } from './processes.ts'
 
 /** The program; undefined where there is none. */
-export const SERF = process.env.GOSSIP_SERF
+export const SERF = findProgram('serf')
 
 /** A real agent of Serf's. */
 export interface Agent extends Talker {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { openDice } from '../../../src/core/dice.ts'
 import { createCombinations } from '../../../src/protocols/compact/combinations.ts'
-import { measured } from '../../support/cases.ts'
 
 test('a combination has one name, by whichever changes it is reached', () => {
   const { below } = openDice(1, 0, 0, 'combinations')
@@ -24,7 +23,7 @@ test('a change of one number leaves the others, even where the first combination
   expect([numberOf(likeBut(both, 1, 0), 0), numberOf(likeBut(both, 0, 0), 1)]).toEqual([5, 7])
 })
 
-measured('a name that is given anew changes no other, and the first is never given anew', () => {
+test('a name that is given anew changes no other, and the first is never given anew', () => {
   const { likeBut, numberOf, use } = createCombinations([0])
   for (let value = 1; value < 65_536; value++) use(likeBut(0, 0, value), value === 5 ? 0 : 1)
   use(likeBut(0, 0, -1), 1)

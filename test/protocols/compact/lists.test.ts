@@ -3,7 +3,6 @@ import { createListMemory } from '../../../src/fleet/crowd/assembly.ts'
 import { createBounds } from '../../../src/protocols/compact/bounds.ts'
 import { createLists, createPlainWork, PAGE, pagesFor } from '../../../src/protocols/compact/lists.ts'
 import { createNumbering, usualTimes } from '../../../src/protocols/compact/numbering.ts'
-import { measured } from '../../support/cases.ts'
 
 function listsOf(nodes: number, ...contents: number[][]) {
   const memory = createListMemory(pagesFor(nodes))
@@ -35,7 +34,7 @@ test('a shift moves the numbers of one member from one on, in all lists', () => 
   expect([0, 1, 2].map((list) => lists.at(list).join())).toEqual(['5,6', '5,4', '5,7'])
 })
 
-measured.each([100, 128])(
+test.each([100, 128])(
   'lists that nobody uses are taken again, but not the last hundred (%i nodes)',
   (nodes) => {
     const { lists, pages } = listsOf(nodes)
@@ -45,7 +44,7 @@ measured.each([100, 128])(
   },
 )
 
-measured.each([
+test.each([
   [100, [2, 3, 4, 5, 6]],
   [500, [19, 24, 29, 34]],
 ])(

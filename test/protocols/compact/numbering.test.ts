@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { openDice } from '../../../src/core/dice.ts'
 import { createNumbering, FORGOTTEN, usualTimes } from '../../../src/protocols/compact/numbering.ts'
-import { measured, someOf } from '../../support/cases.ts'
 
 /** Three members that usually stamp themselves every 10 ms. */
 function numberingOf(shift: (member: number, from: number) => void = () => undefined) {
@@ -9,29 +8,26 @@ function numberingOf(shift: (member: number, from: number) => void = () => undef
   return createNumbering(3, () => usual, shift)
 }
 
-test.each(someOf([1, 2, 3, 4, 5, 6]))(
-  'numbers keep their meaning, and compare as times do (seed %i)',
-  (seed) => {
-    const { below } = openDice(seed, 0, 0, 'numbering')
-    const given: { member: number; ms: number; number: number }[] = []
-    const numbering = numberingOf((member, from) => {
-      for (const one of given) if (one.member === member && one.number >= from) one.number++
-    })
-    const bounds = new Uint16Array(3)
-    for (let step = 0; step < 40; step++) {
-      const [member, ms, oldestMs] = [below(3), below(4) === 0 ? below(100) : 10 * below(10), 5 * below(20)]
-      given.push({ member, ms, number: numbering.numberOf(member, ms) })
-      numbering.bound(oldestMs, bounds)
-      const wrong = given.filter(
-        (one) =>
-          one.number <= FORGOTTEN ||
-          numbering.stampMsOf(one.member, one.number) !== one.ms ||
-          one.number >= (bounds[one.member] as number) !== one.ms >= oldestMs,
-      )
-      expect(wrong).toEqual([])
-    }
-  },
-)
+test.each([1, 2, 3, 4, 5, 6])('numbers keep their meaning, and compare as times do (seed %i)', (seed) => {
+  const { below } = openDice(seed, 0, 0, 'numbering')
+  const given: { member: number; ms: number; number: number }[] = []
+  const numbering = numberingOf((member, from) => {
+    for (const one of given) if (one.member === member && one.number >= from) one.number++
+  })
+  const bounds = new Uint16Array(3)
+  for (let step = 0; step < 40; step++) {
+    const [member, ms, oldestMs] = [below(3), below(4) === 0 ? below(100) : 10 * below(10), 5 * below(20)]
+    given.push({ member, ms, number: numbering.numberOf(member, ms) })
+    numbering.bound(oldestMs, bounds)
+    const wrong = given.filter(
+      (one) =>
+        one.number <= FORGOTTEN ||
+        numbering.stampMsOf(one.member, one.number) !== one.ms ||
+        one.number >= (bounds[one.member] as number) !== one.ms >= oldestMs,
+    )
+    expect(wrong).toEqual([])
+  }
+})
 
 test('a member that leaves the usual times keeps only those that it has reached', () => {
   const shifts: number[][] = []
@@ -58,11 +54,8 @@ test('the usual times are reckoned as far as they are asked for', () => {
   expect(table).toEqual([0, 10, 20])
 })
 
-measured(
-  'there are as many timestamps as two bytes have numbers, and a clock that is years ahead takes one',
-  () => {
-    const { numberOf, boundOf } = numberingOf()
-    expect([numberOf(1, 1e7), boundOf(0, 1e7), numberOf(0, 655_320)]).toEqual([2, 65_535, 65_534])
-    expect(() => numberOf(0, 655_330)).toThrow(RangeError)
-  },
-)
+test('there are as many timestamps as two bytes have numbers, and a clock that is years ahead takes one', () => {
+  const { numberOf, boundOf } = numberingOf()
+  expect([numberOf(1, 1e7), boundOf(0, 1e7), numberOf(0, 655_320)]).toEqual([2, 65_535, 65_534])
+  expect(() => numberOf(0, 655_330)).toThrow(RangeError)
+})

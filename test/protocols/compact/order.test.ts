@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { openDice } from '../../../src/core/dice.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
 import type { ProbeOrder } from '../../../src/protocols/swim/by-member.ts'
-import { measured, someOf } from '../../support/cases.ts'
 
 const upTo = (count: number): number[] => [...Array(count).keys()]
 const round = (nodes: number, first: number, stride: number): number[] =>
@@ -18,20 +17,17 @@ const answersOf = (order: ProbeOrder, nodes: number): string =>
     upTo(nodes).map((member) => order.indexOf(member)),
   ].join('\n')
 
-test.each(someOf([13, 1, 2, 3, 8, 21, 34]))(
-  'an order of %i goes round by any stride that meets all',
-  (nodes) => {
-    const order = createOrders(nodes, { row: nodes - 1 })
-    for (let stride = 1; stride <= nodes; stride++) {
-      const array = round(nodes, stride - 1, stride)
-      if (new Set(array).size < nodes) continue
-      order.goRound(stride - 1, stride)
-      expect(answersOf(order, nodes)).toBe(answersOf(array, nodes))
-    }
-  },
-)
+test.each([13, 1, 2, 3, 8, 21, 34])('an order of %i goes round by any stride that meets all', (nodes) => {
+  const order = createOrders(nodes, { row: nodes - 1 })
+  for (let stride = 1; stride <= nodes; stride++) {
+    const array = round(nodes, stride - 1, stride)
+    if (new Set(array).size < nodes) continue
+    order.goRound(stride - 1, stride)
+    expect(answersOf(order, nodes)).toBe(answersOf(array, nodes))
+  }
+})
 
-measured.each(upTo(8))('the orders of neighbours are arrays of their own (seed %i)', (seed) => {
+test.each(upTo(8))('the orders of neighbours are arrays of their own (seed %i)', (seed) => {
   const nodes = 7
   const { below } = openDice(seed, 0, 0, 'orders')
   const turn = { row: 0 }

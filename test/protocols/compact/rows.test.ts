@@ -3,7 +3,7 @@ import { openDice } from '../../../src/core/dice.ts'
 import { createCombinations } from '../../../src/protocols/compact/combinations.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
 import { createRows } from '../../../src/protocols/compact/rows.ts'
-import { measured, share, someOf } from '../../support/cases.ts'
+import { share } from '../../support/cases.ts'
 
 const MEMBERS = 24
 /** All that can be done to so little is done in some hundred steps. */
@@ -40,7 +40,7 @@ test('rows hold what arrays would', () => {
   }
 })
 
-measured('a row that is cleared uses none of its names any more', () => {
+test('a row that is cleared uses none of its names any more', () => {
   const rows = createRows(2, FIRST)
   for (let value = 0; value < 70_000; value++) {
     rows.write(0, 0, 1, value)
@@ -120,7 +120,7 @@ test('an order that goes round does so without whoever was taken out', () => {
   }
 })
 
-measured.each([1, 2, 3, 4])(
+test.each([1, 2, 3, 4])(
   'rows in which more and more members differ leave each other alone (seed %i)',
   (seed) => {
     const { below } = openDice(seed, 0, 0, 'rows')
@@ -144,17 +144,14 @@ measured.each([1, 2, 3, 4])(
 )
 
 describe('those that differ from what a row was filled with', () => {
-  test.each(someOf([17, 0, 1, 16, 256, 257]))(
-    'are named as long as they are no more than 256: %i',
-    (count) => {
-      const rows = createRows(300, FIRST)
-      const members = Array.from({ length: count }, (_, nth) => nth)
-      rows.fill(2, 0, 5)
-      for (const value of [6, 7]) for (const member of members) rows.write(2, 2, member, value)
-      rows.write(2, 0, 299, 5)
-      expect(rows.othersIn(2)).toEqual(count > 256 ? null : members)
-    },
-  )
+  test.each([17, 0, 1, 16, 256, 257])('are named as long as they are no more than 256: %i', (count) => {
+    const rows = createRows(300, FIRST)
+    const members = Array.from({ length: count }, (_, nth) => nth)
+    rows.fill(2, 0, 5)
+    for (const value of [6, 7]) for (const member of members) rows.write(2, 2, member, value)
+    rows.write(2, 0, 299, 5)
+    expect(rows.othersIn(2)).toEqual(count > 256 ? null : members)
+  })
 
   test.each([1, 20])('are not known of a row that was not filled since it was cleared: %i', (count) => {
     const rows = createRows(MEMBERS, FIRST)
@@ -165,7 +162,7 @@ describe('those that differ from what a row was filled with', () => {
   })
 })
 
-measured('what rows hold keeps its name when names run out, and all else gives its name back', () => {
+test('what rows hold keeps its name when names run out, and all else gives its name back', () => {
   const rows = createRows(300, [0])
   const writeAll = (row: number, count: number, value: number): void => {
     for (let member = 0; member < count; member++) rows.write(row, 0, member, value)

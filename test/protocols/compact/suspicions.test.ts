@@ -9,7 +9,6 @@ import {
   type Suspicion,
   type Suspicions,
 } from '../../../src/protocols/swim/suspicion.ts'
-import { someOf } from '../../support/cases.ts'
 
 const PATIENCE = { confirmations: 2, leastMs: 1000, mostMs: 6000 }
 
@@ -50,7 +49,7 @@ const answersOf = (suspicions: Suspicions, tick: number): string =>
     MEMBERS.map((member) => suspicions.get(member)),
   ])
 
-test.each(someOf([...Array(12).keys()]))('suspicions in columns answer as a map does (seed %i)', (seed) => {
+test.each([...Array(12).keys()])('suspicions in columns answer as a map does (seed %i)', (seed) => {
   const { below } = openDice(seed, 0, 0, 'suspicions')
   const most = 3 - (seed % 3)
   const kinds = [most - 1, most >> 1, 0].map((confirmations) => ({ ...PATIENCE, confirmations }))

@@ -9,12 +9,11 @@ import { aliveOf, type Update } from '../../../src/protocols/swim/update.ts'
 import { GOSSIP, letterTo, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
 import { swim } from '../../../src/protocols/swim.ts'
 import { expectAlike } from '../../support/alike.ts'
-import { measured } from '../../support/cases.ts'
 import { memberOf } from '../../support/member.ts'
 import { ordealsOf } from '../../support/ordeals.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-// The laws compare both in storms, of which a quick run tries too few for this.
+// The laws compare both in storms, of which `npm test` tries too few for this.
 test.each([false, true])(
   'a process that starts again in a crowd knows what any other would (memory: %s)',
   (memory) => {
@@ -49,7 +48,7 @@ test('whoever starts twice at one tick remembers what the process before both kn
 })
 
 for (const { name, scenario } of ordealsOf('swim'))
-  measured(`members in rows do what others do: ${name}`, () => expectAlike(scenario()))
+  test(`members in rows do what others do: ${name}`, () => expectAlike(scenario()))
 
 /** What is seen of a member of Serf that hears of others, starts again, and loses its name, while a neighbour has turns too. */
 function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_PARAMETERS>): unknown[] {
@@ -77,6 +76,6 @@ function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_P
   return seen
 }
 
-measured('a member in rows keeps names, addresses and plans as any other does', () => {
+test('a member in rows keeps names, addresses and plans as any other does', () => {
   expect(lifeIn(createCompactSwim(5))).toEqual(lifeIn(swim))
 })

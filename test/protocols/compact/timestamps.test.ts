@@ -7,11 +7,10 @@ import { createCompactTimestamps } from '../../../src/protocols/compact/timestam
 import { REQUEST } from '../../../src/protocols/timestamps.ts'
 import { expectAlike } from '../../support/alike.ts'
 import { alone } from '../../support/alone.ts'
-import { measured } from '../../support/cases.ts'
 import { ordealsOf } from '../../support/ordeals.ts'
 
 for (const { name, scenario } of ordealsOf('timestamps'))
-  measured(`numbered timestamps do what others do: ${name}`, () => expectAlike(scenario()))
+  test(`numbered timestamps do what others do: ${name}`, () => expectAlike(scenario()))
 
 function nodeOf(params: Record<string, unknown>) {
   const memory = createListMemory(pagesFor(3))

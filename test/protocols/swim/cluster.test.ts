@@ -8,7 +8,7 @@ import { warmUp } from '../../../src/lab/detection.ts'
 import { enqueue } from '../../../src/protocols/swim/queue.ts'
 import { CONFLICTS, type PlainState } from '../../../src/protocols/swim/state.ts'
 import { aliveOf } from '../../../src/protocols/swim/update.ts'
-import { IS_FULL, measured, PATIENCE_MS, share, someOf } from '../../support/cases.ts'
+import { IS_FULL, measured, PATIENCE_MS, share } from '../../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../../support/play.ts'
 
 const MEMBERLIST = { dialect: 'memberlist' }
@@ -69,7 +69,7 @@ function opinions(raw: object, rounds: number, subject: number) {
   return { said: [...said].sort(), last: [...new Set(last.values())], incarnation }
 }
 
-for (const dialect of someOf(['memberlist', 'paper']))
+for (const dialect of ['memberlist', 'paper'])
   describe(`in the ${dialect} dialect`, () => {
     test('who dies is suspected first, and then dead to all', () => {
       const actions = [{ at: 400, kind: 'kill', node: 3 }]
@@ -168,7 +168,7 @@ describe('Lifeguard', () => {
     )
   })
 
-  // A quick run has no time to ask each part alone.
+  // `npm test` has no time to ask each part alone.
   if (IS_FULL)
     test('does so most of all by letting suspicions shrink', () => {
       expect(falseDeaths({ awareness: true })).toBeLessThan(0.7 * without())

@@ -6,7 +6,6 @@ import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT } from '../../../src/core/belief.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { measured } from '../../support/cases.ts'
 import { endsOf } from '../../support/ends.ts'
 import { hear, play, scenarioOf } from '../../support/play.ts'
 
@@ -53,7 +52,7 @@ describe('of two processes with one name', () => {
     expect(told.size).toBeGreaterThan(3)
   })
 
-  measured('the second is let in when the first has been forgotten: 13 to 18 s after its death', () => {
+  test('the second is let in when the first has been forgotten: 13 to 18 s after its death', () => {
     const seen = [1, 2, 3].flatMap((seed) =>
       whenBelieved(clusterOf({}, [killed], 'name', seed), SECOND, LIVE),
     )
@@ -64,7 +63,7 @@ describe('of two processes with one name', () => {
     }
   })
 
-  measured('or sooner, where the name of the dead may be reclaimed: 10 s after its death', () => {
+  test('or sooner, where the name of the dead may be reclaimed: 10 s after its death', () => {
     const seen = whenBelieved(clusterOf({ deadReclaimMs: 2000 }, [killed]), SECOND, LIVE)
     expect(seen).toHaveLength(5)
     for (const periods of seen) expect(Math.abs(periods - 20)).toBeLessThan(3)
@@ -76,7 +75,7 @@ describe('of two processes with one name', () => {
     for (const periods of seen) expect(periods - 10).toBeLessThan(6)
   })
 
-  measured('Serf ends the one that fewer mean, whichever was there first', () => {
+  test('Serf ends the one that fewer mean, whichever was there first', () => {
     const serf = { dialect: 'serf', gossipToDeadMs: 30_000, pushPullMs: 30_000 }
     expect(endsOf(clusterOf(serf), 70).map(({ node }) => node)).toEqual([SECOND])
     // Four of seven are parted from the first, and know the second only.
@@ -86,41 +85,35 @@ describe('of two processes with one name', () => {
   })
 })
 
-measured(
-  'Serf often ends who comes back at a new address before its death was noticed, and nobody who comes later',
-  () => {
-    const seeds = Array.from({ length: 8 }, (_, seed) => seed + 1)
-    const endedAfter = (periods: number) =>
-      seeds.filter((seed) => {
-        const actions = [
-          { at: BEGIN * TICKS, kind: 'kill', node: 2 },
-          { at: (BEGIN + periods) * TICKS, kind: 'restart', node: 2 },
-        ]
-        const params = { dialect: 'serf', freshAddress: true, stagger: true }
-        return endsOf(scenarioOf({ protocol: 'swim', nodes: 5, seed, params, actions }), 50).length > 0
-      }).length
-    // Of twelve real ones eight ended: those that heard of themselves at the old address, and not that they were suspected.
-    expect(endedAfter(1)).toBeGreaterThan(1)
-    expect(endedAfter(1)).toBeLessThan(8)
-    expect(endedAfter(15)).toBe(0)
-  },
-)
+test('Serf often ends who comes back at a new address before its death was noticed, and nobody who comes later', () => {
+  const seeds = Array.from({ length: 8 }, (_, seed) => seed + 1)
+  const endedAfter = (periods: number) =>
+    seeds.filter((seed) => {
+      const actions = [
+        { at: BEGIN * TICKS, kind: 'kill', node: 2 },
+        { at: (BEGIN + periods) * TICKS, kind: 'restart', node: 2 },
+      ]
+      const params = { dialect: 'serf', freshAddress: true, stagger: true }
+      return endsOf(scenarioOf({ protocol: 'swim', nodes: 5, seed, params, actions }), 50).length > 0
+    }).length
+  // Of twelve real ones eight ended: those that heard of themselves at the old address, and not that they were suspected.
+  expect(endedAfter(1)).toBeGreaterThan(1)
+  expect(endedAfter(1)).toBeLessThan(8)
+  expect(endedAfter(15)).toBe(0)
+})
 
-measured(
-  'who gives the address of another is dead to all 6 s later, and comes back with each exchange of lists',
-  () => {
-    const scenario = clusterOf({}, [], 'address')
-    const dead = whenBelieved(scenario, SECOND, DEAD)
-    const back = whenBelieved(scenario, SECOND, LIVE, 6.5)
-    const doubted = whenBelieved(scenario, SECOND, SUSPECT, 11)
-    expect([dead, back, doubted].map((all) => all.length)).toEqual([6, 6, 6])
-    for (const periods of dead) expect(Math.abs(periods - 6)).toBeLessThan(1)
-    // It tells somebody of itself once in five periods, and for the first time after ten at most.
-    for (const periods of back) expect(periods).toBeLessThan(10 + 5)
-  },
-)
+test('who gives the address of another is dead to all 6 s later, and comes back with each exchange of lists', () => {
+  const scenario = clusterOf({}, [], 'address')
+  const dead = whenBelieved(scenario, SECOND, DEAD)
+  const back = whenBelieved(scenario, SECOND, LIVE, 6.5)
+  const doubted = whenBelieved(scenario, SECOND, SUSPECT, 11)
+  expect([dead, back, doubted].map((all) => all.length)).toEqual([6, 6, 6])
+  for (const periods of dead) expect(Math.abs(periods - 6)).toBeLessThan(1)
+  // It tells somebody of itself once in five periods, and for the first time after ten at most.
+  for (const periods of back) expect(periods).toBeLessThan(10 + 5)
+})
 
-measured('where members are known by where they are, it is just one more', () => {
+test('where members are known by where they are, it is just one more', () => {
   for (const protocol of ['timestamps', 'redis', 'phi']) {
     const actions = [{ at: 100, kind: 'conflict', node: 4, other: 1 }]
     const joined = [{ at: 100, kind: 'join', node: 4, through: 0 }]

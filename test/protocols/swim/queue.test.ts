@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { openDice } from '../../../src/core/dice.ts'
 import { emptyQueue, enqueue, type Queue, take } from '../../../src/protocols/swim/queue.ts'
-import { someOf } from '../../support/cases.ts'
 
 const roomy = { transmits: 3, count: Number.POSITIVE_INFINITY, bytes: 1400, overhead: 2 }
 
@@ -61,7 +60,7 @@ describe('what is to be passed on', () => {
   })
 })
 
-test.each(someOf([...Array(12).keys()]))(
+test.each([...Array(12).keys()])(
   'a queue gives what a list would that is sorted each time (seed %i)',
   (seed) => {
     const { below } = openDice(seed, 0, 0, 'queue')

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { pickSome } from '../../../src/core/dice.ts'
 import { dropFromOrder, isThere, note, pickOthers, strike } from '../../../src/protocols/swim/roll.ts'
 import { ALIVE, BURIED, GONE, SUSPECTED } from '../../../src/protocols/swim/state.ts'
-import { someOf } from '../../support/cases.ts'
 import { knows, memberOf } from '../../support/member.ts'
 
 const oneOf = (nodes: number) => memberOf({ nodes, params: { dialect: 'memberlist', acquainted: true } })
@@ -36,7 +35,7 @@ test.each([
   expect([state.order.length, state.order[state.next], state.incarnations[member]]).toEqual([3, next, 0])
 })
 
-test.each(someOf([250, 9, 100]))('of %i, others are picked as from a list of all that fit', (nodes) => {
+test.each([250, 9, 100])('of %i, others are picked as from a list of all that fit', (nodes) => {
   const member = oneOf(nodes)
   const { state, env } = member
   const [first = 0, suspect = 0, struck = 0, healthy = 0] = state.order.filter((other) => other !== 0)

@@ -3,7 +3,6 @@ import { togglePlay } from '../../../src/app/commands.ts'
 import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'
 import { FURTHEST_TICK } from '../../../src/run/share/link.ts'
-import { measured } from '../../support/cases.ts'
 import { turn } from '../../support/dummy-worker.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
 import { endTick, scenarioOf } from '../../support/play.ts'
@@ -79,7 +78,7 @@ test('where no message is, one stays, or is at the start', async () => {
 })
 
 describe('the furthest way that a link can lead', () => {
-  measured('shows that it is computed, a little at a time, and is broken off by what pauses', async () => {
+  test('shows that it is computed, a little at a time, and is broken off by what pauses', async () => {
     const { run } = openSmallRun()
     let settled = 0
     let most = 0
@@ -99,50 +98,47 @@ describe('the furthest way that a link can lead', () => {
   })
 })
 
-measured(
-  'whoever presses Play while a run is on its long way to where its link leads is heard, and it plays from there',
-  async () => {
-    const scenario = scenarioOf({ nodes: 5 })
-    let goOn = (): void => undefined
-    const slowly = new Promise<void>((resolve) => {
-      goOn = resolve
+test('whoever presses Play while a run is on its long way to where its link leads is heard, and it plays from there', async () => {
+  const scenario = scenarioOf({ nodes: 5 })
+  let goOn = (): void => undefined
+  const slowly = new Promise<void>((resolve) => {
+    goOn = resolve
+  })
+  const run = openLocalRun(scenario, {
+    shared: { scenario, tick: 2150, looks: {}, digest: null },
+    startFleet(next) {
+      const fleet = createLocalRun(next, WORKER_REGISTRY)
+      return {
+        ...fleet,
+        async advance(round) {
+          if (round > 1) await slowly
+          return fleet.advance(round)
+        },
+      }
+    },
+  })
+  const { player } = run
+  // So long that the page says that it computes.
+  await turn()
+  const longAfterMs = performance.now() + 250
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(longAfterMs)
+  onTestFinished(() => clock.mockRestore())
+  player.draw(16, true)
+  expect(player.store.get()).toMatchObject({ cursorTick: 0, computing: true, destinationTick: 2150 })
+  togglePlay(run)
+  player.draw(16, true)
+  expect(player.store.get()).toMatchObject({ cursorTick: 0, playing: true })
+  goOn()
+  await expect.poll(() => player.store.get().destinationTick).toBeNull()
+  expect(player.store.get()).toMatchObject({ cursorTick: 2150, playing: true })
+  await expect
+    .poll(() => {
+      player.draw(50, true)
+      return player.store.get().cursorTick
     })
-    const run = openLocalRun(scenario, {
-      shared: { scenario, tick: 2150, looks: {}, digest: null },
-      startFleet(next) {
-        const fleet = createLocalRun(next, WORKER_REGISTRY)
-        return {
-          ...fleet,
-          async advance(round) {
-            if (round > 1) await slowly
-            return fleet.advance(round)
-          },
-        }
-      },
-    })
-    const { player } = run
-    // So long that the page says that it computes.
-    await turn()
-    const longAfterMs = performance.now() + 250
-    const clock = vi.spyOn(performance, 'now').mockReturnValue(longAfterMs)
-    onTestFinished(() => clock.mockRestore())
-    player.draw(16, true)
-    expect(player.store.get()).toMatchObject({ cursorTick: 0, computing: true, destinationTick: 2150 })
-    togglePlay(run)
-    player.draw(16, true)
-    expect(player.store.get()).toMatchObject({ cursorTick: 0, playing: true })
-    goOn()
-    await expect.poll(() => player.store.get().destinationTick).toBeNull()
-    expect(player.store.get()).toMatchObject({ cursorTick: 2150, playing: true })
-    await expect
-      .poll(() => {
-        player.draw(50, true)
-        return player.store.get().cursorTick
-      })
-      .toBeGreaterThan(2150)
-    player.pause()
-  },
-)
+    .toBeGreaterThan(2150)
+  player.pause()
+})
 
 describe('playing', () => {
   test('changes nothing that is run or looked at, so whoever shows only these is not drawn again', async () => {
@@ -158,7 +154,7 @@ describe('playing', () => {
     expect(told).toBe(0)
   })
 
-  measured('moves the cursor with the time that is told, and settles ahead of it', async () => {
+  test('moves the cursor with the time that is told, and settles ahead of it', async () => {
     const { run } = openSmallRun()
     await run.player.step(1)
     run.player.play()

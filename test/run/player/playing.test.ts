@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'
 import type { Player } from '../../../src/run/player/player.ts'
-import { measured } from '../../support/cases.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -257,7 +256,7 @@ describe('a run that plays at a speed', () => {
     expect(asked).toEqual([])
   })
 
-  measured('back passes the rounds that were let go, which are computed again', async () => {
+  test('back passes the rounds that were let go, which are computed again', async () => {
     const { run, recalled } = await openWatched(600)
     const held = run.trace.heldFrom(599)
     expect(held).toBeGreaterThan(100)

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { rootBranch } from '../../../src/run/branches.ts'
 import { readFile, type Saved, writeFile } from '../../../src/run/share/file.ts'
-import { CASES, measured } from '../../support/cases.ts'
+import { CASES } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { savedText } from '../../support/saved.ts'
 import { cases } from '../../support/scenarios.ts'
@@ -48,36 +48,33 @@ describe('a saved file', () => {
     })
   })
 
-  measured(
-    'is refused before it is written when it would be too long to be opened, however many branches there are',
-    () => {
-      const actions = Array.from({ length: 1000 }, (_, at) => ({ at, kind: 'kill', node: 1 }))
-      const scenario = scenarioOf({ actions })
-      const withBranches = (count: number): Saved => ({
-        scenario,
-        tick: 0,
-        looks: {},
-        digest: null,
-        branch: 0,
-        branches: Array.from({ length: count }, (_, id) => rootBranch(id, scenario)),
-      })
-      const lengths = [1, 2].map((count) => savedText(withBranches(count)).length)
-      const [one, two] = lengths as [number, number]
-      // A branch whose number has more digits is longer by these.
-      const fit = Math.floor((20_000_000 - one) / (two - one + 2))
-      const longest = savedText(withBranches(fit))
-      expect(longest.length).toBeGreaterThan(19_800_000)
-      expect(writeFile(withBranches(fit + 2))).toMatchObject({ problem: { code: 'too-long-for-file' } })
-      // What is as long as that is opened again; beyond it, nothing is.
-      const short = savedText(withBranches(1))
-      expect(readFile(short.padEnd(longest.length), LOCAL_REGISTRY).ok).toBe(true)
-      expect(readFile(short.padEnd(20_000_001), LOCAL_REGISTRY)).toMatchObject({
-        problem: { code: 'too-long' },
-      })
-    },
-  )
+  test('is refused before it is written when it would be too long to be opened, however many branches there are', () => {
+    const actions = Array.from({ length: 1000 }, (_, at) => ({ at, kind: 'kill', node: 1 }))
+    const scenario = scenarioOf({ actions })
+    const withBranches = (count: number): Saved => ({
+      scenario,
+      tick: 0,
+      looks: {},
+      digest: null,
+      branch: 0,
+      branches: Array.from({ length: count }, (_, id) => rootBranch(id, scenario)),
+    })
+    const lengths = [1, 2].map((count) => savedText(withBranches(count)).length)
+    const [one, two] = lengths as [number, number]
+    // A branch whose number has more digits is longer by these.
+    const fit = Math.floor((20_000_000 - one) / (two - one + 2))
+    const longest = savedText(withBranches(fit))
+    expect(longest.length).toBeGreaterThan(19_800_000)
+    expect(writeFile(withBranches(fit + 2))).toMatchObject({ problem: { code: 'too-long-for-file' } })
+    // What is as long as that is opened again; beyond it, nothing is.
+    const short = savedText(withBranches(1))
+    expect(readFile(short.padEnd(longest.length), LOCAL_REGISTRY).ok).toBe(true)
+    expect(readFile(short.padEnd(20_000_001), LOCAL_REGISTRY)).toMatchObject({
+      problem: { code: 'too-long' },
+    })
+  })
 
-  measured('may have twenty million characters, and not one more', () => {
+  test('may have twenty million characters, and not one more', () => {
     const scenario = scenarioOf({})
     const named = (length: number): Saved => ({
       scenario,

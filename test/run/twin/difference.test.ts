@@ -9,7 +9,7 @@ import {
   NO_DIFFERENCE,
   twinOf,
 } from '../../../src/run/twin/difference.ts'
-import { CASES, measured } from '../../support/cases.ts'
+import { CASES } from '../../support/cases.ts'
 import { drawScenario } from '../../support/drawn.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -46,7 +46,7 @@ test('a twin that is no scenario is refused', () => {
   expect(() => changed({}, 'preset', 'none such')).toThrow('not-a-choice')
 })
 
-measured('what is different between any two scenarios makes the one of the other', () => {
+test('what is different between any two scenarios makes the one of the other', () => {
   for (let number = 0; number < CASES.plain; number++) {
     const [{ scenario }, other] = [drawScenario(number), drawScenario(number + 1)]
     const near = scenarioOf({ ...scenario, params: { ...scenario.params, fanout: 4 }, seed: 5 })

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { CRASHED } from '../../../src/core/event.ts'
 import { type Call, callBefore, findCall, lastCall, nextCall } from '../../../src/trace/questions/calls.ts'
-import { measured } from '../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { type Pen, traceBy } from '../../support/written.ts'
 
@@ -30,7 +29,7 @@ test('a node is called when it comes up, wakes and hears, and last where it cras
   for (const { from, seq } of heard) expect([from >= 0, seq >= 0]).toEqual([true, true])
 })
 
-measured('calls share their tick evenly, and each is found by its position and by all of its name', () => {
+test('calls share their tick evenly, and each is found by its position and by all of its name', () => {
   const trace = traceBy(
     (pen) => pen.tick(0).up(0).up(1),
     (pen) => pen.tick(12).down(1, CRASHED).deliver(1, 4, 0).wake(0).wake(0),
@@ -55,7 +54,7 @@ measured('calls share their tick evenly, and each is found by its position and b
     expect(findCall(trace, { ...read, ...other })).toBeNull()
 })
 
-measured('a call is looked for some three hundred rounds back or ahead, and no further', () => {
+test('a call is looked for some three hundred rounds back or ahead, and no further', () => {
   const trace = traceBy(
     ...Array.from(
       { length: 603 },

@@ -10,7 +10,6 @@ import { cutSidesIn } from '../../../src/trace/questions/cut-then.ts'
 import { createCuts } from '../../../src/trace/questions/cuts.ts'
 import { createRunNews } from '../../../src/trace/questions/run-news.ts'
 import { NO_SIDE } from '../../../src/trace/questions/sides.ts'
-import { measured } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { traceBy, wordsBy } from '../../support/written.ts'
 
@@ -100,7 +99,7 @@ test('a cluster that is cut is told to have converged when the cut ends, if it i
   expect(toldUnder(17), 'by then somebody had died').toEqual(['17 down', '25 down'])
 })
 
-measured('nothing is cut by what only delays, or strikes streams alone', () => {
+test('nothing is cut by what only delays, or strikes streams alone', () => {
   const cuts = createCuts(
     planUnder({ at: 0, kind: 'latency' }, { at: 0, kind: 'cut', from: 0, to: 1, transport: 'streams' }),
   )
@@ -121,7 +120,7 @@ describe('that a cluster has converged at tick 5', () => {
   })
   const loss = { at: 0, kind: 'loss', percent: 50, forTicks: 7 }
 
-  measured.each([
+  test.each([
     ['once when a cut ends just then', [cut(0, 5)], [5]],
     ['again after a cut of a single tick', [cut(7, 8)], [5, 8]],
     ['not again when losses end that parted nobody', [loss], [5]],
@@ -132,7 +131,7 @@ describe('that a cluster has converged at tick 5', () => {
     expect(news.map(({ tick }) => tick)).toEqual(ticks)
   })
 
-  measured('is found out again only for another round or plan, and never where nobody can doubt', () => {
+  test('is found out again only for another round or plan, and never where nobody can doubt', () => {
     const trace = agreeing()
     const tell = createRunNews(trace, timestampsDeclaration)
     const plan = planUnder(cut(0, 10))
@@ -143,7 +142,7 @@ describe('that a cluster has converged at tick 5', () => {
   })
 })
 
-measured('during a cut all other news is told, and a cut may end with the first tick', () => {
+test('during a cut all other news is told, and a cut may end with the first tick', () => {
   const trace = traceBy((pen) => {
     pen.tick(0)
     for (const node of [0, 1, 2])

@@ -1,10 +1,9 @@
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import { NEVER } from '../../../src/core/clock.ts'
 import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
 import { newsOf } from '../../../src/trace/questions/news-fold.ts'
 import type { Trace } from '../../../src/trace/trace.ts'
-import { measured } from '../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { type Pen, traceBy, wordsBy } from '../../support/written.ts'
 
@@ -46,7 +45,7 @@ const [suspects, buries] = [
 ] as const
 const stages = [suspects(1), suspects(2), buries(1), buries(2)]
 
-measured.each<[string, readonly Step[], string]>([
+test.each<[string, readonly Step[], string]>([
   [
     'a death is told stage by stage',
     [down, ...stages],
@@ -137,7 +136,7 @@ measured.each<[string, readonly Step[], string]>([
   expect(said(after(steps))).toBe(['0–10 agreed', news].filter(Boolean).join(', '))
 })
 
-measured('an agreement goes on when what ended it is cut off, and no other', () => {
+test('an agreement goes on when what ended it is cut off, and no other', () => {
   const trace = traceBy(
     begin,
     (pen) => pen.tick(18).froze(0).tick(19).goesOn(0),
@@ -148,11 +147,11 @@ measured('an agreement goes on when what ended it is cut off, and no other', () 
   expect(newsOf(trace)).toEqual([...before, { kind: 'agreed', tick: 19, untilTick: NEVER }])
 })
 
-measured('who comes up at tick 1 was not there from the start', () => {
+test('who comes up at tick 1 was not there from the start', () => {
   expect(said(traceBy((pen) => pen.tick(1).up(0)))).toBe('1 up')
 })
 
-measured('of more than twenty thousand news the false alarms of the older half are dropped', () => {
+test('of more than twenty thousand news the false alarms of the older half are dropped', () => {
   const flapping = (count: number) => (pen: Pen) => {
     for (let i = 0; i < count; i++) (i % 2 === 0 ? suspects(1) : holds(1, SUSPECT, LIVE))(pen)
   }
@@ -163,7 +162,7 @@ measured('of more than twenty thousand news the false alarms of the older half a
   ])
 })
 
-measured('what was told in a future that was cut off is told again in the next', () => {
+test('what was told in a future that was cut off is told again in the next', () => {
   const doubt = (pen: Pen) => stages.map((step) => step(pen.tick(10)))
   const trace = traceBy(begin, doubt)
   const first = said(trace)
@@ -173,7 +172,7 @@ measured('what was told in a future that was cut off is told again in the next',
   expect(newsOf(trace).at(-1)).toMatchObject({ kind: 'declared', stages: 0b10 })
 })
 
-measured('there is no news of a trace that let its first round go before anybody asked', () => {
+test('there is no news of a trace that let its first round go before anybody asked', () => {
   const scenario = scenarioOf({ nodes: 3, actions: [{ at: 390, kind: 'kill', node: 1 }] })
   expect(newsOf(traceOf(scenario, play(scenario, 40), 5000))).toEqual([])
 })

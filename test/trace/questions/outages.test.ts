@@ -1,11 +1,10 @@
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
 import { frameAt } from '../../../src/trace/derived.ts'
 import { historyOf } from '../../../src/trace/questions/history.ts'
 import { outagesAt } from '../../../src/trace/questions/outages.ts'
 import type { Trace } from '../../../src/trace/trace.ts'
-import { measured } from '../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { type Pen, traceBy, wordsBy } from '../../support/written.ts'
 
@@ -39,7 +38,7 @@ function goOn(trace: Trace, steps: readonly Step[]): Trace {
 const after = (steps: readonly Step[]) => goOn(traceBy(), [begin, ...steps])
 const [death, pause, end] = [does('down', 0), does('froze', 1), does('goesOn', 1)] as const
 
-measured.each([
+test.each([
   ['at once by who doubted before, but for the node itself', [doubts(0), doubts(1), death], 'n1 30'],
   ['not by who is frozen', [death, doubts(1), pause], ''],
   ['when it first was, by who was frozen since', [death, doubts(1), doubts(2), pause, end], 'n1 20, n2 30'],
@@ -54,7 +53,7 @@ measured.each([
   expect(outage && [...outage.noticed].map(([by, tick]) => `n${by} ${tick}`).join(', ')).toBe(noticed)
 })
 
-measured('who falls silent again has another outage, in the same round or a later one', () => {
+test('who falls silent again has another outage, in the same round or a later one', () => {
   const trace = after([(pen) => pen.down(0).tick(12).up(0).tick(14).down(0).tick(16).up(0), death])
   expect(outagesAt(trace, 30).map(({ tick, endTick }) => `${tick}–${endTick}`)).toEqual([
     '10–12',
@@ -65,7 +64,7 @@ measured('who falls silent again has another outage, in the same round or a late
 
 const told = (trace: Trace) => [outagesAt(trace, 999), historyOf(trace, 99)]
 
-measured.each([0, 1, 2, 3, 4, 5, 6, 7])(
+test.each([0, 1, 2, 3, 4, 5, 6, 7])(
   'outages and figures keep nothing of what was cut off after %i steps',
   (count) => {
     const steps = [
@@ -89,7 +88,7 @@ measured.each([0, 1, 2, 3, 4, 5, 6, 7])(
   },
 )
 
-measured('figures count what those believe that run, be it one or none, and to forget is no doubt', () => {
+test('figures count what those believe that run, be it one or none, and to forget is no doubt', () => {
   const trace = after([holds(2, LIVE, UNKNOWN), death, pause, does('down', 2)])
   expect(
     historyOf(trace, 5)
@@ -99,7 +98,7 @@ measured('figures count what those believe that run, be it one or none, and to f
   expect(historyOf(trace, 0)).toEqual([])
 })
 
-measured('outages and figures begin with what is at hand, and are whole when the rest is back', () => {
+test('outages and figures begin with what is at hand, and are whole when the rest is back', () => {
   const scenario = scenarioOf({ nodes: 3, actions: [{ at: 15, kind: 'kill', node: 1 }] })
   const chunks = play(scenario, 60)
   const [trace, whole] = [traceOf(scenario, chunks, 5000), traceOf(scenario, chunks)]

@@ -4,7 +4,7 @@ import { EMPTY_DIGEST, foldDigest } from '../../../src/core/digest.ts'
 import { leanScenario, type Scenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { partingOf } from '../../../src/trace/questions/parting.ts'
-import { measured, share } from '../../support/cases.ts'
+import { share } from '../../support/cases.ts'
 import { drawScenario } from '../../support/drawn.ts'
 import { digestOf, endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { type Pen, traceBy, wordsBy } from '../../support/written.ts'
@@ -86,7 +86,7 @@ describe('two runs that began with three events', () => {
   const idle: Write = (pen) => pen.tick(11).wake(0)
   const quiet: Write = () => undefined
 
-  measured.each<[string, Write[], Write[], number, number, number | null, number]>([
+  test.each<[string, Write[], Write[], number, number, number | null, number]>([
     ['each has an event of its own', [ends(12, 0, 1)], [ends(12, 0, 2)], 12, 1, 2, 4],
     ['one has an event more at the end', [ends(12, 0, 1)], [ends(12, 0)], 12, 1, null, 4],
     ['one has an event more before a common one', [ends(12, 0, 1)], [ends(12, 1)], 12, 0, null, 3],
@@ -108,13 +108,13 @@ describe('two runs that began with three events', () => {
     expect(partingOf(one, other, tick)).toBeNull()
   })
 
-  measured('do not part in a round that only one of them has', () => {
+  test('do not part in a round that only one of them has', () => {
     for (const second of [idle, quiet])
       expect(partingOf(written(second, ends(22, 0)), written(quiet), 99)).toBeNull()
   })
 })
 
-measured.each([0, 1, 2, 3, 38])(
+test.each([0, 1, 2, 3, 38])(
   'runs that part in round %i say so, but not after how many events, once the first are let go',
   (round) => {
     const [one, other] = [[], [{ at: 10 * round, kind: 'kill', node: 1 }]].map((actions) => {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { hasSent, sharedDeliveries } from '../../../src/trace/questions/shared.ts'
 import { INDEXED_ROUNDS } from '../../../src/trace/round-index.ts'
-import { measured } from '../../support/cases.ts'
 import { type Pen, traceBy } from '../../support/written.ts'
 
 const begin = (pen: Pen): Pen => pen.tick(0).up(0).send(1, 0, 3).up(1).up(2)
@@ -39,7 +38,7 @@ test('of the deliveries of two runs the share is told that both have, each count
   expect(share(7, 12), 'nothing was read').toEqual([null, null])
 })
 
-measured('deliveries that are alike count one by one, in as many of the last rounds as are indexed', () => {
+test('deliveries that are alike count one by one, in as many of the last rounds as are indexed', () => {
   const reading = (seqs: readonly number[]) =>
     traceBy((pen) => seqs.reduce((next, seq) => next.deliver(0, seq, 1), pen.tick(3)))
   const shareAt = (position: number) => sharedDeliveries(reading([0, 1, 2]), reading([0, 1]), 0, position)

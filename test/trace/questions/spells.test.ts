@@ -1,9 +1,8 @@
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import { LIVE, REMOVED } from '../../../src/core/belief.ts'
 import { NEVER } from '../../../src/core/clock.ts'
 import type { Begun } from '../../../src/trace/fold.ts'
 import { type Spells, spellRules } from '../../../src/trace/questions/spells.ts'
-import { measured } from '../../support/cases.ts'
 import { type Pen, traceBy } from '../../support/written.ts'
 
 /** n1 tells n2 its stamp; n2 removes it, is told again, passes it on and ends. Each has a round, and quiet ones follow. */
@@ -30,7 +29,7 @@ function open(quietBefore = 0) {
   return { rules, readTo }
 }
 
-measured('a node has a stamp until it removes the member or ends, and passes on what it got last', () => {
+test('a node has a stamp until it removes the member or ends, and passes on what it got last', () => {
   expect(open().readTo(5).byNode).toMatchObject([
     [{ infection: { hops: 2, parent: { tick: 30 } } }],
     [{ untilTick: NEVER }],
@@ -38,14 +37,14 @@ measured('a node has a stamp until it removes the member or ends, and passes on 
   ])
 })
 
-measured.each([0, 1, 2, 3, 4])('spells that are taken back to round %i are what they were then', (round) => {
+test.each([0, 1, 2, 3, 4])('spells that are taken back to round %i are what they were then', (round) => {
   const { rules, readTo } = open()
   const state = readTo(5)
   rules.back(state, round)
   expect(state).toEqual(readTo(round))
 })
 
-measured.each([
+test.each([
   [15, 50, 0],
   [16, 50, 16],
   [40, 32, 16],
@@ -54,23 +53,20 @@ measured.each([
   expect(open(made).rules.start(0, last)).toMatchObject({ round, late: false })
 })
 
-measured(
-  'of who had a stamp before the first round at hand it is not known how, but for the member itself',
-  () => {
-    const unknown = {
-      tick: -1,
-      from: -1,
-      seq: -1,
-      kind: -1,
-      sentTick: -1,
-      parent: null,
-      place: { round: 15, at: 0 },
-    }
-    const byNode = [[{ infection: { ...unknown, hops: null } }], [{ infection: { ...unknown, hops: 0 } }], []]
-    expect(open().rules.start(16, 50)).toMatchObject({
-      round: 16,
-      late: true,
-      state: { byNode, whole: false },
-    })
-  },
-)
+test('of who had a stamp before the first round at hand it is not known how, but for the member itself', () => {
+  const unknown = {
+    tick: -1,
+    from: -1,
+    seq: -1,
+    kind: -1,
+    sentTick: -1,
+    parent: null,
+    place: { round: 15, at: 0 },
+  }
+  const byNode = [[{ infection: { ...unknown, hops: null } }], [{ infection: { ...unknown, hops: 0 } }], []]
+  expect(open().rules.start(16, 50)).toMatchObject({
+    round: 16,
+    late: true,
+    state: { byNode, whole: false },
+  })
+})

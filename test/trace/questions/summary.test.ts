@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import { runScenario } from '../../../src/lab/run.ts'
 import { summaryOf } from '../../../src/trace/questions/summary.ts'
-import { measured } from '../../support/cases.ts'
 import { endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { traceBy } from '../../support/written.ts'
 
@@ -62,45 +61,42 @@ test('who has just died, and whom nobody misses yet, makes no notice sooner or l
   expect(two?.firstTicks).toBe(one?.firstTicks)
 })
 
-measured(
-  'a failure counts as noticed when all that run doubt, be it one, and not when nobody is left',
-  () => {
-    const trace = traceBy(
-      (pen) => {
-        pen.tick(0)
-        for (const node of [0, 1, 2])
-          [0, 1, 2].reduce((next, other) => next.judge(other, UNKNOWN, LIVE), pen.up(node))
-      },
-      (pen) =>
-        pen
-          .tick(10)
-          .down(0)
-          .down(1)
-          .tick(12)
-          .wake(2)
-          .judge(0, LIVE, SUSPECT)
-          .tick(16)
-          .wake(2)
-          .judge(1, LIVE, DEAD),
-      (pen) => pen.tick(20).down(2),
-    )
-    expect(summaryOf(trace, 13)).toMatchObject({
-      failures: 2,
-      noticed: 1,
-      firstTicks: 2,
-      declaringTicks: null,
-    })
-    expect(summaryOf(trace, 20)).toMatchObject({
-      noticed: 2,
-      firstTicks: 4,
-      noticingTicks: 4,
-      declaringTicks: 6,
-    })
-    expect(summaryOf(trace, 30)).toMatchObject({ failures: 3, noticed: 0 })
-  },
-)
+test('a failure counts as noticed when all that run doubt, be it one, and not when nobody is left', () => {
+  const trace = traceBy(
+    (pen) => {
+      pen.tick(0)
+      for (const node of [0, 1, 2])
+        [0, 1, 2].reduce((next, other) => next.judge(other, UNKNOWN, LIVE), pen.up(node))
+    },
+    (pen) =>
+      pen
+        .tick(10)
+        .down(0)
+        .down(1)
+        .tick(12)
+        .wake(2)
+        .judge(0, LIVE, SUSPECT)
+        .tick(16)
+        .wake(2)
+        .judge(1, LIVE, DEAD),
+    (pen) => pen.tick(20).down(2),
+  )
+  expect(summaryOf(trace, 13)).toMatchObject({
+    failures: 2,
+    noticed: 1,
+    firstTicks: 2,
+    declaringTicks: null,
+  })
+  expect(summaryOf(trace, 20)).toMatchObject({
+    noticed: 2,
+    firstTicks: 4,
+    noticingTicks: 4,
+    declaringTicks: 6,
+  })
+  expect(summaryOf(trace, 30)).toMatchObject({ failures: 3, noticed: 0 })
+})
 
-measured('a failure is not noticed while one still believes, and a round counts when it is over', () => {
+test('a failure is not noticed while one still believes, and a round counts when it is over', () => {
   const trace = traceBy(
     (pen) => pen.tick(0).up(0).up(1).judge(0, UNKNOWN, LIVE).up(2).judge(0, UNKNOWN, LIVE),
     (pen) => pen.tick(10).down(0).tick(12).wake(2).judge(0, LIVE, SUSPECT).send(1, 0, 14),

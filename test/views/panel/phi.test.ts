@@ -14,7 +14,6 @@ import { timestamps } from '../../../src/protocols/timestamps.ts'
 import { emptyFrame } from '../../../src/trace/frame.ts'
 import { phiDuring, phiIn, phiRules, silencesIn } from '../../../src/views/panel/phi.ts'
 import { phiPath } from '../../../src/views/panel/phi-path.ts'
-import { someOf } from '../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
 const NODES = 5
@@ -48,7 +47,7 @@ function expectSame(found: number | null, wanted: number | null, where: string):
   if (!close) throw new Error(`${where}: ${found} is drawn and ${wanted} is true`)
 }
 
-describe.each(someOf(['cassandra', 'pekko', 'chitchat']))('in the form of %s', (form) => {
+describe.each(['cassandra', 'pekko', 'chitchat'])('in the form of %s', (form) => {
   const scenario = scenarioIn(form)
   const rules = phiRules(phi, scenario.params) as PhiRules
   const pace: Pace = scenario.params

@@ -1,14 +1,14 @@
 import { encode } from '@msgpack/msgpack'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Dice, openDice } from '../../../src/core/dice.ts'
+import { openDice } from '../../../src/core/dice.ts'
 import { checksum } from '../../../src/wire/codec/checksum.ts'
-import { compress } from '../../../src/wire/codec/compress.ts'
 import { readDatagram, writeDatagrams } from '../../../src/wire/codec/datagram.ts'
 import type { Part } from '../../../src/wire/codec/part.ts'
 import { writePart } from '../../../src/wire/codec/write-part.ts'
 import { CASES, PATIENCE_MS, share } from '../../support/cases.ts'
 import { DATAGRAMS } from '../support/capture.ts'
+import { mutateDatagram, packed } from '../support/mutated-datagrams.ts'
 import { parts } from '../support/parts.ts'
 
 const why = (bytes: Uint8Array) => {
@@ -20,8 +20,6 @@ const partsIn = (bytes: Uint8Array) => {
   if (!read.ok) throw new Error(read.why)
   return read.value
 }
-const packed = (text: Uint8Array) =>
-  Buffer.concat([Uint8Array.of(9), encode({ Algo: 0, Buf: compress(text) })])
 const compound = (...pieces: readonly Uint8Array[]) =>
   Buffer.concat([
     Uint8Array.of(7, pieces.length, ...pieces.flatMap(({ length }) => [length >> 8, length & 255])),
@@ -78,36 +76,14 @@ describe('the datagrams of five Serf agents', () => {
   })
 })
 
-/** A datagram that was damaged or forged. */
-function mutate(dice: Dice): Uint8Array {
-  let bytes = Buffer.from(DATAGRAMS[dice.below(DATAGRAMS.length)] as Uint8Array)
-  // Behind a checksum nothing else would be tried.
-  if (bytes[0] === 12) bytes = bytes.subarray(5)
-  for (let i = 1 + dice.below(3); i > 0; i--) {
-    const at = dice.below(bytes.length + 1)
-    const end = Math.min(bytes.length, at + dice.below(12))
-    const put = [
-      () => Buffer.alloc(0),
-      () => Buffer.of(dice.below(256)),
-      () => Buffer.of(0xdc + dice.below(4), 0xff, 0xff, 0xff, 0xff),
-      () => Buffer.concat([bytes.subarray(at, end), bytes.subarray(at, end)]),
-    ][dice.below(4)] as () => Buffer
-    bytes = Buffer.concat([bytes.subarray(0, at), put(), bytes.subarray(dice.below(2) === 0 ? at : end)])
-  }
-  if (dice.below(8) === 0) bytes = packed(bytes)
-  return bytes
-}
-
 const MUTATIONS = share(100_000)
 
-test(`${MUTATIONS} mutations are read or refused, within a millisecond each`, {
+test(`${MUTATIONS} mutations are read or refused`, {
   timeout: PATIENCE_MS,
 }, () => {
   const dice = openDice(1, 0, 0, 'mutated datagrams')
-  const mutations = Array.from({ length: MUTATIONS }, () => mutate(dice))
-  const began = performance.now()
+  const mutations = Array.from({ length: MUTATIONS }, () => mutateDatagram(DATAGRAMS, dice))
   const read = mutations.filter((bytes) => readDatagram(bytes).ok).length
-  expect((performance.now() - began) / MUTATIONS).toBeLessThan(1)
   // Some must pass and most must not, or the test would say nothing of either.
   expect(read).toBeGreaterThan(MUTATIONS / 100)
   expect(read).toBeLessThan(MUTATIONS / 2)

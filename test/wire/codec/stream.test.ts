@@ -13,7 +13,7 @@ import {
 import { createTape } from '../../../src/wire/codec/tape.ts'
 import { writePart } from '../../../src/wire/codec/write-part.ts'
 import { timeIn } from '../../../src/wire/serf.ts'
-import { CASES, measured, PATIENCE_MS, share } from '../../support/cases.ts'
+import { CASES, PATIENCE_MS, share } from '../../support/cases.ts'
 import { STREAMS } from '../support/capture.ts'
 import { addresses, profiles } from '../support/parts.ts'
 
@@ -116,7 +116,7 @@ describe('a stream is refused', () => {
     expect(why(message(8, { UserMsgLen: 2 ** 33 }))).toBe('malformed')
   })
 
-  measured('whose text would fill the memory', () => {
+  test('whose text would fill the memory', () => {
     const bomb = message(9, { Algo: 0, Buf: compress(new Uint8Array(5_000_000)) })
     expect(bomb.length).toBeLessThan(20_000)
     expect(why(bomb)).toBe('too-much')

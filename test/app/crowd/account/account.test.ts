@@ -5,7 +5,6 @@ import { readColumn } from '../../../../src/fleet/crowd/column.ts'
 import { createCrowdFleet } from '../../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
 import type { Column, CrowdState } from '../../../../src/run/crowd/crowd.ts'
-import { measured } from '../../../support/cases.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
 const NODES = 32
@@ -102,18 +101,15 @@ test('whoever had doubted a member before it ended has not noticed its end', () 
   expect(first?.nodes.filter((node) => node < 16)).toEqual([])
 })
 
-measured(
-  'silence is counted from its beginning, whatever is followed later, and who is frozen makes no news',
-  () => {
-    const params = { tFailMs: T_FAIL * 250, tCleanupMs: T_CLEANUP * 250 }
-    const cut = tell(34, { params, actions: [{ at: 200, kind: 'partition', members: '0-15' }] }, [0, 30])
-    expect(cut(33)).toMatchObject({ patience: T_FAIL - 10, since: { round: 30 }, makesNews: true })
-    const frozen = tell(34, { params, actions: [{ at: 200, kind: 'freeze', node: MEMBER }] }, [0, 30])
-    expect(frozen(33)).toMatchObject({ patience: null, makesNews: false })
-    const killed = tell(34, { protocol: 'swim', actions: [{ at: 200, kind: 'kill', node: MEMBER }] })
-    expect(killed(33).patience, 'silence alone tells SWIM nothing').toBe(null)
-  },
-)
+test('silence is counted from its beginning, whatever is followed later, and who is frozen makes no news', () => {
+  const params = { tFailMs: T_FAIL * 250, tCleanupMs: T_CLEANUP * 250 }
+  const cut = tell(34, { params, actions: [{ at: 200, kind: 'partition', members: '0-15' }] }, [0, 30])
+  expect(cut(33)).toMatchObject({ patience: T_FAIL - 10, since: { round: 30 }, makesNews: true })
+  const frozen = tell(34, { params, actions: [{ at: 200, kind: 'freeze', node: MEMBER }] }, [0, 30])
+  expect(frozen(33)).toMatchObject({ patience: null, makesNews: false })
+  const killed = tell(34, { protocol: 'swim', actions: [{ at: 200, kind: 'kill', node: MEMBER }] })
+  expect(killed(33).patience, 'silence alone tells SWIM nothing').toBe(null)
+})
 
 test('the curve begins with the doubts that there were, and not with none', () => {
   const at = run(52, { at: 200, kind: 'partition', members: '0-15' }, { at: 500, kind: 'loss' })

@@ -7,7 +7,6 @@ import { SYSTEMS } from '../../../../src/app/measure/timeout/systems.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
 import { readPlan } from '../../../../src/lab/sweep/plan.ts'
 import { tryBlock } from '../../../../src/lab/sweep/task.ts'
-import { measured } from '../../../support/cases.ts'
 
 const QUESTION: TimeoutQuestion = {
   nodes: 6,
@@ -39,7 +38,7 @@ test('every system can be tried with what it ships with, and told in its own wor
   }
 })
 
-measured('who pauses for longer than a suspicion lasts is declared failed, and nobody else', () => {
+test('who pauses for longer than a suspicion lasts is declared failed, and nobody else', () => {
   const valuesOf = (pauseMs: number) => {
     const plan = read(planOf({ ...QUESTION, systems: ['Consul LAN'], pauseMs }))
     return tryBlock(plan, { cell: 0, block: 0 }).values

@@ -5,30 +5,26 @@ import { blocksOf } from '../../../../src/lab/sweep/block.ts'
 import { readPlan } from '../../../../src/lab/sweep/plan.ts'
 import { rowsOf } from '../../../../src/lab/sweep/table.ts'
 import { tryBlock, tryOne } from '../../../../src/lab/sweep/task.ts'
-import { IS_FULL, measured } from '../../../support/cases.ts'
+import { IS_FULL } from '../../../support/cases.ts'
 
 const NODES = IS_FULL ? 32 : 16
 const TRIALS = IS_FULL ? 40 : 10
 /** What a timestamp weighs in a list. */
 const ENTRY_BYTES = 8
 
-measured(
-  'what news costs among many is what arithmetic says: a message a node and round, with a whole list in each',
-  () => {
-    const params = { ticksPerRound: 4, latencyMinTicks: 1, latencyMaxTicks: 1, tFailMs: 1e9, tCleanupMs: 2e9 }
-    const raw = { measure: 'growing', scenario: { params }, across: { name: 'nodes', values: [NODES] } }
-    const plan = readPlan({ ...raw, trials: TRIALS }, CROWD_REGISTRY)
-    if (!plan.ok) throw new Error(plan.problem.code)
-    const found = blocksOf(plan.value).map((block) => tryBlock(plan.value, block))
-    const rows = rowsOf(plan.value, found)
-    const meanOf = (outcome: string): number =>
-      rows.find((row) => row.outcome === outcome)?.mean ?? Number.NaN
-    const { mean, sd } = spreadTheory(NODES, 'push', 1)
-    expect(Math.abs(meanOf('allKnow') - mean)).toBeLessThan((4 * sd) / Math.sqrt(TRIALS))
-    expect(meanOf('messages')).toBeCloseTo(meanOf('allKnow'), 9)
-    expect(meanOf('bytes')).toBeCloseTo(meanOf('allKnow') * NODES * ENTRY_BYTES, 6)
-  },
-)
+test('what news costs among many is what arithmetic says: a message a node and round, with a whole list in each', () => {
+  const params = { ticksPerRound: 4, latencyMinTicks: 1, latencyMaxTicks: 1, tFailMs: 1e9, tCleanupMs: 2e9 }
+  const raw = { measure: 'growing', scenario: { params }, across: { name: 'nodes', values: [NODES] } }
+  const plan = readPlan({ ...raw, trials: TRIALS }, CROWD_REGISTRY)
+  if (!plan.ok) throw new Error(plan.problem.code)
+  const found = blocksOf(plan.value).map((block) => tryBlock(plan.value, block))
+  const rows = rowsOf(plan.value, found)
+  const meanOf = (outcome: string): number => rows.find((row) => row.outcome === outcome)?.mean ?? Number.NaN
+  const { mean, sd } = spreadTheory(NODES, 'push', 1)
+  expect(Math.abs(meanOf('allKnow') - mean)).toBeLessThan((4 * sd) / Math.sqrt(TRIALS))
+  expect(meanOf('messages')).toBeCloseTo(meanOf('allKnow'), 9)
+  expect(meanOf('bytes')).toBeCloseTo(meanOf('allKnow') * NODES * ENTRY_BYTES, 6)
+})
 
 test('where a clock goes wrong the messages are counted all the same', () => {
   const scenario = { actions: [{ at: 0, kind: 'offset', node: 1, aheadMs: 10 }] }

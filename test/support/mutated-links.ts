@@ -1,0 +1,59 @@
+import type { Dice } from '../../src/core/dice.ts'
+import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
+import { writeFragment } from '../../src/run/share/link.ts'
+import { scenarioOf } from './play.ts'
+
+const shared = {
+  scenario: scenarioOf({
+    nodes: 9,
+    params: { exchange: 'push-pull', fanout: 2 },
+    actions: [
+      { at: 40, kind: 'kill', node: 3 },
+      { at: 90, kind: 'restart', node: 3 },
+    ],
+  }),
+  tick: 120,
+  looks: {
+    selected: 4,
+    view: 'graph',
+    beside: 'table',
+    pair: { observer: 4, subject: 3 },
+    observer: 2,
+    muted: ['live', 'message list'],
+    followed: { member: 3, stamp: 1750 },
+  },
+  digest: '0123456789abcdef',
+}
+const { looks, ...others } = shared
+const TEXT = JSON.stringify({ ...others, ...looks })
+const WORDS = [
+  '__proto__',
+  'constructor',
+  '1e309',
+  '-1',
+  'null',
+  '[]',
+  '{}',
+  '""',
+  '9'.repeat(40),
+  '\\u0000',
+  'true',
+]
+
+/** A link that was damaged or forged: as it travels, or in the text inside it. */
+export function mutateLink(dice: Dice): string {
+  const inside = dice.below(2) === 0
+  let text = inside ? TEXT : writeFragment(shared, WORKER_REGISTRY).slice(5)
+  for (let i = 1 + dice.below(4); i > 0; i--) {
+    const at = dice.below(text.length + 1)
+    const end = Math.min(text.length, at + dice.below(12))
+    const put = [
+      () => '',
+      () => WORDS[dice.below(WORDS.length)] as string,
+      () => String.fromCharCode(dice.below(0x3000)),
+      () => text.slice(at, end).repeat(2 + dice.below(3)),
+    ][dice.below(4)] as () => string
+    text = text.slice(0, at) + put() + text.slice(end)
+  }
+  return `#run=${inside ? Buffer.from(text).toString('base64url') : text}`
+}
