@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
+import { element } from './scripts/element.ts'
 import { offline } from './scripts/offline/plugin.ts'
 import { oneLanguage } from './scripts/one-language.ts'
 import { plainExports } from './scripts/plain-exports.ts'
@@ -11,7 +12,7 @@ export default defineConfig({
   base: './',
   // One page and no routes: an address that is not there is an error, not the page again.
   appType: 'mpa',
-  plugins: [react(), securityHeaders(), oneLanguage(), offline(), plainExports()],
+  plugins: [react(), securityHeaders(), oneLanguage(), element(), offline(), plainExports()],
   build: {
     target: 'es2022',
     modulePreload: {

@@ -8,6 +8,7 @@ const sources = [
   'public',
   'index.html',
   'vite.config.ts',
+  'scripts/element.ts',
   'scripts/offline',
   'scripts/one-language.ts',
   'scripts/plain-exports.ts',

@@ -16,21 +16,32 @@ export const bundle = async (name, entry) => {
     return inProject(product)
 
   const aside = `${folder}.${process.pid}`
+  await compile({ main: entry }, aside, '[name].mjs')
+  rmSync(inProject(folder), { recursive: true, force: true })
+  renameSync(inProject(aside), inProject(folder))
+  return inProject(product)
+}
+
+/**
+ * Compiles TypeScript entry points for Node. Vite is imported late, because it may only just have been installed.
+ * @param {Record<string, string>} entries by the name of the output file
+ * @param {string} outDir
+ * @param {string} entryFileNames
+ */
+export const compile = async (entries, outDir, entryFileNames) => {
   const { build } = await import('vite')
   await build({
     root,
     configFile: false,
-    // Warnings go to standard error; standard output belongs to the program that is built here.
+    // Warnings go to standard error. Standard output belongs to the program being built.
     logLevel: 'warn',
     build: {
-      ssr: entry,
-      outDir: aside,
+      ssr: true,
+      outDir,
+      assetsDir: 'chunks',
       target: 'node20',
       copyPublicDir: false,
-      rolldownOptions: { checks: { pluginTimings: false }, output: { entryFileNames: 'main.mjs' } },
+      rolldownOptions: { input: entries, checks: { pluginTimings: false }, output: { entryFileNames } },
     },
   })
-  rmSync(inProject(folder), { recursive: true, force: true })
-  renameSync(inProject(aside), inProject(folder))
-  return inProject(product)
 }

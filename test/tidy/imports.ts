@@ -47,6 +47,10 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'sirv',
     '@polka/compression',
   ],
+  // It runs in Node and in browsers, so it imports neither Node's modules nor React.
+  library: ['core', 'trace', 'fleet', 'run', 'lab'],
+  'index.ts': ['core', 'lab', 'library'],
+  element: ['run', 'app'],
   locales: ['core'],
   // What every picture is made of, and what every part of the page is made of: they know no run.
   draw: ['locales', 'react'],
@@ -76,7 +80,8 @@ export const table: Readonly<Record<string, readonly string[]>> = {
 
 /** Where everything starts. What nothing here leads to is dead, even if a unit test keeps it warm. */
 const isEntry = ({ path }: Source) =>
-  ['src/main.tsx', 'src/cli/main.ts'].includes(path) || /^test\/(bench|browser)\//.test(path)
+  ['src/main.tsx', 'src/index.ts', 'src/cli/main.ts', 'src/element/index.ts'].includes(path) ||
+  /^test\/(bench|browser)\//.test(path)
 
 type Import = { readonly specifier: string | undefined; readonly start: number }
 

@@ -1,5 +1,4 @@
 /** What a run is at its cursor, as scripts read and name it. */
-import { ABSENT, BELIEFS, type Belief } from '../../core/belief.ts'
 import { clockAt, roundOf } from '../../core/clock.ts'
 import { readWhole } from '../../core/parameter.ts'
 import { good, type Result } from '../../core/problem.ts'
@@ -7,24 +6,10 @@ import { type Truth, truthAfter } from '../../core/truth.ts'
 import { FAULTS } from '../../faults/registry.ts'
 import type { Followed } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
+import { type PlainFrame, toPlainFrame } from '../../trace/plain-frame.ts'
 import { nextOf } from '../../views/follow/followed.ts'
 import { paceOf } from '../../views/moment.ts'
-
-export interface PlaygroundState {
-  readonly round: number
-  readonly tick: number
-  readonly timeMs: number
-  readonly playing: boolean
-  readonly nodes: readonly { readonly id: number; readonly truth: Truth }[]
-}
-
-export interface PlaygroundFrame {
-  readonly tick: number
-  /** By observer, by subject. */
-  readonly beliefs: readonly (readonly Belief[])[]
-  /** By observer, by subject, in ms; null when the subject is not in the observer's list. */
-  readonly timestamps: readonly (readonly (number | null)[])[]
-}
+import type { PlaygroundState } from './playground.ts'
 
 /** Where a run is, and what its nodes are. */
 export function stateOf(run: Run): PlaygroundState {
@@ -53,17 +38,8 @@ export function stateOf(run: Run): PlaygroundState {
 }
 
 /** What its nodes believe at the cursor. */
-export function frameOf(run: Run): PlaygroundFrame {
-  const { nodes, tick, beliefs, stamps } = run.frameAtCursor()
-  const rows = <T>(cell: (at: number) => T): T[][] =>
-    Array.from({ length: nodes }, (_, observer) =>
-      Array.from({ length: nodes }, (_, subject) => cell(observer * nodes + subject)),
-    )
-  return {
-    tick,
-    beliefs: rows((at) => BELIEFS[beliefs[at] as number] as Belief),
-    timestamps: rows((at) => (stamps[at] === ABSENT ? null : (stamps[at] as number))),
-  }
+export function frameOf(run: Run): PlainFrame {
+  return toPlainFrame(run.frameAtCursor())
 }
 
 /** A member's timestamp that is to be followed; without one it is the next that it makes, and null while it is down. */

@@ -1,13 +1,12 @@
 /** The one door: what scripts, lessons, embedding pages and tests call, on `window.playground`. */
 import { readWhole } from '../../core/parameter.ts'
 import { bad, good, type Result } from '../../core/problem.ts'
-import type { Action, Scenario } from '../../core/scenario.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { FURTHEST_TICK, type Shared } from '../../run/share/link.ts'
 import { pageAddress } from '../page-address.ts'
-import { followedOf, frameOf, type PlaygroundFrame, type PlaygroundState, stateOf } from './door-state.ts'
-import type { PlaygroundTwin } from './twin-door.ts'
+import { followedOf, frameOf, stateOf } from './door-state.ts'
+import type { Playground } from './playground.ts'
 
 declare global {
   interface Window {
@@ -15,29 +14,7 @@ declare global {
   }
 }
 
-/** All commands answer with a promise; what is refused rejects with a sentence and leaves the run alone. */
-export interface Playground {
-  load(scenario: unknown): Promise<Scenario>
-  /** By whole rounds, one when left out, backward when negative. */
-  step(rounds?: number): Promise<void>
-  play(): Promise<void>
-  pause(): Promise<void>
-  seek(tick: number): Promise<void>
-  /** An action without `at` happens now. */
-  act(action: unknown): Promise<Action>
-  /** Puts another action in the place of a scheduled one, by its place among the scenario's; null takes it out. */
-  edit(index: number, action: unknown): Promise<Scenario>
-  /** Takes back what was done last. */
-  undo(): Promise<void>
-  follow(member: number | null, stamp?: number): Promise<void>
-  select(node: number | null): Promise<void>
-  state(): Promise<PlaygroundState>
-  frame(): Promise<PlaygroundFrame>
-  /** Puts a twin beside the run, or none; left out, it stays. Answers with what has come of it. */
-  twin(scenario?: unknown): Promise<PlaygroundTwin | null>
-  digest(): Promise<string>
-  link(): Promise<string>
-}
+export type { Playground }
 
 /** The door to a run; `fetchWords` answers with the page's language at the time. */
 export function createDoor(run: Run, fetchWords: () => Promise<LaterMessages>): Playground {

@@ -1,20 +1,12 @@
 /** What `playground.twin` does: a script puts a scenario beside the run, and learns what has come of it. */
 import { good, type Result } from '../../core/problem.ts'
-import { readScenario, type Scenario } from '../../core/scenario.ts'
+import { readScenario } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
 import { compareWithScenario } from '../../views/compare/begin.ts'
 import { areTogether, partingNow } from '../../views/compare/parting-words.ts'
 import { type Compared, twinKeeperOf } from '../../views/compare/twin-keeper.ts'
-import { frameOf, type PlaygroundFrame } from './door-state.ts'
-
-/** The twin at the cursor. */
-export interface PlaygroundTwin extends PlaygroundFrame {
-  readonly scenario: Scenario
-  /** Of its trace from the start to the cursor. */
-  readonly digest: string
-  /** The first tick at which something happens that is not the same in both; null while all is. */
-  readonly partedAt: number | null
-}
+import { frameOf } from './door-state.ts'
+import type { PlaygroundTwin } from './playground.ts'
 
 /** Compares the run with a scenario, or with none when it is null; left out, with what it is compared with. */
 export async function twinAfter(run: Run, scenario: unknown): Promise<Result<PlaygroundTwin | null>> {

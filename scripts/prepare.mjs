@@ -1,0 +1,22 @@
+// npm's `prepare` hook: builds what the package ships, for `npm pack`, `npm link` and installs from git.
+import './node.mjs'
+import { relative } from 'node:path'
+import { buildIfNeeded } from './build.mjs'
+import { buildLib } from './build-lib.mjs'
+import { install } from './install.mjs'
+import { giveUp, root } from './project.mjs'
+
+// npm also runs the hook after installing this project's own dependencies. Nothing has to be built then.
+const {
+  npm_command: command = '',
+  npm_config_local_prefix: project = '',
+  npm_config_global: global,
+} = process.env
+const isOwnInstall =
+  ['ci', 'install'].includes(command) && global !== 'true' && relative(project, root) === ''
+
+if (!isOwnInstall) {
+  install()
+  if (!buildIfNeeded()) giveUp('The page could not be built. See the messages above.')
+  await buildLib()
+}

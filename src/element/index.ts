@@ -1,0 +1,161 @@
+/** `<gossip-playground>`: the page in a frame, with the calls of `window.playground` as methods. */
+import type { Playground } from '../app/door/playground.ts'
+import { toBase64Url } from '../run/share/link.ts'
+import { type Connection, connect } from './connection.ts'
+
+export interface GossipPlaygroundElement extends HTMLElement, Playground {}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'gossip-playground': GossipPlaygroundElement
+  }
+}
+
+const TAG = 'gossip-playground'
+
+/** The attributes that become the page's URL parameters. */
+const PARAMETERS = ['hide', 'locale', 'theme']
+
+// A record, so that the compiler notices a method that is missing here.
+const METHODS: Record<keyof Playground, true> = {
+  load: true,
+  step: true,
+  play: true,
+  pause: true,
+  seek: true,
+  act: true,
+  edit: true,
+  undo: true,
+  follow: true,
+  select: true,
+  state: true,
+  frame: true,
+  twin: true,
+  digest: true,
+  link: true,
+}
+
+const STYLE = `
+  :host { display: block; height: var(--preferred-height, 496px) }
+  :host([hidden]) { display: none }
+  iframe { display: block; width: 100%; height: 100%; border: 0 }
+`
+
+/** This script is served next to the page. A bundled copy does not know where that is, and needs the `src` attribute. */
+const scriptUrl = (document.currentScript as HTMLScriptElement | null)?.src ?? ''
+const defaultPage = /\/element\.js([?#]|$)/.test(scriptUrl) ? new URL('.', scriptUrl).href : null
+
+class PlaygroundElement extends HTMLElement {
+  static observedAttributes = ['scenario', 'src', ...PARAMETERS]
+
+  static {
+    for (const name of Object.keys(METHODS))
+      Object.defineProperty(PlaygroundElement.prototype, name, {
+        configurable: true,
+        writable: true,
+        value(this: PlaygroundElement, ...args: unknown[]) {
+          return this.#call(name, args)
+        },
+      })
+  }
+
+  readonly #root = this.attachShadow({ mode: 'open' })
+  readonly #style = new CSSStyleSheet()
+  #connection: Connection | null = null
+  /** Settles once the `scenario` attribute has been loaded or rejected. Calls wait for it. */
+  #loaded: Promise<unknown> = Promise.resolve()
+  #isOpen = false
+
+  constructor() {
+    super()
+    this.#style.replaceSync(STYLE)
+    this.#root.adoptedStyleSheets = [this.#style]
+  }
+
+  connectedCallback(): void {
+    this.#isOpen = true
+    this.#open()
+  }
+
+  disconnectedCallback(): void {
+    this.#isOpen = false
+    this.#connection?.close(`The <${TAG}> element was removed from the document.`)
+    this.#connection = null
+    this.#root.replaceChildren()
+  }
+
+  attributeChangedCallback(name: string, previous: string | null, value: string | null): void {
+    if (!this.#isOpen || previous === value) return
+    if (name === 'scenario' && value !== null) this.#loadScenario(value)
+    else this.#open()
+  }
+
+  #open(): void {
+    const src = this.getAttribute('src') ?? defaultPage
+    this.#connection?.close('The page was reloaded, because an attribute changed.')
+    this.#connection = null
+    if (src === null) {
+      const notice = document.createElement('p')
+      notice.textContent = `<${TAG}> needs a "src" attribute with the address of the page.`
+      this.#root.replaceChildren(notice)
+      return
+    }
+    const url = new URL(src, document.baseURI)
+    url.searchParams.set('embed', '1')
+    for (const name of PARAMETERS) {
+      const value = this.getAttribute(name)
+      if (value !== null) url.searchParams.set(name, value)
+    }
+    const scenario = this.getAttribute('scenario')
+    // With the scenario in the URL, the page never shows its default one first.
+    if (scenario !== null) url.hash = `run=${toBase64Url(`{"scenario":${scenario}}`)}`
+
+    const frame = document.createElement('iframe')
+    Object.assign(frame, {
+      src: url.href,
+      title: this.title || 'Gossip Playground',
+      allow: 'clipboard-write; fullscreen',
+    })
+    this.#root.replaceChildren(frame)
+    this.#connect(frame)
+    // Every load after the first is the page reloading itself, as it does for a new version.
+    const reconnect = (): void => {
+      this.#connection?.close('The page was reloaded.')
+      this.#connect(frame)
+    }
+    frame.addEventListener('load', () => frame.addEventListener('load', reconnect), { once: true })
+    // Loading it again tells this side whether it is valid.
+    if (scenario !== null) this.#loadScenario(scenario)
+  }
+
+  #connect(frame: HTMLIFrameElement): void {
+    this.#connection = connect(frame, (name, data) => {
+      if (name === 'height')
+        this.#style.replaceSync(`${STYLE} :host { --preferred-height: ${Number(data.height)}px }`)
+      else this.dispatchEvent(new CustomEvent(name, { detail: data[name] }))
+    })
+  }
+
+  #loadScenario(json: string): void {
+    const connection = this.#connection
+    this.#loaded = this.#loaded
+      .then(() => connection?.call('load', [JSON.parse(json)]))
+      .catch((error: Error) => {
+        // The element was removed or reopened in the meantime.
+        if (connection !== this.#connection) return
+        const message = `The "scenario" attribute of <${TAG}> was not loaded. ${error.message}`
+        if (this.dispatchEvent(new ErrorEvent('error', { message, error, cancelable: true })))
+          console.error(message)
+      })
+  }
+
+  async #call(command: string, args: readonly unknown[]): Promise<unknown> {
+    const connection = this.#connection
+    if (connection === null)
+      throw new Error(`The <${TAG}> element must be in the document and know its page ("src").`)
+    await this.#loaded
+    return connection.call(command, args)
+  }
+}
+
+if (!customElements.get(TAG)) customElements.define(TAG, PlaygroundElement)

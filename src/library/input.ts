@@ -1,0 +1,31 @@
+/** What callers pass in. It is validated at run time, because it often comes from JSON. */
+import type { Result } from '../core/problem.ts'
+import { describeProblem } from '../lab/describe-problem.ts'
+
+/** A scenario as it is written in a file. Every field has a default. */
+export interface ScenarioInput {
+  /** The format version, 1. */
+  readonly version?: number
+  /** A built-in protocol or a registered one. The default is `timestamps`. */
+  readonly protocol?: string
+  readonly nodes?: number
+  readonly seed?: number
+  readonly params?: Readonly<Record<string, number | string | boolean>>
+  readonly actions?: readonly (ActionInput & { readonly at: number })[]
+  /** A script in the page's teaching language, as in a saved scenario. */
+  readonly code?: { readonly text: string; readonly members?: string; readonly declares?: object }
+}
+
+/** A fault or an operator's command, such as `{ kind: 'kill', node: 3 }`. */
+export interface ActionInput {
+  readonly kind: string
+  /** The tick at which it happens. */
+  readonly at?: number
+  readonly [field: string]: number | string | boolean | undefined
+}
+
+/** Returns the value, or throws an error that says what is wrong. */
+export function orThrow<T>(result: Result<T>): T {
+  if (result.ok) return result.value
+  throw new Error(describeProblem(result.problem))
+}

@@ -1,0 +1,96 @@
+import { absentNodes } from '../core/absent.ts'
+import { readWhole } from '../core/parameter.ts'
+import { readScenario, type Scenario } from '../core/scenario.ts'
+import { createLocalFleet } from '../fleet/local.ts'
+import type { FleetRegistry } from '../fleet/registry.ts'
+import { DEFAULT_ROUNDS, MAX_ROUNDS, runScenario } from '../lab/run.ts'
+import { createReporter, type RunReport } from '../lab/run-report.ts'
+import { divergence } from '../run/divergence.ts'
+import { withEdits } from '../run/edit.ts'
+import { emptyFrame, foldFrame, truthOf } from '../trace/frame.ts'
+import { type PlainFrame, toPlainFrame } from '../trace/plain-frame.ts'
+import { type ActionInput, orThrow, type ScenarioInput } from './input.ts'
+import { currentRegistry } from './registry.ts'
+
+/** A cluster that you advance round by round. */
+export interface Simulation {
+  /** The scenario with its defaults filled in and every action so far. `simulate` reproduces the run from it. */
+  readonly scenario: ScenarioInput & Required<Omit<ScenarioInput, 'code'>>
+  /** Runs one round, or the given number. */
+  step(rounds?: number): void
+  /** Schedules an action. Without `at` it happens at the start of the next round. One in the past reruns the rounds since. */
+  act(action: ActionInput): void
+  /** The state of the cluster after the last step. */
+  frame(): SimulationFrame
+  /** The report on all rounds so far. */
+  report(): RunReport
+}
+
+export interface SimulationFrame extends PlainFrame {
+  /** The number of rounds run. */
+  readonly round: number
+  /** The actual state of each node, whatever the others believe. */
+  readonly nodes: readonly { readonly id: number; readonly truth: 'up' | 'frozen' | 'down' }[]
+}
+
+/**
+ * Runs a scenario for `rounds` rounds (200 by default) and returns the report that `gossip-playground run` prints.
+ * @throws if the scenario is not valid.
+ */
+export function simulate(scenario: ScenarioInput, options: { readonly rounds?: number } = {}): RunReport {
+  if (typeof options !== 'object') throw new Error('The options must be an object such as { rounds: 100 }.')
+  const rounds = orThrow(readWhole('rounds', options.rounds ?? DEFAULT_ROUNDS, 1, MAX_ROUNDS))
+  const registry = currentRegistry()
+  return runScenario(orThrow(readScenario(scenario, registry)), rounds, { registry })
+}
+
+/**
+ * Creates a simulation that stands before its first round.
+ * @throws if the scenario is not valid.
+ */
+export function createSimulation(input: ScenarioInput = {}): Simulation {
+  const registry = currentRegistry()
+  let scenario = orThrow(readScenario(input, registry))
+  let run = startRun(scenario, registry)
+  const { ticksPerRound } = scenario.params
+  const round = (): number => run.frame.tick / ticksPerRound
+  return {
+    get scenario() {
+      return structuredClone(scenario)
+    },
+    step: (rounds = 1) => run.advance(orThrow(readWhole('rounds', rounds, 0, MAX_ROUNDS))),
+    act(action) {
+      const now = run.frame.tick
+      const next = orThrow(withEdits(scenario, [{ old: null, next: action }], now, registry)).scenario
+      if ((divergence(scenario, next, registry.faults) ?? now) >= now) run.engine.follow(next)
+      else {
+        // The action changes the past or adds a node, so the engine cannot continue from its state.
+        const rerun = startRun(next, registry)
+        rerun.advance(round())
+        run = rerun
+      }
+      scenario = next
+    },
+    frame: () => ({
+      round: round(),
+      nodes: Array.from({ length: scenario.nodes }, (_, id) => ({ id, truth: truthOf(run.frame, id) })),
+      ...toPlainFrame(run.frame),
+    }),
+    report: () => run.reporter.report(round()),
+  }
+}
+
+function startRun(scenario: Scenario, registry: FleetRegistry) {
+  const engine = createLocalFleet({ scenario, registry })
+  const reporter = createReporter(scenario)
+  const frame = emptyFrame(scenario.nodes, 0, absentNodes(scenario.actions, registry.faults))
+  const advance = (rounds: number): void => {
+    for (let i = 0; i < rounds; i++) {
+      const until = frame.tick + scenario.params.ticksPerRound
+      const chunks = engine.run(until)
+      reporter.read(chunks)
+      for (const { words } of chunks) foldFrame(frame, words, until)
+    }
+  }
+  return { engine, reporter, frame, advance }
+}
