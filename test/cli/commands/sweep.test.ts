@@ -86,7 +86,7 @@ measured(
     const { stdout: version } = spawnSync('parallel', ['--version'], { encoding: 'utf8' })
     skip(!version?.startsWith('GNU'), 'there is no GNU parallel')
     const wanted = await alone()
-    const told = readFileSync(join(root, 'docs/lab.md'), 'utf8').match(/^ {4}(parallel .*)$/m)?.[1] ?? ''
+    const told = readFileSync(join(root, 'docs/cli.md'), 'utf8').match(/^ {4}(parallel .*)$/m)?.[1] ?? ''
     const line = told.replaceAll('8', '3').replace('PLAN.json', path('plan.json'))
     const { stdout, stderr } = spawnSync('bash', ['-c', line], { cwd: root, encoding: 'utf8' })
     expect(stdout.trim(), stderr).toBe(wanted)
@@ -98,7 +98,7 @@ measured(
   'a job of Slurm and a pod of Kubernetes do their parts as the documents say',
   async () => {
     const wanted = await alone()
-    const text = readFileSync(join(root, 'docs/lab.md'), 'utf8')
+    const text = readFileSync(join(root, 'docs/cli.md'), 'utf8')
     const ways = {
       SLURM_ARRAY_TASK_ID: { line: /--wrap '(.*)'$/m, first: 1 },
       JOB_COMPLETION_INDEX: { line: /command: \[sh, -c, '(.*)'\]$/m, first: 0 },
