@@ -1,0 +1,171 @@
+/**
+ * The public interface of commit 03e52e71. The JSON file was written by that commit's own code and must not be
+ * regenerated: today's code may add to it, but has to read and produce all of it.
+ */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { inProject } from '../../scripts/project.mjs'
+import { openDoor } from '../../src/app/door/early-door.ts'
+import { doneLessons } from '../../src/app/lessons/done.ts'
+import { readOwnFragment } from '../../src/app/lessons/own/own-link.ts'
+import { readOwnLesson } from '../../src/app/lessons/own/read-own.ts'
+import { readMeasured } from '../../src/app/measure/kept.ts'
+import { planInAddress } from '../../src/app/measure/plan-link.ts'
+import { openPreferences } from '../../src/app/preferences.ts'
+import { readLeft } from '../../src/app/surroundings/left.ts'
+import { RULES } from '../../src/core/digest.ts'
+import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { simulate } from '../../src/index.ts'
+import { readCrowd } from '../../src/run/crowd/link.ts'
+import { readDraft } from '../../src/run/drafts.ts'
+import { readOwnCode } from '../../src/run/own-code.ts'
+import { readFile } from '../../src/run/share/file.ts'
+import { readFragment } from '../../src/run/share/link.ts'
+import { measured } from '../support/cases.ts'
+import { cli } from '../support/cli.ts'
+
+const release = JSON.parse(readFileSync(join(import.meta.dirname, 'release-03e52e71.json'), 'utf8'))
+
+afterEach(() => vi.unstubAllGlobals())
+
+describe('links and files', () => {
+  test.each<{ fragment: string; value: { tick: number; digest: string } }>(release.runLinks)(
+    '#run= opens with its digest $value.digest',
+    ({ fragment, value }) => {
+      const read = readFragment(fragment, LOCAL_REGISTRY)
+      expect(read).toMatchObject({ ok: true, value })
+      if (!read.ok) return
+      const { scenario } = read.value
+      expect(simulate(scenario, { rounds: value.tick / scenario.params.ticksPerRound }).digest).toBe(
+        value.digest,
+      )
+    },
+  )
+
+  test('#crowd= opens', () => {
+    const { fragment, value } = release.crowdLink
+    expect(readCrowd(fragment, CROWD_REGISTRY)).toMatchObject({ ok: true, value })
+  })
+
+  test('#plan= opens', () => {
+    vi.stubGlobal('location', { hash: release.planLink })
+    expect(JSON.parse(planInAddress() ?? '')).toEqual(release.plan)
+  })
+
+  test.each([
+    ['#ask=', () => readOwnFragment(release.lessonLink, LOCAL_REGISTRY)],
+    ['a lesson file', () => readOwnLesson(release.lesson, LOCAL_REGISTRY)],
+  ])('%s opens with all four kinds of question', (_, read) => {
+    const written: { question: string; asked: number; form: { kind: string } }[] = release.lesson.questions
+    expect(read()).toMatchObject({
+      ok: true,
+      value: {
+        title: release.lesson.title,
+        lesson: {
+          questions: written.map(({ asked, form }) => ({ askedTick: asked, form: { kind: form.kind } })),
+        },
+        texts: { questions: written.map(({ question }) => ({ question })) },
+      },
+    })
+  })
+
+  test('a saved run opens with its branches', () => {
+    const { text, value } = release.savedRun
+    expect(readFile(text, LOCAL_REGISTRY)).toMatchObject({ ok: true, value })
+  })
+})
+
+describe('browser storage', () => {
+  beforeEach(() => {
+    for (const name of ['localStorage', 'sessionStorage'])
+      vi.stubGlobal(name, { getItem: (key: string) => release[name][key] ?? null })
+  })
+
+  test("keeps drafts, the user's own protocol and finished lessons", () => {
+    expect(readDraft('timestamps')).toBe('// my draft\n')
+    expect(readOwnCode()).toMatchObject(release.ownCode)
+    expect([...doneLessons()]).toEqual(['rumour', 'challenge-text-merge'])
+  })
+
+  test('keeps the language and the theme', () => {
+    vi.stubGlobal('matchMedia', () => new EventTarget())
+    vi.stubGlobal('document', { documentElement: { dataset: {} } })
+    expect(openPreferences().get()).toMatchObject({ language: 'zh', theme: 'projector' })
+  })
+
+  test("keeps a tab's run and its measurement", () => {
+    vi.stubGlobal('location', { pathname: '/', search: '', hash: '#run=old' })
+    expect(readFragment(readLeft()?.fragment ?? '', LOCAL_REGISTRY)).toMatchObject({ value: { tick: 120 } })
+    expect(readMeasured(CROWD_REGISTRY)).toMatchObject({
+      text: JSON.stringify(release.plan),
+      found: { length: 1 },
+    })
+  })
+})
+
+describe('commands', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'release-'))
+  const run = (line: string) =>
+    cli(line.split(' ').map((arg) => (/\.jsonl?$/.test(arg) ? join(folder, arg) : arg)))
+  beforeEach(() => {
+    writeFileSync(join(folder, 'scenario.json'), JSON.stringify(release.scenario))
+    writeFileSync(join(folder, 'plan.json'), JSON.stringify(release.plan))
+  })
+  afterAll(() => rmSync(folder, { recursive: true }))
+
+  test.each<{ line: string; code: number; report: object }>(release.commands)(
+    '$line',
+    async ({ line, code, report }) => {
+      rmSync(join(folder, 'results.jsonl'), { force: true })
+      if (line.startsWith('merge')) writeFileSync(join(folder, 'results.jsonl'), release.results)
+      const result = await run(line)
+      expect(result.code, result.stderr).toBe(code)
+      expect(JSON.parse(result.stdout)).toMatchObject({ ...report, rules: RULES })
+    },
+  )
+
+  test('run also has the keys of commit e110200, with their values', async () => {
+    const { stdout } = await run('run scenario.json --rounds 30')
+    expect(JSON.parse(stdout)).toMatchObject(release.earlierRunReport)
+  })
+
+  test('merge --csv', async () => {
+    writeFileSync(join(folder, 'results.jsonl'), release.results)
+    expect((await run('merge results.jsonl --csv')).stdout).toBe(release.csv.trimEnd())
+  })
+
+  test('decode', async () => {
+    const { stdout } = await cli(['decode', inProject('test/wire/captures/serf-five-agents.pcap')])
+    expect(stdout.split('\n')).toHaveLength(release.decode.lines)
+    expect(stdout.split('\n').slice(0, 3)).toEqual(release.decode.first)
+  })
+
+  test.each([
+    ['join', ['--name <', '--bind <', '--profile <', 'lan, wan, local', '--json ']],
+    ['serve', ['--port <', '--host <']],
+  ])('%s has its flags', async (name, flags) => {
+    const help = (await cli([name, '--help'])).stdout.replaceAll(/\s+/g, ' ')
+    for (const flag of flags) expect(help).toContain(flag)
+  })
+
+  measured('lessons gift, in English by default and in Chinese', async () => {
+    const [english, chinese] = [(await cli('lessons gift')).stdout, (await cli('lessons gift zh')).stdout]
+    const questions = (text: string) => text.match(/^::.+?:: .+ \{/gm)?.length
+    expect(questions(english)).toBeGreaterThanOrEqual(14)
+    expect(questions(chinese)).toBe(questions(english))
+    expect(english).not.toMatch(/\p{Script=Han}/u)
+    expect(chinese).toMatch(/\p{Script=Han}/u)
+  })
+})
+
+test('window.playground has its methods', () => {
+  const methods = Object.keys(openDoor(null as never, null as never))
+  expect(methods).toEqual(expect.arrayContaining(release.playgroundMethods))
+})
+
+test('package.json has its scripts', () => {
+  const { scripts } = JSON.parse(readFileSync(inProject('package.json'), 'utf8'))
+  expect(Object.keys(scripts)).toEqual(expect.arrayContaining(release.npmScripts))
+})
