@@ -34,11 +34,15 @@ export const install = () => {
   const wanted = packagesIn('package-lock.json')
   if (isComplete(wanted, packagesIn('node_modules/.package-lock.json'))) return
   console.error('Installing the packages. This is needed only once.')
-  const { status } = spawnSync('npm', ['ci', '--include=dev', '--no-audit', '--no-fund'], {
-    cwd: root,
-    stdio: ['ignore', 2, 'inherit'],
-    // On Windows npm is a batch file, which only a shell can start.
-    shell: process.platform === 'win32',
-  })
+  const { status } = spawnSync(
+    'npm',
+    ['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund'],
+    {
+      cwd: root,
+      stdio: ['ignore', 2, 'inherit'],
+      // On Windows npm is a batch file, which only a shell can start.
+      shell: process.platform === 'win32',
+    },
+  )
   if (status !== 0) giveUp('The packages could not be installed: npm says above why.')
 }

@@ -20,6 +20,7 @@ import { publint } from 'publint'
 import { build, type Rolldown } from 'vite'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { findBrowser } from '../../scripts/browser.mjs'
+import { QUIET_ARGS } from '../../scripts/browser-args.mjs'
 import { inProject, root } from '../../scripts/project.mjs'
 import { PAGE_POLICY } from '../../src/cli/security-headers.ts'
 import { simulate } from '../../src/index.ts'
@@ -41,8 +42,8 @@ async function run(cwd: string, program: string, ...args: string[]): Promise<str
 
 async function openBrowser() {
   const browser = await chromium.launch({
-    executablePath: await findBrowser(),
-    args: ['--disable-background-networking'],
+    executablePath: findBrowser(),
+    args: QUIET_ARGS,
   })
   onTestFinished(() => browser.close())
   return browser.newPage()
