@@ -176,7 +176,7 @@ function addCone(shapes: Shape[], { plane, content, chosen, cone }: GroundInput)
   }
 }
 
-/** An axis label holds a round and its seconds. One that would be clipped at the right edge ends at its tick. */
+/** An axis label holds a round and its seconds. One that would be clipped at the right edge is left out. */
 const AXIS_SPACING_PX = 140
 const HALF_LABEL_PX = 36
 
@@ -210,11 +210,11 @@ function addMargins(shapes: Shape[], input: TopInput): void {
   const fontPx = 12 * textScale
   for (const round of numberedRounds(to - from, plane.right - left, AXIS_SPACING_PX * textScale, from)) {
     const x = plane.xOf(round * ticksPerRound)
+    if (size.width - x < HALF_LABEL_PX * textScale) continue
     shapes.push(line(x, bottom, x, bottom + 5, 'soft', 1, 1))
     shapes.push({
       shape: 'label',
       x,
-      ...(size.width - x < HALF_LABEL_PX * textScale && { anchor: 'end' }),
       y: bottom + 8 + fontPx,
       text: roundName(round),
       size: fontPx,

@@ -17,11 +17,15 @@ const HALF_LABEL_PX = 40
 export const TimelineAxis = memo(function TimelineAxis({ spanRounds, roundMs, width }: Props) {
   const { time } = useWords()
   if (width === 0) return null
+  const rounds = numberedRounds(spanRounds, width, SPACING_PX)
+  const stepPx = ((rounds[1] ?? spanRounds) / spanRounds) * width
   return (
     <div className="axis" aria-hidden="true">
-      {numberedRounds(spanRounds, width, SPACING_PX).map((round) => {
+      {rounds.map((round) => {
         const x = (round / spanRounds) * width
         const edge = round === 0 ? 'start' : width - x < HALF_LABEL_PX ? 'end' : undefined
+        // Aligned to the end, a label needs the room of one and a half.
+        if (edge === 'end' && stepPx < SPACING_PX) return null
         return (
           <span key={round} className={edge} style={{ transform: `translateX(${x}px)` }}>
             {time.axisLabel(round, roundMs)}
