@@ -4,9 +4,11 @@ import type { LaterMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { msPerTick } from '../../run/twin/difference.ts'
+import { withTies } from '../../trace/questions/news-fold.ts'
 import { type Parting, partingOf } from '../../trace/questions/parting.ts'
 import type { PlainEvent } from '../../trace/questions/plain-events.ts'
 import { sharedDeliveries } from '../../trace/questions/shared.ts'
+import { nameOf } from '../beliefs-shown.ts'
 import { differencesAbout } from '../different.ts'
 import { paceOf } from '../moment.ts'
 
@@ -33,13 +35,29 @@ export function partingNow(run: Run, twin: Run): Parting | null {
 }
 
 /** When they part, and by what; to be said where it happens. */
-export function partingInWords(run: Run, parting: Parting, words: LaterMessages): string {
+export function partingInWords(run: Run, twin: Run, parting: Parting, words: LaterMessages): string {
   const { compare } = words
   const { tick, first, second } = parting
   const pace = paceOf(run)
   const when =
     tick === 0 ? compare.atOnce : compare.part(words.time.moment(tick / pace.ticksPerRound, pace.roundMs))
+  const [here, there] = [tieOnlyIn(run, twin, first, words), tieOnlyIn(twin, run, second, words)]
+  if (here !== null) return `${when} ${compare.onlyHere(here)}`
+  if (there !== null) return `${when} ${compare.onlyThere(there)}`
   return `${when} ${firstInWords(first, second, words)}`.trim()
+}
+
+/** The tie that an event is part of, as a sentence; null if there is none, or the other run detects the failure then too. */
+function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: LaterMessages): string | null {
+  if (event?.kind !== 'judge') return null
+  const detectionIn = ({ trace, news }: Run) =>
+    withTies(trace, news)
+      .filter((item) => item.kind === 'first-noticed' || item.kind === 'declared')
+      .find(({ tick, node, to }) => tick === event.tick && node === event.other && to === event.detail)
+  const tied = detectionIn(run)?.tied
+  return tied && !detectionIn(other)
+    ? words.happened.tie(tied.length, event.other, nameOf(event.detail))
+    : null
 }
 
 function firstInWords(here: PlainEvent | null, there: PlainEvent | null, words: LaterMessages): string {

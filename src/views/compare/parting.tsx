@@ -26,7 +26,7 @@ export function Parting({ run, twin }: Props) {
   const { compare, transport, news } = words
   const failed = useRun(twin, (state) => state.status === 'failed')
   const parting = partingNow(run, twin)
-  const sentence = parting && partingInWords(run, parting, words)
+  const sentence = parting && partingInWords(run, twin, parting, words)
   const tick = parting?.tick ?? null
   useEffect(() => {
     if (tick === null || sentence === null) return
