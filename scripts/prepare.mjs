@@ -15,6 +15,10 @@ const {
 const isOwnInstall =
   ['ci', 'install'].includes(command) && global !== 'true' && relative(project, root) === ''
 
+// npm sets this variable while it prepares a git dependency. Under --global it would link to its temporary clone and delete that.
+if (global === 'true' && process.env._PACOTE_NO_PREPARE_)
+  giveUp('npm cannot install this package globally from git. Run "npm pack URL", and install that tarball.')
+
 if (!isOwnInstall) {
   install()
   if (!buildIfNeeded()) giveUp('The page could not be built. See the messages above.')

@@ -19,13 +19,13 @@ export function parseJson(text: string, source: string): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
-    throw new CliError(`${source} is not valid JSON: ${reasonOf(error).replaceAll(/\s+/g, ' ')}.`)
+    throw new CliError(`Cannot parse ${source} as JSON: ${reasonOf(error).replaceAll(/\s+/g, ' ')}.`)
   }
 }
 
 /** Reads a scenario from a file, or from standard input if the path is "-". */
 export async function loadScenario(path: string, context: Context): Promise<Scenario> {
-  const source = path === '-' ? 'Standard input' : path
+  const source = path === '-' ? 'standard input' : path
   const text = path === '-' ? await context.readStdin() : readInput(path).toString()
   return unwrap(readScenario(parseJson(text, source), LOCAL_REGISTRY), source)
 }

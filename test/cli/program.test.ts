@@ -72,7 +72,7 @@ describe('a mistake exits with 2 and a sentence', () => {
   })
 
   test.each([
-    ['{\n', 'Standard input is not valid JSON: '],
+    ['{\n', 'Cannot parse standard input as JSON: '],
     ['[]', 'A scenario must be an object'],
     ['{"nodes":1000000000}', 'nodes must be between 1 and 4096, not 1000000000.'],
     ['{"params":{"__proto__":3}}', 'There is no parameter called "__proto__".'],
