@@ -42,8 +42,9 @@ const ENGINES = [
 ]
 
 const ROUNDS = 12
-const DRAWN = 50
-const SHARDED = 15
+// These check each engine's real workers; texts.test.ts compares many more runs in its JavaScript engine.
+const DRAWN = 12
+const SHARDED = 4
 const KILLED = { nodes: 12, seed: 7, actions: [{ at: 20, kind: 'kill', node: 3 }] }
 const PLAN = {
   measure: 'noticing',

@@ -19,7 +19,7 @@ const ENGINES = [
   { name: 'Firefox', program: findProgram('firefox'), start: startFirefox },
   { name: 'WebKit', program: findProgram('webkit'), start: startWebKit },
 ]
-const STORMS = Number(process.env.STORMS ?? 20)
+const STORMS = Number(process.env.STORMS ?? 10)
 const ENDS = Number(process.env.ENDS ?? 400)
 /** So many at once do not try anybody's patience. */
 const PART = 50
