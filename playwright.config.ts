@@ -1,17 +1,28 @@
 import { defineConfig } from '@playwright/test'
-import { findBrowser } from './scripts/browser.mjs'
+import { findBrowser, findHeadlessShell } from './scripts/browser.mjs'
 import { QUIET_ARGS } from './scripts/browser-args.mjs'
+
+const browser = { executablePath: findBrowser(), args: QUIET_ARGS }
+const headlessShell = { ...browser, executablePath: findHeadlessShell() ?? browser.executablePath }
+
+/**
+ * The tests of how the page is shipped. They run one at a time because several build the single-file page into the same
+ * folder, and in the complete browser because the headless shell cannot install an app.
+ */
+const DISTRIBUTION = /(embed|offline|one-file|scorm)\.test\.ts$/
 
 // `npm test` runs the tests tagged @smoke; `npm run test:full` runs the others.
 export default defineConfig({
   testDir: 'test/browser',
   testMatch: '**/*.test.ts',
   reporter: 'list',
-  // A page full of workers needs every core.
-  workers: 1,
+  // A test often waits for the page to play, so two at a time fill two cores.
+  workers: 2,
   // A test that passes on its second try has found a bug.
   retries: 0,
-  timeout: 60_000,
+  // These deadlines only end a test that hangs. They are generous, because a busy machine is not a bug.
+  timeout: 120_000,
+  expect: { timeout: 20_000 },
   webServer: {
     // Builds the page if necessary and serves it on a free port, which Playwright puts into GOSSIP_PORT.
     command: 'node scripts/start.mjs --port 0',
@@ -24,7 +35,9 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     // A page from the service worker's cache would hide what the server does.
     serviceWorkers: 'block',
-    launchOptions: { executablePath: findBrowser(), args: QUIET_ARGS },
   },
-  projects: [{ name: 'chromium', use: { browserName: 'chromium' } }],
+  projects: [
+    { name: 'distribution', testMatch: DISTRIBUTION, workers: 1, use: { launchOptions: browser } },
+    { name: 'page', testIgnore: DISTRIBUTION, use: { launchOptions: headlessShell } },
+  ],
 })

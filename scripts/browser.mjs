@@ -51,6 +51,10 @@ const works = (path) =>
 export const findBrowser = () =>
   [env.GOSSIP_BROWSER, env.CHROME_PATH, ...installed()].find(works) ?? [downloaded()].find(works)
 
+/** Chromium without its own windows and toolbars, which opens a page with less CPU. A browser named by the user wins. */
+export const findHeadlessShell = () =>
+  (env.GOSSIP_BROWSER ?? env.CHROME_PATH) ? undefined : onPath('chromium-headless-shell').find(works)
+
 const installWithApt = () => {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
   console.error('No browser found. Installing the chromium package with apt-get.')

@@ -11,12 +11,9 @@ export const vitest = (args, env = {}) =>
 
 /** @param {readonly string[]} args */
 export const playwright = (args) => {
-  const browser = ensureBrowser()
-  if (!browser) {
+  if (!ensureBrowser()) {
     console.error('There is no browser. Install Chrome, Chromium or Edge, or set CHROME_PATH to one.')
     return /** @type {const} */ ('no browser')
   }
-  return runTool('node_modules/@playwright/test/cli.js', ['test', '--forbid-only', ...args], {
-    env: { GOSSIP_BROWSER: browser },
-  })
+  return runTool('node_modules/@playwright/test/cli.js', ['test', '--forbid-only', ...args])
 }

@@ -39,16 +39,15 @@ test('a page around it steps it, kills a node and reads what the others make of 
   baseURL,
 }) => {
   await host(page, `src="${baseURL}?embed=1" width="900" height="300"`)
-  await expect(page.locator('output')).toHaveText(GIVEN_UP, { timeout: 20_000 })
+  await expect(page.locator('output')).toHaveText(GIVEN_UP)
   // The frame has become as high as the page asked for.
   await expect(page.locator('iframe')).toHaveAttribute('height', '558')
 })
 
 test('so does one that gives it a frame which may do nothing but run scripts', async ({ page }) => {
-  test.setTimeout(120_000)
   expect(buildFileIfNeeded()).toBe(true)
   await host(page, 'sandbox="allow-scripts" src="/file" width="900" height="500"')
-  await expect(page.locator('output')).toHaveText(GIVEN_UP, { timeout: 20_000 })
+  await expect(page.locator('output')).toHaveText(GIVEN_UP)
 })
 
 test('of ten thousand hostile messages none is obeyed, and none does harm', async ({ page, baseURL }) => {

@@ -53,7 +53,7 @@ const USUAL = `/#run=${btoa('{"scenario":{}}')}`
 /** Opens the page, and waits until its workers run. */
 export async function openPage(page: Page, address = USUAL): Promise<void> {
   await page.goto(address)
-  await expect(page.locator('.position b'), 'the cluster has started').toBeVisible({ timeout: 15_000 })
+  await expect(page.locator('.position b'), 'the cluster has started').toBeVisible()
 }
 
 /** Calls a command of the page's door. */

@@ -190,7 +190,7 @@ test.describe('a bar that was let go before the run could follow', () => {
 
   test('is opened as what it has become', async ({ page }) => {
     await hurry(page, () => kill(page).click())
-    await expect(page.getByRole('spinbutton', { name: 'Round' })).toHaveValue('8', { timeout: 15_000 })
+    await expect(page.getByRole('spinbutton', { name: 'Round' })).toHaveValue('8')
     await page.getByRole('button', { name: 'Remove', exact: true }).click()
     await expect(kill(page)).toHaveCount(0)
   })

@@ -119,7 +119,6 @@ const PLAYED: Readonly<Record<string, readonly Play[]>> = {
 
 for (const { name, load } of LESSONS.filter(({ name }) => !(name in PLAYED)))
   test(`the lesson "${name}" asks its questions and says what the run says`, async ({ page }) => {
-    test.setTimeout(120_000)
     const [{ questions }, texts] = await load()
     const words = await loadLaterMessages('en')
     await openPage(page, `/?lesson=${name}`)

@@ -15,7 +15,6 @@ const saved = async (page: Page, name: string): Promise<string> => {
 }
 
 test('many runs are measured beside the one on the page, and a terminal finds the same', async ({ page }) => {
-  test.setTimeout(120_000)
   await openPage(page)
   await call(page, 'step', 5)
   const digest = await call(page, 'digest')
@@ -64,7 +63,6 @@ test('many runs are measured beside the one on the page, and a terminal finds th
 })
 
 test('what was measured is there after a reload, and what was not finished goes on', async ({ page }) => {
-  test.setTimeout(90_000)
   await openPage(page)
   const open = () => page.getByRole('button', { name: 'Measure' }).first().click()
   await open()
@@ -86,7 +84,6 @@ test('what was measured is there after a reload, and what was not finished goes 
 test('cancelling keeps what was found, closing keeps what was typed, and clearing is a choice of its own', async ({
   page,
 }) => {
-  test.setTimeout(90_000)
   await openPage(page)
   const open = () => page.getByRole('button', { name: 'Measure' }).first().click()
   await open()
@@ -133,7 +130,6 @@ test('a measurement that has lost its worker can go on, or be cleared', async ({
 })
 
 test('a run from the curve of log n opens with its news followed', async ({ page }) => {
-  test.setTimeout(120_000)
   const plan = { measure: 'spreading', across: { name: 'nodes', values: [6, 12, 48] }, trials: 3 }
   await openPage(page, `#plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`)
   await expect(page.getByText('9 runs, done.')).toBeVisible({ timeout: 60_000 })
@@ -154,7 +150,6 @@ test('a run from the curve of log n opens with its news followed', async ({ page
 test('a link measures its plan, with however many workers, and its picture has the plan in it', async ({
   page,
 }) => {
-  test.setTimeout(90_000)
   const text = JSON.stringify({
     measure: 'spreading',
     across: { name: 'nodes', values: [3, 9] },
@@ -187,7 +182,6 @@ test('a link measures its plan, with however many workers, and its picture has t
 })
 
 test('a timeout is found, written as its system wants it, and seen in a run', async ({ page }) => {
-  test.setTimeout(120_000)
   await openPage(page)
   await page.getByRole('button', { name: 'Measure' }).first().click()
   await page.getByRole('button', { name: 'Which timeout?' }).click()

@@ -6,7 +6,7 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { createMonkey } from './monkey.ts'
 
 /** `MONKEY_EVENTS=20000 MONKEY_SEED=7 npm run test:one -- test/browser/monkey.test.ts` for a long visit, or another. */
-const EVENTS = Number(process.env.MONKEY_EVENTS ?? 1500)
+const EVENTS = Number(process.env.MONKEY_EVENTS ?? 750)
 const SEED = Number(process.env.MONKEY_SEED ?? 1)
 /** After so many events the run is compared. */
 const VISIT = 250

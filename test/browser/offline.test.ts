@@ -48,7 +48,7 @@ test('after one visit the whole page works without its server', async ({ page })
   await page.locator('.measure-form .prime').click()
   await expect(page.locator('.measure-chart')).toBeVisible({ timeout: 60_000 })
   await page.goto(`${url}?lesson=pause`)
-  await expect(page.locator('.lesson h2')).toBeVisible({ timeout: 15_000 })
+  await expect(page.locator('.lesson h2')).toBeVisible()
 })
 
 test('a new version is offered and not forced, and the run goes on in it', async ({ page }) => {
@@ -68,7 +68,7 @@ test('a new version is offered and not forced, and the run goes on in it', async
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()))
   const offer = page.getByRole('button', { name: 'Load new version' })
   // The whole page is fetched anew first.
-  await expect(offer).toBeVisible({ timeout: 20_000 })
+  await expect(offer).toBeVisible()
   expect(await call(page, 'digest')).toBe(digest)
   await offer.click()
   await expect(page.locator('html')).toHaveAttribute('data-version', 'next')

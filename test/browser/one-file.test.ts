@@ -12,7 +12,6 @@ const SCENARIO = { nodes: 9, seed: 5, actions: [{ at: 30, kind: 'kill', node: 2 
 const HOST = 'http://host.test'
 
 test.beforeAll(() => {
-  test.setTimeout(120_000)
   expect(buildFileIfNeeded()).toBe(true)
 })
 
@@ -55,7 +54,7 @@ const places = [
 for (const { where, open } of places)
   test(`the page in one file is the same run ${where}`, async ({ page }) => {
     const frame = await open(page)
-    await expect(frame.locator('.position b')).toBeVisible({ timeout: 15_000 })
+    await expect(frame.locator('.position b')).toBeVisible()
     const digest = await frame.evaluate(
       async ([scenario, rounds]) => {
         await window.playground.load(scenario)

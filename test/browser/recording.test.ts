@@ -74,7 +74,7 @@ test('the run goes on until something happens, and stops right behind it', async
   await page.getByRole('button', { name: 'More controls' }).click()
   await page.getByLabel('Run until').selectOption('all nodes have noticed a failure')
   await page.getByRole('button', { name: 'Go' }).click()
-  await expect.poll(() => tickOf(page), { timeout: 15_000 }).toBeGreaterThan(300)
+  await expect.poll(() => tickOf(page)).toBeGreaterThan(300)
   const { beliefs } = await call(page, 'frame')
   const held = beliefs.filter((_, observer) => observer !== 7).map((row) => row[7])
   expect(new Set(held)).toEqual(new Set(['stale']))
@@ -202,7 +202,6 @@ test('the moving picture is recorded as a video', async ({ page }) => {
 })
 
 test('rounds that were let go are the same when they are looked at again', async ({ page }) => {
-  test.setTimeout(120_000)
   await openPage(page, '/?budget=1')
   await call(page, 'load', { nodes: 24, seed: 5 })
   await call(page, 'seek', 100)

@@ -37,34 +37,35 @@ const scenarios = [
   },
 ]
 
-for (const { what, given, says } of scenarios)
-  test(`${what} is refused, and the running cluster goes on`, async ({ page }) => {
-    await openPage(page)
-    await call(page, 'step', 5)
-    await expect.poll(() => page.workers().length).toBe(13)
-    const before = await call(page, 'digest')
-    let started = 0
-    page.on('worker', () => started++)
-    // JSON is the only way to a key of that name that is the object's own.
-    const scenario = given === '__proto__' ? JSON.parse('{"params":{"__proto__":1}}') : given
-    const message = await page.evaluate(
-      (text) =>
-        window.playground.load(JSON.parse(text)).then(
-          () => '',
-          (error: Error) => error.message,
-        ),
-      given === '__proto__' ? '{"params":{"__proto__":1}}' : JSON.stringify(scenario),
-    )
-    expect(message).toContain(says)
-    await expect(page.getByRole('alert')).toContainText(says)
-    expect(started).toBe(0)
-    expect(page.workers()).toHaveLength(13)
-    expect(await call(page, 'digest')).toBe(before)
-    await call(page, 'step', 1)
-    expect((await call(page, 'state')).round).toBe(6)
-    await page.getByRole('button', { name: 'Dismiss' }).click()
-    await expect(page.getByRole('alert')).toHaveCount(0)
-  })
+test('an invalid scenario is refused, and the running cluster goes on', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'step', 5)
+  await expect.poll(() => page.workers().length).toBe(13)
+  let started = 0
+  page.on('worker', () => started++)
+  for (const [i, { what, given, says }] of scenarios.entries())
+    await test.step(what, async () => {
+      const before = await call(page, 'digest')
+      const message = await page.evaluate(
+        (text) =>
+          window.playground.load(JSON.parse(text)).then(
+            () => '',
+            (error: Error) => error.message,
+          ),
+        // JSON is the only way to a key of that name that is the object's own.
+        given === '__proto__' ? '{"params":{"__proto__":1}}' : JSON.stringify(given),
+      )
+      expect(message).toContain(says)
+      await expect(page.getByRole('alert')).toContainText(says)
+      expect(started).toBe(0)
+      expect(page.workers()).toHaveLength(13)
+      expect(await call(page, 'digest')).toBe(before)
+      await call(page, 'step', 1)
+      expect((await call(page, 'state')).round).toBe(6 + i)
+      await page.getByRole('button', { name: 'Dismiss' }).click()
+      await expect(page.getByRole('alert')).toHaveCount(0)
+    })
+})
 
 test('the door refuses what cannot be, in the language of the page', async ({ page }) => {
   await openPage(page)

@@ -31,7 +31,7 @@ const branchOff = async (page: Page) => {
 /** Loads the page again, and waits for its workers as whoever opens it does. */
 const loadAgain = async (page: Page) => {
   await page.reload()
-  await expect(page.locator('.position b'), 'the cluster has started').toBeVisible({ timeout: 15_000 })
+  await expect(page.locator('.position b'), 'the cluster has started').toBeVisible()
 }
 
 test('whoever loads the page again has all that was there, other branches too', async ({ page }) => {
@@ -56,7 +56,7 @@ test('a reload that takes so long that the address moves on meanwhile loses noth
   const link = await call(page, 'link')
   await expect.poll(() => page.url()).toBe(link)
   await page.route('/', async (route) => {
-    await expect.poll(() => page.url(), { timeout: 15_000 }).not.toBe(link)
+    await expect.poll(() => page.url()).not.toBe(link)
     await route.continue()
   })
   const again = page.waitForEvent('load')
@@ -67,7 +67,7 @@ test('a reload that takes so long that the address moves on meanwhile loses noth
     return reached
   })
   await again
-  await expect.poll(() => call(page, 'digest'), { timeout: 15_000 }).toBe(digest)
+  await expect.poll(() => call(page, 'digest')).toBe(digest)
   await expect(page.locator('.branches-button')).toBeVisible()
 })
 
@@ -124,7 +124,7 @@ test('a link that is pasted again after a reload leads to its own moment, and no
   const again = page.waitForEvent('load')
   await page.evaluate((url) => location.assign(url), first)
   await again
-  await expect.poll(async () => (await call(page, 'state')).round, { timeout: 15_000 }).toBe(3)
+  await expect.poll(async () => (await call(page, 'state')).round).toBe(3)
 })
 
 // What is gone is an error in the browser's log.
@@ -140,9 +140,7 @@ unwatched(
     await page.getByRole('tab', { name: 'Spread' }).click()
     remove()
     await again
-    await expect(page.locator('.position b'), 'the cluster has started again').toBeVisible({
-      timeout: 15_000,
-    })
+    await expect(page.locator('.position b'), 'the cluster has started again').toBeVisible()
     await expect.poll(() => call(page, 'digest')).toBe(digest)
     // It is still gone, so that this version has nothing more to hope for; then a person decides.
     await expect(page.getByRole('alert')).toContainText('could not be loaded')

@@ -78,7 +78,7 @@ for (const { what, open, says } of obstacles)
   test(`when ${what}, the page says so and what to do`, async ({ page, baseURL }) => {
     await open(page, baseURL)
     const frame = page.frames().at(-1) ?? page.mainFrame()
-    for (const sentence of says) await expect(frame.getByText(sentence)).toBeVisible({ timeout: 5000 })
+    for (const sentence of says) await expect(frame.getByText(sentence)).toBeVisible()
     // Of all that could be said only this is.
     await expect(frame.locator('#start p').filter({ visible: true })).toHaveCount(says.length)
   })
@@ -88,7 +88,7 @@ test('without scripts the page says that it needs them', async ({ browser, baseU
   const page = await context.newPage()
   await page.goto('/')
   for (const sentence of [/needs JavaScript/, /需要 JavaScript/])
-    await expect(page.getByText(sentence)).toBeVisible({ timeout: 2000 })
+    await expect(page.getByText(sentence)).toBeVisible()
   await expect(page.locator('#start p').filter({ visible: true })).toHaveCount(2)
   await context.close()
 })
