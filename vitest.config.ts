@@ -41,7 +41,7 @@ const unit = {
 
 const full = (): TestProjectInlineConfiguration[] => [
   {
-    extends: true,
+    extends: './vite.config.ts',
     test: {
       ...inNode,
       name: 'properties',
