@@ -81,11 +81,15 @@ export function readColumn(
 function bySender(heard: Overheard, nodes: number): Pick<Column, 'calls' | 'lost'> {
   const [calls, lost] = [new Uint16Array(heard.calls.length), new Uint8Array(heard.lost.length)]
   const ends = new Uint32Array(nodes)
-  for (let call = 0; call < lost.length; call++) (ends[heard.calls[2 * call] as number] as number)++
+  for (let call = 0; call < lost.length; call++) {
+    const from = heard.calls[2 * call] as number
+    ends[from] = (ends[from] as number) + 1
+  }
   for (let node = 1; node < nodes; node++) (ends[node] as number) += ends[node - 1] as number
   for (let call = lost.length - 1; call >= 0; call--) {
     const from = heard.calls[2 * call] as number
-    const place = --(ends[from] as number)
+    const place = (ends[from] as number) - 1
+    ends[from] = place
     calls[2 * place] = from
     calls[2 * place + 1] = heard.calls[2 * call + 1] as number
     lost[place] = heard.lost[call] as number

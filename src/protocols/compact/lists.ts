@@ -93,7 +93,7 @@ export function createLists(
     shift(member, from) {
       // Also in those that nobody uses: to find out which these are takes longer.
       for (let place = member; place < numbers.length; place += width)
-        if ((numbers[place] as number) >= from) (numbers[place] as number)++
+        if ((numbers[place] as number) >= from) numbers[place] = (numbers[place] as number) + 1
     },
   }
 }

@@ -28,6 +28,7 @@ export function pickPartners(candidates: readonly number[], count: number, env: 
 /** The same for a node that believes everyone live, and so has to look for nobody. */
 export function pickOthers(count: number, env: Env): readonly number[] {
   const places = pickPlaces(env.nodes - 1, count, env.dice('target'))
-  for (let at = 0; at < places.length; at++) if ((places[at] as number) >= env.self) (places[at] as number)++
+  for (let at = 0; at < places.length; at++)
+    if ((places[at] as number) >= env.self) places[at] = (places[at] as number) + 1
   return places
 }
