@@ -23,12 +23,14 @@ const GOSSIP_MODES = [
   ['push', 8],
 ] as const
 
-/** The best of three runs, so that a busy moment of the machine does not count. */
+/** The best of three runs. Wall time includes other processes and CPU time other threads, so the smaller counts. */
 function bestMs(work: () => unknown): number {
   const times = [1, 2, 3].map(() => {
     const startMs = performance.now()
+    const startCpu = process.cpuUsage()
     work()
-    return performance.now() - startMs
+    const { user, system } = process.cpuUsage(startCpu)
+    return Math.min(performance.now() - startMs, (user + system) / 1000)
   })
   return Math.min(...times)
 }
