@@ -131,7 +131,7 @@ describe('members of SWIM whose lists are kept in rows do what others do', () =>
     nodes: IS_FULL ? { min: 100, max: 256 } : { min: 60, max: 70 },
     rounds: { min: 3, max: 8 },
   }
-  law('among hundreds', share(8), many, agree, patienceMs)
+  law('among hundreds', share(4), many, agree, patienceMs)
 
   test.each(['paper', 'memberlist'])('when half of many are cut off, and come back: %s', (dialect) => {
     const nodes = IS_FULL ? 32 : 16

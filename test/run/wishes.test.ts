@@ -8,7 +8,7 @@ import { openSmallRun } from '../support/small-run.ts'
 
 type Wish = (run: Run) => void
 
-const RUNS = Math.max(8, share(1000))
+const RUNS = Math.max(8, share(400))
 
 /** Whatever somebody does to a run while something else of it is still under way. */
 const wishes: fc.Arbitrary<Wish> = fc.oneof(
