@@ -1,6 +1,7 @@
 import { isDoubt, LIVE, type Members } from './belief.ts'
 import type { ScenarioParams, SettingsOf } from './cluster-parameters.ts'
 import type { Dice } from './dice.ts'
+import type { MessageEntry, SuspicionTimer } from './inspection.ts'
 import type { Parameter, Params } from './parameter.ts'
 import type { Problem, Result } from './problem.ts'
 
@@ -34,6 +35,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly notes?: readonly string[]
   /** The panel, by its name, that shows of one node what is peculiar to this protocol. */
   readonly panel?: string
+  /** What a member's row shows besides its state: a suspicion timer, or a count of failure reports. */
+  readonly evidence?: 'suspicion' | 'reports'
   /** Whether some messages travel by streams; left out, none does. */
   streams?(params: SettingsOf<Parameters>): boolean
   /** Whether an operator can remove a member by a command; left out, there is none. */
@@ -115,6 +118,10 @@ export interface Protocol<State extends NodeState, Parameters extends AnyParamet
    * not speak of that member. A protocol whose bodies are lists of stamps by member index needs none.
    */
   garble?(body: unknown, subject: number, bit: number): unknown
+  /** What a message's body says about members. A protocol whose bodies are lists of stamps by member index needs none. */
+  entries?(body: unknown, kind: number): readonly MessageEntry[]
+  /** The suspicion timers that are running, in a protocol that has any. */
+  timers?(state: State): Iterable<SuspicionTimer>
   /** The one projection that all views and checks share. */
   members(state: State, env: Env<SettingsOf<Parameters>>): Members
   /** The same of one member, for a protocol that would have to make the whole projection anew. */

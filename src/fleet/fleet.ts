@@ -1,3 +1,4 @@
+import type { RoundDetails } from '../core/inspection.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from './conductor/ledger.ts'
 
@@ -15,6 +16,8 @@ export interface Fleet {
   fork(scenario: Scenario, tick: number): Promise<number>
   /** Computes settled rounds again, from `from` up to, and not including, `to`. The run itself is not disturbed. */
   recall(from: number, to: number): Promise<readonly Chunk[]>
+  /** Replays a round for the details that the trace leaves out. The run itself is not disturbed. */
+  inspect(round: number): Promise<RoundDetails>
   dispose(): void
 }
 

@@ -3,6 +3,7 @@ import type { Scenario } from '../core/scenario.ts'
 import { CHECKPOINT_ROUNDS, createCheckpoints } from './checkpoint.ts'
 import type { Chunk } from './conductor/ledger.ts'
 import type { Fleet } from './fleet.ts'
+import { createInspector } from './inspector.ts'
 import { createLocalFleet } from './local.ts'
 import { recallRounds } from './recall.ts'
 import type { FleetRegistry } from './registry.ts'
@@ -11,6 +12,7 @@ import type { FleetRegistry } from './registry.ts'
 export function createLocalRun(scenario: Scenario, registry: FleetRegistry): Fleet {
   const ticksPerRound = scenario.params.ticksPerRound
   const checkpoints = createCheckpoints(scenario.nodes)
+  const inspect = createInspector(registry, checkpoints)
   let current = scenario
   let fleet = createLocalFleet({ scenario, registry })
   let settled = 0
@@ -35,6 +37,7 @@ export function createLocalRun(scenario: Scenario, registry: FleetRegistry): Fle
     },
     recall: async (from, to) =>
       recallRounds(current, registry, checkpoints.nearest(from * ticksPerRound), from, to),
+    inspect: async (round) => inspect(current, round),
     dispose() {
       // One thread holds nothing that would have to be given back.
     },

@@ -1,4 +1,5 @@
 /** The fleet in workers, as the page sees it. The page's thread only passes calls on; the conductor does the work. */
+import { NO_DETAILS } from '../core/inspection.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from './conductor/ledger.ts'
 import type { Fleet, FleetListener } from './fleet.ts'
@@ -66,6 +67,7 @@ export function createWorkerFleet(scenario: Scenario, listener: FleetListener, s
   return {
     advance: (round, calmly = false) => ask((call) => ({ type: 'advance', call, round, calmly }), NO_CHUNKS),
     recall: (from, to) => ask((call) => ({ type: 'recall', call, from, to }), NO_CHUNKS),
+    inspect: (round) => ask((call) => ({ type: 'inspect', call, round }), NO_DETAILS),
     fork: (next, tick) => ask<number>((call) => ({ type: 'fork', call, scenario: next, tick }), 0),
     dispose: end,
   }

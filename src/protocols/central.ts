@@ -12,6 +12,7 @@
  * cannot reach is dead to all.
  */
 import { ABSENT, DEAD, LIVE, STALE } from '../core/belief.ts'
+import { stampEntries } from '../core/inspection.ts'
 import { silencePremise } from '../core/premise.ts'
 import { good } from '../core/problem.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
@@ -78,6 +79,15 @@ export const central: Protocol<Beating, typeof BASELINE_PARAMETERS> = {
   },
 
   onLeave: (state, env) => (env.self === MONITOR ? [] : [call(state, FAREWELL, env)]),
+  entries(body, kind) {
+    const list = body as Float64Array
+    if (kind !== REPLY) return stampEntries(list)
+    const nodes = list.length / 2
+    return stampEntries(list, nodes).map((entry) => ({
+      ...entry,
+      belief: list[nodes + entry.member] as number,
+    }))
+  },
   members: (state) => state,
 }
 

@@ -27,6 +27,7 @@
 
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
 import { pickSome } from '../core/dice.ts'
+import { stampEntries } from '../core/inspection.ts'
 import { isGone } from '../core/phi.ts'
 import { bad, good } from '../core/problem.ts'
 import type { Declaration, Outgoing, Protocol } from '../core/protocol.ts'
@@ -169,6 +170,11 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
       remove(state, member, Math.max(env.generation(), state.stamps[member] as number), env)
     return []
   },
+
+  entries: (body, kind) =>
+    stampEntries(body as Float64Array).map((entry) =>
+      kind === REMOVAL ? { ...entry, belief: REMOVED } : entry,
+    ),
 
   members: (state) => state,
 }

@@ -23,7 +23,7 @@
  * Not promised: that all hold the same verdict at any time; that one who answers again is taken back before two time-outs
  * have passed since the verdict; that a node which found nobody within its first time-out ever calls again by itself.
  */
-import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
 import { good } from '../core/problem.ts'
 import type { Declaration, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { forget, isBanned } from './redis/forget.ts'
@@ -60,6 +60,7 @@ export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
   messageKinds: REDIS_MESSAGES,
   notes: ['confirmations'],
+  evidence: 'reports',
   presets: [
     { name: 'standard', params: {} },
     { name: 'impatient', params: { nodeTimeoutMs: 2000 } },
@@ -116,6 +117,9 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
     if (!isListed(state, through)) state.met[through] = TO_MEET
     return []
   },
+
+  entries: (body) =>
+    (body as RedisBody).entries.map(({ member, belief }) => ({ member, stamp: ABSENT, belief })),
 
   members: (state) => state,
 }

@@ -102,6 +102,14 @@ export const ring: Protocol<RingState, typeof BASELINE_PARAMETERS> = {
     watch(state, env)
     return []
   },
+  entries(body, kind) {
+    const list = Array.from(body as Float64Array)
+    const nodes = list.length / 2
+    const belief = kind === GONE ? DEAD : LIVE
+    return list
+      .slice(0, nodes)
+      .flatMap((stamp, member) => (list[nodes + member] === MENTIONED ? [{ member, stamp, belief }] : []))
+  },
   members: (state) => state,
 }
 

@@ -59,6 +59,7 @@ import {
   ANYWHERE,
   andThen,
   byStream,
+  entriesIn,
   GOSSIP,
   garble,
   laden,
@@ -81,6 +82,7 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
   messageKinds: SWIM_MESSAGES,
   notes: ['confirmations', 'health', 'conflicts'],
+  evidence: 'suspicion',
   presets: SWIM_PRESETS,
   // Whole lists that are exchanged every thirty periods bring news of a death by a way of their own, now and then; and the
   // real clusters that the figures are held against pinged by datagrams only.
@@ -167,6 +169,10 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
   onJoin: (state, through, env) => [callAt(state, through, ANYWHERE, env.params, env)],
 
   garble: (body, subject, bit) => garble(body as SwimBody, subject, bit),
+
+  entries: (body) => entriesIn(body as SwimBody),
+
+  timers: ({ suspicions }) => [...suspicions.keys()].flatMap((member) => suspicions.get(member) ?? []),
 }
 
 /** The protocol for members whose state is kept in what `stateFor` makes, for one that knows nobody yet. */

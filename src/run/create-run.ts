@@ -71,6 +71,9 @@ export function createRun({ registry, startFleet, scenario, ...options }: RunOpt
     get trace() {
       return cursor.recording.trace
     },
+    get details() {
+      return cursor.recording.details
+    },
     get news() {
       return cursor.recording.news
     },

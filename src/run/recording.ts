@@ -9,9 +9,12 @@ import type { Registry, Scenario } from '../core/scenario.ts'
 import type { Fleet, FleetListener } from '../fleet/fleet.ts'
 import type { News } from '../trace/questions/news.ts'
 import { createTrace, type RoundSpan, type Trace, type TraceChunk } from '../trace/trace.ts'
+import { createDetails, type Details } from './details.ts'
 
 export interface Recording {
   readonly trace: Trace
+  /** What its messages carry, and the nodes' timers. */
+  readonly details: Details
   /** What happened in it so far. */
   readonly news: readonly News[]
   /** Settles the rounds before `round`, a few at a time, and tells after each few; stops early when `wanted` says no. */
@@ -69,7 +72,10 @@ export function createRecording(options: RecordingOptions): Recording {
   )
   let disposed = false
   const fleet = options.startFleet(scenario, {
-    ...listener,
+    crashed(crash) {
+      details.cut(Math.floor(crash.tick / trace.ticksPerRound))
+      listener.crashed(crash)
+    },
     failed(message) {
       // A fleet that has failed answers with no rounds, and asking it again would never end.
       disposed = true
@@ -102,8 +108,11 @@ export function createRecording(options: RecordingOptions): Recording {
     return same
   }
 
+  const details = createDetails(trace, (round) => fleet.inspect(round))
+
   return {
     trace,
+    details,
     get news() {
       return readNews()
     },
@@ -121,6 +130,7 @@ export function createRecording(options: RecordingOptions): Recording {
       const chunks = await fleet.advance(Math.max(round, from))
       if (disposed) return
       trace.cut(from)
+      details.cut(from)
       append(chunks)
     },
     dispose() {

@@ -10,6 +10,7 @@ import type { Frame } from '../trace/frame.ts'
 import type { News } from '../trace/questions/news.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { BranchCommands } from './branch-commands.ts'
+import type { Details } from './details.ts'
 import type { LooksStore } from './looks.ts'
 import type { Player } from './player/player.ts'
 import type { ScheduleCommands } from './schedule-commands.ts'
@@ -31,6 +32,8 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   readonly protocol: Declaration
   /** The trace of the run; a load replaces it. */
   readonly trace: Trace
+  /** What messages carry, and the nodes' timers; a load replaces it. */
+  readonly details: Details
   /** What happened, as far as the run is settled; it may lie behind the cursor. */
   readonly news: readonly News[]
   /** The frame at the drawn position. It is one object that changes: read it, do not keep it. */

@@ -6,6 +6,7 @@ import { CHECKPOINT_ROUNDS, type Checkpoint, createCheckpoints } from '../checkp
 import { type Conductor, type ConductorSnapshot, createConductor } from '../conductor/conductor.ts'
 import type { Chunk } from '../conductor/ledger.ts'
 import type { Crash, Fleet } from '../fleet.ts'
+import { createInspector } from '../inspector.ts'
 import { recallCheckpoint, recallMemories, recallRounds } from '../recall.ts'
 import type { FleetRegistry } from '../registry.ts'
 import type { NodeLoss } from './losses.ts'
@@ -30,6 +31,7 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
   /** How far the nodes were told to run last. */
   let windowEnd = 0
   const checkpoints = createCheckpoints(scenario.nodes)
+  const inspect = createInspector(registry, checkpoints)
   const mesh = createMesh({ ...options, crashed: noteCrashes })
 
   /** What nobody had planned has happened all the same: from now on it belongs to the scenario. */
@@ -80,6 +82,8 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
     async recall(from, to) {
       return recallRounds(scenario, registry, checkpoints.nearest(from * ticksPerRound), from, to)
     },
+
+    inspect: async (round) => inspect(scenario, round),
 
     async fork(next, tick) {
       let round = conductor.now / ticksPerRound

@@ -37,6 +37,9 @@ export function runConductor(thread: Thread<ToConductor, FromConductor>): void {
       case 'recall':
         handOver(command.call, await run.recall(command.from, command.to))
         break
+      case 'inspect':
+        tell({ type: 'answer', call: command.call, answer: await run.inspect(command.round) })
+        break
       case 'fork': {
         const answer = await run.fork(command.scenario, command.tick)
         tell({ type: 'answer', call: command.call, answer })

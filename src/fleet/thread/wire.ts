@@ -1,4 +1,6 @@
 /** The messages between the threads, as plain types; ports travel beside them. */
+
+import type { RoundDetails } from '../../core/inspection.ts'
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Chunk } from '../conductor/ledger.ts'
@@ -61,9 +63,10 @@ export type ToConductor =
   | { readonly type: 'advance'; readonly call: number; readonly round: number; readonly calmly: boolean }
   | { readonly type: 'fork'; readonly call: number; readonly scenario: Scenario; readonly tick: number }
   | { readonly type: 'recall'; readonly call: number; readonly from: number; readonly to: number }
+  | { readonly type: 'inspect'; readonly call: number; readonly round: number }
 
-/** What a call is answered with: rounds, or from which round on they are settled anew. */
-export type ConductorAnswer = readonly Chunk[] | number
+/** What a call is answered with: rounds, a round's details, or from which round on they are settled anew. */
+export type ConductorAnswer = readonly Chunk[] | RoundDetails | number
 
 /** From the conductor to the page. */
 export type FromConductor =

@@ -1,5 +1,7 @@
 /** The messages: what is in them, what they take along, and what they weigh. */
+import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
 import { turnBit } from '../../core/bit.ts'
+import type { MessageEntry } from '../../core/inspection.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
 import { at } from './by-member.ts'
 import { retransmitLimit } from './limits.ts'
@@ -163,6 +165,15 @@ export function laden(
   if (state.queue.news.length === 0) return letterTo(state, to, kind, fields, first, settings)
   const taken = take(state.queue, allowanceFor(state, kind, first.length, settings))
   return letterTo(state, to, kind, fields, first.length === 0 ? taken : [...first, ...taken], settings)
+}
+
+const BELIEF_OF = { alive: LIVE, suspect: SUSPECT, dead: DEAD, left: DEAD }
+
+/** The piggybacked updates, or the whole list of a push-pull. A name-conflict query says nothing about a member's state. */
+export function entriesIn(body: SwimBody): MessageEntry[] {
+  return entriesFor(body).flatMap(({ word, member, incarnation }) =>
+    word === 'whose' ? [] : [{ member, stamp: incarnation, belief: BELIEF_OF[word] }],
+  )
 }
 
 /** A copy of a body in which one bit of a member's incarnation is turned over; the same body if it has no news of it. */
