@@ -40,6 +40,11 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
     await recorder.rewrite(next, tick, seen)
   }
 
+  /** A fault on a node makes that node the focus member. */
+  const focusOn = ({ node }: Action): void => {
+    if (typeof node === 'number') looks.set({ focus: node === looks.get().selected ? null : node })
+  }
+
   const comparisonIn = (twin: object | null): Comparison | null =>
     readComparison(twin, store.get().scenario, registry)
 
@@ -58,6 +63,7 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
         if (comparison)
           looks.set({ twin: afterRevision(comparison, { before: scenario, after, edits, added }, registry) })
         await become(after, change)
+        if (change.kind === 'act') focusOn(change.action)
       }
       return good(added)
     },

@@ -61,6 +61,8 @@ const TABLE = {
   twin: row<object | null>({ initial: null, read: readTwin, stays: true }),
   /** The line that is lit of the call at the cursor; null is the first that ran. */
   step: row<CallStep | null>({ initial: null, read: readCallStep, stays: false }),
+  /** The member whose entry is highlighted in every list, if that is not the selected node; see `focusOf`. */
+  focus: row<number | null>({ initial: null, read: readNode, stays: false }),
 }
 
 type LookName = keyof typeof TABLE
@@ -91,7 +93,7 @@ export function createLooks(page: Partial<Looks> = {}): LooksStore {
   return {
     get: store.get,
     watch: store.watch,
-    set,
+    set: (change) => set({ ...refocus(store.get(), change), ...change }),
     open: (looks) => set({ ...first, ...looks }),
     fit(nodes) {
       const now = store.get()
@@ -112,6 +114,13 @@ export function leanLooks(looks: Partial<Looks>): Partial<Looks> {
   const isUsual = (name: LookName): boolean =>
     JSON.stringify(looks[name]) === JSON.stringify(LOOKS[name].initial)
   return collect((name) => (isUsual(name) ? undefined : looks[name]))
+}
+
+/** Selecting or following a node moves the focus to it, and it stays there when the node is deselected. */
+function refocus({ selected, focus }: Looks, change: Partial<Looks>): Partial<Looks> {
+  if (change.followed) return { focus: change.followed.member === selected ? null : change.followed.member }
+  if (change.selected === undefined || change.selected === selected) return {}
+  return { focus: change.selected === null ? (focus ?? selected) : null }
 }
 
 /** Two views side by side are not the same, and whoever is asked about another is chosen. */

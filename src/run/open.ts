@@ -16,8 +16,9 @@ export function openRun(fragment: string, options: Omit<RunOptions, 'scenario' |
  * What a newcomer meets. Its nodes exchange their lists, so that two seconds without news are enough to tell the dead:
  * whoever kills one sees it noticed after eight rounds, and no false alarm. The defaults are the original system's, where
  * it takes twenty; they stay as they are, because links leave them out.
+ * A fixed latency lets each round end with its replies delivered.
  */
-const OPENING = { params: { exchange: 'push-pull', tFailMs: 2000 } }
+const OPENING = { params: { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 } }
 
 /** What the page shows when nobody says otherwise. */
 function openingScenario(registry: Registry): Scenario {

@@ -30,7 +30,7 @@ export interface Cursor {
    * somebody asked for this way before its turn came: `isWanted` tells whether he still wants it, and if it plays by now, it
    * plays on from there.
    */
-  moveTo(tick: number, isWanted?: () => boolean): Promise<void>
+  moveTo(tick: number, isWanted?: () => boolean, lastMove?: PlayerState['lastMove']): Promise<void>
   /** Stands where a step of playing or gliding has brought it, and plays no further than it may. */
   put(playback: Playback): void
   /** Breaks off a long way. */
@@ -76,7 +76,11 @@ export function createCursor(first: Recording, report: (problem: Problem) => voi
     const isHeld = !backward && cursorTick >= store.get().lastTick
     store.set({ cursorTick, shownTick: Math.floor(shown), playing: playing && !isHeld, backward })
   }
-  const moveTo = async (tick: number, isWanted: () => boolean): Promise<void> => {
+  const moveTo = async (
+    tick: number,
+    isWanted: () => boolean,
+    lastMove: PlayerState['lastMove'],
+  ): Promise<void> => {
     const { trace } = recording
     await recording.settle(Math.ceil(tick / trace.ticksPerRound), isWanted)
     const cursorTick = Math.min(tick, trace.rounds * trace.ticksPerRound, store.get().lastTick)
@@ -84,7 +88,7 @@ export function createCursor(first: Recording, report: (problem: Problem) => voi
     const { playing, backward } = store.get()
     if (!same) report({ code: 'other-digest', values: {} })
     else if (isWanted() && playing) put({ cursorTick, shownTick: cursorTick, playing, backward })
-    else if (isWanted()) store.set({ cursorTick })
+    else if (isWanted()) store.set({ cursorTick, lastMove })
     seen = Math.max(seen, store.get().cursorTick)
   }
 
@@ -116,11 +120,11 @@ export function createCursor(first: Recording, report: (problem: Problem) => voi
       return copy
     },
     digest: () => digestHex(recording.trace.digestAt(store.get().cursorTick)),
-    moveTo: (tick, isWanted) =>
+    moveTo: (tick, isWanted, lastMove = 'other') =>
       patience.during(async () => {
         store.set({ destinationTick: tick, ...(isWanted ? {} : { playing: false }) })
         try {
-          await moveTo(tick, isWanted ?? wanted())
+          await moveTo(tick, isWanted ?? wanted(), lastMove)
         } finally {
           store.set({ destinationTick: null })
         }

@@ -19,6 +19,8 @@ export interface PlaybackPace {
   readonly settledTick: number
   /** With reduced motion nothing glides: playing goes from round to round. */
   readonly glides: boolean
+  /** While a round is shown slowly: how long the tick that is drawn lasts, in ms. */
+  readonly slowTickMs?: number | null
 }
 
 /** A step of one round takes this long to the eye. */
@@ -51,6 +53,12 @@ function glide(playback: Playback, pace: PlaybackPace, elapsedMs: number): Playb
   const { cursorTick, shownTick } = playback
   const distance = cursorTick - shownTick
   if (distance === 0) return playback
+  const { slowTickMs, ticksPerRound } = pace
+  if (slowTickMs && pace.glides && distance > 0) {
+    // A further step while one is still being shown skips ahead to the latest round.
+    const from = Math.max(shownTick, cursorTick - ticksPerRound)
+    return { ...playback, shownTick: Math.min(cursorTick, from + elapsedMs / slowTickMs) }
+  }
   const tooFar = Math.abs(distance) > GLIDE_ROUNDS * pace.ticksPerRound
   const ticks = (elapsedMs / GLIDE_MS) * pace.ticksPerRound
   if (!pace.glides || tooFar || Math.abs(distance) <= ticks) return { ...playback, shownTick: cursorTick }

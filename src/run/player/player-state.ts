@@ -9,6 +9,8 @@ export interface PlayerState {
   readonly playing: boolean
   /** Whether it plays backward. */
   readonly backward: boolean
+  /** How the cursor got where it is: the graph narrates a slow round, and shows the merge after a step by message. */
+  readonly lastMove: 'slow-round' | 'message' | 'other'
   readonly roundsPerSecond: number
   /** How many rounds a second it really plays, where it cannot keep up; else null. */
   readonly reachedPerSecond: number | null
@@ -54,6 +56,7 @@ export const AT_START = {
   shownTick: 0,
   playing: false,
   backward: false,
+  lastMove: 'other',
   reachedPerSecond: null,
   computing: false,
   destinationTick: null,

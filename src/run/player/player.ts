@@ -12,6 +12,8 @@ export interface Player {
   readonly store: Watched<PlayerState>
   /** Moves by whole rounds, backward when negative; answers when the cursor is there. */
   step(rounds: number): Promise<void>
+  /** Moves on by one round, which is then drawn slowly enough for a person to follow. */
+  nextRound(): Promise<void>
   /** Moves by messages delivered or lost, in their one fixed order; backward when negative. */
   stepMessage(messages: number): Promise<void>
   /** Brings the cursor to a position: a tick, or between two messages of one. */
@@ -71,20 +73,22 @@ export function createPlayer(cursor: Cursor, inTurn: InTurn, report: (problem: P
     plays++
     play(backward)
   }
+  const step = (rounds: number, lastMove?: PlayerState['lastMove']): Promise<void> =>
+    setOut((isWanted) => {
+      const { ticksPerRound } = cursor.recording.trace
+      const at = store.get().cursorTick / ticksPerRound
+      const round = (rounds < 0 ? Math.ceil(at) : Math.floor(at)) + rounds
+      return cursor.moveTo(Math.max(0, round * ticksPerRound), isWanted, lastMove)
+    })
   return {
     store,
-    step: (rounds) =>
-      setOut((isWanted) => {
-        const { ticksPerRound } = cursor.recording.trace
-        const at = store.get().cursorTick / ticksPerRound
-        const round = (rounds < 0 ? Math.ceil(at) : Math.floor(at)) + rounds
-        return cursor.moveTo(Math.max(0, round * ticksPerRound), isWanted)
-      }),
+    step: (rounds) => step(rounds),
+    nextRound: () => step(1, 'slow-round'),
     stepMessage: (messages) =>
       setOut(async (isWanted) => {
         const { nextMessage } = await import('../later-commands.ts')
         for (let left = Math.abs(messages); left > 0 && isWanted(); left--)
-          await cursor.moveTo(await nextMessage(cursor, Math.sign(messages)), isWanted)
+          await cursor.moveTo(await nextMessage(cursor, Math.sign(messages)), isWanted, 'message')
       }),
     seek: (tick) => setOut((isWanted) => cursor.moveTo(Math.max(0, tick), isWanted)),
     want: (wantedNews) => store.set({ wantedNews }),

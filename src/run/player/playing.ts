@@ -5,6 +5,7 @@ import type { InTurn } from '../turns.ts'
 import type { Cursor } from './cursor.ts'
 import { createPaceMeter } from './pace-meter.ts'
 import { movePlayback } from './playback.ts'
+import { slowTickMs } from './slow-round.ts'
 
 export interface Playing {
   /** Plays on from the cursor, or back from it. */
@@ -60,6 +61,7 @@ export function createPlaying(cursor: Cursor, inTurn: InTurn, isAway: () => bool
     play(backward) {
       // What is drawn may still glide to the cursor: whoever has gone back a round wants to see that one again.
       const { cursorTick, playing } = store.get()
+      store.set({ lastMove: 'other' })
       cursor.put({ cursorTick, shownTick: playing ? cursor.shownTick : cursorTick, playing: true, backward })
     },
     draw(elapsedMs, glides) {
@@ -74,6 +76,8 @@ export function createPlaying(cursor: Cursor, inTurn: InTurn, isAway: () => bool
         heldFromTick: backward ? trace.heldFrom(roundShown()) * ticksPerRound : 0,
         settledTick: Math.min(trace.heldTo(roundShown()) * ticksPerRound, lastTick, awaitedTick),
         glides,
+        slowTickMs:
+          store.get().lastMove === 'slow-round' ? slowTickMs(trace, shownTick, roundsPerSecond) : null,
       }
       waitedMs += Math.min(elapsedMs, LONGEST_FRAME_MS)
       // What does not glide stands still until a whole round is over.
