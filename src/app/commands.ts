@@ -13,6 +13,16 @@ export function togglePlay(run: Run): void {
   else run.player.play()
 }
 
+/** Kills a node that is up, and restarts one that is down. */
+export function killOrRestart(run: Run, node: number): void {
+  void run.strike({ kind: run.frame.up[node] === 1 ? 'kill' : 'restart', node })
+}
+
+/** Starts the scenario again with another number of nodes, and without its faults. */
+export function resize(run: Run, nodes: number): void {
+  void run.load({ ...run.store.get().scenario, nodes, actions: [] })
+}
+
 /** Shows the picture alone, in large letters, or the whole page again. */
 export function togglePresenting(run: Run): void {
   run.looks.set({ present: !run.looks.get().present })

@@ -5,11 +5,6 @@ import { nextOf } from '../views/follow/followed.ts'
 import { viewAfter } from '../views/registry.ts'
 import { SPEEDS } from './commands.ts'
 
-/** Kills a node that is up, and restarts one that is down. */
-export function killOrRestart(run: Run, node: number): void {
-  void run.strike({ kind: run.frame.up[node] === 1 ? 'kill' : 'restart', node })
-}
-
 /** Follows the next stamp of a member; one of whom something is followed already is followed no longer. */
 export function toggleFollow(run: Run, member: number): void {
   const followed = run.looks.get().followed?.member === member
@@ -23,7 +18,7 @@ export function clearPlan(run: Run): void {
 
 /** What a presenter's clicker does: to the next or the last round, or event, as was chosen. */
 export function click(run: Run, way: 1 | -1): void {
-  if (run.looks.get().clicker === 'round') void run.player.step(way)
+  if (run.looks.get().clicker === 'round') void (way > 0 ? run.player.nextRound() : run.player.step(-1))
   else void (way > 0 ? run.player.runToNews() : run.player.backToNews())
 }
 

@@ -3,18 +3,22 @@ import { useCallback, useState } from 'react'
 import { detectsFailures } from '../core/protocol.ts'
 import type { Run } from '../run/run.ts'
 import { isRunFragment } from '../run/share/link.ts'
+import { isRunning } from '../trace/frame.ts'
 import { Icon } from '../ui/icon.tsx'
 import { later } from '../ui/later.tsx'
 import { useWords } from '../ui/words.ts'
 import { Legend } from '../views/legend/legend.tsx'
+import { focusOf } from '../views/lists/focus.ts'
 import { News } from '../views/news/news.tsx'
 import { BeliefTruth } from '../views/panel/belief-truth.tsx'
 import { Intro } from '../views/panel/intro.tsx'
+import { useRefresh } from '../views/use-refresh.ts'
 import { useLooks, useRun } from '../views/use-run.ts'
 import { doneLessons } from './lessons/done.ts'
 
 const Guide = later(async () => (await import('./guide/guide.tsx')).Guide)
 const NodePanel = later(async () => (await import('./node/node-panel.tsx')).NodePanel)
+const Holders = later(async () => (await import('../views/panel/holders.tsx')).Holders)
 const NextSteps = later(async () => (await import('./lessons/next-steps.tsx')).NextSteps)
 const TextPanel = later(async () => (await import('./text/text-panel.tsx')).TextPanel)
 const LessonPanel = later(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
@@ -62,6 +66,7 @@ export function SidePanel({ run, lesson, learn }: Props) {
         ) : selected !== null ? (
           <>
             <NodePanel key={selected} run={run} node={selected} />
+            <FailedFocus run={run} />
             <div className="brief">
               <BeliefTruth run={run} />
               <News run={run} />
@@ -70,10 +75,11 @@ export function SidePanel({ run, lesson, learn }: Props) {
         ) : (
           <>
             {isNew && detectsFailures(run.protocol) && (
-              <Intro nodes={nodes} learn={() => learn(FIRST_LESSON)}>
-                {doneLessons().size > 0 && <NextSteps learn={learn} />}
+              <Intro nodes={nodes} learn={guided ? null : () => learn(FIRST_LESSON)}>
+                {!guided && doneLessons().size > 0 && <NextSteps learn={learn} />}
               </Intro>
             )}
+            <FailedFocus run={run} />
             <BeliefTruth run={run} />
             <News run={run} />
             <Legend run={run} />
@@ -82,4 +88,12 @@ export function SidePanel({ run, lesson, learn }: Props) {
       </section>
     </aside>
   )
+}
+
+/** What the survivors hold for a focus member that has failed. A selected node's own panel says that itself. */
+function FailedFocus({ run }: Pick<Props, 'run'>) {
+  useRefresh(run)
+  const focus = focusOf(run)
+  const isShown = !isRunning(run.frame, focus) && focus !== run.looks.get().selected
+  return isShown ? <Holders run={run} member={focus} /> : null
 }

@@ -71,16 +71,22 @@ function paintLine(context: CanvasRenderingContext2D, line: Line, palette: Palet
 }
 
 function paintRect(context: CanvasRenderingContext2D, rect: Rect, palette: Palette): void {
-  const { x, y, width, height, fill, opacity, ink } = rect
+  const { x, y, width, height, fill, opacity, ink, radius } = rect
+  if (radius) {
+    context.beginPath()
+    context.roundRect(x, y, width, height, radius)
+  }
   if (fill) {
     context.globalAlpha = opacity
     context.fillStyle = palette[fill]
-    context.fillRect(x, y, width, height)
+    if (radius) context.fill()
+    else context.fillRect(x, y, width, height)
     context.globalAlpha = 1
   }
   if (ink) {
-    stroke(context, palette[ink], rect.line, [])
-    context.strokeRect(x, y, width, height)
+    stroke(context, palette[ink], rect.line, rect.dash ?? [])
+    if (radius) context.stroke()
+    else context.strokeRect(x, y, width, height)
   }
 }
 
@@ -109,6 +115,9 @@ function paintLabel(context: CanvasRenderingContext2D, label: Label, palette: Pa
   context.fillStyle = palette[label.ink]
   context.textAlign = label.anchor ?? 'center'
   context.fillText(label.text, label.x, label.y)
+  if (!label.struck) return
+  const { actualBoundingBoxLeft: left, actualBoundingBoxRight: right } = context.measureText(label.text)
+  context.fillRect(label.x - left, label.y - label.size * 0.35, left + right, 1)
 }
 
 function paintCross(context: CanvasRenderingContext2D, cross: Cross, palette: Palette): void {

@@ -5,12 +5,10 @@ import { stroke } from './stroke.ts'
 
 /** How large a call that asks is beside an envelope. */
 export const ROUND_ASK = 0.85
-/** The edge of a message of which nobody can know yet what it brings. */
-export const DASHES: readonly number[] = [2, 2]
 
 /** Paints one message that is large enough for its flap or its letter. */
 export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envelope, palette: Palette): void {
-  const { x, y, dx, dy, size, tail, look, fill, letter, ink } = envelope
+  const { x, y, dx, dy, size, tail, look, letter, ink } = envelope
   context.save()
   context.transform(dx, dy, -dy, dx, x, y)
   if (tail > 0) {
@@ -24,8 +22,8 @@ export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envel
   }
   const w = size
   const h = size * 0.7
-  context.fillStyle = fill === 'full' ? palette[ink] : palette.paper
-  stroke(context, palette[ink], Math.max(1, size * 0.16), fill === 'dashed' ? DASHES : [])
+  context.fillStyle = palette[ink]
+  stroke(context, palette[ink], Math.max(1, size * 0.16), [])
   context.beginPath()
   if (look === 'answer') {
     // An answer is an arrowhead: it goes back to the one who asked.
@@ -41,8 +39,7 @@ export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envel
   context.fill()
   context.stroke()
   if (letter === null && look === 'letter') {
-    context.strokeStyle = fill === 'full' ? palette.paper : palette[ink]
-    context.setLineDash([])
+    context.strokeStyle = palette.paper
     context.beginPath()
     context.moveTo(-w, -h)
     context.lineTo(0, h * 0.25)
@@ -56,13 +53,13 @@ export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envel
 /** The letter stands upright, wherever the message flies. */
 function paintLetter(
   context: CanvasRenderingContext2D,
-  { x, y, size, fill, ink }: Envelope,
+  { x, y, size }: Envelope,
   letter: string,
   palette: Palette,
 ): void {
   const height = size * 1.3
   context.font = `700 ${height}px ${palette.font}`
-  context.fillStyle = fill === 'full' ? palette.paper : palette[ink]
+  context.fillStyle = palette.paper
   context.textAlign = 'center'
   context.fillText(letter, x, y + height * 0.36)
 }

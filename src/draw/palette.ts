@@ -12,14 +12,19 @@ export const VARIABLES: Readonly<Record<Ink, string>> = {
   soft: '--soft',
   line: '--edge',
   paper: '--paper',
+  panel: '--panel',
+  mute: '--mute',
+  changed: '--changed',
   body: '--body',
   bodyEdge: '--body-edge',
   live: '--live',
   stale: '--stale',
+  staleText: '--stale-text',
   removed: '--removed',
   suspect: '--suspect',
   dead: '--dead',
   alarm: '--alarm',
+  alarmText: '--alarm-text',
   follow: '--follow',
   followSoft: '--follow-soft',
   ok: '--ok',
@@ -28,6 +33,11 @@ export const VARIABLES: Readonly<Record<Ink, string>> = {
   sideA: '--side-a',
   sideB: '--side-b',
 }
+
+/** The inks as references to the theme, for SVG that is part of the page. */
+export const THEME_INKS = Object.fromEntries(
+  Object.entries(VARIABLES).map(([ink, variable]) => [ink, `var(${variable})`]),
+) as Readonly<Record<Ink, string>>
 
 const USUAL_PX = 16
 

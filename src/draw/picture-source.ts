@@ -7,14 +7,16 @@ export interface Painted {
   readonly scene: Scene
   readonly palette: Palette
   readonly size: Size
+  /** The sentence that stands below it on the page. */
+  readonly caption?: string
 }
 
 /** What can be saved as a picture: the views on the page offer it while they can be seen. */
 export interface PictureSource {
   /** Null before the first picture. */
   painted(): Painted | null
-  /** What it is painted on. */
-  readonly canvas: HTMLCanvasElement
+  /** The canvas that holds the whole picture; left out where part of it is text on the page. */
+  readonly canvas?: HTMLCanvasElement
 }
 
 const sources: PictureSource[] = []

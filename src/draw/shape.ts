@@ -5,14 +5,19 @@ export type Ink =
   | 'soft'
   | 'line'
   | 'paper'
+  | 'panel'
+  | 'mute'
+  | 'changed'
   | 'body'
   | 'bodyEdge'
   | 'live'
   | 'stale'
+  | 'staleText'
   | 'removed'
   | 'suspect'
   | 'dead'
   | 'alarm'
+  | 'alarmText'
   | 'follow'
   | 'followSoft'
   | 'ok'
@@ -45,6 +50,9 @@ export interface Rect {
   readonly ink: Ink | null
   /** How thick its edge is. */
   readonly line: number
+  /** Of its corners; left out, they are square. */
+  readonly radius?: number
+  readonly dash?: readonly number[]
 }
 
 export interface Circle {
@@ -81,6 +89,7 @@ export interface Label {
   readonly ink: Ink
   /** Which part of the text stands at x; left out, its middle. */
   readonly anchor?: 'start' | 'end'
+  readonly struck?: boolean
 }
 
 /** A message: an envelope that looks where it goes, with its tail behind it. */
@@ -94,8 +103,6 @@ export interface Envelope {
   readonly size: number
   readonly tail: number
   readonly look: 'letter' | 'ask' | 'answer'
-  /** Full when it brings news, hollow when it does not, dashed while nobody can know. */
-  readonly fill: 'full' | 'hollow' | 'dashed'
   /** What stands on it; null where one kind needs no telling apart. */
   readonly letter: string | null
   readonly ink: Ink

@@ -1,58 +1,89 @@
-/** The same scene as an SVG document: for carrying a picture out, and for pictures that tests compare to the letter. */
+/** A scene as SVG: a document for export and golden tests, or elements for the page. */
 
-import { DASHES, ROUND_ASK } from './envelope.ts'
+import { ROUND_ASK } from './envelope.ts'
 import type { Palette } from './palette.ts'
-import type { Arc, Envelope, Label, Scene, Shape, Strokes, Triangles } from './shape.ts'
+import type { Arc, Envelope, Ink, Scene, Shape, Strokes, Triangles } from './shape.ts'
 import type { Size } from './size.ts'
+import { SMALL_SIZE } from './swarm.ts'
+
+/** An attribute that is undefined is left out. */
+type Attributes = Readonly<Record<string, string | number | undefined>>
+type Inks = Readonly<Record<Ink, string>>
+
+export interface SvgElement {
+  readonly tag: string
+  readonly attributes: Attributes
+  readonly text?: string
+}
 
 /** The document's text. */
 export function sceneSvg(scene: Scene, palette: Palette, { width, height }: Size): string {
-  const shapes = scene.map((shape) => shapeSvg(shape, palette)).join('\n')
+  const shapes = scene.flatMap((shape) => svgElements(shape, palette).map(markup)).join('\n')
   const frame = `xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${round(width)} ${round(height)}"`
   const ground = `<rect width="100%" height="100%" fill="${palette.paper}"/>`
   return `<svg ${frame} font-family="${escapeXml(palette.font)}" text-anchor="middle">\n${ground}\n${shapes}\n</svg>\n`
 }
 
-function shapeSvg(shape: Shape, palette: Palette): string {
+/** An attribute's value as it is written. */
+export function attributeText(value: string | number): string {
+  return typeof value === 'number' ? round(value) : value
+}
+
+function markup({ tag, attributes, text }: SvgElement): string {
+  const written = Object.entries(attributes)
+    .map(([name, value]) => (value === undefined ? '' : ` ${name}="${attributeText(value)}"`))
+    .join('')
+  return text === undefined ? `<${tag}${written}/>` : `<${tag}${written}>${escapeXml(text)}</${tag}>`
+}
+
+/** The elements that draw a shape, inside an <svg> whose text-anchor is "middle". */
+export function svgElements(shape: Shape, inks: Inks): readonly SvgElement[] {
   switch (shape.shape) {
     case 'line': {
-      const ends = `x1="${round(shape.x1)}" y1="${round(shape.y1)}" x2="${round(shape.x2)}" y2="${round(shape.y2)}"`
-      return `<line ${ends} ${stroke(palette[shape.ink], shape.width, shape.dash)} opacity="${round(shape.opacity)}"/>`
+      const { x1, y1, x2, y2, ink, width, dash, opacity } = shape
+      return [{ tag: 'line', attributes: { x1, y1, x2, y2, ...stroke(inks[ink], width, dash), opacity } }]
     }
     case 'rect': {
-      const box = `x="${round(shape.x)}" y="${round(shape.y)}" width="${round(shape.width)}" height="${round(shape.height)}"`
-      const fill = shape.fill
-        ? `fill="${palette[shape.fill]}" fill-opacity="${round(shape.opacity)}"`
-        : 'fill="none"'
-      return `<rect ${box} ${fill} ${shape.ink ? stroke(palette[shape.ink], shape.line) : ''}/>`
+      const { x, y, width, height, radius, fill, opacity, ink, line, dash } = shape
+      const inside = fill ? { fill: inks[fill], 'fill-opacity': opacity } : { fill: 'none' }
+      const edge = ink && stroke(inks[ink], line, dash)
+      return [{ tag: 'rect', attributes: { x, y, width, height, rx: radius, ...inside, ...edge } }]
     }
     case 'circle': {
-      const fill = shape.fill ? palette[shape.fill] : 'none'
-      const edge = shape.ink ? stroke(palette[shape.ink], shape.width, shape.dash) : ''
-      return `<circle cx="${round(shape.x)}" cy="${round(shape.y)}" r="${round(shape.r)}" fill="${fill}" ${edge}/>`
+      const { x, y, r, fill, ink, width, dash } = shape
+      const edge = ink && stroke(inks[ink], width, dash)
+      return [{ tag: 'circle', attributes: { cx: x, cy: y, r, fill: fill ? inks[fill] : 'none', ...edge } }]
     }
     case 'arc':
-      return `<path d="${arcPath(shape)}" fill="none" ${stroke(palette[shape.ink], shape.width, shape.dash)}/>`
+      return [path(arcPath(shape), stroke(inks[shape.ink], shape.width, shape.dash))]
     case 'label': {
-      const look = `font-size="${round(shape.size)}" font-weight="${shape.weight}" fill="${palette[shape.ink]}"`
-      return `<text x="${round(shape.x)}" y="${round(shape.y)}" ${look}${anchorSvg(shape)}>${escapeXml(shape.text)}</text>`
+      const { x, y, size, weight, ink, anchor, struck, text } = shape
+      const font = { 'font-size': size, 'font-weight': weight }
+      const style = { 'text-anchor': anchor, 'text-decoration': struck ? 'line-through' : undefined }
+      return [{ tag: 'text', attributes: { x, y, ...font, fill: inks[ink], ...style }, text }]
     }
     case 'envelope':
-      return envelopeSvg(shape, palette)
-    case 'strokes':
-      return `<path d="${strokesPath(shape)}" fill="none" ${stroke(palette[shape.ink], shape.width, shape.dash)} opacity="${round(shape.opacity)}"/>`
+      return envelopeElements(shape, inks)
+    case 'strokes': {
+      const { ink, width, dash, opacity } = shape
+      return [path(strokesPath(shape), { ...stroke(inks[ink], width, dash), opacity })]
+    }
     case 'triangles': {
-      const look = shape.hollow
-        ? `fill="${palette.paper}" ${stroke(palette[shape.ink], 1)}`
-        : `fill="${palette[shape.ink]}"`
-      return `<path d="${trianglesPath(shape)}" ${look} opacity="${round(shape.opacity)}"/>`
+      const { ink, hollow, opacity } = shape
+      const look = hollow ? { fill: inks.paper, ...stroke(inks[ink], 1) } : { fill: inks[ink] }
+      return [path(trianglesPath(shape), { ...look, opacity })]
     }
     case 'cross': {
-      const { x, y, size } = shape
+      const { x, y, size, ink, width, opacity } = shape
       const d = `M${round(x - size)},${round(y - size)}l${round(2 * size)},${round(2 * size)}m0,${round(-2 * size)}l${round(-2 * size)},${round(2 * size)}`
-      return `<path d="${d}" fill="none" ${stroke(palette[shape.ink], shape.width)} opacity="${round(shape.opacity)}"/>`
+      return [path(d, { ...stroke(inks[ink], width), opacity })]
     }
   }
+}
+
+/** A path that is not filled unless `look` says so. */
+function path(d: string, look: Attributes): SvgElement {
+  return { tag: 'path', attributes: { d, fill: 'none', ...look } }
 }
 
 function strokesPath({ points }: Strokes): string {
@@ -72,10 +103,6 @@ function pair(points: readonly number[], at: number): string {
   return `${round(points[at] as number)},${round(points[at + 1] as number)}`
 }
 
-function anchorSvg({ anchor }: Label): string {
-  return anchor ? ` text-anchor="${anchor}"` : ''
-}
-
 /** A whole ring is two halves, because an SVG arc cannot end where it began. */
 function arcPath({ x, y, r, from, to }: Arc): string {
   const at = (turn: number): string => {
@@ -87,26 +114,28 @@ function arcPath({ x, y, r, from, to }: Arc): string {
   return `M${at(from)}${sweep}${at(half)}${sweep}${at(to)}`
 }
 
-function envelopeSvg(envelope: Envelope, palette: Palette): string {
-  const { x, y, dx, dy, size, tail, look, fill, letter, ink } = envelope
+function envelopeElements(envelope: Envelope, inks: Inks): SvgElement[] {
+  const { x, y, dx, dy, size, tail, look, letter, ink } = envelope
   const [w, h] = [size, size * 0.7]
-  const inside = fill === 'full' ? palette[ink] : palette.paper
-  const edge = stroke(palette[ink], Math.max(1, size * 0.16), fill === 'dashed' ? DASHES : [])
-  const body = outlineOf(look, w, h)
-  const flap = `M${round(-w)},${round(-h)}L0,${round(h * 0.25)}L${round(w)},${round(-h)}`
-  const flapInk = fill === 'full' ? palette.paper : palette[ink]
-  const parts = [
-    tail > 0
-      ? `<path d="M${round(-size - tail)},0H${round(-size)}" ${stroke(palette[ink], size * 0.3)} opacity="0.3"/>`
-      : '',
-    `<path d="${body}" fill="${inside}" ${edge}/>`,
-    letter === null && look === 'letter' && size >= 5
-      ? `<path d="${flap}" fill="none" ${stroke(flapInk, Math.max(1, size * 0.16))}/>`
-      : '',
-  ]
-  const turn = [dx, dy, -dy, dx, x, y].map(round).join(',')
-  const sign = letter !== null && size >= 5 ? letterSvg(envelope, letter, flapInk) : ''
-  return `<g transform="matrix(${turn})">${parts.join('')}</g>${sign}`
+  const edge = Math.max(1, size * 0.16)
+  const transform = `matrix(${[dx, dy, -dy, dx, x, y].map(round).join(',')})`
+  const elements: SvgElement[] = []
+  if (tail > 0) {
+    const d = `M${round(-size - tail)},0H${round(-size)}`
+    elements.push(path(d, { ...stroke(inks[ink], size * 0.3), opacity: 0.3, transform }))
+  }
+  elements.push(path(outlineOf(look, w, h), { fill: inks[ink], ...stroke(inks[ink], edge), transform }))
+  if (size < SMALL_SIZE) return elements
+  if (letter !== null) {
+    // The letter stays upright, wherever the message flies.
+    const height = size * 1.3
+    const font = { 'font-size': height, 'font-weight': 700, fill: inks.paper }
+    elements.push({ tag: 'text', attributes: { x, y: y + height * 0.36, ...font }, text: letter })
+  } else if (look === 'letter') {
+    const flap = `M${round(-w)},${round(-h)}L0,${round(h * 0.25)}L${round(w)},${round(-h)}`
+    elements.push(path(flap, { ...stroke(inks.paper, edge), transform }))
+  }
+  return elements
 }
 
 function outlineOf(look: Envelope['look'], w: number, h: number): string {
@@ -117,16 +146,9 @@ function outlineOf(look: Envelope['look'], w: number, h: number): string {
   return `M${round(-w)},${round(-h)}h${round(2 * w)}v${round(2 * h)}h${round(-2 * w)}Z`
 }
 
-/** The letter stands upright, wherever the message flies. */
-function letterSvg({ x, y, size }: Envelope, letter: string, colour: string): string {
-  const height = size * 1.3
-  const look = `font-size="${round(height)}" font-weight="700" fill="${colour}"`
-  return `<text x="${round(x)}" y="${round(y + height * 0.36)}" ${look}>${escapeXml(letter)}</text>`
-}
-
-function stroke(colour: string, width: number, dash: readonly number[] = []): string {
-  const dashes = dash.length > 0 ? ` stroke-dasharray="${dash.map(round).join(' ')}"` : ''
-  return `stroke="${colour}" stroke-width="${round(width)}"${dashes}`
+function stroke(colour: string, width: number, dash: readonly number[] = []): Attributes {
+  const dashes = dash.length > 0 ? dash.map(round).join(' ') : undefined
+  return { stroke: colour, 'stroke-width': width, 'stroke-dasharray': dashes }
 }
 
 function round(value: number): string {

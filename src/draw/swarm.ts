@@ -3,7 +3,7 @@
  * are one path: a cluster of 256 has a thousand of them under way, and painted one by one they would cost every frame.
  */
 
-import { DASHES, ROUND_ASK } from './envelope.ts'
+import { ROUND_ASK } from './envelope.ts'
 import type { Palette } from './palette.ts'
 import type { Envelope } from './shape.ts'
 
@@ -17,7 +17,7 @@ export function paintSwarm(
   palette: Palette,
 ): void {
   for (const [, alike] of groupsOf(envelopes, ({ ink }) => ink)) paintTails(context, alike, palette)
-  for (const [, alike] of groupsOf(envelopes, ({ ink, look, fill }) => `${ink} ${look} ${fill}`))
+  for (const [, alike] of groupsOf(envelopes, ({ ink, look }) => `${ink} ${look}`))
     paintBodies(context, alike, palette)
 }
 
@@ -58,19 +58,13 @@ function paintBodies(
   alike: readonly [Envelope, ...Envelope[]],
   palette: Palette,
 ): void {
-  const [{ ink, fill, size }] = alike
-  const edge = Math.max(1, size * 0.16)
-  const isFull = fill === 'full'
+  const [{ ink, size }] = alike
+  // Half the edge that a larger envelope is stroked with.
+  const grown = Math.max(1, size * 0.16) / 2
   context.beginPath()
-  // A full body is as large as one with an edge around it.
-  for (const envelope of alike) addOutline(context, envelope, isFull ? edge / 2 : 0)
-  context.fillStyle = isFull ? palette[ink] : palette.paper
+  for (const envelope of alike) addOutline(context, envelope, grown)
+  context.fillStyle = palette[ink]
   context.fill()
-  if (isFull) return
-  context.strokeStyle = palette[ink]
-  context.lineWidth = edge
-  context.setLineDash(fill === 'dashed' ? DASHES : [])
-  context.stroke()
 }
 
 function addOutline(

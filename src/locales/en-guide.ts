@@ -2,12 +2,11 @@
 import { nodeName } from './node-name.ts'
 
 export const enGuide = {
-  play: (_node: number): string => 'Press Play.',
-  spread: (_node: number): string => 'The rings fill as the nodes hear of each other.',
+  step: (_node: number): string => 'Press Next round.',
+  spread: (_node: number): string => 'The lists fill as the nodes hear of each other. Keep going.',
   choose: (_node: number): string => 'Now select a node.',
-  kill: (node: number): string => `Kill ${nodeName(node)} and watch its ring.`,
-  wait: (node: number): string =>
-    `No node has noticed that ${nodeName(node)} failed. The arc around it shows how long that takes.`,
+  kill: (node: number): string => `Kill ${nodeName(node)}.`,
+  wait: (node: number): string => `Keep going, and watch ${nodeName(node)}’s bar drain in every list.`,
   noticed: (_node: number): string =>
-    'All nodes have noticed. Real clusters wait longer, to avoid false alarms.',
+    'All nodes have detected it. Real clusters wait longer, to avoid false positives.',
 }

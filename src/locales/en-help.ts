@@ -3,7 +3,7 @@ export const enHelp = {
   text: [
     'Each node keeps a member list with the latest timestamp it has heard from each member. Every round it puts its own clock time into the list and sends the list to another node, which keeps the newer timestamps. The settings offer other protocols and explain each of them.',
     'No node is told that another has failed. A member whose timestamp gets too old is marked stale, and later removed. That takes time, and is sometimes wrong.',
-    'In the graph, the body of a node shows its actual state, and the ring around it shows what the others believe.',
+    'In the graph, the centre of a node shows its actual state, and the ring around it shows what the others believe. Each node shows as much of its list as there is room for: zoom in, or point at a node, to see more. Click a message to see what it carries.',
   ] as readonly string[],
   words: 'Words',
   keys: 'Keys',
@@ -30,6 +30,7 @@ export const enHelp = {
     reset: 'back to the start; scheduled faults stay',
     views: 'next view; second view beside it',
     observe: 'view the cluster as the selected node',
+    zoom: 'zoom the graph in or out; on a node, the arrow keys pan',
     speed: 'faster, slower',
     choose: 'on a node: show its member list',
     follow: 'follow the selected node’s next timestamp, or stop',

@@ -21,10 +21,14 @@ export const enNode = ({ number, plural }: Format) => ({
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',
     close: 'Close the member list',
-    opinions: {
-      heading: 'What the others believe',
-      silence: (observer: string, silent: string, fail: string): string =>
-        `${observer}’s latest news of it is ${silent} old. If nothing newer comes, ${observer} marks it stale when that is ${fail} old (T_fail).`,
+    holders: {
+      heading: (node: number): string => `What the others hold for ${nodeName(node)}`,
+      rule: {
+        timestamp: (timeout: string): string =>
+          `An entry goes stale ${timeout} after its timestamp (T_fail).`,
+        heartbeat: (timeout: string): string =>
+          `An entry goes stale ${timeout} after its heartbeat last increased (T_fail).`,
+      },
       runOn: 'Run to the next event',
     },
   },
@@ -33,32 +37,23 @@ export const enNode = ({ number, plural }: Format) => ({
     body: (name: string, state: string): string => `${name}: ${state}`,
     ring: (name: string, opinions: readonly string[]): string =>
       opinions.length === 0 ? `No other node is running` : `${name}’s ring: ${opinions.join(', ')}`,
-    message: (kind: string, from: string, to: string, outcome: string): string =>
-      `${from} → ${to}: ${kind}, ${outcome}`,
-    outcomes: {
-      news: 'brings news',
-      old: 'brings nothing new',
-      lost: 'on its way',
-      unknown: 'on its way',
-    },
+    message: (kind: string, from: string, to: string): string =>
+      `${from} → ${to}: ${kind}. Click to open it.`,
   },
   faultOn: (fault: string, node: number): string => `${fault} ${nodeName(node)}`,
   message: {
     sent: (kind: string, ago: string, bytes: number): string =>
       `${kind}, sent ${ago} ago, ${number(bytes)} ${plural(bytes, 'byte', 'bytes')}`,
-    carries: (stamp: string): string => `Its ${stamp}s`,
-    news: (receiver: string, news: readonly string[]): string =>
-      news.length === 0 ? `Nothing in it is new to ${receiver}.` : `New to ${receiver}: ${news.join(', ')}.`,
+    carries: 'in the message',
+    held: (receiver: string): string => `${receiver} holds`,
+    isNew: '▲ new',
+    empty: 'It carries no entries.',
     actions: 'Actions',
   },
   members: {
     heading: 'Member list',
     caption: (observer: number, time: string): string => `what ${nodeName(observer)} believes at ${time}`,
-    staleAfter: (time: string): string => `stale after ${time}`,
     member: 'member',
-    age: 'age',
-    belief: 'belief',
-    ageOf: (time: string): string => `${time} old`,
     none: '–',
     ended: 'This process has ended and has no beliefs.',
     follow: (member: number, stamp: string): string => `Follow ${nodeName(member)}’s ${stamp}`,

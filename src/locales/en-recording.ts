@@ -51,11 +51,9 @@ export const enRecording = (format: Format) => ({
     stopRecording: 'Stop recording and save',
     noVideo: 'This browser cannot record video.',
   },
-  roundLasts: (time: string): string => `1 round = ${time} in the cluster`,
   more: {
     playBackward: 'Play backward',
     messageBack: 'Previous message',
-    messageOn: 'Next message',
     untilNews: 'Run until',
     conditions: {
       any: 'the next event',

@@ -29,6 +29,8 @@ export const enBelieves: Believes = {
 
 export const enViews = ({ number, percent, plural }: Format) => ({
   label: 'View',
+  more: 'More',
+  moreLabel: 'More views',
   besideLabel: 'Second view',
   beside: 'Second view',
   besideTitle: 'Show a second view beside this one (B)',

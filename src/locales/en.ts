@@ -1,6 +1,7 @@
 /** What the page says when it opens, in English. */
 import { choicesIn, messageKindsIn, protocolNamesIn } from './declared/protocols.ts'
 import { VIEW_NAMES } from './declared/views.ts'
+import { enGraph } from './en-graph.ts'
 import { enStamps } from './en-stamps.ts'
 import { enTime } from './en-time.ts'
 import { enViews } from './en-views.ts'
@@ -46,6 +47,8 @@ export const en = {
     theme: 'Theme',
     themes: { system: 'System', light: 'Light', dark: 'Dark', projector: 'Projector' },
     help: 'Help and keys',
+    menu: 'Language, theme and help',
+    sizes: 'Nodes',
   },
   transport: {
     label: 'Playback',
@@ -56,8 +59,14 @@ export const en = {
     play: 'Play',
     pause: 'Pause',
     playTitle: 'Play or pause (Space)',
-    step: 'Round',
+    step: 'Next round',
     stepTitle: 'Forward one round (→)',
+    nextMessage: 'Next message',
+    nextMessageTitle: 'Forward one message (])',
+    backMessage: 'Back one message',
+    backMessageTitle: 'Back one message ([)',
+    kill: (node: number): string => `Kill ${nodeName(node)}`,
+    restart: (node: number): string => `Restart ${nodeName(node)}`,
     speed: 'Speed',
     speedOf: (rounds: number): string => {
       const fraction = rounds === 0.25 ? '¼' : rounds === 0.5 ? '½' : number(rounds)
@@ -95,6 +104,8 @@ export const en = {
   },
   graph: {
     label: 'Graph of the cluster',
+    zoomIn: 'Zoom in (I)',
+    zoomOut: 'Show the whole cluster',
     node: (name: string, truth: string, opinions: readonly string[]): string =>
       `${name}, ${truth}; of the others, ${opinions.join(', ')}`,
     opinions: {
@@ -117,26 +128,7 @@ export const en = {
     anything: 'Break something',
     anythingTitle: 'All faults of nodes, links, messages and the whole cluster (X)',
   },
-  legend: {
-    label: 'Legend',
-    body: 'body: actual state',
-    ring: 'ring: what others believe',
-    hollow: 'outline: nothing new',
-    dashed: 'dashed: on its way',
-    hopsSign: '2',
-    silent: 'time to notice',
-    hops: 'hops from the source',
-    stream: 'double line: TCP',
-    states: {
-      frozen: 'frozen',
-      slow: 'slow',
-      clock: 'wrong clock',
-      left: 'left',
-      absent: 'not joined yet',
-      cut: 'link cut',
-      lost: 'message lost',
-    },
-  },
+  ...enGraph(format),
   dialogs: {
     learn: 'Learn',
     tasks: 'Find the mistake in the code',
@@ -153,10 +145,10 @@ export const en = {
     smaller: 'Show fewer details',
   },
   intro: {
-    heading: 'Try it',
+    heading: 'What you are looking at',
     /** `workers` is in how many Web Workers the nodes run; null when each has its own. */
     text: (workers: number | null): string =>
-      `Each circle is a node, ${workers === null ? 'running in its own Web Worker' : `and ${workers} Web Workers run all of them`}. Nodes tell each other who is alive. Kill one and watch the others find out.`,
+      `Each circle is a node, ${workers === null ? 'running in its own Web Worker' : `and ${workers} Web Workers run all of them`}. It keeps a list of the cluster’s members and sends messages to the others. No node is ever told that another has failed: it has to detect that.`,
     newHere: 'New here? Start with this two-minute lesson:',
     lesson: 'A rumour reaches everybody',
   },

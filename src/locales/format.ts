@@ -6,6 +6,8 @@ export interface Format {
   percent(share: number): string
   /** One place behind the point. */
   tenths(value: number): string
+  /** Two places behind the point, without digit groups: seconds in a narrow column. */
+  hundredths(value: number): string
   /** Seconds with two places, so that numbers under each other line up. */
   seconds(ms: number): string
   /** Seconds with one place, for sentences that change while they are read. */
@@ -23,6 +25,11 @@ export function createFormat(tag: string): Format {
   const number = new Intl.NumberFormat(tag, { maximumFractionDigits: 3 })
   const brief = new Intl.NumberFormat(tag, { notation: 'compact', maximumSignificantDigits: 3 })
   const tenths = new Intl.NumberFormat(tag, { minimumFractionDigits: 1, maximumFractionDigits: 1 })
+  const hundredths = new Intl.NumberFormat(tag, {
+    minimumFractionDigits: 2,
+    maximumFractionDigits: 2,
+    useGrouping: false,
+  })
   const percent = new Intl.NumberFormat(tag, { style: 'percent', maximumFractionDigits: 0 })
   const seconds = unitFormat(tag, 'second', 2, 2)
   const roughly = unitFormat(tag, 'second', 1, 1)
@@ -33,6 +40,7 @@ export function createFormat(tag: string): Format {
   return {
     number: (value) => number.format(value),
     tenths: (value) => tenths.format(value),
+    hundredths: (value) => hundredths.format(value),
     brief: (value) => brief.format(value),
     percent: (share) => percent.format(share),
     seconds: (ms) => spaced(seconds, ms / 1000),

@@ -19,10 +19,12 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     actions: (node) => `对 ${nodeName(node)} 的操作`,
     more: '更多',
     close: '关闭成员列表',
-    opinions: {
-      heading: '其他节点的判断',
-      silence: (observer, silent, fail) =>
-        `${observer} 处关于它的最新信息已是 ${silent}前的。若没有更新的信息，超过 ${fail}（T_fail）后 ${observer} 将它标记为过期。`,
+    holders: {
+      heading: (node) => `其他节点中 ${nodeName(node)} 的条目`,
+      rule: {
+        timestamp: (timeout) => `时间戳超过 ${timeout}（T_fail）未更新，条目即过期。`,
+        heartbeat: (timeout) => `心跳计数超过 ${timeout}（T_fail）未增加，条目即过期。`,
+      },
       runOn: '运行到下一个事件',
     },
   },
@@ -30,25 +32,21 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     body: (name, state) => `${name}：${state}`,
     ring: (name, opinions) =>
       opinions.length === 0 ? '没有其他运行中的节点' : `${name} 的圆环：${opinions.join('，')}`,
-    message: (kind, from, to, outcome) => `${from} → ${to}：${kind}，${outcome}`,
-    outcomes: { news: '带来新信息', old: '没有新信息', lost: '传输中', unknown: '传输中' },
+    message: (kind, from, to) => `${from} → ${to}：${kind}。点击查看内容。`,
   },
   faultOn: (fault, node) => `${fault} ${nodeName(node)}`,
   message: {
     sent: (kind, ago, bytes) => `${kind}，${ago}前发出，${number(bytes)} 字节`,
-    carries: (stamp) => `它携带的${stamp}`,
-    news: (receiver, news) =>
-      news.length === 0 ? `对 ${receiver} 没有新信息。` : `对 ${receiver} 是新信息：${news.join('、')}。`,
+    carries: '消息中',
+    held: (receiver) => `${receiver} 现有`,
+    isNew: '▲ 新',
+    empty: '该消息不含条目。',
     actions: '操作',
   },
   members: {
     heading: '成员列表',
     caption: (observer, time) => `${nodeName(observer)} 在 ${time}时的判断`,
-    staleAfter: (time) => `${time}后过期`,
     member: '成员',
-    age: '距今',
-    belief: '判断',
-    ageOf: (time) => `${time}前`,
     none: '–',
     ended: '该进程已结束，没有任何判断。',
     follow: (member, stamp) => `跟踪 ${nodeName(member)} 的${stamp}`,

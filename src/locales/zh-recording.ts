@@ -51,11 +51,9 @@ export const zhRecording = (format: Format): ReturnType<typeof enRecording> => (
     stopRecording: '停止录制并保存',
     noVideo: '此浏览器不支持录制视频。',
   },
-  roundLasts: (time) => `1 轮 = 集群时间 ${time}`,
   more: {
     playBackward: '倒放',
     messageBack: '上一条消息',
-    messageOn: '下一条消息',
     untilNews: '运行到',
     conditions: {
       any: '下一个事件',

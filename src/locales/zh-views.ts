@@ -18,6 +18,8 @@ export const zhBelieves: Believes = {
 
 export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews> => ({
   label: '视图',
+  more: '更多',
+  moreLabel: '更多视图',
   besideLabel: '第二个视图',
   beside: '第二个视图',
   besideTitle: '并排显示第二个视图（B）',

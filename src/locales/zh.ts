@@ -6,6 +6,7 @@ import type { Messages } from './en.ts'
 import { createFormat } from './format.ts'
 import { nodeName } from './node-name.ts'
 import { inLanguage } from './table.ts'
+import { zhGraph } from './zh-graph.ts'
 import { zhStamps } from './zh-stamps.ts'
 import { zhTime } from './zh-time.ts'
 import { zhViews } from './zh-views.ts'
@@ -46,6 +47,8 @@ export const zh: Messages = {
     theme: '主题',
     themes: { system: '跟随系统', light: '浅色', dark: '深色', projector: '投影' },
     help: '帮助与快捷键',
+    menu: '语言、主题与帮助',
+    sizes: '节点数',
   },
   transport: {
     label: '播放控制',
@@ -58,6 +61,12 @@ export const zh: Messages = {
     playTitle: '播放或暂停（空格）',
     step: '下一轮',
     stepTitle: '前进一轮（→）',
+    nextMessage: '下一条消息',
+    nextMessageTitle: '前进一条消息（]）',
+    backMessage: '后退一条消息',
+    backMessageTitle: '后退一条消息（[）',
+    kill: (node) => `终止 ${nodeName(node)}`,
+    restart: (node) => `重启 ${nodeName(node)}`,
     speed: '速度',
     speedOf: (rounds) => `${rounds === 0.25 ? '¼' : rounds === 0.5 ? '½' : number(rounds)} 轮/秒`,
     fastest: '全速',
@@ -88,6 +97,8 @@ export const zh: Messages = {
   },
   graph: {
     label: '集群拓扑图',
+    zoomIn: '放大（I）',
+    zoomOut: '显示整个集群',
     node: (name, truth, opinions) => `${name}，${truth}；其他节点中 ${opinions.join('，')}`,
     opinions: {
       live: (count) => `${number(count)} 个认为它存活`,
@@ -109,26 +120,7 @@ export const zh: Messages = {
     anything: '制造故障',
     anythingTitle: '节点、链路、消息和整个集群的全部故障（X）',
   },
-  legend: {
-    label: '图例',
-    body: '圆心：实际状态',
-    ring: '圆环：其他节点的判断',
-    hollow: '空心：没有新信息',
-    dashed: '虚线：尚在途中',
-    hopsSign: '2',
-    silent: '发觉所需时间',
-    hops: '距来源的跳数',
-    stream: '双线：TCP',
-    states: {
-      frozen: '冻结',
-      slow: '变慢',
-      clock: '时钟偏移',
-      left: '已离开',
-      absent: '尚未加入',
-      cut: '链路被切断',
-      lost: '消息丢失',
-    },
-  },
+  ...zhGraph(format),
   dialogs: {
     learn: '学习',
     tasks: '找出代码中的错误',
@@ -141,9 +133,9 @@ export const zh: Messages = {
   },
   panel: { label: '详情', larger: '显示更多详情', smaller: '显示更少详情' },
   intro: {
-    heading: '动手试试',
+    heading: '图中是什么',
     text: (workers) =>
-      `每个圆是一个节点，${workers === null ? '运行在独立的 Web Worker 中' : `全部运行在 ${workers} 个 Web Worker 中`}。节点之间互相告知谁还存活。终止一个节点，观察其他节点如何发觉。`,
+      `每个圆是一个节点，${workers === null ? '运行在独立的 Web Worker 中' : `全部运行在 ${workers} 个 Web Worker 中`}。它维护一份成员列表，并与其他节点交换消息。节点失效时没有任何通知，只能靠其他节点检测。`,
     newHere: '初次使用？先看两分钟的课程：',
     lesson: '谣言传遍所有节点',
   },

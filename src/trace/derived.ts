@@ -54,22 +54,26 @@ export function dropFirst<Key, Kept>(
   }
 }
 
-const frames = perTrace((trace) => {
-  const frame = trace.firstFrame()
-  const close = trace.listen({
-    cut(round) {
-      if (frame.tick > round * trace.ticksPerRound) trace.seek(frame, 0)
-    },
-  })
-  return { frame, close }
-})
+/** Returns the frame at any position that is at hand. The frame is reused by the next call: read it, do not keep it. */
+export type FrameReader = (trace: Trace, position: number) => Frame
 
-/**
- * The frame at any position that is at hand, for questions that are not about the cursor's. It is one object that
- * changes with the next such question: read it, do not keep it.
- */
-export function frameAt(trace: Trace, position: number): Frame {
-  const { frame } = frames(trace)
-  trace.seek(frame, position)
-  return frame
+/** A reader with a frame of its own for each trace, so that two readers can stand at different positions. */
+export function createFrameReader(): FrameReader {
+  const frames = perTrace((trace) => {
+    const frame = trace.firstFrame()
+    const close = trace.listen({
+      cut(round) {
+        if (frame.tick > round * trace.ticksPerRound) trace.seek(frame, 0)
+      },
+    })
+    return { frame, close }
+  })
+  return (trace, position) => {
+    const { frame } = frames(trace)
+    trace.seek(frame, position)
+    return frame
+  }
 }
+
+/** The shared reader, for queries that are not about the cursor's position. */
+export const frameAt: FrameReader = createFrameReader()

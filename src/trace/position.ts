@@ -43,19 +43,37 @@ export function wordsBetween(words: Uint32Array, from: number, to: number): Word
   return { start: wordsBefore(words, from), end: wordsBefore(words, to), tick: Math.floor(from) }
 }
 
-/** The positions right after each message of a round was delivered or lost, in their order. */
-export function messagePositions(words: Uint32Array): number[] {
-  const positions: number[] = []
-  let steps: StepKind[] = []
+/** The step in which a message is delivered or lost. */
+export interface Arrival {
+  readonly from: number
+  readonly seq: number
+  readonly to: number
+  readonly isLost: boolean
+  /** The positions just before and just after the step. */
+  readonly before: number
+  readonly after: number
+}
+
+/** The arrivals of a round, in trace order. */
+export function arrivalsIn(words: Uint32Array): Arrival[] {
+  const arrivals: Arrival[] = []
+  let steps: (Omit<Arrival, 'before' | 'after'> | null)[] = []
   let tick = 0
   const closeTick = (): void => {
-    steps.forEach((kind, step) => {
-      if (kind === 'deliver' || kind === 'drop') positions.push(tick + (step + 1) / steps.length)
+    steps.forEach((message, step) => {
+      if (message)
+        arrivals.push({
+          ...message,
+          before: tick + step / steps.length,
+          after: tick + (step + 1) / steps.length,
+        })
     })
     steps = []
   }
   readEvents(words, {
-    ...hearSteps((kind) => steps.push(kind)),
+    ...hearSteps(() => steps.push(null)),
+    deliver: (_tick, from, seq, to) => steps.push({ from, seq, to, isLost: false }),
+    drop: (_tick, from, seq, to) => steps.push({ from, seq, to, isLost: true }),
     tick(next) {
       closeTick()
       tick = next
@@ -63,7 +81,12 @@ export function messagePositions(words: Uint32Array): number[] {
     },
   })
   closeTick()
-  return positions
+  return arrivals
+}
+
+/** The positions right after each message of a round was delivered or lost, in their order. */
+export function messagePositions(words: Uint32Array): number[] {
+  return arrivalsIn(words).map(({ after }) => after)
 }
 
 /** Where a tick's event stands, or the first one behind it. */

@@ -2,6 +2,7 @@
 import type { Declaration } from '../core/protocol.ts'
 import type { Messages } from '../locales/index.ts'
 import type { Run } from '../run/run.ts'
+import type { Frame } from '../trace/frame.ts'
 
 type Counting = Pick<Declaration, 'stamp'>
 
@@ -27,8 +28,8 @@ export function ages({ stamp: counts, hearsSome }: Pick<Declaration, 'stamp' | '
  * How old the stamp of a pair of observer and subject is at the drawn moment, in ms and by the observer's own clocks: a
  * timestamp says so itself, any other is as old as the moment at which the observer learned it.
  */
-export function stampAges(run: Run): (pair: number) => number {
-  const { frame, protocol, plan } = run
+export function stampAges(run: Run, frame: Frame = run.frame): (pair: number) => number {
+  const { protocol, plan } = run
   const { nodes, tick, stamps, learnedTicks } = frame
   /** By observer, as far as somebody has asked. */
   const nowMs: number[] = []

@@ -78,5 +78,12 @@ function createRefresh(run: Run): Refresh {
 function momentOf(run: Run): readonly unknown[] {
   const { trace, frame } = run
   const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
-  return [run.store.get(), run.player.store.get(), run.looks.get(), frame.tick, trace.wordsOf(round)]
+  return [
+    run.store.get(),
+    run.player.store.get(),
+    run.looks.get(),
+    frame.tick,
+    trace.wordsOf(round),
+    run.details.version,
+  ]
 }

@@ -37,7 +37,7 @@ export function Guide({ run, close }: Props) {
   return (
     <div className="guide">
       <p role="status">{guide[now.step](now.node)}</p>
-      <RoundButton icon="close" label={dismiss} onClick={close} />
+      {now.step !== 'step' && <RoundButton icon="close" label={dismiss} onClick={close} />}
     </div>
   )
 }

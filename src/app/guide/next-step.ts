@@ -2,7 +2,7 @@ import type { Run } from '../../run/run.ts'
 import { isConverged, noticeOf } from '../../trace/questions/notice.ts'
 
 /** The way of a newcomer, from the first click to a death that all have noticed. */
-export type GuideStep = 'play' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
+export type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
 
 /** Where a newcomer is, and whom he has killed; null for who goes a way of his own. */
 export function stepOf(run: Run): { readonly step: GuideStep; readonly node: number } | null {
@@ -18,7 +18,7 @@ export function stepOf(run: Run): { readonly step: GuideStep; readonly node: num
     return { step: truth === 'down' && believers === 0 && noticed > 0 ? 'noticed' : 'wait', node }
   }
   const node = selected ?? 0
-  if (cursorTick === 0 && !playing) return { step: 'play', node }
+  if (cursorTick === 0 && !playing) return { step: 'step', node }
   if (!isConverged(frame)) return { step: 'spread', node }
   return { step: selected === null ? 'choose' : 'kill', node }
 }

@@ -1,14 +1,13 @@
 import './header.css'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import { scenarioInWords } from '../settings/scenario-words.ts'
-import { LanguageSwitch } from './language-switch.tsx'
+import { PageMenu } from './page-menu.tsx'
 import { RunTools } from './run-tools.tsx'
-import { ThemeMenu } from './theme-menu.tsx'
+import { SizePresets } from './size-presets.tsx'
 
 interface Props {
   readonly run: Run
@@ -42,6 +41,7 @@ export function Header({
         <Icon name="tune" />
         <span>{scenarioInWords(scenario, words)}</span>
       </button>
+      <SizePresets run={run} />
       {narrow && <RunTools run={run} openBreaking={openBreaking} branches />}
       <span className="gap" />
       <button type="button" className="learn" onClick={openLessons}>
@@ -57,9 +57,7 @@ export function Header({
         <Icon name="share" />
         <span className="word">{words.header.share}</span>
       </button>
-      <LanguageSwitch run={run} />
-      <ThemeMenu />
-      <RoundButton icon="help" label={words.header.help} onClick={openHelp} />
+      <PageMenu run={run} openHelp={openHelp} />
     </header>
   )
 }

@@ -19,6 +19,7 @@ function keysOf({ keyNames }: LaterMessages['help']): readonly (readonly [readon
     [['R'], 'reset'],
     [['V', 'B'], 'views'],
     [['E'], 'observe'],
+    [['I', 'O'], 'zoom'],
     [['+', '−'], 'speed'],
     [[keyNames.enter], 'choose'],
     [['F'], 'follow'],

@@ -1,9 +1,9 @@
 import type { Run } from '../../run/run.ts'
-import { toggleBeside, togglePlay, togglePresenting } from '../commands.ts'
+import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
+import { killOrRestart, toggleBeside, togglePlay, togglePresenting } from '../commands.ts'
 import {
   changeSpeed,
   click,
-  killOrRestart,
   playFaster,
   seekEnd,
   showNextView,
@@ -23,7 +23,7 @@ type KeyCommand = (run: Run, listener: KeyboardListener) => void
 
 const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   ' ': (run) => togglePlay(run),
-  ArrowRight: (run) => void run.player.step(1),
+  ArrowRight: (run) => void run.player.nextRound(),
   ArrowLeft: (run) => void run.player.step(-1),
   // Presenters' clickers send these.
   PageDown: (run) => click(run, 1),
@@ -44,6 +44,8 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   b: toggleBeside,
   f: followSelected,
   p: togglePresenting,
+  i: () => requestZoom(ZOOM_STEP),
+  o: () => requestZoom(1 / ZOOM_STEP),
   '+': (run) => changeSpeed(run, 1),
   '=': (run) => changeSpeed(run, 1),
   '-': (run) => changeSpeed(run, -1),

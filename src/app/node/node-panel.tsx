@@ -8,8 +8,8 @@ import { RoundButton } from '../../ui/round-button.tsx'
 import { useLaterWords } from '../../ui/words.ts'
 import { stateInWords } from '../../views/node-state.ts'
 import { HealthLine } from '../../views/panel/health-line.tsx'
+import { Holders } from '../../views/panel/holders.tsx'
 import { MemberList } from '../../views/panel/member-list.tsx'
-import { Opinions } from '../../views/panel/opinions.tsx'
 import { PairAnswer } from '../../views/panel/pair-answer.tsx'
 import { panelOf } from '../../views/panel/registry.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
@@ -30,6 +30,9 @@ export function NodePanel({ run, node }: Props) {
   const pair = useLooks(run, (looks) => looks.pair)
   const { frame } = run
   const up = frame.up[node] === 1
+  // A node that is down has no view of its own, and makes no stamp to follow.
+  const isLookedAt =
+    useLooks(run, (looks) => looks.observer === node || looks.followed?.member === node) || up
   const Panel = panelOf(run.protocol.panel)
   const section = useRef<HTMLElement>(null)
   // Whoever has read on about one node begins anew with the next.
@@ -51,15 +54,21 @@ export function NodePanel({ run, node }: Props) {
       </p>
       <HealthLine run={run} node={node} />
       <NodeActions run={run} node={node} />
-      <div className="looks">
-        <FollowNext run={run} node={node} up={up} />
-        <ObserverButton run={run} node={node} />
-      </div>
-      <Opinions run={run} node={node} />
+      {isLookedAt && (
+        <div className="looks">
+          <FollowNext run={run} node={node} up={up} />
+          <ObserverButton run={run} node={node} />
+        </div>
+      )}
       {pair?.observer === node && <PairAnswer run={run} pair={pair} />}
       {Panel && <Panel run={run} node={node} />}
-      <h3>{words.members.heading}</h3>
-      <MemberList run={run} observer={node} />
+      {up && (
+        <>
+          <h3>{words.members.heading}</h3>
+          <MemberList run={run} observer={node} />
+        </>
+      )}
+      <Holders run={run} member={node} />
     </section>
   )
 }

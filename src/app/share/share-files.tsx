@@ -1,6 +1,5 @@
 import { useRef } from 'react'
 import { currentPicture } from '../../draw/picture-source.ts'
-import { sceneSvg } from '../../draw/svg.ts'
 import { wordOf } from '../../locales/label.ts'
 import { EXPORTS } from '../../run/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../run/exports/shiviz.ts'
@@ -9,6 +8,7 @@ import { saveFile } from '../../run/share/saving.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { download, fileName } from './download.ts'
 import { openAnyFile } from './open-any-file.ts'
+import { paintPicture, pictureSvg } from './picture-export.ts'
 
 interface Props {
   readonly run: Run
@@ -41,10 +41,15 @@ export function ShareFiles({ run, learn, close }: Props) {
   const saveSvg = (): void => {
     const painted = currentPicture()?.painted()
     if (!painted) return
-    download(nameOf('svg'), [sceneSvg(painted.scene, painted.palette, painted.size)], 'image/svg+xml')
+    download(nameOf('svg'), [pictureSvg(run, words, painted)], 'image/svg+xml')
   }
-  const savePng = (): void =>
-    currentPicture()?.canvas.toBlob((image) => image && download(nameOf('png'), [image], 'image/png'))
+  const savePng = (): void => {
+    const source = currentPicture()
+    if (!source) return
+    const canvas = document.createElement('canvas')
+    paintPicture(canvas, run, words, source)
+    canvas.toBlob((image) => image && download(nameOf('png'), [image], 'image/png'))
+  }
   return (
     <>
       <section>

@@ -1,5 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
 import { currentPicture } from '../../draw/picture-source.ts'
+import type { Run } from '../../run/run.ts'
+import { useWords } from '../../ui/words.ts'
+import { paintPicture } from './picture-export.ts'
 
 const FRAMES_PER_SECOND = 30
 const TYPES = ['video/webm;codecs=vp9', 'video/webm', 'video/mp4']
@@ -11,7 +14,11 @@ export function videoType(): string | null {
 }
 
 /** Records the moving picture; `saved` gets the video when the recording is stopped. */
-export function useVideo(saved: (video: Blob) => void): { readonly recording: boolean; toggle(): void } {
+export function useVideo(
+  run: Run,
+  saved: (video: Blob) => void,
+): { readonly recording: boolean; toggle(): void } {
+  const words = useWords()
   const recorder = useRef<MediaRecorder | null>(null)
   const [recording, setRecording] = useState(false)
   useEffect(() => () => recorder.current?.stop(), [])
@@ -26,9 +33,16 @@ export function useVideo(saved: (video: Blob) => void): { readonly recording: bo
       const mimeType = videoType()
       if (picture === null || mimeType === null) return
       const parts: Blob[] = []
-      const current = new MediaRecorder(picture.canvas.captureStream(FRAMES_PER_SECOND), { mimeType })
+      const canvas = document.createElement('canvas')
+      paintPicture(canvas, run, words, picture)
+      const frames = setInterval(
+        () => paintPicture(canvas, run, words, picture, true),
+        1000 / FRAMES_PER_SECOND,
+      )
+      const current = new MediaRecorder(canvas.captureStream(FRAMES_PER_SECOND), { mimeType })
       current.ondataavailable = ({ data }) => parts.push(data)
       current.onstop = () => {
+        clearInterval(frames)
         recorder.current = null
         setRecording(false)
         saved(new Blob(parts, { type: mimeType }))

@@ -13,7 +13,7 @@ interface Props {
 /** Records the moving picture while the run goes on; pressed again, it saves the video. */
 export function VideoButton({ run, onRecording }: Props) {
   const { share } = useLaterWords().recording
-  const { recording, toggle } = useVideo((video) => {
+  const { recording, toggle } = useVideo(run, (video) => {
     const { scenario } = run.store.get()
     const { cursorTick } = run.player.store.get()
     const extension = video.type.includes('mp4') ? 'mp4' : 'webm'

@@ -48,19 +48,19 @@ export function StageHead({ run, openBreaking }: Props) {
         />
       )}
       <div className="head-first">
-        <ViewTabs place="first" view={view} choose={(name) => showView(run.looks, name)} />
-        {wide && (
-          <button
-            type="button"
-            className="quiet round"
-            aria-pressed={two}
-            aria-label={views.beside}
-            title={views.besideTitle}
-            onClick={() => toggleBeside(run)}
-          >
-            <Icon name="columns" />
-          </button>
-        )}
+        <ViewTabs place="first" view={view} choose={(name) => showView(run.looks, name)}>
+          {wide && (
+            <button
+              type="button"
+              className="quiet"
+              aria-pressed={two}
+              title={views.besideTitle}
+              onClick={() => toggleBeside(run)}
+            >
+              <Icon name="columns" /> {views.beside}
+            </button>
+          )}
+        </ViewTabs>
         {/* Two rows of tabs leave room for the branches beside the first, and for the rest beside the second. */}
         {two && <OtherBranches run={run} />}
         {hasTools && !two && <RunTools run={run} openBreaking={openBreaking} branches />}

@@ -4,10 +4,10 @@ import { showView } from '../../run/look-commands.ts'
 import type { Run } from '../../run/run.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { VisibleContext } from '../../ui/visible.ts'
+import { useWords } from '../../ui/words.ts'
 import { besideOf, VIEWS, type View, viewOf } from '../../views/registry.ts'
 import { useLooks } from '../../views/use-run.ts'
 import { usePages } from './use-pages.ts'
-import { tabId } from './view-tabs.tsx'
 
 interface Props {
   readonly run: Run
@@ -56,6 +56,7 @@ interface PaneProps extends Props {
 
 /** One view in its place. One that cannot be seen is not there, or costs nothing. */
 function Pane({ run, view, place, chosen, visible }: PaneProps) {
+  const { views } = useWords()
   const { name, Component, scrolls, stays } = view
   // What stays is not there, nor fetched, before it was seen for the first time.
   const [wasSeen, setWasSeen] = useState(visible)
@@ -65,7 +66,7 @@ function Pane({ run, view, place, chosen, visible }: PaneProps) {
       className={['view', place, visible ? '' : 'hidden', scrolls ? 'scrolls' : ''].filter(Boolean).join(' ')}
       role="tabpanel"
       id={`view-${name}`}
-      aria-labelledby={tabId(place, name)}
+      aria-label={views.names[name]}
       inert={!chosen}
       aria-hidden={!chosen || undefined}
       // What scrolls must be within the keyboard's reach.

@@ -1,5 +1,8 @@
+import '../../ui/menu.css'
 import './view-tabs.css'
-import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
+import { flushSync } from 'react-dom'
+import { Icon } from '../../ui/icon.tsx'
 import { useWords } from '../../ui/words.ts'
 import { VIEWS } from '../../views/registry.ts'
 
@@ -8,9 +11,14 @@ interface Props {
   readonly place: 'first' | 'second'
   readonly view: string
   choose(view: string): void
+  /** Further entries of the menu. */
+  readonly children?: ReactNode
 }
 
 const NAMES = VIEWS.map(({ name }) => name)
+
+/** These always have a tab; the others are in a menu. */
+const MAIN_VIEWS = ['graph', 'matrix', 'space-time']
 
 const WAYS: Readonly<Record<string, (now: number) => number>> = {
   ArrowRight: (now) => (now + 1) % NAMES.length,
@@ -20,13 +28,14 @@ const WAYS: Readonly<Record<string, (now: number) => number>> = {
 }
 
 /** What the tab of a view is called in the document. */
-export function tabId(place: 'first' | 'second', view: string): string {
+function tabId(place: 'first' | 'second', view: string): string {
   return place === 'first' ? `tab-${view}` : `beside-${view}`
 }
 
 /** The ways to look at the run. */
-export function ViewTabs({ place, view, choose }: Props) {
+export function ViewTabs({ place, view, choose, children }: Props) {
   const { views } = useWords()
+  const id = useId()
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {
     // On a phone not all names may be in sight; the chosen one must be.
@@ -40,32 +49,52 @@ export function ViewTabs({ place, view, choose }: Props) {
     const next = NAMES[WAYS[event.key]?.(NAMES.indexOf(view)) ?? -1]
     if (next === undefined) return
     event.preventDefault()
-    choose(next)
+    // The tab of a view from the menu exists only once that view is chosen.
+    flushSync(() => choose(next))
     list.current?.querySelector<HTMLElement>(`#${tabId(place, next)}`)?.focus()
   }
   return (
-    <div
-      className="tabs"
-      role="tablist"
-      aria-label={place === 'first' ? views.label : views.besideLabel}
-      ref={list}
-      onKeyDown={move}
-    >
-      {NAMES.map((each) => (
-        <button
-          key={each}
-          type="button"
-          className="quiet"
-          role="tab"
-          id={tabId(place, each)}
-          aria-selected={each === view}
-          aria-controls={`view-${each}`}
-          tabIndex={each === view ? 0 : -1}
-          onClick={() => choose(each)}
-        >
-          {views.names[each]}
-        </button>
-      ))}
-    </div>
+    <>
+      <div
+        className="tabs"
+        role="tablist"
+        aria-label={place === 'first' ? views.label : views.besideLabel}
+        ref={list}
+        onKeyDown={move}
+      >
+        {NAMES.filter((each) => MAIN_VIEWS.includes(each) || each === view).map((each) => (
+          <button
+            key={each}
+            type="button"
+            className="quiet"
+            role="tab"
+            id={tabId(place, each)}
+            aria-selected={each === view}
+            aria-controls={`view-${each}`}
+            tabIndex={each === view ? 0 : -1}
+            onClick={() => choose(each)}
+          >
+            {views.names[each]}
+          </button>
+        ))}
+      </div>
+      <button type="button" className="quiet more-views" aria-label={views.moreLabel} popoverTarget={id}>
+        {views.more} <Icon name="down" />
+      </button>
+      {/* biome-ignore lint/a11y: the click comes from one of the menu's buttons, by mouse or by key. */}
+      <div
+        id={id}
+        popover="auto"
+        className={`menu views-menu ${place}`}
+        onClick={({ currentTarget }) => currentTarget.hidePopover()}
+      >
+        {NAMES.filter((each) => !MAIN_VIEWS.includes(each)).map((each) => (
+          <button key={each} type="button" className="bare" onClick={() => choose(each)}>
+            {views.names[each]}
+          </button>
+        ))}
+        {children}
+      </div>
+    </>
   )
 }

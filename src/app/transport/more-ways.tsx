@@ -49,10 +49,6 @@ export function MoreWays({ run, open, onRecording }: Props) {
         {more.messageBack}
         <kbd>[</kbd>
       </button>
-      <button type="button" className="bare" onClick={() => void run.player.stepMessage(1)}>
-        {more.messageOn}
-        <kbd>]</kbd>
-      </button>
       <div className="until">
         <label>
           {more.untilNews}

@@ -1,11 +1,8 @@
 import './speed-select.css'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
 import { useWords } from '../../ui/words.ts'
 import { usePlayer } from '../../views/use-run.ts'
 import { SPEEDS } from '../commands.ts'
-
-const RoundLasts = later(async () => (await import('./round-lasts.tsx')).RoundLasts)
 
 interface Props {
   readonly run: Run
@@ -33,7 +30,7 @@ export function SpeedSelect({ run }: Props) {
           </option>
         ))}
       </select>
-      <small>{isSlower ? transport.reached(reached) : <RoundLasts run={run} />}</small>
+      {isSlower && <small>{transport.reached(reached)}</small>}
     </div>
   )
 }

@@ -2,9 +2,11 @@ import './transport.css'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useWords } from '../../ui/words.ts'
+import { isSteppingMessages } from '../../views/lists/merge.ts'
 import { Timeline } from '../../views/timeline/timeline.tsx'
-import { usePlayer } from '../../views/use-run.ts'
+import { useLooks, usePlayer } from '../../views/use-run.ts'
 import { togglePlay } from '../commands.ts'
+import { KillButton } from './kill-button.tsx'
 import { MoreMenu } from './more-menu.tsx'
 import type { Spared } from './more-ways.tsx'
 import { Position } from './position.tsx'
@@ -16,11 +18,13 @@ interface Props {
   open(dialog: Spared): void
 }
 
-/** Moves the run: the three big buttons, the speed, and the time line. */
+/** Moves the run: the buttons, the speed, and the time line. */
 export function Transport({ run, open }: Props) {
   const { transport } = useWords()
   const playing = usePlayer(run, (state) => state.playing)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
+  const byMessage = usePlayer(run, () => isSteppingMessages(run))
+  const isPresenting = useLooks(run, (looks) => looks.present)
   return (
     <footer>
       <section className="transport" aria-label={transport.label}>
@@ -37,15 +41,15 @@ export function Transport({ run, open }: Props) {
           <button
             type="button"
             className="round"
-            aria-label={transport.back}
-            title={transport.backTitle}
-            onClick={() => void run.player.step(-1)}
+            aria-label={byMessage ? transport.backMessage : transport.back}
+            title={byMessage ? transport.backMessageTitle : transport.backTitle}
+            onClick={() => void (byMessage ? run.player.stepMessage(-1) : run.player.step(-1))}
           >
             <Icon name="back" />
           </button>
           <button
             type="button"
-            className="round big prime"
+            className="round big"
             aria-label={playing ? transport.pause : transport.play}
             title={transport.playTitle}
             disabled={isHeld}
@@ -55,14 +59,23 @@ export function Transport({ run, open }: Props) {
           </button>
           <button
             type="button"
-            className="step"
+            className="step prime next-round"
             title={transport.stepTitle}
             disabled={isHeld}
-            onClick={() => void run.player.step(1)}
+            onClick={() => void run.player.nextRound()}
           >
-            <Icon name="step" />
-            <span>{transport.step}</span>
+            {transport.step}
           </button>
+          <button
+            type="button"
+            className="step"
+            title={transport.nextMessageTitle}
+            disabled={isHeld}
+            onClick={() => void run.player.stepMessage(1)}
+          >
+            {transport.nextMessage}
+          </button>
+          {isPresenting && <KillButton run={run} />}
           <MoreMenu run={run} open={open} />
         </div>
         <SpeedSelect run={run} />

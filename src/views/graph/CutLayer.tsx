@@ -40,9 +40,9 @@ export function CutLayer({ cutting, picture }: Props) {
     if (!drawing || !first || !current) return
     setDrawing(false)
     const isLine = line.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) > SLACK_PX)
-    const target = current.targetAt(first.x, first.y, 'mouse')
+    const target = current.targetAt(first, 'mouse')
     if (isLine) {
-      const side = divide(line, current.layout.places)
+      const side = divide(line, current.input.places)
       cutting.divide(new Set(side))
     } else {
       setLine([])

@@ -4,12 +4,10 @@ import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { opinionsOf } from '../../trace/questions/notice.ts'
-import { outcomeOf } from '../../trace/questions/outcome.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { beliefsShown, nameOf } from '../beliefs-shown.ts'
 import { cellInWords } from '../cell-words.ts'
 import { stateInWords } from '../node-state.ts'
-import { messagesUnderWay } from '../panel/in-flight.ts'
 import { Tip, type TipPlace } from '../tip.tsx'
 import { useRefresh } from '../use-refresh.ts'
 import type { Picture } from './picture.ts'
@@ -68,28 +66,30 @@ function sayAt(run: Run, spot: Spot, picture: Picture, words: LaterMessages): Sa
     const text = `${bodyInWords(run, spot.node, words)} · ${ringInWords(run, spot.node, words)}`
     return place ? { text, place } : null
   }
-  const target = picture.targetAt(spot.x, spot.y, 'mouse')
+  const target = picture.targetAt(spot, 'mouse')
   if (target.kind === 'message') {
-    const flight = messagesUnderWay(run).find(({ from, seq }) => from === target.from && seq === target.seq)
+    const flight = picture.input.flights.find(({ from, seq }) => from === target.from && seq === target.seq)
     if (!flight) return null
     const kind = kindName(words.messageKinds, run.protocol.messageKinds[flight.kind])
-    const outcome = words.tips.outcomes[outcomeOf(run.trace, flight)]
     return {
-      text: words.tips.message(kind, nodeName(flight.from), nodeName(flight.to), outcome),
+      text: words.tips.message(kind, nodeName(flight.from), nodeName(flight.to)),
       place: { x: spot.x, top: spot.y - MESSAGE_PX, bottom: spot.y + MESSAGE_PX },
     }
   }
   if (target.kind !== 'node') return null
   const found = nodeAt(picture, target.node)
   if (!found) return null
-  const isBody = Math.hypot(found.x - spot.x, found.y - spot.y) < picture.layout.radius * BODY_RADII
+  const radii = Math.hypot(found.x - spot.x, found.y - spot.y) / picture.input.radius
+  // The rest of a node is its list, which speaks for itself.
+  if (radii > RING_RADII) return null
+  const isBody = radii < BODY_RADII
   return { text: (isBody ? bodyInWords : ringInWords)(run, target.node, words), place: found.place }
 }
 
-function nodeAt({ layout }: Picture, node: number) {
-  const at = layout.places[node]
+function nodeAt({ input }: Picture, node: number) {
+  const at = input.places[node]
   if (!at) return null
-  const reach = layout.radius * RING_RADII
+  const reach = input.radius * RING_RADII
   return { x: at.x, y: at.y, place: { x: at.x, top: at.y - reach, bottom: at.y + reach } }
 }
 

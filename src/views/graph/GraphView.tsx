@@ -1,87 +1,113 @@
 import './graph.css'
-import { type KeyboardEvent, useContext, useEffect, useMemo, useRef, useState } from 'react'
+import { type KeyboardEvent, useContext, useEffect, useRef, useState } from 'react'
+import { contains } from '../../draw/box.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
+import { RoundButton } from '../../ui/round-button.tsx'
+import { useVisible } from '../../ui/visible.ts'
 import { useWords } from '../../ui/words.ts'
 import { BesideContext } from '../beside.ts'
 import { useCutting } from '../cutting.ts'
-import { signsOf } from '../node-state.ts'
+import { focusOf } from '../lists/focus.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useLooks, useRun } from '../use-run.ts'
-import { captionsOf, labelOf } from './captions.ts'
+import { Caption } from './Caption.tsx'
 import { NodeButton } from './NodeButton.tsx'
 import { neighbourOf } from './neighbour.ts'
+import { labelOf } from './node-label.ts'
 import { usePicture } from './use-picture.ts'
 import { usePointer } from './use-pointer.ts'
+import { useZoom } from './use-zoom.ts'
+import { onZoomRequest, ZOOM_STEP } from './zoom-requests.ts'
 
 const CutLayer = later(async () => (await import('./CutLayer.tsx')).CutLayer)
 const GraphTip = later(async () => (await import('./GraphTip.tsx')).GraphTip)
 
 /**
- * The cluster as a force graph: body is truth, ring is belief, messages fly from port to port. The canvas shows it,
- * and a button stands on each node for the hand, the keyboard and the screen reader.
+ * The cluster as a force graph of member lists. A canvas has the shapes, an SVG layer above it the text, and each node
+ * has a button for the pointer, the keyboard and the screen reader.
  */
 export function GraphView({ run }: { readonly run: Run }) {
   const words = useWords()
   useRefresh(run)
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const selected = useLooks(run, (looks) => looks.selected)
-  const stage = useRef<HTMLDivElement>(null)
-  const canvas = useRef<HTMLCanvasElement>(null)
-  const names = useMemo(() => Array.from({ length: nodes }, (_, node) => nodeName(node)), [nodes])
   useLooks(run, (looks) => looks.observer)
-  const captions = captionsOf(run, names, words)
+  const stage = useRef<HTMLDivElement>(null)
   const beside = useContext(BesideContext)
-  const signs = names.map((_, node) => ({
-    ...signsOf(run, node, words),
-    different: beside?.signOf(node),
-  }))
-  const isLit = beside?.lacks
-  const painted = useRef({ names, captions, signs, isLit })
-  painted.current = { names, captions, signs, isLit }
-  const picture = usePicture(run, nodes, { stage, canvas }, painted)
-  const pointer = usePointer(picture)
+  const painted = useRef({ words, beside })
+  painted.current = { words, beside }
+  const picture = usePicture(run, nodes, stage, painted)
+  const pointer = usePointer(run, picture)
+  const { control, isZoomed } = useZoom(stage, picture, nodes)
   const [reached, setReached] = useState(0)
   /** The node that the Tab key comes to. */
   const stop = reached < nodes ? reached : 0
+
+  const zoomBy = (factor: number): void => control?.by(factor, picture.current?.input.places[focusOf(run)])
+  const visible = useVisible()
+  useEffect(() => (visible ? onZoomRequest(zoomBy) : undefined))
+  // The view follows the keyboard to a node that is out of sight.
+  useEffect(() => {
+    const input = picture.current?.input
+    const place = input?.places[reached]
+    if (input && place && !contains({ x: 0, y: 0, ...input.area }, place)) control?.centreOn(place)
+  }, [reached, picture, control])
   const walk = (event: KeyboardEvent): void => {
     const plain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey
     if (!plain || !event.key.startsWith('Arrow')) return
-    // Where there is nobody further on, the key does nothing: it would take the run a round on otherwise.
+    // Where there is no node further on, the key does nothing: it would step a round otherwise.
     event.preventDefault()
-    const next = neighbourOf(picture.current?.layout.places ?? [], stop, event.key)
-    if (next !== null) stage.current?.querySelectorAll<HTMLElement>('.graph-node')[next]?.focus()
+    const next = neighbourOf(picture.current?.input.places ?? [], stop, event.key)
+    if (next !== null)
+      stage.current?.querySelectorAll<HTMLElement>('.graph-node')[next]?.focus({ preventScroll: true })
   }
   const cutting = useCutting()
   const sideA = cutting?.sideA ?? null
   // biome-ignore lint/correctness/useExhaustiveDependencies: another number of nodes has another picture.
   useEffect(() => picture.current?.divide(sideA), [picture, sideA, nodes])
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none.
-    <div
-      className="graph"
-      ref={stage}
-      role="group"
-      aria-label={words.graph.label}
-      onKeyDown={walk}
-      {...pointer}
-    >
-      <canvas className="graph-canvas" ref={canvas} />
-      {names.map((name, node) => (
-        <NodeButton
-          key={name}
-          run={run}
-          node={node}
-          label={labelOf(run, node, words)}
-          selected={selected === node}
-          isStop={stop === node}
-          reach={setReached}
-          picture={picture}
-        />
-      ))}
-      <GraphTip run={run} stage={stage} picture={picture} />
-      {cutting && <CutLayer cutting={cutting} picture={picture} />}
+    <div className="graph-view">
+      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none. */}
+      <div
+        className={isZoomed ? 'graph zoomed' : 'graph'}
+        ref={stage}
+        role="group"
+        aria-label={words.graph.label}
+        onKeyDown={walk}
+        {...pointer}
+      >
+        <canvas className="graph-canvas" />
+        {/* biome-ignore lint/a11y/useSemanticElements: SVG text has no table element. */}
+        <svg className="graph-text" role="group" aria-label={words.lists.label} textAnchor="middle">
+          <g />
+          <g />
+        </svg>
+        {Array.from({ length: nodes }, (_, node) => (
+          <NodeButton
+            key={nodeName(node)}
+            run={run}
+            node={node}
+            label={labelOf(run, node, words)}
+            selected={selected === node}
+            isStop={stop === node}
+            reach={setReached}
+            picture={picture}
+          />
+        ))}
+        <GraphTip run={run} stage={stage} picture={picture} />
+        {cutting && <CutLayer cutting={cutting} picture={picture} />}
+      </div>
+      <div className="graph-foot">
+        <Caption run={run} />
+        <div className="zoom">
+          {isZoomed && (
+            <RoundButton icon="zoomOut" label={words.graph.zoomOut} onClick={() => control?.reset()} />
+          )}
+          <RoundButton icon="zoomIn" label={words.graph.zoomIn} onClick={() => zoomBy(ZOOM_STEP)} />
+        </div>
+      </div>
     </div>
   )
 }

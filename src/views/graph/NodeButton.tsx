@@ -35,9 +35,10 @@ export const NodeButton = memo(function NodeButton({
   reach,
   picture,
 }: Props) {
-  const drag = useDrag((x, y) => picture.current?.layout.pin(node, x, y))
+  const drag = useDrag((x, y) => picture.current?.pin(node, { x, y }))
   const point = usePointing()
   const cutting = useCutting()
+  const hover = (at: number | null): void => picture.current?.hover(at)
   const hear = (event: KeyboardEvent<HTMLElement>): void => {
     if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
       event.preventDefault()
@@ -45,11 +46,11 @@ export const NodeButton = memo(function NodeButton({
       return
     }
     const way = event.shiftKey ? NUDGES[event.key] : undefined
-    const place = picture.current?.layout.places[node]
+    const place = picture.current?.input.places[node]
     if (!way || !place) return
     event.preventDefault()
     event.stopPropagation()
-    picture.current?.layout.pin(node, place.x + way[0], place.y + way[1])
+    picture.current?.pin(node, { x: place.x + way[0], y: place.y + way[1] })
   }
   return (
     <button
@@ -58,13 +59,21 @@ export const NodeButton = memo(function NodeButton({
       aria-label={label}
       aria-pressed={selected}
       tabIndex={isStop ? 0 : -1}
-      onFocus={() => reach(node)}
+      onFocus={({ currentTarget }) => {
+        reach(node)
+        if (currentTarget.matches(':focus-visible')) hover(node)
+      }}
+      onBlur={() => hover(null)}
+      onPointerEnter={({ pointerType, buttons }) =>
+        hover(pointerType === 'mouse' && buttons === 0 ? node : null)
+      }
+      onPointerLeave={() => hover(null)}
       onPointerDown={drag.onPointerDown}
       onPointerMove={drag.onPointerMove}
       onPointerUp={drag.onPointerUp}
       onPointerCancel={drag.onPointerCancel}
       onKeyDown={hear}
-      onDoubleClick={() => picture.current?.layout.release(node)}
+      onDoubleClick={() => picture.current?.release(node)}
       onClick={() => {
         if (cutting) cutting.divide(toggled(cutting.sideA, node))
         else if (!drag.wasDrag()) run.looks.set({ selected: selected ? null : node })

@@ -1,5 +1,5 @@
 /** A node as another one sees it: all of it is belief, and where that is wrong a small sign says what is true. */
-import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import type { Ink, Shape } from '../../draw/shape.ts'
 import { isMistaken } from '../../trace/questions/notice.ts'
 import { addRing, LABEL_RADIUS, label } from './node-parts.ts'
@@ -30,12 +30,7 @@ export function addBelieved(shapes: Shape[], input: BelievedInput, node: number,
   const { x, y } = places[node] as { x: number; y: number }
   const belief = frame.beliefs[observer * frame.nodes + node] as number
   const { ink, dash, filled } = BELIEVED[belief] as Believed
-  addRing(
-    shapes,
-    input,
-    node,
-    BELIEFS.map((_, index) => (index === belief ? 1 : 0)),
-  )
+  addRing(shapes, input, node, [{ belief, count: 1, left: null }])
   const width = belief === LIVE ? 1.5 : 2
   shapes.push({ shape: 'circle', x, y, r: radius, fill: filled ? 'body' : 'paper', ink, width, dash })
   if (belief === DEAD) shapes.push({ shape: 'cross', x, y, size: radius * 0.42, ink, width: 2.5, opacity: 1 })

@@ -37,7 +37,6 @@ export function addTree(
       size: width + 3,
       tail: 0,
       look: 'answer',
-      fill: 'full',
       letter: null,
       ink: 'follow',
     })

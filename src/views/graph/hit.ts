@@ -1,67 +1,71 @@
 /** What lies under a pointer in the picture: a message, a node, a link, or the ground. */
+import { contains } from '../../draw/box.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Flight } from '../../trace/questions/flight.ts'
 import type { Target } from '../pointing.ts'
-import type { CallLink } from './calls.ts'
-import { placeOf, type WayInput } from './flight-way.ts'
-
-export interface HitInput extends WayInput {
-  readonly flights: readonly Flight[]
-  /** The links that are drawn. */
-  readonly links: readonly Pick<CallLink, 'low' | 'high'>[]
-}
+import { placeOf } from './flight-way.ts'
+import { RING_REACH } from './geometry.ts'
+import type { SceneInput } from './scene-input.ts'
 
 /** A finger is less exact than a mouse. */
 const MESSAGE_PX = { mouse: 11, touch: 20 }
 const LINK_PX = { mouse: 6, touch: 14 }
-/** A node's body and its ring. */
-const NODE_RADII = 1.5
 
-/** The target under a point; messages lie above nodes, and nodes above links. */
-export function targetAt(input: HitInput, x: number, y: number, by: 'mouse' | 'touch'): Target {
+/** The topmost target at a point. */
+export function targetAt(input: SceneInput, at: Point, by: 'mouse' | 'touch'): Target {
+  const { open, merge } = input
+  if (merge) return { kind: 'cluster' }
+  if (open && contains(open.box, at)) return { kind: 'node', node: open.node }
   return (
-    messageAt(input, x, y, MESSAGE_PX[by]) ??
-    nodeAt(input, x, y) ??
-    linkAt(input, x, y, LINK_PX[by]) ?? { kind: 'cluster' }
+    messageAt(input, at, MESSAGE_PX[by]) ??
+    nodeAt(input, at) ??
+    linkAt(input, at, LINK_PX[by]) ?? { kind: 'cluster' }
   )
 }
 
-function messageAt(input: HitInput, x: number, y: number, reach: number): Target | null {
-  let found: Target | null = null
-  let nearest = reach
-  for (const flight of input.flights) {
-    const place = placeOf(flight, input)
-    if (place === null || place.lostFor !== null) continue
-    const distance = Math.hypot(place.x - x, place.y - y)
-    if (distance > nearest) continue
-    nearest = distance
-    found = { kind: 'message', from: flight.from, seq: flight.seq, to: flight.to }
-  }
-  return found
+function messageAt(input: SceneInput, at: Point, reach: number): Target | null {
+  const { cards, envelopes } = input.messages
+  const flight =
+    cards.findLast(({ box }) => contains(box, at))?.flight ??
+    nearest(envelopes, reach, (one: Flight) => distance(placeOf(one, input, input.shownTick), at))
+  return flight ? { kind: 'message', from: flight.from, seq: flight.seq, to: flight.to } : null
 }
 
-function nodeAt({ places, radius }: HitInput, x: number, y: number): Target | null {
-  const node = places.findIndex((place) => Math.hypot(place.x - x, place.y - y) <= radius * NODE_RADII)
+function nodeAt({ places, cards, radius }: SceneInput, at: Point): Target | null {
+  const body = places.findIndex((place) => distance(place, at) <= radius * RING_REACH)
+  const node = body < 0 ? cards.findIndex((card) => contains(card, at)) : body
   return node < 0 ? null : { kind: 'node', node }
 }
 
-function linkAt({ places, links }: HitInput, x: number, y: number, reach: number): Target | null {
-  let found: Target | null = null
-  let nearest = reach
-  for (const { low, high } of links) {
-    const a = places[low]
-    const b = places[high]
-    if (!a || !b) continue
-    const distance = distanceToLine(a, b, x, y)
-    if (distance > nearest) continue
-    nearest = distance
-    found = { kind: 'link', from: low, to: high }
+function linkAt({ hubs, calls, cutLinks }: SceneInput, at: Point, reach: number): Target | null {
+  const link = nearest([...calls, ...cutLinks], reach, ({ low, high }) =>
+    distanceToLine(hubs[low] as Point, hubs[high] as Point, at),
+  )
+  return link ? { kind: 'link', from: link.low, to: link.high } : null
+}
+
+function nearest<Item>(
+  items: readonly Item[],
+  reach: number,
+  distanceOf: (item: Item) => number,
+): Item | null {
+  let found: Item | null = null
+  let least = reach
+  for (const item of items) {
+    const away = distanceOf(item)
+    if (away > least) continue
+    least = away
+    found = item
   }
   return found
 }
 
-/** From a point to the nearest point of a line between two others. */
-function distanceToLine(a: Point, b: Point, x: number, y: number): number {
+function distance(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y)
+}
+
+/** From a point to the nearest point of the segment between two others. */
+function distanceToLine(a: Point, b: Point, { x, y }: Point): number {
   const dx = b.x - a.x
   const dy = b.y - a.y
   const square = dx * dx + dy * dy

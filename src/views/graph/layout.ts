@@ -1,117 +1,123 @@
 /**
- * Where the nodes stand. Nodes that are up share the middle, what is cut apart drifts apart, the dead drift to the rim,
- * and a node that was dragged stays where it was put.
+ * The force layout. Each node is pulled to its home, and gives way to a node that is dragged and to the table that is
+ * open. A dragged node stays where it was put.
  */
+import { forceX, forceY } from 'd3'
+import { type Box, boxAround, centreOf, clamp, keptInside, overlaps } from '../../draw/box.ts'
+import type { Point } from '../../draw/point.ts'
 import type { Size } from '../../draw/size.ts'
-import { sizesOf } from '../../trace/questions/sides.ts'
-import { type Centre, centresFor, MIDDLE } from './centres.ts'
-import { forcesIn } from './forces.ts'
-import { type NodePlace, startingPlaces, stretchPlaces } from './places.ts'
-import { createSimulation } from './simulation.ts'
+import { createSimulation, type Particle } from './simulation.ts'
+
+/** What the forces depend on. */
+export interface Room {
+  readonly area: Size
+  readonly homes: readonly Point[]
+  /** Of one node. */
+  readonly size: Size
+  /** A box that the nodes keep clear of, except for its owner, which does not move. */
+  readonly obstacle: { readonly box: Box; readonly owner: number } | null
+}
 
 export interface Layout {
-  readonly places: readonly NodePlace[]
-  /** The radius of a node's body. */
-  readonly radius: number
-  /** Says how large the picture is, and how much larger than usual its text. */
-  resize(size: Size, textScale?: number): void
-  /** Says which nodes are up, and who is cut off from whom: the sides of those that are up. */
-  setTruth(up: Uint8Array, sides: Int32Array): void
+  /** The centre of each node. */
+  readonly places: readonly Particle[]
+  /** Nodes glide to new homes, but jump when the area itself has changed. */
+  setRoom(room: Room): void
   /** Puts a node somewhere and keeps it there. */
-  pin(node: number, x: number, y: number): void
-  /** Lets it go again. */
+  pin(node: number, at: Point): void
   release(node: number): void
   /** Moves everything one step nearer to rest; false when it is at rest already. */
   tick(): boolean
-  /** Goes on until all is at rest. */
-  settle(): void
 }
 
-/** Of the picture's shorter edge, the radius of the largest body. */
-const LARGEST = 0.045
-/** Under a dead node stands since when it is dead. */
-const CAPTION_PX = 24
+const PULL = 0.35
+/** The least distance between two nodes that push each other, in pixels. */
+const GAP = 4
+const COLLISION_PASSES = 4
 
-/** A layout of `count` nodes in a picture of a size. */
-export function createLayout(count: number, first: Size): Layout {
-  const places = startingPlaces(count, first)
-  let size = first
-  let radius = radiusFor(count, first)
-  let captionPx = CAPTION_PX
-  let centres: readonly Centre[] = [MIDDLE]
+export function createLayout(first: Room): Layout {
+  const places: Particle[] = first.homes.map((home, index) => ({
+    index,
+    ...home,
+    vx: 0,
+    vy: 0,
+    fx: null,
+    fy: null,
+  }))
   const simulation = createSimulation(places)
+  let room = first
+  const homeOf = ({ index }: Particle): Point => room.homes[index] as Point
 
-  const arrange = (): void => simulation.apply(forcesIn(places, { size, radius, captionPx, centres }))
-  const keepInside = (): void => {
-    const margin = radius * 1.9
-    for (const place of places) {
-      place.x = clamp(place.x, margin, size.width - margin)
-      place.y = clamp(place.y, margin, size.height - margin - captionPx)
-    }
+  const setRoom = (next: Room): void => {
+    const [old, { area }] = [room.area, next]
+    room = next
+    if (area.width !== old.width || area.height !== old.height)
+      for (const place of places) {
+        Object.assign(place, homeOf(place))
+        if (place.fx !== null) place.fx *= area.width / old.width
+        if (place.fy !== null) place.fy *= area.height / old.height
+      }
+    simulation.apply([
+      forceX<Particle>((place) => homeOf(place).x).strength(PULL),
+      forceY<Particle>((place) => homeOf(place).y).strength(PULL),
+    ])
+    simulation.warm(0.5)
   }
-  const tick = (): boolean => {
-    if (!simulation.tick()) return false
-    keepInside()
-    return true
-  }
-  arrange()
+  setRoom(first)
 
   return {
     places,
-    get radius() {
-      return radius
-    },
-    resize(next, textScale = 1) {
-      const nextRadius = radiusFor(count, next, textScale)
-      if (next.width === size.width && next.height === size.height && nextRadius === radius) return
-      stretchPlaces(places, size, next)
-      size = next
-      radius = nextRadius
-      captionPx = CAPTION_PX * textScale
-      arrange()
-      simulation.warm(0.5)
-    },
-    setTruth(up, sides) {
-      let changed = false
-      places.forEach((place, node) => {
-        const dead = up[node] !== 1
-        const side = sides[node] as number
-        if (place.dead !== dead || place.side !== side) changed = true
-        place.dead = dead
-        place.side = side
-      })
-      if (!changed) return
-      centres = centresFor(sizesOf(sides), size)
-      arrange()
-      simulation.warm(0.35)
-    },
-    pin(node, x, y) {
-      const place = places[node] as NodePlace
-      place.fx = clamp(x, radius * 1.9, size.width - radius * 1.9)
-      place.fy = clamp(y, radius * 1.9, size.height - radius * 1.9)
-      simulation.warm(0.15)
-    },
-    release(node) {
-      const place = places[node] as NodePlace
-      place.fx = null
-      place.fy = null
+    setRoom,
+    pin(node, at) {
+      const { x, y } = centreOf(keptInside(boxAround(at, room.size), room.area))
+      Object.assign(places[node] as Particle, { fx: x, fy: y })
       simulation.warm(0.3)
     },
-    tick,
-    settle() {
-      while (tick()) {
-        // Each step is made by the test itself.
-      }
+    release(node) {
+      Object.assign(places[node] as Particle, { fx: null, fy: null })
+      simulation.warm(0.5)
+    },
+    tick() {
+      const before = places.map(({ x, y }) => ({ x, y }))
+      if (!simulation.tick()) return false
+      // Homes never overlap, and nodes on their way to new ones must be able to pass each other.
+      if (room.obstacle !== null || places.some(({ fx }) => fx !== null))
+        for (let pass = 0; pass < COLLISION_PASSES; pass++) collide(places, room)
+      return places.some(({ x, y }, node) => x !== before[node]?.x || y !== before[node]?.y)
     },
   }
 }
 
-/** The largest body that leaves the nodes room to breathe. Where the text is larger, so that more can read it, they are. */
-export function radiusFor(count: number, { width, height }: Size, textScale = 1): number {
-  const largest = clamp(Math.min(width, height) * LARGEST, 26, 40)
-  return clamp(Math.sqrt((width * height) / Math.max(count, 1)) * 0.16, 5, largest * textScale)
+/** Parts the boxes that overlap. d3's own collision force knows only circles. */
+function collide(places: readonly Particle[], { area, size, obstacle }: Room): void {
+  const isFree = ({ index, fx }: Particle): boolean => fx === null && index !== obstacle?.owner
+  const push = (place: Particle, from: Box, share: number): void => {
+    const box = boxAround(place, size)
+    if (!isFree(place) || !overlaps(box, from, GAP)) return
+    const way = shortestWayOut(box, from, area)
+    place.x = clamp(place.x + way.x * share, size.width / 2, area.width - size.width / 2)
+    place.y = clamp(place.y + way.y * share, size.height / 2, area.height - size.height / 2)
+  }
+  for (const place of places) {
+    for (const other of places)
+      if (other !== place && Math.abs(other.x - place.x) < size.width + GAP)
+        push(place, boxAround(other, size), isFree(other) ? 0.5 : 1)
+    if (obstacle) push(place, obstacle.box, 1)
+  }
 }
 
-function clamp(x: number, least: number, most: number): number {
-  return Math.min(Math.max(x, least), Math.max(least, most))
+/** The shortest move that takes a box out of another, preferring one that stays inside the area. */
+function shortestWayOut(box: Box, from: Box, area: Size): Point {
+  const ways = [
+    { x: from.x - GAP - box.width - box.x, y: 0 },
+    { x: from.x + from.width + GAP - box.x, y: 0 },
+    { x: 0, y: from.y - GAP - box.height - box.y },
+    { x: 0, y: from.y + from.height + GAP - box.y },
+  ]
+  const cost = ({ x, y }: Point): number => {
+    const moved = { ...box, x: box.x + x, y: box.y + y }
+    const inside = keptInside(moved, area)
+    return Math.abs(x + y) + 10 * (Math.abs(inside.x - moved.x) + Math.abs(inside.y - moved.y))
+  }
+  return ways.reduce((best, way) => (cost(way) < cost(best) ? way : best))
 }

@@ -11,7 +11,13 @@ const CUT_DASH = [5, 4]
 
 /** A line for each pair that called lately, and a broken one for each link that is cut. */
 export function addLinks(shapes: Shape[], input: SceneInput): void {
-  const seen = new Set<string>()
+  // A card's own tether stands for its link, unless that is cut.
+  const tethered = input.messages.cards.filter(
+    ({ flight }) => !input.isCut(flight.from, flight.to, input.shownTick),
+  )
+  const seen = new Set(
+    tethered.map(({ flight: { from, to } }) => `${Math.min(from, to)} ${Math.max(from, to)}`),
+  )
   for (const call of [...input.calls, ...input.cutLinks.map((link) => ({ ...link, freshness: 0 }))]) {
     const key = `${call.low} ${call.high}`
     if (seen.has(key)) continue
@@ -21,9 +27,9 @@ export function addLinks(shapes: Shape[], input: SceneInput): void {
 }
 
 function addLink(shapes: Shape[], input: SceneInput, { low, high, freshness }: CallLink): void {
-  const { places, radius, shownTick, pointed } = input
-  const a = places[low]
-  const b = places[high]
+  const { hubs, radius, shownTick, pointed } = input
+  const a = hubs[low]
+  const b = hubs[high]
   if (!a || !b) return
   const there = input.isCut(low, high, shownTick)
   const back = input.isCut(high, low, shownTick)

@@ -1,88 +1,103 @@
-/** The messages in the picture: each on its way from port to port, or, for a while, a cross where it was lost. */
-
-import type { Envelope, Shape } from '../../draw/shape.ts'
-import { messageKey } from '../../trace/message-name.ts'
-import type { MessageOutcome } from '../../trace/questions/outcome.ts'
+/** Draws the messages: cards, envelopes, and for a while a cross where one was lost. */
+import { centreOf } from '../../draw/box.ts'
+import { createPen } from '../../draw/pen.ts'
+import type { Point } from '../../draw/point.ts'
+import type { Shape } from '../../draw/shape.ts'
+import type { Flight } from '../../trace/questions/flight.ts'
+import { edgeTowards } from './card-scene.ts'
 import { placeOf } from './flight-way.ts'
+import type { PlacedCard } from './messages.ts'
 import type { SceneInput } from './scene-input.ts'
 
 /** For how many rounds the cross of a lost message is seen. */
 const CROSS_ROUNDS = 0.8
-
-/** How far from its middle the two lines of a stream run, in sizes of a message. */
+/** How far from its middle the two lines of a stream run, in sizes of an envelope. */
 const RAIL_SIZES = 0.4
 
-/** Adds the messages, above everything else. */
-export function addMessages(shapes: Shape[], input: SceneInput): void {
-  const { frame, flights, kinds, lettered, ticksPerRound, radius, following, pointed } = input
+/** How clearly the cross of a lost message is seen, from 1 down to 0 and below. */
+export function crossOpacity({ loss, bornTick }: Flight, shownTick: number, ticksPerRound: number): number {
+  const isLost = loss !== null && loss.tick < shownTick && bornTick < shownTick
+  return isLost ? 1 - (shownTick - loss.tick) / (CROSS_ROUNDS * ticksPerRound) : 0
+}
+
+export function addEnvelopes(shapes: Shape[], input: SceneInput): void {
+  const { flights, messages, kinds, lettered, shownTick, ticksPerRound, radius } = input
   const size = Math.max(3, Math.min(9, radius * 0.4))
-  addStreams(shapes, input, size * RAIL_SIZES)
   for (const flight of flights) {
-    const { from, to, seq, kind } = flight
-    const place = placeOf(flight, input)
-    if (place === null) continue
-    const { x, y, dx, dy, behind, lostFor } = place
-    if (lostFor !== null) {
-      const opacity = 1 - lostFor / (CROSS_ROUNDS * ticksPerRound)
-      if (opacity > 0)
-        shapes.push({ shape: 'cross', x, y, size: size * 0.8, ink: 'alarm', width: 2, opacity })
-      continue
-    }
-    const brings = following?.bringers.has(messageKey(frame.nodes, from, seq))
-    const isPointed = pointed?.kind === 'message' && pointed.from === from && pointed.seq === seq
-    if (isPointed || input.isLit?.(flight))
-      shapes.push({
-        shape: 'circle',
-        x,
-        y,
-        r: size * 1.8,
-        fill: null,
-        ink: 'ink',
-        width: isPointed ? 2 : 1,
-        dash: [],
-      })
-    shapes.push({
+    const opacity = crossOpacity(flight, shownTick, ticksPerRound)
+    if (opacity <= 0) continue
+    const { x, y } = placeOf(flight, input, shownTick)
+    shapes.push({ shape: 'cross', x, y, size: size * 0.8, ink: 'alarm', width: 2, opacity })
+  }
+  const rails: number[] = []
+  const envelopes: Shape[] = []
+  for (const flight of messages.envelopes) {
+    const { x, y, dx, dy, behind } = placeOf(flight, input, shownTick)
+    const ink = input.inkOf(flight)
+    const width = outlineWidth(input, flight)
+    if (width > 0)
+      envelopes.push({ shape: 'circle', x, y, r: size * 1.8, fill: null, ink: 'ink', width, dash: [] })
+    // A stream is open from its sender on: two lines, where a datagram has a tail.
+    if (flight.isStream)
+      for (const side of [-size * RAIL_SIZES, size * RAIL_SIZES])
+        rails.push(x - dy * side - dx * behind, y + dx * side - dy * behind, x - dy * side, y + dx * side)
+    envelopes.push({
       shape: 'envelope',
       x,
       y,
       dx,
       dy,
-      // What brings what is followed is larger, too, for colour alone is no sign.
-      size: brings ? size * 1.35 : size,
+      // What brings the followed stamp is also larger, because colour must not be the only cue.
+      size: ink === 'follow' ? size * 1.35 : size,
       tail: flight.isStream ? 0 : Math.min(size * 2.6, behind),
-      look: kinds[kind]?.shape ?? 'letter',
-      fill: FILLS[input.outcomeOf(flight)],
-      letter: lettered ? (kinds[kind]?.letter ?? null) : null,
-      ink: brings ? 'follow' : isHeard(input, from, to) ? 'ink' : 'line',
+      look: kinds[flight.kind]?.shape ?? 'letter',
+      letter: lettered ? (kinds[flight.kind]?.letter ?? null) : null,
+      ink,
+    })
+  }
+  if (rails.length > 0)
+    shapes.push({ shape: 'strokes', points: rails, ink: 'soft', width: 1.5, opacity: 1, dash: [] })
+  shapes.push(...envelopes)
+}
+
+/** A card may stand off its link, so the link bends through it. Behind a stream it is a double line. */
+export function addTethers(shapes: Shape[], { messages, hubs }: SceneInput): void {
+  for (const { flight, box } of messages.cards) {
+    const [from, card, to] = [hubs[flight.from] as Point, centreOf(box), hubs[flight.to] as Point]
+    const behind = { shape: 'line', x1: from.x, y1: from.y, x2: card.x, y2: card.y, opacity: 1 } as const
+    if (flight.isStream)
+      shapes.push({ ...behind, ink: 'soft', width: 5 }, { ...behind, ink: 'paper', width: 2.5 })
+    else shapes.push({ ...behind, ink: 'bodyEdge', width: 1.5 })
+    shapes.push({
+      shape: 'line',
+      x1: card.x,
+      y1: card.y,
+      x2: to.x,
+      y2: to.y,
+      ink: 'bodyEdge',
+      width: 1.5,
+      opacity: 1,
     })
   }
 }
 
-/** A stream is open from its sender on: two lines, where a datagram has a tail. */
-function addStreams(shapes: Shape[], input: SceneInput, apart: number): void {
-  const points: number[] = []
-  for (const flight of input.flights) {
-    const place = flight.isStream ? placeOf(flight, input) : null
-    if (place === null || place.lostFor !== null) continue
-    const { x, y, dx, dy, behind } = place
-    for (const side of [-apart, apart]) {
-      const [px, py] = [x - dy * side, y + dx * side]
-      points.push(px - dx * behind, py - dy * behind, px, py)
-    }
-  }
-  if (points.length > 0)
-    shapes.push({ shape: 'strokes', points, ink: 'soft', width: 1.5, opacity: 1, dash: [] })
+/** A card, with an arrowhead that points at its receiver. */
+export function cardScene(input: SceneInput, { flight, card, box }: PlacedCard): Shape[] {
+  const { cardScale, hubs } = input
+  const shapes: Shape[] = []
+  const screen = createPen(shapes, { x: 0, y: 0 }, 1)
+  const { at, direction } = edgeTowards(box, hubs[flight.to] as Point)
+  const ink = input.inkOf(flight)
+  screen.triangle({ x: at.x + direction.x * 3, y: at.y + direction.y * 3 }, direction, 11 * cardScale, ink)
+  const line = ink === 'follow' ? 2 : outlineWidth(input, flight)
+  const around = { x: box.x - 3, y: box.y - 3, width: box.width + 6, height: box.height + 6 }
+  if (line > 0) screen.rect(around, { ink, line, radius: 8 })
+  card.draw(createPen(shapes, box, cardScale))
+  return shapes
 }
 
-/** Whether the one through whose eyes one looks has to do with a message. */
-function isHeard({ observer }: SceneInput, from: number, to: number): boolean {
-  return observer === null || observer === from || observer === to
-}
-
-/** That a message will be lost is not told before it is. */
-const FILLS: Readonly<Record<MessageOutcome, Envelope['fill']>> = {
-  news: 'full',
-  old: 'hollow',
-  lost: 'dashed',
-  unknown: 'dashed',
+/** A message has an outline while it is pointed at, and in a comparison if the other run lacks it. */
+function outlineWidth({ pointed, isLit }: SceneInput, flight: Flight): number {
+  if (pointed?.kind === 'message' && pointed.from === flight.from && pointed.seq === flight.seq) return 2
+  return isLit?.(flight) ? 1 : 0
 }

@@ -3,12 +3,15 @@
  * node's eyes: body and ring are what that node believes, and where it is wrong a small sign says what is true.
  */
 import { LEFT, NOT_YET } from '../../core/event.ts'
+import { textWidth } from '../../draw/pen.ts'
+import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
-import { emsOf } from '../../draw/text-width.ts'
+import { isRunning } from '../../trace/frame.ts'
 import { opinionsOf } from '../../trace/questions/notice.ts'
 import { addBelieved } from './believed-scene.ts'
 import { addHops } from './follow-scene.ts'
-import { addRing, addWait, LABEL_RADIUS, label } from './node-parts.ts'
+import { RING_REACH } from './geometry.ts'
+import { addRing, LABEL_RADIUS, label, partsOf } from './node-parts.ts'
 import { addArrow, addClock, addHourglass, addPause, addPlus } from './node-signs.ts'
 import type { SceneInput } from './scene-input.ts'
 
@@ -17,6 +20,18 @@ export function addNode(shapes: Shape[], input: SceneInput, node: number): void 
   const { places, radius, selected, observer } = input
   const place = places[node]
   if (!place) return
+  // A table's corner and the links must not show through the ring.
+  if (input.level !== 'ring')
+    shapes.push({
+      shape: 'circle',
+      x: place.x,
+      y: place.y,
+      r: radius * RING_REACH,
+      fill: 'paper',
+      ink: null,
+      width: 0,
+      dash: [],
+    })
   if (observer === null || observer === node) addAsItIs(shapes, input, node)
   else addBelieved(shapes, input, node, observer)
   if (input.sideA) addSide(shapes, input, node, input.sideA.has(node))
@@ -26,7 +41,7 @@ export function addNode(shapes: Shape[], input: SceneInput, node: number): void 
   }
   if (node === observer) around(1.66, [2, 5], 3)
   if (node === input.asked) around(1.8, [5, 5], 2)
-  if (node === selected) around(1.8, [], 2)
+  if (node === selected) around(1.72, [], 2)
 }
 
 function addAsItIs(shapes: Shape[], input: SceneInput, node: number): void {
@@ -36,12 +51,31 @@ function addAsItIs(shapes: Shape[], input: SceneInput, node: number): void {
     shapes.push({ shape: 'circle', x, y, r: radius, fill: null, ink: 'line', width: 1, dash: [2, 4] })
     return
   }
-  addRing(shapes, input, node, opinionsOf(frame, node))
-  if (radius >= LABEL_RADIUS) addWait(shapes, input, node)
+  addOpinions(shapes, input, node)
   if (frame.up[node] !== 1) addAbsent(shapes, input, node)
   else if (frame.frozen[node] === 1) addFrozen(shapes, input, node)
   else addRunning(shapes, input, node)
   addSigns(shapes, input, node)
+}
+
+/** Up to this many nodes, a ring has a segment for each of the others. */
+const MAX_SEGMENTS = 16
+const SEGMENT_GAP = 0.025
+
+function addOpinions(shapes: Shape[], input: SceneInput, node: number): void {
+  const { frame, lists } = input
+  if (frame.nodes > MAX_SEGMENTS) {
+    addRing(shapes, input, node, partsOf(opinionsOf(frame, node), input.leastLeft(node)))
+    return
+  }
+  const parts = [...frame.up.keys()]
+    .filter((other) => other !== node && isRunning(frame, other))
+    .map((other) => ({
+      belief: frame.beliefs[other * frame.nodes + node] as number,
+      count: 1,
+      left: lists.left(other, node),
+    }))
+  addRing(shapes, input, node, parts, parts.length > 1 ? SEGMENT_GAP : 0)
 }
 
 function addRunning(shapes: Shape[], input: SceneInput, node: number): void {
@@ -53,7 +87,8 @@ function addRunning(shapes: Shape[], input: SceneInput, node: number): void {
   const fill = follows ? 'followSoft' : 'body'
   const ink = follows ? 'follow' : 'bodyEdge'
   shapes.push({ shape: 'circle', x, y, r: radius, fill, ink, width: follows ? 2.5 : 1.5, dash: [] })
-  if (radius >= LABEL_RADIUS) shapes.push(label(x, y, names[node] ?? '', radius, textScale))
+  const name = label(x, y, names[node] ?? '', radius, textScale)
+  if (radius >= LABEL_RADIUS) shapes.push(node === input.focus ? { ...name, ink: 'follow' } : name)
   if (infection) addHops(shapes, infection, place, radius, textScale)
 }
 
@@ -85,25 +120,37 @@ function addAbsent(shapes: Shape[], { frame, places, radius }: SceneInput, node:
   else shapes.push({ shape: 'cross', x, y, size: radius * 0.42, ink: 'alarm', width: 2.5, opacity: 1 })
 }
 
-/** What is to be said of a node: small signs at its shoulder, each with its word. */
-function addSigns(shapes: Shape[], { places, radius, signs, textScale }: SceneInput, node: number): void {
-  const sign = signs[node]
-  const place = places[node]
-  if (!sign || !place) return
-  const r = Math.max(6, radius * 0.38)
-  const x = place.x + radius * 1.3
-  let y = place.y - radius * 1.1
+/** Small signs with their words: in a line above a table, and otherwise one below the other at the node's shoulder. */
+function addSigns(shapes: Shape[], input: SceneInput, node: number): void {
+  const { places, radius, level, scale, frame } = input
+  const { clock, slow, different } = input.signsOf(node)
+  const place = places[node] as Point
+  const isLine = level === 'table'
+  const r = Math.max(5, radius * 0.38)
+  const size = 11 * Math.max(0.9, scale)
+  let x = place.x + radius * (isLine ? 2.2 : 1.6)
+  let y = place.y - radius * (isLine ? 0.65 : 1.1)
   const put = (text: string, add?: typeof addClock): void => {
     add?.(shapes, x, y, r)
-    const size = 12 * textScale
-    const half = (emsOf(text) * size) / 2
-    const at = { x: x + r + 3 + half, y: y + size * 0.35 }
-    if (radius >= LABEL_RADIUS) shapes.push({ shape: 'label', ...at, text, size, weight: 600, ink: 'ink' })
-    y += 2 * r + 3
+    const left = add ? x + r + 3 : x - r
+    if (radius >= LABEL_RADIUS)
+      shapes.push({
+        shape: 'label',
+        x: left,
+        y: y + size * 0.35,
+        text,
+        size,
+        weight: 600,
+        ink: 'ink',
+        anchor: 'start',
+      })
+    if (isLine) x = left + textWidth(text, size, true) + r + 6
+    else y += 2 * r + 3
   }
-  if (sign.clock) put(sign.clock, addClock)
-  if (sign.slow) put(sign.slow, addHourglass)
-  if (sign.different) put(sign.different)
+  if (isLine && frame.frozen[node] === 1) put(input.truthOf(node))
+  if (clock) put(clock, addClock)
+  if (slow) put(slow, addHourglass)
+  if (different) put(different)
 }
 
 /** To which side a node would go: A is square, B is round. */

@@ -1,137 +1,161 @@
-/**
- * The graph's picture while it is on the page: the layout, the canvas and where the nodes' buttons stand. React makes
- * the elements; this only paints the canvas and says where things are.
- */
-
+/** Paints the graph on its canvas and its text layer, and repaints only what has changed. React makes the elements. */
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import { createGround } from '../../draw/ground.ts'
 import { readPalette } from '../../draw/palette.ts'
 import type { Painted } from '../../draw/picture-source.ts'
+import type { Point } from '../../draw/point.ts'
 import type { Scene } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
+import { patchGroups } from '../../draw/svg-layer.ts'
 import type { Run } from '../../run/run.ts'
-import type { Cuts } from '../../trace/questions/cuts.ts'
 import type { Target } from '../pointing.ts'
-import { trueSides } from '../sides.ts'
 import { targetAt } from './hit.ts'
-import { createLayout, type Layout } from './layout.ts'
-import { groundScene, messageScene } from './scene.ts'
+import { captionOf } from './narration.ts'
+import { type Front, flatten, frontScene, type Ground, groundScene, visibleTexts } from './scene.ts'
 import type { SceneInput } from './scene-input.ts'
-import { createSceneReader, type PictureWords } from './scene-reader.ts'
+import { type PictureContext, readScene } from './scene-reader.ts'
+import { graphShown } from './shown.ts'
+import { createStage, NO_ZOOM, type Stage, type Viewport, type Zoom } from './stage.ts'
 
-export interface Picture {
-  readonly layout: Layout
-  resize(size: Size, scale: number): void
-  /** Reads the theme's colours again. */
+export type PictureWords = Pick<PictureContext, 'words' | 'beside'>
+
+export interface PictureElements {
+  readonly canvas: HTMLCanvasElement
+  /** The two groups of the text layer: the nodes' text, and what lies above it. */
+  readonly texts: Element
+  readonly front: Element
+}
+
+export interface Picture extends Pick<Stage, 'pin' | 'release' | 'maxZoom'> {
+  /** What was painted last. */
+  readonly input: SceneInput
+  resize(size: Size, density: number): void
+  /** Reads the theme's colours and text size again. */
   repaintTheme(): void
   painted(): Painted
-  /** Paints the run's drawn moment; says whether a node has moved. */
-  paint(words: PictureWords): boolean
-  /** What lies at a point of the picture that was painted last. */
-  targetAt(x: number, y: number, by: 'mouse' | 'touch'): Target
+  /** Paints the run's drawn moment. Returns whether the nodes' buttons have to follow. */
+  paint(words: PictureWords, glides: boolean): boolean
+  targetAt(at: Point, by: 'mouse' | 'touch'): Target
   /** Shows to which side each node would go; null shows none. */
   divide(sideA: ReadonlySet<number> | null): void
-  /** Shows what the pointer is over. */
+  /** Outlines the message or link that the pointer is over. */
   point(target: Target | null): void
+  /** Opens the table of the node that the mouse or the keyboard is at. */
+  hover(node: number | null): void
+  zoomTo(zoom: Zoom): void
 }
 
-/** So many steps of the layout are taken before the first picture. */
-const FIRST_STEPS = 60
-/** A large cluster takes more than one step a frame, since while it moves every frame costs more. */
+/** While more nodes than these are moving through a tick, their rings and numbers are drawn once for that tick. */
 const LARGE_NODES = 64
-const LARGE_STEPS = 4
 
-/** A picture of a run on a canvas. */
-export function createPicture(run: Run, canvas: HTMLCanvasElement, size: Size): Picture {
+export function createPicture(run: Run, elements: PictureElements, area: Size, first: PictureWords): Picture {
+  const { canvas } = elements
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
-  const layout = createLayout(run.trace.nodes, size)
-  const ground = createGround()
-  const reader = createSceneReader(run)
+  const backing = createGround()
   let palette = readPalette(canvas)
-  let scale = 1
-  let painted = ''
-  let grounded = ''
-  let below: Scene = []
-  let belowText = ''
-  let scene: Scene = []
-  let extent = size
-  let pointed: Target | null = null
-  let sideA: ReadonlySet<number> | null = null
-  let last: SceneInput | null = null
-  let cuts: Cuts | null = null
-  const steps = run.trace.nodes > LARGE_NODES ? LARGE_STEPS : 1
-  for (let i = 0; i < FIRST_STEPS; i++) layout.tick()
+  let density = 1
+  let viewport: Viewport = { area, textScale: palette.textScale, zoom: NO_ZOOM, hovered: null }
+  let marks: Pick<PictureContext, 'pointed' | 'sideA'> = { pointed: null, sideA: null }
+  const stage = createStage(run, viewport, first.words)
+  let input = readScene(run, stage.staging(), { ...first, ...marks })
+  let ground: Ground = { shapes: [], texts: [] }
+  let front: Front = { envelopes: [], groups: [], cover: null }
+  let backed: { readonly shapes: Scene; readonly json: string } = { shapes: [], json: '' }
+  let painted: readonly unknown[] = []
+  let paintedTick = Number.NaN
+  let groundTick = Number.NaN
+
+  const look = (change: Partial<Viewport>): void => {
+    viewport = { ...viewport, ...change }
+  }
+  const paintGround = (): void => {
+    ground = groundScene(input)
+    // In a healthy large cluster only the numbers change, and they are not on the canvas.
+    const json = input.level === 'ring' ? JSON.stringify(ground.shapes) : ''
+    if (json === '' || json !== backed.json) backed = { shapes: ground.shapes, json }
+    patchGroups(elements.texts, visibleTexts(ground, front))
+  }
 
   return {
-    layout,
-    targetAt(x, y, by) {
-      return last === null ? { kind: 'cluster' } : targetAt({ ...last, links: linksOf(last) }, x, y, by)
+    pin: stage.pin,
+    release: stage.release,
+    get maxZoom() {
+      return stage.maxZoom
     },
-    divide(next) {
-      sideA = next
-      painted = ''
+    get input() {
+      return input
+    },
+    targetAt: (at, by) => targetAt(input, at, by),
+    painted: () => ({
+      scene: flatten(ground, front),
+      palette,
+      size: viewport.area,
+      caption: captionOf(run, input.words).text,
+    }),
+    divide(sideA) {
+      marks = { ...marks, sideA }
     },
     point(target) {
-      const next = target?.kind === 'message' || target?.kind === 'link' ? target : null
-      if (JSON.stringify(next) === JSON.stringify(pointed)) return
-      pointed = next
-      painted = ''
+      const pointed = target?.kind === 'message' || target?.kind === 'link' ? target : null
+      if (JSON.stringify(pointed) !== JSON.stringify(marks.pointed)) marks = { ...marks, pointed }
     },
-    resize(next, nextScale) {
-      layout.resize(next, palette.textScale)
-      extent = next
-      scale = nextScale
-      canvas.width = Math.round(next.width * scale)
-      canvas.height = Math.round(next.height * scale)
-      ground.resize(canvas.width, canvas.height)
-      painted = ''
+    hover(hovered) {
+      if (hovered !== viewport.hovered) look({ hovered })
     },
-    painted: () => ({ scene, palette, size: extent }),
+    zoomTo: (zoom) => look({ zoom }),
+    resize(next, nextDensity) {
+      look({ area: next })
+      density = nextDensity
+      canvas.width = Math.round(next.width * density)
+      canvas.height = Math.round(next.height * density)
+      backing.resize(canvas.width, canvas.height)
+    },
     repaintTheme() {
       palette = readPalette(canvas)
-      layout.resize(extent, palette.textScale)
-      ground.forget()
-      painted = ''
+      look({ textScale: palette.textScale })
+      backing.forget()
     },
-    paint(words) {
-      const { frame, shownTick, trace } = run
-      const { selected, pair, observer, muted, followed } = run.looks.get()
-      layout.setTruth(frame.up, trueSides(run))
-      const moved = layout.tick()
-      for (let step = 1; step < steps; step++) layout.tick()
-      // What would look the same is not painted again; between two ticks only the messages move.
-      const looks = `${frame.tick} ${trace.rounds} ${selected} ${pair?.subject} ${observer} ${muted} ${followed?.member} ${followed?.stamp} ${words.captions.join()} ${JSON.stringify(words.signs)}`
-      const key = `${shownTick} ${looks}`
-      const groundKey = `${Math.floor(shownTick)} ${Math.ceil(shownTick)} ${looks}`
-      const stands = !moved && painted !== '' && cuts === reader.cuts
-      if (stands && key === painted) return false
-      painted = key
-      cuts = reader.cuts
-      const { textScale } = palette
-      const input = reader.read(words, { layout, width: extent.width, textScale, pointed, sideA })
-      last = input
-      if (!stands || groundKey !== grounded) {
-        const next = groundScene(input)
-        // Most of what makes a new scene changes nothing in it, and then the one that is painted stays.
-        const text = JSON.stringify(next)
-        if (text !== belowText) below = next
-        belowText = text
-      }
-      grounded = groundKey
-      const above = messageScene(input)
-      scene = [...below, ...above]
+    paint(words, glides) {
+      const { shownTick, trace, details } = run
+      // Until React has made the picture for another number of nodes, this one stays as it is.
+      if (trace.nodes !== input.frame.nodes) return false
+      const { cursorTick, lastMove, playing } = run.player.store.get()
+      const round = Math.floor(shownTick / trace.ticksPerRound)
+      const moved = stage.step(viewport, words.words)
+      while (moved && !glides && stage.step(viewport, words.words));
+      if (input.level !== 'ring') details.prefetch(Math.min(round + 1, trace.rounds))
+
+      const looks = run.looks.get()
+      const stepped = [playing ? null : cursorTick, lastMove]
+      const sources = [
+        viewport,
+        marks,
+        looks,
+        words.words,
+        words.beside && words,
+        run.plan,
+        trace.wordsOf(round),
+        details.version,
+        ...stepped,
+      ]
+      const isSame = !moved && sources.every((source, i) => source === painted[i])
+      if (isSame && shownTick === paintedTick) return false
+      painted = sources
+      paintedTick = shownTick
+
+      input = readScene(run, stage.staging(), { ...words, ...marks })
+      front = frontScene(input)
+      const isCoarse =
+        input.level === 'ring' && trace.nodes > LARGE_NODES && (playing || shownTick !== cursorTick)
+      const tick = isCoarse ? Math.floor(shownTick) + 0.5 : shownTick
+      if (!isSame || tick !== groundTick) paintGround()
+      groundTick = tick
       clearCanvas(context)
-      context.drawImage(ground.paint(below, palette, scale), 0, 0)
-      paintScene(context, above, palette, scale)
-      return moved
+      context.drawImage(backing.paint(backed.shapes, palette, density), 0, 0)
+      paintScene(context, front.envelopes, palette, density)
+      patchGroups(elements.front, front.groups)
+      graphShown(run).report(input)
+      return !isSame
     },
   }
-}
-
-/** The links that are drawn. */
-function linksOf({
-  calls,
-  cutLinks,
-}: SceneInput): readonly { readonly low: number; readonly high: number }[] {
-  return [...calls, ...cutLinks]
 }

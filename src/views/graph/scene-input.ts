@@ -1,31 +1,37 @@
 /** All that the graph's picture shows. */
 import type { MessageKind } from '../../core/protocol.ts'
-import type { Frame } from '../../trace/frame.ts'
+import type { Box } from '../../draw/box.ts'
+import type { Ink } from '../../draw/shape.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Flight } from '../../trace/questions/flight.ts'
-import type { MessageOutcome } from '../../trace/questions/outcome.ts'
 import type { Following } from '../follow/followed.ts'
-import type { Muted } from '../legend/muted.ts'
+import type { Merge } from '../lists/merge.ts'
 import type { Signs } from '../node-state.ts'
 import type { Target } from '../pointing.ts'
 import type { CallLink } from './calls.ts'
-import type { WayInput } from './flight-way.ts'
+import type { Formats, Geometry } from './geometry.ts'
+import type { MessageInput, PlacedMessages } from './messages.ts'
+import type { TableInput } from './table-scene.ts'
 
-export interface SceneInput extends WayInput {
-  readonly frame: Frame
-  /** Messages sent in the last rounds, in the order of sending. */
-  readonly flights: readonly Flight[]
+/** A table that is open beside a node. */
+export interface OpenTable {
+  readonly node: number
+  readonly box: Box
+  readonly scale: number
+}
+
+export interface SceneInput extends Geometry, TableInput, MessageInput {
+  readonly words: Messages
+  readonly formats: Formats
+  readonly messages: PlacedMessages
   /** The protocol's kinds of messages. */
   readonly kinds: readonly MessageKind[]
-  /** Whether so many of them can occur that a letter has to tell them apart. */
+  /** Whether so many of them can occur that a letter has to tell their envelopes apart. */
   readonly lettered: boolean
   readonly ticksPerRound: number
-  /** The picture's width, which no caption may leave. */
-  readonly width: number
   /** How much larger than usual the page's text is. */
   readonly textScale: number
   readonly names: readonly string[]
-  readonly captions: readonly (string | null)[]
-  readonly signs: readonly Signs[]
   /** Who called lately. */
   readonly calls: readonly CallLink[]
   /** The links that were cut one by one. */
@@ -35,16 +41,20 @@ export interface SceneInput extends WayInput {
   /** What the pointer is over. */
   readonly pointed: Target | null
   readonly selected: number | null
-  /** Of whom it is asked what the chosen node believes. */
+  readonly open: OpenTable | null
+  /** The member about which the selected node's belief is asked. */
   readonly asked: number | null
-  /** With whose eyes the cluster is looked at. */
+  /** The node as which the cluster is viewed. */
   readonly observer: number | null
-  readonly muted: Muted
   readonly following: Following | null
-  /** How much of the time has passed after which the first will notice that a node is silent; null when none does. */
-  waitFor(node: number): number | null
-  /** Whether a message is to be seen first of all; left out, none is. */
+  /** After a step by message: its merge, which is shown above everything else. */
+  readonly merge: Merge | null
+  signsOf(node: number): Signs
+  /** A node's actual state, in words. */
+  truthOf(node: number): string
+  /** The share of its timeout that is left for the first node to miss a silent one; null if none is waiting. */
+  leastLeft(node: number): number | null
+  inkOf(flight: Flight): Ink
+  /** Whether a message is outlined; left out, none is. */
   readonly isLit?: ((flight: Flight) => boolean) | undefined
-  /** Whether a message brings its receiver anything new. */
-  outcomeOf(flight: Flight): MessageOutcome
 }

@@ -1,105 +1,181 @@
-/** Reads off a run all that the graph's picture shows of it at the drawn moment. */
+/** Reads from a run all that the graph's picture shows of it at the drawn moment. */
+import { UNKNOWN } from '../../core/belief.ts'
 import type { Plan } from '../../core/plan.ts'
+import type { Box } from '../../draw/box.ts'
+import type { Ink } from '../../draw/shape.ts'
+import type { Messages } from '../../locales/index.ts'
+import { kindName } from '../../locales/label.ts'
+import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
+import { messageKey } from '../../trace/message-name.ts'
+import { arrivalsOf } from '../../trace/questions/arrivals.ts'
 import { type Cuts, createCuts } from '../../trace/questions/cuts.ts'
 import type { Flight } from '../../trace/questions/flight.ts'
 import { flightsBetween } from '../../trace/questions/flights.ts'
-import { outcomeOf } from '../../trace/questions/outcome.ts'
+import type { Beside } from '../beside.ts'
 import { followingOf } from '../follow/followed.ts'
 import { isLettered } from '../legend/lettered.ts'
 import { mutedOf } from '../legend/muted.ts'
-import type { Signs } from '../node-state.ts'
-import type { Target } from '../pointing.ts'
+import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
+import { focusOf } from '../lists/focus.ts'
+import { mergeOf } from '../lists/merge.ts'
+import { messageRows } from '../lists/message.ts'
+import { type Lists, listsOf } from '../lists/rows.ts'
+import { paceOf, truthInWords } from '../moment.ts'
+import { signsOf } from '../node-state.ts'
 import { silenceAbout } from '../silence.ts'
 import { AFTERGLOW_ROUNDS, callsOf } from './calls.ts'
-import type { Layout } from './layout.ts'
+import { type Card, stripCard, tableCard } from './card-scene.ts'
+import { MIN_TEXT_SCALE } from './detail.ts'
+import { placeMessages } from './messages.ts'
 import type { SceneInput } from './scene-input.ts'
+import type { Staging } from './stage.ts'
 
-/** The words in a picture, by node. */
-export interface PictureWords {
-  readonly names: readonly string[]
-  readonly captions: readonly (string | null)[]
-  readonly signs: readonly Signs[]
-  readonly isLit?: SceneInput['isLit']
+/** What the page adds to the run. */
+export interface PictureContext extends Pick<SceneInput, 'pointed' | 'sideA'> {
+  readonly words: Messages
+  /** The other run, in a comparison. */
+  readonly beside: Beside | null
 }
 
-/** What the picture is painted on, and what the pointer is over. */
-export interface PictureFrame {
-  readonly layout: Pick<Layout, 'places' | 'radius'>
-  readonly width: number
-  /** How much larger than usual the page's text is. */
-  readonly textScale: number
-  readonly pointed: Target | null
-  /** The nodes on one side of a line that is being drawn through the cluster. */
-  readonly sideA: ReadonlySet<number> | null
-}
+/** Messages are cards as long as one tick sends no more than this many per node. */
+const MAX_CARDS_PER_NODE = 1.5
+const CARD_LINES = { table: 8, strip: 4 }
 
-export interface SceneReader {
-  /** What is cut; another object when the run has another plan. */
-  readonly cuts: Cuts
-  read(words: PictureWords, frame: PictureFrame): SceneInput
-}
+const cutsByPlan = new WeakMap<Plan, Cuts>()
 
-/** A reader of a run. */
-export function createSceneReader(run: Run): SceneReader {
-  let known: { readonly plan: Plan; readonly cuts: Cuts } | null = null
-
-  const flightsNow = (): readonly Flight[] => {
-    const { trace, shownTick } = run
-    const back = Math.max(AFTERGLOW_ROUNDS, run.plan.flightRounds)
-    const round = Math.floor(shownTick / trace.ticksPerRound)
-    return flightsBetween(trace, round - back, round)
+export function readScene(
+  run: Run,
+  staging: Staging,
+  { words, beside, pointed, sideA }: PictureContext,
+): SceneInput {
+  const { frame, shownTick, trace, protocol, plan } = run
+  const { ticksPerRound } = trace
+  const { selected, pair, observer, muted: hidden, followed } = run.looks.get()
+  const { level, scale, open, textScale } = staging
+  const cuts = cutsByPlan.get(plan) ?? createCuts(plan)
+  cutsByPlan.set(plan, cuts)
+  const kinds = protocol.messageKinds
+  const muted = mutedOf(hidden, kinds)
+  const flights = recentFlights(run).filter(({ kind }) => !muted.kinds.has(kind))
+  const lists = listsOf(run, words)
+  const merge = mergeOf(run, words)
+  const following = followed && followingOf(run, followed)
+  const inkOf = ({ from, to, seq }: Flight): Ink => {
+    if (following?.bringers.has(messageKey(frame.nodes, from, seq))) return 'follow'
+    return observer === null || observer === from || observer === to ? 'ink' : 'removed'
   }
-  const cutsNow = (): Cuts => {
-    const { plan } = run
-    if (known?.plan !== plan) known = { plan, cuts: createCuts(plan) }
-    return known.cuts
+  const base = {
+    ...staging,
+    frame,
+    shownTick,
+    flights,
+    isCut: cuts.isCut,
+    obstacles: obstaclesOf(staging),
+    cardScale: Math.max(MIN_TEXT_SCALE * 1.1, scale * 0.9),
+    cardOf: cardsOf(run, words, lists, level, flights, inkOf),
+    isUnread: unreadAt(run),
   }
-
   return {
-    get cuts() {
-      return cutsNow()
+    ...base,
+    words,
+    lists,
+    kinds,
+    muted,
+    merge,
+    following,
+    inkOf,
+    pointed,
+    sideA,
+    selected,
+    observer,
+    ticksPerRound,
+    textScale,
+    open: merge ? null : open,
+    // The merge is the one message that is shown then.
+    messages: merge ? { cards: [], envelopes: [] } : placeMessages(base),
+    changes:
+      merge?.changes ?? (level === 'ring' && open === null ? NO_CHANGES : changesInRound(run, words, lists)),
+    focus: lists.members.length === 1 ? (lists.members[0] as number) : focusOf(run),
+    more: words.lists.more,
+    names: Array.from({ length: frame.nodes }, (_, node) => nodeName(node)),
+    calls: callsOf(flights, frame.nodes, shownTick, ticksPerRound),
+    cutLinks: cuts.linksAt(shownTick),
+    lettered: isLettered(protocol, plan.scenario.params),
+    asked: pair?.subject ?? null,
+    isLit: beside?.lacks,
+    signsOf: (node) => ({ ...signsOf(run, node, words), different: beside?.signOf(node) }),
+    truthOf: (node) => truthInWords(frame, node, paceOf(run), words),
+    leastLeft(node) {
+      const silence = silenceAbout(run, node)
+      return silence && Math.max(0, 1 - silence.silentMs / silence.failMs)
     },
-    read({ names, captions, signs, isLit }, { layout, width, textScale, pointed, sideA }) {
-      const { frame, shownTick, trace, protocol } = run
-      const { selected, pair, observer, muted: hidden, followed } = run.looks.get()
-      const { scenario } = run.store.get()
-      const { isCut, linksAt } = cutsNow()
-      const kinds = protocol.messageKinds
-      const muted = mutedOf(hidden, kinds)
-      const all = flightsNow()
-      const flights = muted.kinds.size === 0 ? all : all.filter(({ kind }) => !muted.kinds.has(kind))
-      return {
-        frame,
-        flights,
-        isCut,
-        pointed,
-        signs,
-        kinds,
-        shownTick,
-        width,
-        textScale,
-        names,
-        captions,
-        selected,
-        observer,
-        muted,
-        sideA,
-        isLit,
-        calls: callsOf(flights, frame.nodes, shownTick, trace.ticksPerRound),
-        cutLinks: linksAt(shownTick),
-        lettered: isLettered(protocol, scenario.params),
-        ticksPerRound: trace.ticksPerRound,
-        places: layout.places,
-        radius: layout.radius,
-        asked: pair?.subject ?? null,
-        following: followed && followingOf(run, followed),
-        waitFor(node) {
-          const silence = silenceAbout(run, node)
-          return silence && Math.min(1, silence.silentMs / silence.failMs)
-        },
-        outcomeOf: (flight) => outcomeOf(trace, flight),
-      }
-    },
+  }
+}
+
+/** The messages of the rounds whose links can still be seen, or that can still be in flight. */
+export function recentFlights({ trace, shownTick, plan }: Run): readonly Flight[] {
+  const round = Math.floor(shownTick / trace.ticksPerRound)
+  return flightsBetween(trace, round - Math.max(AFTERGLOW_ROUNDS, plan.flightRounds), round)
+}
+
+/** Inside a tick, a message that is due stays in sight until its own step. */
+function unreadAt({ trace, shownTick }: Run): (flight: Flight) => boolean {
+  const tick = Math.floor(shownTick)
+  if (tick === shownTick) return () => false
+  const keys = new Set(
+    arrivalsOf(trace, Math.floor(tick / trace.ticksPerRound))
+      .filter(({ before, after, isLost }) => !isLost && Math.floor(before) === tick && after > shownTick)
+      .map(({ from, seq }) => messageKey(trace.nodes, from, seq)),
+  )
+  return ({ from, seq }) => keys.has(messageKey(trace.nodes, from, seq))
+}
+
+/** The corners beside a strip's body are free, so a node is two boxes. */
+function obstaclesOf({ level, cards, places, radius, open }: Staging): Box[] {
+  if (level === 'ring') return []
+  const reach = radius * 1.55
+  const bodies = places.map(({ x, y }) => ({
+    x: x - reach,
+    y: y - reach,
+    width: 2 * reach,
+    height: 2 * reach,
+  }))
+  return [...cards, ...bodies, ...(open?.isSelected ? [open.box] : [])]
+}
+
+function cardsOf(
+  run: Run,
+  words: Messages,
+  lists: Lists,
+  level: Staging['level'],
+  flights: readonly Flight[],
+  inkOf: (flight: Flight) => Ink,
+): (flight: Flight) => Card | null {
+  if (level === 'ring') return () => null
+  const { nodes } = run.frame
+  const sentAt = new Map<number, number>()
+  for (const { sentTick } of flights) sentAt.set(sentTick, (sentAt.get(sentTick) ?? 0) + 1)
+  const cards = new Map<Flight, Card | null>()
+  const cardOf = (flight: Flight): Card | null => {
+    const { from, to, kind, sentTick, bornTick } = flight
+    if ((sentAt.get(sentTick) as number) > MAX_CARDS_PER_NODE * nodes) return null
+    const entries = run.details.contentOf(flight, Math.max(run.shownTick, bornTick + 1)) ?? []
+    const rows = messageRows(lists, to, entries)
+    const fill = inkOf(flight) === 'removed' ? 'soft' : inkOf(flight)
+    const isList = lists.drains && entries.length > 0 && entries.every(({ belief }) => belief === UNKNOWN)
+    if (level === 'strip' && isList) return stripCard(rows, nodes, fill)
+    // Without its explanation in brackets, which would make the card twice as wide.
+    const name = kindName(words.messageKinds, run.protocol.messageKinds[kind]).replace(
+      /^.*[(（](.*)[)）]$/,
+      '$1',
+    )
+    const route = `${nodeName(from)} → ${nodeName(to)}`
+    const heading = level === 'strip' ? name : isList ? route : `${name} ${route}`
+    return tableCard(heading, rows, CARD_LINES[level], words.lists.more, fill)
+  }
+  return (flight) => {
+    if (!cards.has(flight)) cards.set(flight, cardOf(flight))
+    return cards.get(flight) ?? null
   }
 }

@@ -1,30 +1,105 @@
 /**
- * The graph's picture as data: body is truth, ring is belief, messages fly from port to port. A pure function of the
- * frame, the flights, the cursor and the places; a painter puts it on a canvas, and the same data makes an SVG.
+ * The graph's picture as data. A node's body is its actual state, its ring is what the others believe, and beside them
+ * is its own list. Shapes go on a canvas and text goes on the page; together they make the exported SVG.
  */
+import { type Box, overlaps } from '../../draw/box.ts'
+import { boxOfLabel } from '../../draw/pen.ts'
 import type { Scene, Shape } from '../../draw/shape.ts'
-import { addCaption } from './caption-scene.ts'
-import { addCoveredNames } from './covered-names.ts'
+import type { Group } from '../../draw/svg-layer.ts'
+import { nodeName } from '../../locales/node-name.ts'
 import { addTree } from './follow-scene.ts'
 import { addLinks } from './link-scene.ts'
-import { addMessages } from './message-scene.ts'
+import { addList, openTableScene } from './list-scene.ts'
+import { mergeScene } from './merge-scene.ts'
+import { addEnvelopes, addTethers, cardScene } from './message-scene.ts'
 import { addNode } from './node-scene.ts'
 import type { SceneInput } from './scene-input.ts'
 
-/** What seldom changes: the links, the way that what is followed took and, above them, the nodes. */
-export function groundScene(input: SceneInput): Scene {
-  const shapes: Shape[] = []
-  addLinks(shapes, input)
-  if (input.following) addTree(shapes, input.following, input.places, input.radius, input.selected)
-  for (let node = 0; node < input.frame.nodes; node++) addNode(shapes, input, node)
-  for (let node = 0; node < input.frame.nodes; node++) addCaption(shapes, input, node)
-  return shapes
+/** The links and the nodes. */
+export interface Ground {
+  /** All but the text. */
+  readonly shapes: Scene
+  /** The text of each node that is in sight. */
+  readonly texts: readonly Group[]
 }
 
-/** What moves all the time: the messages, above everything but the names that they would cover. */
-export function messageScene(input: SceneInput): Scene {
+/** What lies above the ground. */
+export interface Front {
+  /** Below the nodes' text, so that they never strike a name through. */
+  readonly envelopes: Scene
+  /** Above it: message cards, and the open table or the merge. */
+  readonly groups: readonly Group[]
+  /** The open table or the merge, which hides the text below it. */
+  readonly cover: Box | null
+}
+
+const DIMMING = 0.8
+
+export function groundScene(input: SceneInput): Ground {
+  const { frame, boxes, area, following, hubs, radius, selected, words } = input
   const shapes: Shape[] = []
-  addMessages(shapes, input)
-  addCoveredNames(shapes, input)
-  return shapes
+  const texts: Group[] = []
+  addLinks(shapes, input)
+  addTethers(shapes, input)
+  if (following) addTree(shapes, following, hubs, radius, selected)
+  for (let node = 0; node < frame.nodes; node++) {
+    if (!overlaps(boxes[node] as Box, { x: 0, y: 0, ...area })) continue
+    const own: Shape[] = []
+    addList(own, input, node)
+    addNode(own, input, node)
+    shapes.push(...own.filter(({ shape }) => shape !== 'label'))
+    texts.push({
+      kind: 'list',
+      label: words.lists.of(node),
+      shapes: own.filter(({ shape }) => shape === 'label'),
+    })
+  }
+  return { shapes, texts }
+}
+
+export function frontScene(input: SceneInput): Front {
+  const { merge, open, messages, words } = input
+  if (merge) {
+    const { box, groups } = mergeScene(input, merge)
+    return {
+      envelopes: [],
+      groups: [dimming(input, merge.flight.from, merge.flight.to, box), ...groups],
+      cover: box,
+    }
+  }
+  const envelopes: Shape[] = []
+  addEnvelopes(envelopes, input)
+  const groups: Group[] = messages.cards
+    .filter(({ box }) => open === null || !overlaps(box, open.box))
+    .map((placed) => ({
+      kind: 'message',
+      label: words.lists.message(nodeName(placed.flight.from), nodeName(placed.flight.to)),
+      shapes: cardScene(input, placed),
+    }))
+  if (open)
+    groups.push({ kind: 'list open', label: words.lists.of(open.node), shapes: openTableScene(input, open) })
+  return { envelopes, groups, cover: open?.box ?? null }
+}
+
+/** A veil over the graph, with the sender and the receiver drawn again on top of it. */
+function dimming(input: SceneInput, from: number, to: number, cover: Box): Group {
+  const veil = { x: 0, y: 0, ...input.area, fill: 'paper', opacity: DIMMING, ink: null, line: 0 } as const
+  const nodes: Shape[] = []
+  for (const node of [from, to]) addNode(nodes, input, node)
+  return { kind: 'veil', label: null, shapes: [{ shape: 'rect', ...veil }, ...uncovered(nodes, cover)] }
+}
+
+/** The ground's text without the labels that the front hides. */
+export function visibleTexts({ texts }: Ground, { cover }: Front): readonly Group[] {
+  return cover === null ? texts : texts.map((group) => ({ ...group, shapes: uncovered(group.shapes, cover) }))
+}
+
+function uncovered(shapes: Scene, cover: Box): Scene {
+  return shapes.filter((shape) => shape.shape !== 'label' || !overlaps(boxOfLabel(shape), cover))
+}
+
+/** The whole picture, from back to front. */
+export function flatten(ground: Ground, front: Front): Scene {
+  const above = [...visibleTexts(ground, front), ...front.groups].flatMap(({ shapes }) => shapes)
+  return [...ground.shapes, ...front.envelopes, ...above]
 }

@@ -1,4 +1,5 @@
 import { type MouseEvent, type PointerEvent, type RefObject, useRef } from 'react'
+import type { Run } from '../../run/run.ts'
 import { middleOf, type Target, usePointing } from '../pointing.ts'
 import type { Picture } from './picture.ts'
 
@@ -21,13 +22,15 @@ const SLACK_PX = 8
  * A right click or a long touch asks for the menu of what lies there; a message or a link, which cannot be chosen, asks
  * for it by any click.
  */
-export function usePointer(picture: RefObject<Picture | null>): PointerHandlers {
+export function usePointer(run: Run, picture: RefObject<Picture | null>): PointerHandlers {
   const point = usePointing()
   const touch = useRef<{ readonly x: number; readonly y: number; readonly timer: number } | null>(null)
 
   const targetOf = ({ target, currentTarget, clientX, clientY }: Spot, by: 'mouse' | 'touch'): Target => {
     const box = currentTarget.getBoundingClientRect()
-    const found = picture.current?.targetAt(clientX - box.left, clientY - box.top, by) ?? { kind: 'cluster' }
+    const found = picture.current?.targetAt({ x: clientX - box.left, y: clientY - box.top }, by) ?? {
+      kind: 'cluster',
+    }
     const node = target instanceof Element ? nodeOf(target) : null
     return node !== null && found.kind !== 'message' ? { kind: 'node', node } : found
   }
@@ -76,6 +79,10 @@ export function usePointer(picture: RefObject<Picture | null>): PointerHandlers 
       const target = targetOf(spotOf(event), 'mouse')
       if (target.kind === 'message' || target.kind === 'link')
         point({ target, x: event.clientX, y: event.clientY })
+      // A click on a node's list does what one on its button does, unless it ends a text selection.
+      const isOnList = event.target instanceof Element && event.target.closest('button, .cut-layer') === null
+      if (target.kind === 'node' && isOnList && getSelection()?.isCollapsed !== false)
+        run.looks.set({ selected: run.looks.get().selected === target.node ? null : target.node })
     },
   }
 }

@@ -4,7 +4,7 @@ import type { Run } from '../../run/run.ts'
 import { isAnyCut } from '../../trace/questions/cut-sides.ts'
 import { aheadMsOf, strideOf } from '../node-state.ts'
 
-export type ShownState = 'frozen' | 'left' | 'absent' | 'slow' | 'clock' | 'cut' | 'lost'
+export type ShownState = 'frozen' | 'left' | 'absent' | 'slow' | 'clock' | 'cut'
 
 /** The states that can be seen, in the order in which they are explained. */
 export function statesShown(run: Run): readonly ShownState[] {
@@ -12,9 +12,6 @@ export function statesShown(run: Run): readonly ShownState[] {
   const nodes = Array.from({ length: frame.nodes }, (_, node) => node)
   const up = nodes.filter((node) => frame.up[node] === 1)
   const down = nodes.filter((node) => frame.up[node] !== 1)
-  const passages = run.plan.spans.filter(
-    ({ fault, from, until }) => fault.question === 'passage' && from <= frame.tick && frame.tick < until,
-  )
   const shown: readonly (readonly [ShownState, boolean])[] = [
     ['frozen', up.some((node) => frame.frozen[node] === 1)],
     ['slow', up.some((node) => strideOf(run, node) > 1)],
@@ -22,8 +19,6 @@ export function statesShown(run: Run): readonly ShownState[] {
     ['left', down.some((node) => frame.reason[node] === LEFT)],
     ['absent', down.some((node) => frame.reason[node] === NOT_YET)],
     ['cut', isAnyCut(run.plan, Math.floor(frame.tick))],
-    // What is sent to somebody who is down is lost, too.
-    ['lost', passages.length > 0 || down.some((node) => frame.reason[node] !== NOT_YET)],
   ]
   return shown.flatMap(([state, isShown]) => (isShown ? [state] : []))
 }

@@ -5,8 +5,8 @@ import { useWords } from '../../ui/words.ts'
 
 interface Props {
   readonly nodes: number
-  /** Opens the first lesson. */
-  learn(): void
+  /** Opens the first lesson; null while another prompt is on the page. */
+  readonly learn: (() => void) | null
   /** What comes next for whoever has begun to learn; left out or false, the first lesson is offered. */
   readonly children?: ReactNode
 }
@@ -19,12 +19,13 @@ export function Intro({ nodes, learn, children }: Props) {
     <section className="intro">
       <h2>{intro.heading}</h2>
       <p>{intro.text(workers < nodes ? workers : null)}</p>
-      {children || (
-        <button type="button" className="first-lesson" onClick={learn}>
-          <span>{intro.newHere}</span>
-          <strong>{intro.lesson}</strong>
-        </button>
-      )}
+      {children ||
+        (learn && (
+          <button type="button" className="first-lesson" onClick={learn}>
+            <span>{intro.newHere}</span>
+            <strong>{intro.lesson}</strong>
+          </button>
+        ))}
     </section>
   )
 }

@@ -1,74 +1,72 @@
 import '../../ui/table.css'
 import './member-list.css'
-import { STALE } from '../../core/belief.ts'
+import { ABSENT } from '../../core/belief.ts'
+import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { useLaterWords } from '../../ui/words.ts'
-import { ages, stampAges } from '../stamp.ts'
+import { listsOf } from '../lists/rows.ts'
+import { stampInWords } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks, useRun } from '../use-run.ts'
-import { MemberRow } from './member-row.tsx'
+import { useLooks } from '../use-run.ts'
+import { EntryCells, EntryHeadings } from './entry-cells.tsx'
 import { noteOf } from './notes.ts'
-import { phiIn, phiRules } from './phi.ts'
 
 interface Props {
   readonly run: Run
   readonly observer: number
 }
 
-/** What one node knows: its member list, with the age of each timestamp by its own clock. */
+/** A node's whole member list. A member's name follows the stamp that the node holds for it. */
 export function MemberList({ run, observer }: Props) {
   useRefresh(run)
   const words = useLaterWords()
-  const { params } = useRun(run, (state) => state.scenario)
-  const followed = useLooks(run, (looks) => looks.followed)
+  const followed = useLooks(run, (looks) => looks.followed?.member)
   const { frame, protocol } = run
-  const clock = run.plan.clockOf(observer)
-  const nowMs = clock.at(frame.tick)
-  const ageMs = stampAges(run)
-  const failMs = typeof params.tFailMs === 'number' ? params.tFailMs : null
-  const fullMs = typeof params.tCleanupMs === 'number' ? params.tCleanupMs : (failMs ?? nowMs + 1)
-  const rules = phiRules(protocol, params)
-  if (frame.up[observer] !== 1) return <p className="note">{words.members.ended}</p>
+  const lists = listsOf(run, words)
+  const remarkOn = (member: number): string => {
+    const note = (name: string): number => noteOf(protocol, frame, name, observer, member) ?? 0
+    const confirmed = protocol.evidence === 'suspicion' ? note('confirmations') : 0
+    return [confirmed > 0 && words.swim.confirmed(confirmed), note('conflicts') > 0 && words.swim.conflict]
+      .filter(Boolean)
+      .join(' · ')
+  }
   return (
     <table className="member-list">
       <caption>
-        {words.members.caption(observer, words.format.seconds(nowMs))}
-        {failMs !== null &&
-          protocol.beliefs.includes(STALE) &&
-          ` · ${words.members.staleAfter(words.format.duration(failMs))}`}
+        {words.members.caption(observer, words.format.seconds(run.plan.clockOf(observer).at(frame.tick)))}
       </caption>
-      <thead>
-        <tr>
-          <th scope="col">{words.members.member}</th>
-          <th scope="col" className="figure">
-            {words.stamps[protocol.stamp].name}
-          </th>
-          {ages(protocol) && <th scope="col">{rules ? words.phi.column : words.members.age}</th>}
-          <th scope="col">{words.members.belief}</th>
-        </tr>
-      </thead>
+      <EntryHeadings first={words.members.member} headings={lists.headings} />
       <tbody>
-        {Array.from({ length: frame.nodes }, (_, member) => {
-          const at = observer * frame.nodes + member
-          const stamp = frame.stamps[at] as number
+        {lists.members.map((member) => {
+          const stamp = frame.stamps[observer * frame.nodes + member] as number
           return (
-            <MemberRow
-              // biome-ignore lint/suspicious/noArrayIndexKey: a member is its index, and the list never reorders.
-              key={member}
-              run={run}
-              member={member}
-              isSelf={member === observer}
-              stamp={stamp}
-              ageMs={ageMs(at)}
-              belief={frame.beliefs[at] as number}
-              fullMs={fullMs}
-              failMs={failMs}
-              threshold={rules?.threshold}
-              phi={rules ? phiIn(frame, at, rules, run.plan.monotonicOf(observer)) : null}
-              confirmed={noteOf(protocol, frame, 'confirmations', observer, member)}
-              conflicts={noteOf(protocol, frame, 'conflicts', observer, member)}
-              followed={followed?.member === member}
-            />
+            <tr key={member}>
+              <th scope="row">
+                {stamp === ABSENT ? (
+                  nodeName(member)
+                ) : (
+                  <button
+                    type="button"
+                    className="member"
+                    aria-pressed={followed === member}
+                    aria-label={words.members.follow(member, stampInWords(protocol, stamp, words))}
+                    title={words.members.followTitle}
+                    onClick={() =>
+                      run.looks.set({ followed: followed === member ? null : { member, stamp } })
+                    }
+                  >
+                    {nodeName(member)}
+                  </button>
+                )}
+              </th>
+              <EntryCells
+                row={lists.row(observer, member)}
+                headings={lists.headings}
+                isSelf={member === observer}
+                isFocus={followed === member}
+                remark={remarkOn(member)}
+              />
+            </tr>
           )
         })}
       </tbody>

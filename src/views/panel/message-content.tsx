@@ -1,13 +1,15 @@
+import '../../ui/table.css'
 import './message-content.css'
 import { clockAt } from '../../core/clock.ts'
 import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { contentOf, newsTo } from '../../trace/questions/content.ts'
-import { flightsBetween } from '../../trace/questions/flights.ts'
 import { useLaterWords } from '../../ui/words.ts'
+import { recentFlights } from '../graph/scene-reader.ts'
+import { messageRows } from '../lists/message.ts'
+import { listsOf } from '../lists/rows.ts'
 import { paceOf } from '../moment.ts'
-import { stampInBrief } from '../stamp.ts'
+import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
   readonly run: Run
@@ -16,35 +18,53 @@ interface Props {
   readonly seq: number
 }
 
-/** What is in a message under way: when it was sent, whose stamps it carries, and which are news to its receiver. */
+/** What an in-flight message carries, beside what its receiver holds now. */
 export function MessageContent({ run, from, seq }: Props) {
+  useRefresh(run)
   const words = useLaterWords()
-  const { trace, protocol, frame } = run
-  const round = Math.floor(frame.tick / trace.ticksPerRound)
-  const flight = flightsBetween(trace, round - run.plan.flightRounds, round).find(
-    (one) => one.from === from && one.seq === seq,
-  )
+  const { protocol, frame } = run
+  const flight = recentFlights(run).find((one) => one.from === from && one.seq === seq)
   if (flight === undefined) return null
   const { message } = words
-  const entries = contentOf(trace, flight)
-  const news = entries && newsTo(frame, entries, flight.to)
+  const lists = listsOf(run, words)
+  const entries = run.details.contentOf(flight, frame.tick)
+  const rows = entries && messageRows(lists, flight.to, entries)
+  const receiver = nodeName(flight.to)
   const kind = kindName(words.messageKinds, protocol.messageKinds[flight.kind])
   const agoMs = clockAt(frame.tick, paceOf(run)) - clockAt(flight.sentTick, paceOf(run))
+  const heldFor = (member: number): string => {
+    const { value, state } = lists.row(flight.to, member)
+    return lists.drains ? value : protocol.evidence === 'reports' ? state : `${state} ${value}`
+  }
   return (
     <section className="message-content">
       <p>{message.sent(kind, words.format.seconds(agoMs), flight.bytes)}</p>
-      {entries && news && (
-        <>
-          <h3>{message.carries(words.stamps[protocol.stamp].name)}</h3>
-          <ul>
-            {entries.map(({ subject, stamp }) => (
-              <li key={subject} className={news.has(subject) ? 'news' : undefined}>
-                {nodeName(subject)} <span>{stampInBrief(protocol, stamp, words)}</span>
-              </li>
-            ))}
-          </ul>
-          <p>{message.news(nodeName(flight.to), [...news].map(nodeName))}</p>
-        </>
+      {rows === null && <p className="note">{words.later.loading}</p>}
+      {rows?.length === 0 && <p className="note">{message.empty}</p>}
+      {rows !== null && rows.length > 0 && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be within the keyboard's reach.
+        <div className="entries" tabIndex={0}>
+          <table>
+            <thead>
+              <tr>
+                <th scope="col">{words.members.member}</th>
+                <th scope="col">{message.carries}</th>
+                <th scope="col">{message.held(receiver)}</th>
+              </tr>
+            </thead>
+            <tbody>
+              {rows.map(({ member, text, isNew }) => (
+                <tr key={`${member} ${text}`} className={isNew ? 'news' : undefined}>
+                  <th scope="row">{nodeName(member)}</th>
+                  <td>
+                    {text} {isNew && <small>{message.isNew}</small>}
+                  </td>
+                  <td>{heldFor(member)}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
       )}
       <h3>{message.actions}</h3>
     </section>

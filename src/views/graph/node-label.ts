@@ -1,26 +1,10 @@
-/** What is written on the nodes of the graph, and what they are called. */
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { isRunning } from '../../trace/frame.ts'
-import { isMistaken, opinionsOf } from '../../trace/questions/notice.ts'
+import { opinionsOf } from '../../trace/questions/notice.ts'
 import { beliefsShown, nameOf } from '../beliefs-shown.ts'
 import { cellInWords } from '../cell-words.ts'
-import { paceOf, truthInWords } from '../moment.ts'
 import { stateInWords } from '../node-state.ts'
-
-/** What stands below each node: what is wrong with it; with one node's eyes, what it is mistaken about. */
-export function captionsOf(run: Run, names: readonly string[], words: Messages): readonly (string | null)[] {
-  const { frame } = run
-  const { observer } = run.looks.get()
-  const pace = paceOf(run)
-  return names.map((name, node) => {
-    if (node >= frame.nodes) return null
-    const truth = truthInWords(frame, node, pace, words)
-    if (observer === null || node === observer) return isRunning(frame, node) ? null : `${name} ${truth}`
-    return isMistaken(frame, observer, node) ? words.views.observer.inTruth(name, truth) : null
-  })
-}
 
 /** What a node is called to those who do not see it: what it is, and what is believed of it. */
 export function labelOf(run: Run, node: number, words: Messages): string {

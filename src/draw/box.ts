@@ -1,0 +1,41 @@
+import type { Point } from './point.ts'
+import type { Size } from './size.ts'
+
+/** A rectangle by its top left corner. */
+export interface Box extends Point, Size {}
+
+export function boxAround({ x, y }: Point, { width, height }: Size): Box {
+  return { x: x - width / 2, y: y - height / 2, width, height }
+}
+
+export function centreOf({ x, y, width, height }: Box): Point {
+  return { x: x + width / 2, y: y + height / 2 }
+}
+
+export function scaled({ width, height }: Size, scale: number): Size {
+  return { width: width * scale, height: height * scale }
+}
+
+/** Whether two boxes come nearer to each other than `gap`. */
+export function overlaps(a: Box, b: Box, gap = 0): boolean {
+  return (
+    a.x < b.x + b.width + gap &&
+    b.x < a.x + a.width + gap &&
+    a.y < b.y + b.height + gap &&
+    b.y < a.y + a.height + gap
+  )
+}
+
+export function contains(box: Box, { x, y }: Point): boolean {
+  return x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height
+}
+
+/** The box moved as little as possible to lie within an area that starts at the origin. */
+export function keptInside(box: Box, area: Size): Box {
+  return { ...box, x: clamp(box.x, 0, area.width - box.width), y: clamp(box.y, 0, area.height - box.height) }
+}
+
+/** `min` wins if it is greater than `max`. */
+export function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(value, max))
+}

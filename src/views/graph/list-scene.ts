@@ -1,0 +1,102 @@
+/** What a node shows beside its body: its table, its strip or one entry, or a note in their place. */
+import { LIVE, UNKNOWN } from '../../core/belief.ts'
+import { LEFT, NOT_YET } from '../../core/event.ts'
+import { type Box, scaled } from '../../draw/box.ts'
+import { createPen, type Pen, wrap } from '../../draw/pen.ts'
+import type { Ink, Shape } from '../../draw/shape.ts'
+import type { Size } from '../../draw/size.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import { isMistaken } from '../../trace/questions/notice.ts'
+import { MIN_TEXT_SCALE } from './detail.ts'
+import type { SceneInput } from './scene-input.ts'
+import { drawStrip, focusInk } from './strip-scene.ts'
+import { CORNER, drawCard, drawTable, HEAD_HEIGHT, TEXT_SIZE } from './table-scene.ts'
+
+/** Whether a node's own list is shown: it has one, and the cluster is not viewed as another node. */
+export function showsList(
+  { frame, observer }: Pick<SceneInput, 'frame' | 'observer'>,
+  node: number,
+): boolean {
+  return frame.up[node] === 1 && (observer === null || observer === node)
+}
+
+export function addList(shapes: Shape[], input: SceneInput, node: number): void {
+  const { level, scale, cards, frame, muted, open, selected, formats } = input
+  const card = cards[node] as Box
+  const pen = createPen(shapes, card, scale)
+  const size = scaled(card, 1 / scale)
+  if (frame.up[node] !== 1 && muted.down) return
+  if (level === 'ring') {
+    if (scale >= MIN_TEXT_SCALE * 0.9) drawEntry(pen, input, node, size)
+  } else if (!showsList(input, node)) drawNote(pen, input, node, size)
+  else if (level === 'table') {
+    drawCard(pen, size, node === selected)
+    drawTable(pen, input, node, formats.table)
+  } else if (open?.node !== node) {
+    drawCard(pen, size)
+    drawStrip(pen, input, node, size)
+  }
+}
+
+/** The table that is opened beside a node which has none of its own at this level. */
+export function openTableScene(
+  input: SceneInput,
+  { node, box, scale }: NonNullable<SceneInput['open']>,
+): Shape[] {
+  const shapes: Shape[] = []
+  const pen = createPen(shapes, box, scale)
+  const { table } = input.formats
+  drawCard(pen, table.size, true)
+  pen.text(nodeName(node), 8, HEAD_HEIGHT / 2 + 1, {
+    size: TEXT_SIZE,
+    bold: true,
+    maxWidth: table.valueLeft - 10,
+  })
+  drawTable(pen, input, node, table)
+  return shapes
+}
+
+/** Below a ring there is room for one entry: the node's for the focus member, or the observer's for the node. */
+function drawEntry(pen: Pen, input: SceneInput, node: number, { width, height }: Size): void {
+  const { lists, observer, focus } = input
+  const style = { size: 12, anchor: 'middle', maxWidth: width + 2 } as const
+  if (observer === null && !showsList(input, node)) {
+    pen.text(nodeName(node), width / 2, height / 2, { ...style, ink: noteInk(input, node), bold: true })
+    return
+  }
+  const { brief, belief, value } = observer === null ? lists.row(node, focus) : lists.row(observer, node)
+  const struck = brief === value && belief !== LIVE && belief !== UNKNOWN
+  pen.text(brief, width / 2, height / 2, { ...style, ink: focusInk(belief), struck })
+}
+
+/** Says what became of a node that is down, or what the observer holds for it. */
+function drawNote(pen: Pen, input: SceneInput, node: number, size: Size): void {
+  const { frame, lists, observer, words, level } = input
+  const name = nodeName(node)
+  const truth = input.truthOf(node)
+  const row = observer === null || observer === node ? null : lists.row(observer, node)
+  const texts =
+    row === null || observer === null
+      ? [`${name} ${truth}`]
+      : [
+          `${row.value} · ${row.state}`,
+          ...(isMistaken(frame, observer, node) ? [words.lists.actually(truth)] : []),
+        ]
+  const textSize = level === 'table' ? TEXT_SIZE : 12
+  const lines = texts.flatMap((text) => wrap(text, textSize, size.width - 10))
+  const pitch = Math.min(textSize * 1.3, (size.height - 4) / lines.length)
+  pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', ink: 'bodyEdge', radius: CORNER, dash: [4, 4] })
+  for (const [i, line] of lines.entries()) {
+    const y = size.height / 2 + (i - (lines.length - 1) / 2) * pitch
+    const style = {
+      size: Math.min(textSize, pitch / 1.2),
+      ink: row ? 'ink' : noteInk(input, node),
+      maxWidth: size.width - 8,
+    } as const
+    pen.text(line, size.width / 2, y, { ...style, anchor: 'middle' })
+  }
+}
+
+function noteInk({ frame }: SceneInput, node: number): Ink {
+  return frame.reason[node] === LEFT || frame.reason[node] === NOT_YET ? 'soft' : 'alarmText'
+}

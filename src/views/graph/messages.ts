@@ -1,0 +1,116 @@
+/**
+ * Which messages are drawn, and where. Where there is room, a message is a card that shows its content; otherwise it is
+ * an envelope on its link.
+ *
+ * At each whole tick, every card takes the free spot nearest to where its message is. Between ticks it moves straight
+ * from one such spot to the next. So a paused picture has no overlaps, and a moving one has no jumps.
+ */
+import { type Box, boxAround, centreOf, keptInside, overlaps, scaled } from '../../draw/box.ts'
+import type { Point } from '../../draw/point.ts'
+import type { Size } from '../../draw/size.ts'
+import type { Frame } from '../../trace/frame.ts'
+import { dueAt, type Flight, isUnderWay } from '../../trace/questions/flight.ts'
+import type { Card } from './card-scene.ts'
+import { placeOf, type WayInput } from './flight-way.ts'
+
+export interface PlacedCard {
+  readonly flight: Flight
+  readonly card: Card
+  readonly box: Box
+}
+
+export interface PlacedMessages {
+  readonly cards: readonly PlacedCard[]
+  readonly envelopes: readonly Flight[]
+}
+
+export interface MessageInput extends WayInput {
+  readonly area: Size
+  readonly frame: Frame
+  readonly shownTick: number
+  /** Messages sent in the last rounds, in the order of sending. */
+  readonly flights: readonly Flight[]
+  /** What cards keep clear of. */
+  readonly obstacles: readonly Box[]
+  readonly cardScale: number
+  /** Null for a message that is drawn as an envelope. */
+  cardOf(flight: Flight): Card | null
+  /** Whether a message that is due in the tick being drawn has yet to be read. */
+  isUnread(flight: Flight): boolean
+}
+
+/** The least distance around a card, which leaves room for its arrowhead. */
+const GAP = 5
+const SEARCH_STEP = 9
+const SEARCH_RINGS = 26
+
+export function placeMessages(input: MessageInput): PlacedMessages {
+  const { flights, frame, shownTick } = input
+  const isShownAt = (flight: Flight, position: number): boolean =>
+    isUnderWay(flight, frame, position) ||
+    (flight.loss === null && flight.bornTick < position && dueAt(flight, position) === position)
+  const shown = flights.filter((flight) => isShownAt(flight, shownTick) || input.isUnread(flight))
+  if (input.level === 'ring') return { cards: [], envelopes: shown }
+
+  const [start, end] = [Math.floor(shownTick), Math.ceil(shownTick)]
+  const spotsAt = (tick: number): ReadonlyMap<Flight, Point | null> =>
+    findSpots(
+      input,
+      tick,
+      flights.filter((flight) => isShownAt(flight, tick)),
+    )
+  const before = spotsAt(start)
+  const after = end === start ? before : spotsAt(end)
+  const cards: PlacedCard[] = []
+  const envelopes: Flight[] = []
+  for (const flight of shown) {
+    const card = input.cardOf(flight)
+    const size = card && scaled(card.size, input.cardScale)
+    const spotIn = (spots: typeof before): Point | null | undefined => spots.get(flight)
+    const from = size && (before.has(flight) ? spotIn(before) : placeOf(flight, input, start, size))
+    const to = after.has(flight) ? spotIn(after) : from
+    if (!card || !size || !from || !to) {
+      envelopes.push(flight)
+      continue
+    }
+    const share = shownTick - start
+    const centre = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }
+    cards.push({ flight, card, box: boxAround(centre, size) })
+  }
+  return { cards, envelopes }
+}
+
+/** The centre of each message's card at a tick; null if it has no card, or there is no room for it. */
+function findSpots(input: MessageInput, tick: number, flights: readonly Flight[]): Map<Flight, Point | null> {
+  const taken = [...input.obstacles]
+  const spots = new Map<Flight, Point | null>()
+  for (const flight of flights) {
+    const card = input.cardOf(flight)
+    const size = card && scaled(card.size, input.cardScale)
+    const box = size && freeSpot(boxAround(placeOf(flight, input, tick, size), size), taken, input.area)
+    if (box) taken.push(box)
+    spots.set(flight, box && centreOf(box))
+  }
+  return spots
+}
+
+/** Searches in growing circles around a box for a place where it touches nothing. */
+function freeSpot(wanted: Box, taken: readonly Box[], area: Size): Box | null {
+  // A message that is out of sight when zoomed in stays there.
+  if (!overlaps(wanted, { x: 0, y: 0, ...area })) return wanted
+  const step = Math.max(SEARCH_STEP, wanted.height / 8)
+  for (let ring = 0; ring <= SEARCH_RINGS; ring++) {
+    const count = Math.min(32, Math.max(1, 6 * ring))
+    for (let i = 0; i < count; i++) {
+      const angle = (2 * Math.PI * i) / count
+      const moved = {
+        ...wanted,
+        x: wanted.x + ring * step * Math.cos(angle),
+        y: wanted.y + ring * step * Math.sin(angle),
+      }
+      const box = keptInside(moved, area)
+      if (!taken.some((other) => overlaps(box, other, GAP))) return box
+    }
+  }
+  return null
+}

@@ -1,0 +1,117 @@
+/** The graph's caption: a merge, the phase of a round that is being stepped, or how the focus member stands. */
+import { ABSENT, LIVE } from '../../core/belief.ts'
+import { detectsFailures } from '../../core/protocol.ts'
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../run/run.ts'
+import { isRunning } from '../../trace/frame.ts'
+import { isUnderWay } from '../../trace/questions/flight.ts'
+import { informedIn } from '../../trace/questions/metrics.ts'
+import { noticeOf } from '../../trace/questions/notice.ts'
+import { readEvents } from '../../trace/reader.ts'
+import { focusOf } from '../lists/focus.ts'
+import { type Merge, mergeOf } from '../lists/merge.ts'
+import { listsOf } from '../lists/rows.ts'
+import { recentFlights } from './scene-reader.ts'
+
+export type Phase = 'pick' | 'send' | 'merge' | 'reply'
+
+export interface GraphCaption {
+  readonly phase: Phase | null
+  readonly text: string
+}
+
+export function captionOf(run: Run, words: Messages): GraphCaption {
+  const merge = mergeOf(run, words)
+  if (merge) return { phase: null, text: mergeInWords(merge, words) }
+  const { lastMove, cursorTick } = run.player.store.get()
+  const phase = lastMove === 'slow-round' && run.shownTick < cursorTick ? phaseOf(run, words) : null
+  return phase ?? { phase: null, text: focusInWords(run, words) }
+}
+
+function mergeInWords(merge: Merge, { narration }: Messages): string {
+  const { flight, kind, isLost, rows, merged, changes, changed } = merge
+  const { from, to } = flight
+  if (isLost) return narration.lost(from, to, merged.frame.up[to] !== 1)
+  if (merged.drains && rows !== null && rows.length > 0) return narration.merged(from, to, changed.length)
+  const [member] = changed
+  const old = member === undefined ? null : changes(to, member)
+  if (changed.length !== 1 || old === null) return narration.received(from, to, kind, changed.length)
+  const row = merged.row(to, old.member)
+  const isState = old.state !== row.state
+  return narration.updated(
+    from,
+    to,
+    kind,
+    old.member,
+    isState ? old.state : old.value,
+    isState ? row.state : row.value,
+  )
+}
+
+/** What the tick that is being drawn is about; null if nothing happens in it. */
+function phaseOf(run: Run, { narration }: Messages): GraphCaption | null {
+  const { trace, shownTick, frame, protocol } = run
+  const now = Math.floor(shownTick)
+  const senders = new Set<number>()
+  const updated = new Set<string>()
+  let deliveries = 0
+  let isDelivery = false
+  const update = (tick: number, observer: number, member: number): void => {
+    if (tick === now && isDelivery) updated.add(`${observer} ${member}`)
+  }
+  const actAlone = (): void => {
+    isDelivery = false
+  }
+  readEvents(trace.wordsOf(Math.floor(now / trace.ticksPerRound)), {
+    tick: (tick) => tick <= now,
+    up: actAlone,
+    wake: actAlone,
+    deliver(tick) {
+      isDelivery = true
+      if (tick === now) deliveries++
+    },
+    send(tick, from) {
+      if (tick === now && !isDelivery) senders.add(from)
+    },
+    learn: update,
+    judge: update,
+  })
+  if (deliveries > 0) return { phase: 'merge', text: narration.merging(deliveries, updated.size) }
+  if (senders.size > 0) return { phase: 'pick', text: narration.picking(senders.size) }
+  const flights = recentFlights(run).filter((flight) => isUnderWay(flight, frame, shownTick))
+  if (flights.length === 0) return null
+  return flights.every(({ kind }) => protocol.messageKinds[kind]?.shape === 'answer')
+    ? { phase: 'reply', text: narration.replying(flights.length) }
+    : { phase: 'send', text: narration.sending(flights.length) }
+}
+
+function focusInWords(run: Run, words: Messages): string {
+  const { frame, protocol } = run
+  const { narration } = words
+  const running = [...frame.up.keys()].filter((node) => isRunning(frame, node))
+  if (frame.tick === 0) return narration.start
+  if (!detectsFailures(protocol)) return narration.informed(informedIn(frame), running.length)
+  const focus = focusOf(run)
+  const lists = listsOf(run, words)
+  const others = running.filter((node) => node !== focus)
+  const { truth, believers, noticed, observers } = noticeOf(frame, focus)
+  if (truth !== 'up') {
+    const waits = others.flatMap((node) =>
+      frame.beliefs[node * frame.nodes + focus] === LIVE ? (lists.row(node, focus).leftMs ?? []) : [],
+    )
+    const nextMs = waits.length > 0 ? Math.min(...waits) : null
+    return narration.failed({
+      node: focus,
+      isFrozen: truth === 'frozen',
+      believers,
+      noticed,
+      observers,
+      nextMs,
+    })
+  }
+  const own = frame.stamps[focus * frame.nodes + focus] as number
+  if (noticed > 0) return narration.falsePositive(focus, noticed, observers)
+  if (protocol.stamp === 'incarnation' || own === ABSENT) return narration.listed(focus, believers, observers)
+  const holders = others.filter((node) => (frame.stamps[node * frame.nodes + focus] as number) >= own).length
+  return narration.spread(focus, words.stamps[protocol.stamp].of(own), holders, observers)
+}

@@ -1,0 +1,58 @@
+/** What the graph of a run has on screen, so that the legend explains that and nothing else. */
+import type { Run } from '../../run/run.ts'
+import type { Level } from './detail.ts'
+import { crossOpacity } from './message-scene.ts'
+import type { SceneInput } from './scene-input.ts'
+
+export interface Shown {
+  readonly level: Level
+  readonly focus: number
+  readonly hasMerge: boolean
+  readonly hasCards: boolean
+  readonly hasStreams: boolean
+  readonly hasLosses: boolean
+  /** The kinds of message, by index. */
+  readonly kinds: ReadonlySet<number>
+}
+
+export interface GraphShown {
+  /** Null before the first picture. */
+  get(): Shown | null
+  report(input: SceneInput): void
+}
+
+const known = new WeakMap<Run, GraphShown>()
+
+export function graphShown(run: Run): GraphShown {
+  const found = known.get(run)
+  if (found) return found
+  let last: SceneInput | null = null
+  const shown: GraphShown = {
+    report(input) {
+      last = input
+    },
+    get: () => last && shownIn(last, run),
+  }
+  known.set(run, shown)
+  return shown
+}
+
+function shownIn(input: SceneInput, run: Run): Shown {
+  const { level, focus, messages, flights, shownTick, ticksPerRound, merge } = input
+  const { playing, cursorTick } = run.player.store.get()
+  // While the picture moves, the legend would flicker if it followed single messages.
+  const isMoving = playing || cursorTick !== shownTick
+  const drawn = isMoving ? flights : [...messages.cards.map(({ flight }) => flight), ...messages.envelopes]
+  return {
+    level,
+    focus,
+    hasMerge: merge !== null,
+    hasCards:
+      merge !== null || (isMoving ? level !== 'ring' && flights.length > 0 : messages.cards.length > 0),
+    hasStreams: drawn.some(({ isStream }) => isStream),
+    hasLosses: flights.some((flight) =>
+      isMoving ? flight.loss : crossOpacity(flight, shownTick, ticksPerRound) > 0,
+    ),
+    kinds: new Set(drawn.map(({ kind }) => kind)),
+  }
+}

@@ -1,0 +1,142 @@
+/** Where everything in the graph stands: the arrangement, the force layout, the zoom and the open table. No DOM. */
+import { contains } from '../../draw/box.ts'
+import type { Point } from '../../draw/point.ts'
+import type { Size } from '../../draw/size.ts'
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../run/run.ts'
+import { NO_SIDE } from '../../trace/questions/sides.ts'
+import { listsOf } from '../lists/rows.ts'
+import { trueSides } from '../sides.ts'
+import { type Arrangement, arrange } from './detail.ts'
+import { bodyOf, type Formats, formatsOf, type Geometry, geometryOf, openBox, openScale } from './geometry.ts'
+import { createLayout, type Layout, type Room } from './layout.ts'
+import { showsList } from './list-scene.ts'
+import type { OpenTable } from './scene-input.ts'
+
+/** A point p of the unzoomed picture is drawn at k · p + (x, y), as in d3-zoom. */
+export interface Zoom extends Point {
+  readonly k: number
+}
+
+export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
+
+/** How the graph is looked at. */
+export interface Viewport {
+  readonly area: Size
+  /** How much larger than usual the page's text is. */
+  readonly textScale: number
+  readonly zoom: Zoom
+  /** The node under the mouse or with the keyboard's focus. */
+  readonly hovered: number | null
+}
+
+export interface Staging extends Geometry, Pick<Viewport, 'area' | 'textScale'> {
+  readonly formats: Formats
+  readonly open: (OpenTable & { readonly isSelected: boolean }) | null
+}
+
+export interface Stage {
+  /** Follows the run and the viewport, and moves the nodes by one step. Returns whether any has moved. */
+  step(viewport: Viewport, words: Messages): boolean
+  /** Where everything stands after the last step. */
+  staging(): Staging
+  /** Puts a node's body at a point of the screen, and keeps it there. */
+  pin(node: number, at: Point): void
+  release(node: number): void
+  readonly maxZoom: number
+}
+
+/** The nodes make way for the selected node's table if all of them then cover no more than this share of the area. */
+const MAX_COVERAGE = 0.62
+
+interface Plan {
+  readonly key: string
+  readonly formats: Formats
+  readonly arrangement: Arrangement
+}
+
+export function createStage(run: Run, first: Viewport, firstWords: Messages): Stage {
+  let viewport = first
+  let sides: readonly number[] = []
+  let plan = planFor(firstWords, null)
+  let roomKey = ''
+  const layout: Layout = createLayout(roomFor(null))
+
+  /** A node that is down keeps its place, so that a kill moves nothing. */
+  function planFor(words: Messages, old: Plan | null): Plan {
+    const { area, textScale } = viewport
+    const now = trueSides(run)
+    const last = Math.max(0, ...now)
+    sides = Array.from(now, (side, node) => (side === NO_SIDE ? Math.min(sides[node] ?? 0, last) : side))
+    const key = [area.width, area.height, textScale, run.protocol.name, run.protocol.stamp, ...sides].join()
+    if (key === old?.key) return old
+    const formats = formatsOf(listsOf(run, words), area, textScale)
+    return { key, formats, arrangement: arrange(sides, area, formats.sizes, textScale) }
+  }
+
+  function roomFor(obstacle: Room['obstacle']): Room {
+    const { homes, detailAt } = plan.arrangement
+    return { area: viewport.area, homes, size: detailAt(1).size, obstacle }
+  }
+
+  const isOpenable = (node: number | null): node is number =>
+    node !== null && showsList({ frame: run.frame, observer: run.looks.get().observer }, node)
+
+  const tableAt = (node: number, { places, radius }: Geometry): OpenTable => {
+    const scale = openScale(viewport.area, viewport.textScale)
+    return {
+      node,
+      scale,
+      box: openBox(places[node] as Point, radius, plan.formats.table, scale, viewport.area),
+    }
+  }
+
+  const obstacle = (): Room['obstacle'] => {
+    const { selected } = run.looks.get()
+    const { homes, detailAt } = plan.arrangement
+    const detail = detailAt(1)
+    if (detail.level === 'table' || viewport.zoom.k > 1 || !isOpenable(selected)) return null
+    const rests = layout.places.map(({ fx, fy }, node) =>
+      fx === null || fy === null ? (homes[node] as Point) : { x: fx, y: fy },
+    )
+    const { box } = tableAt(selected, geometryOf(detail, rests))
+    const covered = box.width * box.height + homes.length * detail.size.width * detail.size.height
+    return covered <= MAX_COVERAGE * viewport.area.width * viewport.area.height
+      ? { box, owner: selected }
+      : null
+  }
+
+  return {
+    get maxZoom() {
+      return plan.arrangement.maxZoom
+    },
+    step(next, words) {
+      viewport = next
+      plan = planFor(words, plan)
+      const room = roomFor(obstacle())
+      const key = `${plan.key} ${JSON.stringify(room.obstacle)}`
+      const isNew = key !== roomKey
+      if (isNew) layout.setRoom(room)
+      roomKey = key
+      return layout.tick() || isNew
+    },
+    staging() {
+      const { area, textScale, zoom, hovered } = viewport
+      const centres = layout.places.map(({ x, y }) => ({ x: zoom.k * x + zoom.x, y: zoom.k * y + zoom.y }))
+      const geometry = geometryOf(plan.arrangement.detailAt(zoom.k), centres)
+      const { selected } = run.looks.get()
+      const isInSight = (node: number): boolean =>
+        contains({ x: 0, y: 0, ...area }, geometry.places[node] as Point)
+      const node =
+        geometry.level === 'table' ? undefined : [hovered, selected].filter(isOpenable).find(isInSight)
+      const open = node === undefined ? null : { ...tableAt(node, geometry), isSelected: node === selected }
+      return { ...geometry, area, textScale, open, formats: plan.formats }
+    },
+    pin(node, at) {
+      const { k, x, y } = viewport.zoom
+      const offset = bodyOf(plan.arrangement.detailAt(k), { x: 0, y: 0 })
+      layout.pin(node, { x: (at.x - offset.x - x) / k, y: (at.y - offset.y - y) / k })
+    },
+    release: layout.release,
+  }
+}

@@ -1,0 +1,15 @@
+/** The page's zoom keys reach whichever graphs are in sight. */
+const listeners = new Set<(factor: number) => void>()
+
+/** One press of a key or button zooms by this factor. */
+export const ZOOM_STEP = 1.6
+
+export function requestZoom(factor: number): void {
+  for (const listener of listeners) listener(factor)
+}
+
+/** Returns a function that stops listening. */
+export function onZoomRequest(listener: (factor: number) => void): () => void {
+  listeners.add(listener)
+  return () => void listeners.delete(listener)
+}

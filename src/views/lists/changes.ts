@@ -1,0 +1,55 @@
+/** Which rows of the member lists have changed between two positions. */
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../core/belief.ts'
+import type { MessageEntry } from '../../core/inspection.ts'
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../run/run.ts'
+import { createFrameReader } from '../../trace/derived.ts'
+import type { Frame } from '../../trace/frame.ts'
+import { type Lists, listsOf, type Row } from './rows.ts'
+
+/** Returns the row as it was before, or null if it has not changed. */
+export type Changes = (observer: number, member: number) => Row | null
+
+export const NO_CHANGES: Changes = () => null
+
+/** A node's own row changes in every round without any merge, so it counts only when `ownRow` says so. */
+export function changesBetween(before: Lists, now: Lists, ownRow = false): Changes {
+  const [old, current] = [before.frame, now.frame]
+  return (observer, member) => {
+    const pair = observer * current.nodes + member
+    const isSame =
+      old.stamps[pair] === current.stamps[pair] &&
+      old.beliefs[pair] === current.beliefs[pair] &&
+      // Redis's value column is a note.
+      (now.drains || before.row(observer, member).value === now.row(observer, member).value)
+    const isRestarted = old.sinceTick[observer] !== current.sinceTick[observer]
+    return isSame || isRestarted || (observer === member && !ownRow) ? null : before.row(observer, member)
+  }
+}
+
+const roundStartFrame = createFrameReader()
+
+/** What has changed in the round that is drawn; at the end of a round, in that whole round. */
+export function changesInRound(run: Run, words: Messages, now: Lists): Changes {
+  const { trace } = run
+  const round = Math.ceil(now.frame.tick / trace.ticksPerRound) - 1
+  if (round < 0 || trace.missing({ from: round, to: round + 1 }) !== null) return NO_CHANGES
+  const before = listsOf(run, words, roundStartFrame(trace, round * trace.ticksPerRound))
+  // An incarnation only grows when its node refutes a suspicion, which is worth seeing.
+  return changesBetween(before, now, run.protocol.stamp === 'incarnation')
+}
+
+/** At the same stamp, a worse state overrides a better one. */
+const SEVERITY: Readonly<Record<number, number>> = { [LIVE]: 0, [SUSPECT]: 1, [DEAD]: 2, [REMOVED]: 3 }
+
+/** Whether an entry of a message is newer than what its receiver holds in a frame. */
+export function isNewTo({ nodes, stamps, beliefs }: Frame, receiver: number, entry: MessageEntry): boolean {
+  const { member, stamp, belief } = entry
+  const pair = receiver * nodes + member
+  const [heldStamp, heldBelief] = [stamps[pair] as number, beliefs[pair] as number]
+  if (belief === UNKNOWN) return member !== receiver && stamp > heldStamp
+  if (heldBelief === UNKNOWN) return true
+  if (stamp !== ABSENT && stamp !== heldStamp)
+    return stamp > heldStamp && (member !== receiver || belief !== LIVE)
+  return (SEVERITY[belief] ?? 0) > (SEVERITY[heldBelief] ?? 0)
+}

@@ -1,0 +1,24 @@
+import { NOT_YET } from '../../core/event.ts'
+import type { Run } from '../../run/run.ts'
+import { type Frame, isRunning } from '../../trace/frame.ts'
+
+/**
+ * The member whose entry every node shows: the one last selected or given a fault, or else the one that failed last,
+ * or else the first.
+ */
+export function focusOf({ looks, frame }: Pick<Run, 'looks' | 'frame'>): number {
+  const { focus, selected, followed } = looks.get()
+  const node = focus ?? selected ?? followed?.member ?? lastFailed(frame) ?? 0
+  return node < frame.nodes ? node : 0
+}
+
+function lastFailed(frame: Frame): number | null {
+  const failedAt = (node: number): number =>
+    (frame.up[node] === 1 ? frame.frozenTick : frame.sinceTick)[node] as number
+  let last: number | null = null
+  for (let node = 0; node < frame.nodes; node++) {
+    if (isRunning(frame, node) || (frame.up[node] !== 1 && frame.reason[node] === NOT_YET)) continue
+    if (last === null || failedAt(node) > failedAt(last)) last = node
+  }
+  return last
+}

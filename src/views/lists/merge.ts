@@ -1,0 +1,72 @@
+/** One message with its sender and receiver, as a step by message shows them. */
+import type { Messages } from '../../locales/index.ts'
+import { kindName } from '../../locales/label.ts'
+import type { Run } from '../../run/run.ts'
+import { createFrameReader } from '../../trace/derived.ts'
+import { arrivalAt } from '../../trace/questions/arrivals.ts'
+import type { Flight } from '../../trace/questions/flight.ts'
+import { flightsBetween } from '../../trace/questions/flights.ts'
+import { sendPosition } from '../../trace/questions/send-position.ts'
+import { type Changes, changesBetween, NO_CHANGES } from './changes.ts'
+import { type MessageRow, messageRows } from './message.ts'
+import { type Lists, listsOf } from './rows.ts'
+
+export interface Merge {
+  readonly flight: Flight
+  readonly kind: string
+  readonly isLost: boolean
+  /** The lists when the message was sent; null if that round is no longer in memory. */
+  readonly sent: Lists | null
+  /** Null while the content is being fetched. */
+  readonly rows: readonly MessageRow[] | null
+  /** The lists after the step. */
+  readonly merged: Lists
+  /** What the step changed. */
+  readonly changes: Changes
+  /** The members whose rows it changed at the receiver. */
+  readonly changed: readonly number[]
+}
+
+const [sentFrame, frameBefore, frameAfter] = [createFrameReader(), createFrameReader(), createFrameReader()]
+
+/** Whether the cursor was stepped by message. A link to such a position is the only other way into a tick. */
+export function isSteppingMessages({ player }: Pick<Run, 'player'>): boolean {
+  const { lastMove, cursorTick, playing } = player.store.get()
+  return !playing && (lastMove === 'message' || !Number.isInteger(cursorTick))
+}
+
+/** The merge that the cursor stands right after; null unless it was stepped there by message. */
+export function mergeOf(run: Run, words: Messages): Merge | null {
+  const { trace, protocol } = run
+  const arrival = isSteppingMessages(run) ? arrivalAt(trace, run.player.store.get().cursorTick) : null
+  if (arrival === null) return null
+  const { from, seq, to, isLost, before, after } = arrival
+  const round = Math.floor(before / trace.ticksPerRound)
+  if (trace.missing({ from: round, to: round + 1 }) !== null) return null
+  // A frozen node reads its messages later than they were due.
+  const firstRound = Math.min(round, waitingSince(run, before, to)) - run.plan.flightRounds
+  const flight = flightsBetween(trace, firstRound, round).find((one) => one.from === from && one.seq === seq)
+  if (flight === undefined) return null
+
+  const old = listsOf(run, words, frameBefore(trace, before))
+  const merged = listsOf(run, words, frameAfter(trace, after))
+  const sentAt = sendPosition(trace, flight)
+  const entries = run.details.contentOf(flight, after)
+  const changes = isLost ? NO_CHANGES : changesBetween(old, merged, true)
+  return {
+    flight,
+    isLost,
+    merged,
+    changes,
+    kind: kindName(words.messageKinds, protocol.messageKinds[flight.kind]),
+    sent: sentAt === null ? null : listsOf(run, words, sentFrame(trace, sentAt)),
+    rows: entries && messageRows(old, to, entries),
+    changed: merged.members.filter((member) => changes(to, member) !== null),
+  }
+}
+
+/** The round in which a node's latest pause began, if that pause ends in this tick. */
+function waitingSince({ trace }: Run, position: number, node: number): number {
+  const { frozen, frozenTick } = frameBefore(trace, Math.floor(position))
+  return Math.floor((frozen[node] === 1 ? (frozenTick[node] as number) : position) / trace.ticksPerRound)
+}

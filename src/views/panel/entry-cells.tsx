@@ -1,0 +1,61 @@
+/** The columns of a member list in the panel, which are those of the tables on the graph. */
+import { LIVE } from '../../core/belief.ts'
+import { useLaterWords } from '../../ui/words.ts'
+import { nameOf } from '../beliefs-shown.ts'
+import { BeliefMark } from '../legend/belief-mark.tsx'
+import type { Headings, Row } from '../lists/rows.ts'
+
+export function EntryHeadings({ first, headings }: { readonly first: string; readonly headings: Headings }) {
+  return (
+    <thead>
+      <tr>
+        <th scope="col">{first}</th>
+        <th scope="col" className="figure">
+          {headings.value}
+        </th>
+        {headings.detail !== null && (
+          <th scope="col" className="figure">
+            {headings.detail}
+          </th>
+        )}
+        <th scope="col">{headings.state}</th>
+      </tr>
+    </thead>
+  )
+}
+
+interface CellsProps {
+  readonly row: Row
+  readonly headings: Headings
+  readonly isSelf: boolean
+  readonly isFocus: boolean
+  /** What else there is to say of the entry. */
+  readonly remark?: string
+}
+
+export function EntryCells({ row, headings, isSelf, isFocus, remark }: CellsProps) {
+  const { format } = useLaterWords()
+  const { belief, value, detail, state, left, leftMs } = row
+  const hasBar = belief === LIVE && left !== null
+  return (
+    <>
+      <td className="figure">{value}</td>
+      {headings.detail !== null && <td className="figure">{detail}</td>}
+      <td className={`belief ${isSelf ? 'self' : nameOf(belief)}`}>
+        {hasBar ? (
+          <span className="time-left">
+            <span className={isFocus ? 'bar focus' : 'bar'} aria-hidden="true">
+              <span style={{ transform: `scaleX(${left})` }} />
+            </span>
+            <span className="unseen">{state}</span> {leftMs !== null && format.seconds(leftMs)}
+          </span>
+        ) : (
+          <>
+            {!isSelf && <BeliefMark belief={nameOf(belief)} />} {state}
+          </>
+        )}
+        {remark && ` · ${remark}`}
+      </td>
+    </>
+  )
+}

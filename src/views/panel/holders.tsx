@@ -1,0 +1,62 @@
+import '../../ui/table.css'
+import './member-list.css'
+import { LIVE } from '../../core/belief.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../run/run.ts'
+import { isRunning } from '../../trace/frame.ts'
+import { Explained } from '../../ui/explained.tsx'
+import { Icon } from '../../ui/icon.tsx'
+import { useLaterWords } from '../../ui/words.ts'
+import { listsOf } from '../lists/rows.ts'
+import { useRefresh } from '../use-refresh.ts'
+import { EntryCells, EntryHeadings } from './entry-cells.tsx'
+
+interface Props {
+  readonly run: Run
+  readonly member: number
+}
+
+/** What each of the other nodes holds for a member, and how long is left until that times out. */
+export function Holders({ run, member }: Props) {
+  useRefresh(run)
+  const words = useLaterWords()
+  const { holders } = words.node
+  const { frame, protocol, plan } = run
+  const lists = listsOf(run, words)
+  const rows = [...frame.up.keys()]
+    .filter((node) => node !== member && frame.up[node] === 1)
+    .map((node) => ({ node, row: lists.row(node, member) }))
+  const { tFailMs } = plan.scenario.params
+  const isAwaited = !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
+  if (!lists.members.includes(member) || rows.length === 0) return null
+  return (
+    <section className="holders">
+      <h3>{holders.heading(member)}</h3>
+      <table className="member-list">
+        <EntryHeadings first={words.twin.node} headings={lists.headings} />
+        <tbody>
+          {rows.map(({ node, row }) => (
+            <tr key={node}>
+              <th scope="row">{nodeName(node)}</th>
+              <EntryCells row={row} headings={lists.headings} isSelf={false} isFocus />
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {protocol.bySilence && typeof tFailMs === 'number' && (
+        <p className="note">
+          <Explained>
+            {holders.rule[protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat'](
+              words.format.duration(tFailMs),
+            )}
+          </Explained>
+        </p>
+      )}
+      {isAwaited && (
+        <button type="button" className="run-on" onClick={() => void run.player.runToNews()}>
+          <Icon name="step" /> {holders.runOn} <kbd>N</kbd>
+        </button>
+      )}
+    </section>
+  )
+}
