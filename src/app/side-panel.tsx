@@ -42,6 +42,7 @@ export function SidePanel({ run, lesson, learn }: Props) {
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const hasText = useRun(run, ({ scenario }) => scenario.code !== undefined)
+  const isPresenting = useLooks(run, (looks) => looks.present)
   const [large, setLarge] = useState(false)
   // Whoever comes by a link comes to see a run, and not the page.
   const [guided, setGuided] = useState(() => !isRunFragment(location.hash))
@@ -59,7 +60,7 @@ export function SidePanel({ run, lesson, learn }: Props) {
       </button>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be within the keyboard's reach. */}
       <section className="panel" tabIndex={0} aria-label={panel.label}>
-        {guided && lesson === null && <Guide run={run} close={endGuide} />}
+        {guided && !isPresenting && lesson === null && <Guide run={run} close={endGuide} />}
         {hasText && lesson === null && <TextPanel run={run} />}
         {lesson !== null ? (
           <LessonPanel key={lesson} run={run} name={lesson} learn={learn} />

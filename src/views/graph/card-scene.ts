@@ -19,7 +19,7 @@ const LINE_HEIGHT = 15
 const TEXT_SIZE = 12
 const MARK_WIDTH = 12
 const BAR_HEIGHT = 12
-const MAX_STRIP_WIDTH = 84
+const MAX_STRIP_WIDTH = 56
 const UP: Point = { x: 0, y: -1 }
 
 /** A heading, and a line for each entry. */

@@ -8,7 +8,7 @@ export type Level = 'table' | 'strip' | 'ring'
 
 /** What a node takes at each level at scale 1; null where the level is not available. */
 export interface NodeSizes {
-  readonly table: Size
+  readonly table: Size | null
   readonly strip: Size | null
   readonly ring: Size
 }
@@ -80,7 +80,7 @@ export function arrange(
   return {
     homes,
     detailAt: (zoom) => (zoom <= 1 ? base : choose(zoom, fitOf)),
-    maxZoom: Math.max(2, (1.5 * textScale) / fitOf(sizes.table)),
+    maxZoom: Math.max(2, (1.5 * textScale) / fitOf(levels[0]?.size ?? sizes.ring)),
   }
 }
 

@@ -66,6 +66,8 @@ function drawEntry(pen: Pen, input: SceneInput, node: number, { width, height }:
   }
   const { brief, belief, value } = observer === null ? lists.row(node, focus) : lists.row(observer, node)
   const struck = brief === value && belief !== LIVE && belief !== UNKNOWN
+  // Links and envelopes pass behind the text.
+  pen.rect({ x: width * 0.1, y: 1, width: width * 0.8, height: height - 2 }, { fill: 'paper', opacity: 0.85 })
   pen.text(brief, width / 2, height / 2, { ...style, ink: focusInk(belief), struck })
 }
 
@@ -77,13 +79,14 @@ function drawNote(pen: Pen, input: SceneInput, node: number, size: Size): void {
   const row = observer === null || observer === node ? null : lists.row(observer, node)
   const texts =
     row === null || observer === null
-      ? [`${name} ${truth}`]
+      ? [name, truth]
       : [
           `${row.value} · ${row.state}`,
           ...(isMistaken(frame, observer, node) ? [words.lists.actually(truth)] : []),
         ]
   const textSize = level === 'table' ? TEXT_SIZE : 12
-  const lines = texts.flatMap((text) => wrap(text, textSize, size.width - 10))
+  // A line that is only a little too long is set smaller instead.
+  const lines = texts.flatMap((text) => wrap(text, textSize, size.width * 1.1))
   const pitch = Math.min(textSize * 1.3, (size.height - 4) / lines.length)
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', ink: 'bodyEdge', radius: CORNER, dash: [4, 4] })
   for (const [i, line] of lines.entries()) {

@@ -3,8 +3,6 @@
  * node's eyes: body and ring are what that node believes, and where it is wrong a small sign says what is true.
  */
 import { LEFT, NOT_YET } from '../../core/event.ts'
-import { textWidth } from '../../draw/pen.ts'
-import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
 import { isRunning } from '../../trace/frame.ts'
 import { opinionsOf } from '../../trace/questions/notice.ts'
@@ -12,7 +10,8 @@ import { addBelieved } from './believed-scene.ts'
 import { addHops } from './follow-scene.ts'
 import { RING_REACH } from './geometry.ts'
 import { addRing, LABEL_RADIUS, label, partsOf } from './node-parts.ts'
-import { addArrow, addClock, addHourglass, addPause, addPlus } from './node-signs.ts'
+import { addArrow, addPause, addPlus } from './node-signs.ts'
+import { addSigns } from './sign-scene.ts'
 import type { SceneInput } from './scene-input.ts'
 
 /** Adds a node's ring, body and signs. */
@@ -118,39 +117,6 @@ function addAbsent(shapes: Shape[], { frame, places, radius }: SceneInput, node:
   if (reason === NOT_YET) addPlus(shapes, x, y, radius)
   else if (reason === LEFT) addArrow(shapes, x, y, radius)
   else shapes.push({ shape: 'cross', x, y, size: radius * 0.42, ink: 'alarm', width: 2.5, opacity: 1 })
-}
-
-/** Small signs with their words: in a line above a table, and otherwise one below the other at the node's shoulder. */
-function addSigns(shapes: Shape[], input: SceneInput, node: number): void {
-  const { places, radius, level, scale, frame } = input
-  const { clock, slow, different } = input.signsOf(node)
-  const place = places[node] as Point
-  const isLine = level === 'table'
-  const r = Math.max(5, radius * 0.38)
-  const size = 11 * Math.max(0.9, scale)
-  let x = place.x + radius * (isLine ? 2.2 : 1.6)
-  let y = place.y - radius * (isLine ? 0.65 : 1.1)
-  const put = (text: string, add?: typeof addClock): void => {
-    add?.(shapes, x, y, r)
-    const left = add ? x + r + 3 : x - r
-    if (radius >= LABEL_RADIUS)
-      shapes.push({
-        shape: 'label',
-        x: left,
-        y: y + size * 0.35,
-        text,
-        size,
-        weight: 600,
-        ink: 'ink',
-        anchor: 'start',
-      })
-    if (isLine) x = left + textWidth(text, size, true) + r + 6
-    else y += 2 * r + 3
-  }
-  if (isLine && frame.frozen[node] === 1) put(input.truthOf(node))
-  if (clock) put(clock, addClock)
-  if (slow) put(slow, addHourglass)
-  if (different) put(different)
 }
 
 /** To which side a node would go: A is square, B is round. */

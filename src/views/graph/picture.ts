@@ -1,4 +1,5 @@
 /** Paints the graph on its canvas and its text layer, and repaints only what has changed. React makes the elements. */
+import type { Box } from '../../draw/box.ts'
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import { createGround } from '../../draw/ground.ts'
 import { readPalette } from '../../draw/palette.ts'
@@ -29,6 +30,8 @@ export interface PictureElements {
 export interface Picture extends Pick<Stage, 'pin' | 'release' | 'maxZoom'> {
   /** What was painted last. */
   readonly input: SceneInput
+  /** The open table or the merge, which lies over the nodes. */
+  readonly cover: Box | null
   resize(size: Size, density: number): void
   /** Reads the theme's colours and text size again. */
   repaintTheme(): void
@@ -84,6 +87,9 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
     },
     get input() {
       return input
+    },
+    get cover() {
+      return front.cover
     },
     targetAt: (at, by) => targetAt(input, at, by),
     painted: () => ({
@@ -151,8 +157,9 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
       if (!isSame || tick !== groundTick) paintGround()
       groundTick = tick
       clearCanvas(context)
-      context.drawImage(backing.paint(backed.shapes, palette, density), 0, 0)
       paintScene(context, front.envelopes, palette, density)
+      context.resetTransform()
+      context.drawImage(backing.paint(backed.shapes, palette, density), 0, 0)
       patchGroups(elements.front, front.groups)
       graphShown(run).report(input)
       return !isSame

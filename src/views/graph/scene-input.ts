@@ -18,6 +18,8 @@ export interface OpenTable {
   readonly node: number
   readonly box: Box
   readonly scale: number
+  /** Whether it stays open, or only while its node is pointed at. */
+  readonly isSelected: boolean
 }
 
 export interface SceneInput extends Geometry, TableInput, MessageInput {

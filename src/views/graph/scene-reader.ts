@@ -29,6 +29,7 @@ import { type Card, stripCard, tableCard } from './card-scene.ts'
 import { MIN_TEXT_SCALE } from './detail.ts'
 import { placeMessages } from './messages.ts'
 import type { SceneInput } from './scene-input.ts'
+import { placeSigns, type SignInput } from './sign-scene.ts'
 import type { Staging } from './stage.ts'
 
 /** What the page adds to the run. */
@@ -65,13 +66,18 @@ export function readScene(
     if (following?.bringers.has(messageKey(frame.nodes, from, seq))) return 'follow'
     return observer === null || observer === from || observer === to ? 'ink' : 'removed'
   }
-  const base = {
+  const ofNodes: Staging & SignInput = {
     ...staging,
     frame,
+    signsOf: (node) => ({ ...signsOf(run, node, words), different: beside?.signOf(node) }),
+    truthOf: (node) => truthInWords(frame, node, paceOf(run), words),
+  }
+  const base = {
+    ...ofNodes,
     shownTick,
     flights,
     isCut: cuts.isCut,
-    obstacles: obstaclesOf(staging),
+    obstacles: obstaclesOf(ofNodes),
     cardScale: Math.max(MIN_TEXT_SCALE * 1.1, scale * 0.9),
     cardOf: cardsOf(run, words, lists, level, flights, inkOf),
     isUnread: unreadAt(run),
@@ -104,8 +110,6 @@ export function readScene(
     lettered: isLettered(protocol, plan.scenario.params),
     asked: pair?.subject ?? null,
     isLit: beside?.lacks,
-    signsOf: (node) => ({ ...signsOf(run, node, words), different: beside?.signOf(node) }),
-    truthOf: (node) => truthInWords(frame, node, paceOf(run), words),
     leastLeft(node) {
       const silence = silenceAbout(run, node)
       return silence && Math.max(0, 1 - silence.silentMs / silence.failMs)
@@ -131,8 +135,9 @@ function unreadAt({ trace, shownTick }: Run): (flight: Flight) => boolean {
   return ({ from, seq }) => keys.has(messageKey(trace.nodes, from, seq))
 }
 
-/** The corners beside a strip's body are free, so a node is two boxes. */
-function obstaclesOf({ level, cards, places, radius, open }: Staging): Box[] {
+/** The corners beside a node's body are free, so its parts count one by one. */
+function obstaclesOf(input: Staging & SignInput): Box[] {
+  const { level, cards, places, radius, open } = input
   if (level === 'ring') return []
   const reach = radius * 1.55
   const bodies = places.map(({ x, y }) => ({
@@ -141,7 +146,8 @@ function obstaclesOf({ level, cards, places, radius, open }: Staging): Box[] {
     width: 2 * reach,
     height: 2 * reach,
   }))
-  return [...cards, ...bodies, ...(open?.isSelected ? [open.box] : [])]
+  const signs = places.flatMap((_, node) => placeSigns(input, node).map(({ box }) => box))
+  return [...cards, ...bodies, ...signs, ...(open?.isSelected ? [open.box] : [])]
 }
 
 function cardsOf(

@@ -23,11 +23,11 @@ export interface Ground {
   readonly texts: readonly Group[]
 }
 
-/** What lies above the ground. */
+/** What moves over the ground, or covers it. */
 export interface Front {
-  /** Below the nodes' text, so that they never strike a name through. */
+  /** These pass behind the nodes, so that they never hide a name or a number. */
   readonly envelopes: Scene
-  /** Above it: message cards, and the open table or the merge. */
+  /** Above the nodes: message cards, and the open table or the merge. */
   readonly groups: readonly Group[]
   /** The open table or the merge, which hides the text below it. */
   readonly cover: Box | null
@@ -101,5 +101,5 @@ function uncovered(shapes: Scene, cover: Box): Scene {
 /** The whole picture, from back to front. */
 export function flatten(ground: Ground, front: Front): Scene {
   const above = [...visibleTexts(ground, front), ...front.groups].flatMap(({ shapes }) => shapes)
-  return [...ground.shapes, ...front.envelopes, ...above]
+  return [...front.envelopes, ...ground.shapes, ...above]
 }

@@ -32,7 +32,7 @@ export interface Viewport {
 
 export interface Staging extends Geometry, Pick<Viewport, 'area' | 'textScale'> {
   readonly formats: Formats
-  readonly open: (OpenTable & { readonly isSelected: boolean }) | null
+  readonly open: OpenTable | null
 }
 
 export interface Stage {
@@ -87,6 +87,7 @@ export function createStage(run: Run, first: Viewport, firstWords: Messages): St
     return {
       node,
       scale,
+      isSelected: node === run.looks.get().selected,
       box: openBox(places[node] as Point, radius, plan.formats.table, scale, viewport.area),
     }
   }
@@ -129,7 +130,7 @@ export function createStage(run: Run, first: Viewport, firstWords: Messages): St
         contains({ x: 0, y: 0, ...area }, geometry.places[node] as Point)
       const node =
         geometry.level === 'table' ? undefined : [hovered, selected].filter(isOpenable).find(isInSight)
-      const open = node === undefined ? null : { ...tableAt(node, geometry), isSelected: node === selected }
+      const open = node === undefined ? null : tableAt(node, geometry)
       return { ...geometry, area, textScale, open, formats: plan.formats }
     },
     pin(node, at) {

@@ -8,6 +8,7 @@ import type { Lists } from '../lists/rows.ts'
 import { stateInk, type TableInput } from './table-scene.ts'
 
 const MIN_WIDTH = 122
+const WORD_WIDTH = 92
 const PADDING = 6
 const MIN_PITCH = 4
 const MAX_PITCH = 14
@@ -20,8 +21,9 @@ const MAX_MEMBERS = 64
 /** The strip's card at scale 1; null if the list is too long for one. A list of one row needs no bars. */
 export function stripSize({ members }: Lists): Size | null {
   if (members.length > MAX_MEMBERS) return null
+  if (members.length === 1) return { width: WORD_WIDTH, height: LINE_HEIGHT }
   const width = Math.max(MIN_WIDTH, members.length * MIN_PITCH + 2 * PADDING)
-  return { width, height: LINE_HEIGHT + (members.length > 1 ? BAR_TOP + BAR_HEIGHT : 0) }
+  return { width, height: BAR_TOP + BAR_HEIGHT + LINE_HEIGHT }
 }
 
 export function drawStrip(pen: Pen, input: TableInput, observer: number, size: Size): void {
@@ -36,7 +38,7 @@ export function drawStrip(pen: Pen, input: TableInput, observer: number, size: S
   pen.text(lists.members.length > 1 ? `${nodeName(focus)}: ${entry}` : entry, size.width / 2, y, {
     size: 13,
     ink: focusInk(row.belief),
-    bold: entry === row.brief,
+    bold: entry === row.brief && row.belief !== UNKNOWN,
     anchor: 'middle',
     maxWidth: size.width - 6,
   })

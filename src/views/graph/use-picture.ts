@@ -8,7 +8,6 @@ import type { Run } from '../../run/run.ts'
 import { STILL, useMedia } from '../../ui/use-media.ts'
 import { usePainter, useVisible } from '../../ui/visible.ts'
 import { createPicture, type Picture, type PictureWords } from './picture.ts'
-import type { SceneInput } from './scene-input.ts'
 
 /**
  * Keeps a picture in `stage` while the view is on the page: paints it once a frame, follows the stage's size, and moves
@@ -42,7 +41,7 @@ export function usePicture(
   )
   const paint = useCallback(() => {
     if (stage.current && picture.current?.paint(words.current, glides))
-      moveButtons(stage.current, picture.current.input)
+      moveButtons(stage.current, picture.current)
   }, [stage, words, glides])
   usePainter(paint)
   return picture
@@ -52,7 +51,8 @@ function sizeOf({ clientWidth, clientHeight }: HTMLElement): Size {
   return { width: Math.max(clientWidth, 1), height: Math.max(clientHeight, 1) }
 }
 
-function moveButtons(stage: HTMLElement, { places, radius, open, selected, level }: SceneInput): void {
+function moveButtons(stage: HTMLElement, { input, cover }: Picture): void {
+  const { places, radius, open, level } = input
   const reach = Math.max(radius * 1.6, 12)
   stage.dataset.level = level
   stage.querySelectorAll<HTMLElement>('.graph-node').forEach((button, node) => {
@@ -62,8 +62,7 @@ function moveButtons(stage: HTMLElement, { places, radius, open, selected, level
     button.style.height = `${2 * reach}px`
     button.style.transform = `translate(${place.x - reach}px, ${place.y - reach}px)`
     // A table that opened on hover lets the mouse through to the nodes below it.
-    const isCovered =
-      open !== null && open.node === selected && node !== selected && contains(open.box, place)
-    button.style.pointerEvents = isCovered ? 'none' : ''
+    const isCovered = cover !== null && open?.isSelected !== false && contains(cover, place)
+    button.classList.toggle('covered', isCovered && node !== open?.node)
   })
 }

@@ -1,5 +1,5 @@
 /** A member list as rows of text and bars. Each protocol has its own columns; the graph and the panel share them. */
-import { ABSENT, DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import { clockAt } from '../../core/clock.ts'
 import { clamp } from '../../draw/box.ts'
 import type { Messages } from '../../locales/index.ts'
@@ -207,6 +207,9 @@ function reportColumns({ run, frame, words }: Source): Columns {
   }
 }
 
+/** Susceptible, infected and removed are drawn like a member that is unknown, live and removed. */
+const PHASE_BELIEFS = [UNKNOWN, LIVE, REMOVED]
+
 /** There is one rumour, which starts at node 0, so the list has one row: what the node does with it. */
 function rumourColumns({ run, frame, words }: Source): Columns {
   const { lists } = words
@@ -216,7 +219,7 @@ function rumourColumns({ run, frame, words }: Source): Columns {
     cells(observer) {
       const note = (name: string): number => noteOf(run.protocol, frame, name, observer, observer) ?? 0
       const state = lists.phases[note('phase')] ?? ''
-      return { detail: String(note('told')), state, brief: state }
+      return { belief: PHASE_BELIEFS[note('phase')] ?? UNKNOWN, detail: String(note('told')), state, brief: state }
     },
   }
 }
