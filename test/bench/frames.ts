@@ -39,10 +39,11 @@ export interface SubjectFigures extends FrameFigures {
   readonly passes: boolean
 }
 
-/** Each view alone, and every two of them, at 64 nodes; the graph alone at 256. */
+/** Each view alone, and every two of them, at 64 nodes; the graph alone at 12 and 256. */
 const SUBJECTS: readonly Subject[] = [
   ...VIEWS.map((view) => ({ nodes: 64, view, beside: null })),
   ...VIEWS.flatMap((view, at) => VIEWS.slice(at + 1).map((beside) => ({ nodes: 64, view, beside }))),
+  { nodes: 12, view: 'graph', beside: null },
   { nodes: 256, view: 'graph', beside: null },
 ]
 

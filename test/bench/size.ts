@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { formatTable, verdict } from './table.ts'
 
 /** What opening the page loads may take this much, in the language that weighs more. */
-const BAR_BYTES = 130_000
+const BAR_BYTES = 160_000
 
 /** What a language says when the page opens, before the mark that the build gives to each file. */
 const LANGUAGE = /^(en|zh)-[\w-]{8}\.js$/

@@ -1,22 +1,17 @@
 /**
- * The pictures of six scenarios, as text: what the graph and the matrix show is a function of the run and the cursor,
+ * The pictures of seven scenarios, as text: what the graph and the matrix show is a function of the run and the cursor,
  * whichever way the cursor came.
  */
 import { describe, expect, test } from 'vitest'
 import { sceneSvg } from '../../src/draw/svg.ts'
-import { en } from '../../src/locales/en.ts'
 import { nodeName } from '../../src/locales/node-name.ts'
 import { askAbout, mute } from '../../src/run/look-commands.ts'
 import type { Run } from '../../src/run/run.ts'
-import { captionsOf } from '../../src/views/graph/captions.ts'
-import { createLayout } from '../../src/views/graph/layout.ts'
-import { groundScene, messageScene } from '../../src/views/graph/scene.ts'
-import { createSceneReader } from '../../src/views/graph/scene-reader.ts'
+import { flatten } from '../../src/views/graph/scene.ts'
 import { geometryOf } from '../../src/views/matrix/geometry.ts'
 import { readMatrix } from '../../src/views/matrix/read-matrix.ts'
 import { matrixScene } from '../../src/views/matrix/scene.ts'
-import { signsOf } from '../../src/views/node-state.ts'
-import { trueSides } from '../../src/views/sides.ts'
+import { drawGraph } from '../support/graph.ts'
 import { lightPalette } from '../support/light-palette.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -35,6 +30,7 @@ interface Picture {
 
 const pictures: readonly Picture[] = [
   { name: 'start', scenario: { nodes: 12, seed: 7 }, tick: 34 },
+  { name: 'tables', scenario: { nodes: 4, seed: 7 }, tick: 35 },
   {
     name: 'death',
     scenario: { nodes: 12, seed: 7, actions: [{ at: 160, kind: 'kill', node: 3 }] },
@@ -84,24 +80,9 @@ const pictures: readonly Picture[] = [
 ]
 
 /** The graph at the drawn moment. Where the nodes stand depends on how one got there, so they settle anew. */
-function graphOf(run: Run): string {
-  const layout = createLayout(run.trace.nodes, size)
-  layout.setTruth(run.frame.up, trueSides(run))
-  layout.settle()
-  const names = Array.from({ length: run.trace.nodes }, (_, node) => nodeName(node))
-  const words = {
-    names,
-    captions: captionsOf(run, names, en),
-    signs: names.map((_, node) => signsOf(run, node, en)),
-  }
-  const input = createSceneReader(run).read(words, {
-    layout,
-    width: size.width,
-    textScale: 1,
-    pointed: null,
-    sideA: null,
-  })
-  return sceneSvg([...groundScene(input), ...messageScene(input)], palette, size)
+async function graphOf(run: Run): Promise<string> {
+  const { ground, front } = await drawGraph(run, { area: size })
+  return sceneSvg(flatten(ground, front), palette, size)
 }
 
 function matrixOf(run: Run): string {
@@ -125,18 +106,18 @@ describe.each(pictures)('the picture of $name', ({ name, scenario, tick, choose 
     ['graph', graphOf],
     ['matrix', matrixOf],
   ] as const)('in the %s is what it has always been', async (view, draw) => {
-    expectKept(`${view}-${name}`, draw(await open()))
+    expectKept(`${view}-${name}`, await draw(await open()))
   })
 
   test('is the same to the letter, whichever way the cursor came', async () => {
     const run = await open()
-    const first = [graphOf(run), matrixOf(run)]
+    const first = [await graphOf(run), matrixOf(run)]
     for (const away of [tick + 137, 0, tick - 15]) {
       await drawAt(run, Math.max(0, away))
       await drawAt(run, tick)
-      expect([graphOf(run), matrixOf(run)]).toEqual(first)
+      expect([await graphOf(run), matrixOf(run)]).toEqual(first)
     }
     const other = await open()
-    expect([graphOf(other), matrixOf(other)]).toEqual(first)
+    expect([await graphOf(other), matrixOf(other)]).toEqual(first)
   })
 })

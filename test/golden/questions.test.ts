@@ -10,7 +10,6 @@ import { lastReadOf, longestUnacked } from '../../src/trace/questions/acks.ts'
 import { agreedAt } from '../../src/trace/questions/agreement.ts'
 import { lastCall, nextCall } from '../../src/trace/questions/calls.ts'
 import { coneOf } from '../../src/trace/questions/causality.ts'
-import { contentOf, newsTo } from '../../src/trace/questions/content.ts'
 import { cutSides, isAnyCut } from '../../src/trace/questions/cut-sides.ts'
 import { faultNewsOf, merged } from '../../src/trace/questions/fault-news.ts'
 import { isUnderWay, progressOf } from '../../src/trace/questions/flight.ts'
@@ -25,7 +24,6 @@ import { linesOf } from '../../src/trace/questions/news-lines.ts'
 import { nodeStepsOf } from '../../src/trace/questions/node-steps.ts'
 import { isConverged, noticeOf, opinionsOf } from '../../src/trace/questions/notice.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
-import { outcomeOf } from '../../src/trace/questions/outcome.ts'
 import { partingOf } from '../../src/trace/questions/parting.ts'
 import { pathTo } from '../../src/trace/questions/path.ts'
 import { createRunNews } from '../../src/trace/questions/run-news.ts'
@@ -79,11 +77,6 @@ const QUESTIONS: Readonly<Record<string, (asked: Asked) => unknown>> = {
   calls: ({ trace, at }) =>
     [null, ...nodes].map((node) => [lastCall(trace, at, node), nextCall(trace, at, node)]),
   causality: ({ trace, round }) => coneOf(trace, { round, order: 3 }, { from: round - 2, to: round + 2 }),
-  contents: (asked) =>
-    flightsAt(asked).map((flight) => {
-      const entries = contentOf(asked.trace, flight)
-      return [entries, entries && newsTo(frameAt(asked.trace, asked.at), entries, flight.to)]
-    }),
   cuts: (asked) => {
     const cutAt = (tick: number) => cutSides(planIn(asked), tick, frameAt(asked.trace, tick).up)
     return [isAnyCut(planIn(asked), asked.round * 10), cutAt(asked.round * 10)]
@@ -93,7 +86,6 @@ const QUESTIONS: Readonly<Record<string, (asked: Asked) => unknown>> = {
     flightsAt(asked).map((flight) => [
       flight,
       progressOf(flight, asked.at),
-      outcomeOf(asked.trace, flight),
       isUnderWay(flight, frameAt(asked.trace, asked.at), asked.at),
     ]),
   lanes: ({ trace, round }) => lanesOf(trace, round),

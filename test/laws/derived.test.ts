@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { agreedAt } from '../../src/trace/questions/agreement.ts'
+import { arrivalsOf } from '../../src/trace/questions/arrivals.ts'
 import { flightsBetween } from '../../src/trace/questions/flights.ts'
 import { silencesOf } from '../../src/trace/questions/heard.ts'
 import { historyOf } from '../../src/trace/questions/history.ts'
@@ -9,7 +10,6 @@ import { spreadOf } from '../../src/trace/questions/infection.ts'
 import { lanesOf } from '../../src/trace/questions/lanes.ts'
 import { newsOf } from '../../src/trace/questions/news-fold.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
-import { outcomeOf } from '../../src/trace/questions/outcome.ts'
 import { pathTo } from '../../src/trace/questions/path.ts'
 import type { Trace } from '../../src/trace/trace.ts'
 import {
@@ -84,10 +84,7 @@ function insistOnAll(trace: Trace, whole: Trace, round: number): void {
     const span = { from, to: until }
     const endTick = until * ticksPerRound
     expect(silencesOf(trace, span, 2, endTick)).toEqual(silencesOf(whole, span, 2, endTick))
-    for (const flight of flights.slice(0, 20)) {
-      const isHeld = trace.heldTo(Math.floor(flight.dueTick / ticksPerRound)) === trace.rounds
-      if (isHeld) expect(outcomeOf(trace, flight)).toBe(outcomeOf(whole, flight))
-    }
+    expect(arrivalsOf(trace, from)).toEqual(arrivalsOf(whole, from))
   }
   const tick = until * ticksPerRound - (until > 0 ? 3.5 : 0)
   const at = Math.floor(tick / ticksPerRound)

@@ -29,23 +29,29 @@ function ageMs({ plan, protocol, frame }: Run, witness: Witness, observer: numbe
   return clock.at(frame.tick) - clock.at(witness.learned[observer]?.[member] as number)
 }
 
+/** The rows of a rumour and of Redis show notes and not stamps: views/graph/numbers.test.ts compares those. */
+const showsStamps = ({ protocol }: Run): boolean =>
+  protocol.stamp !== 'rumour' && protocol.evidence !== 'reports'
+
 const memberList: Saying = {
   name: 'the member list of a node',
   says: (run, words) =>
     textsOf(
       <MemberList run={run} observer={observerIn(run)} />,
       words,
-      /<th scope="row">(.*?)<\/th><td class="figure">(.*?)<\/td>.*?<td class="belief">(.*?)( ·.*?)?<\/td>/g,
-    ).map((row) => row.replace(/ =( ·.*)?$/, '')),
-  should(witness, run, words) {
+      /<th scope="row">(.*?)<\/th><td class="figure">(.*?)<\/td>.*?<td class="belief (\w+)">/g,
+    ).filter(() => showsStamps(run)),
+  should(witness, run, { format }) {
     const observer = observerIn(run)
-    if (witness.truth[observer] === 'down') return []
+    if (!showsStamps(run)) return []
     return witness.nodes.map((member) => {
       const stamp = witness.stamps[observer]?.[member] ?? null
       const isTime = run.protocol.stamp === 'timestamp'
-      const said = stamp === null ? '–' : isTime ? words.format.seconds(stamp) : words.format.number(stamp)
+      const number = (stamp ?? 0) / (isTime ? 1000 : 1)
+      const short =
+        Math.abs(number) >= 1e7 ? format.brief(number) : isTime ? format.hundredths(number) : number
       const belief = member === observer ? 'self' : beliefIn(witness, observer, member)
-      return plain(`n${member} = ${said} = ${words.beliefs[belief]}`)
+      return plain(`n${member} = ${stamp === null ? '–' : short} = ${belief}`)
     })
   },
 }
@@ -131,9 +137,8 @@ const legend: Saying = {
       left: isGone(3),
       absent: isGone(4),
       cut: witness.nodes.some((a) => witness.nodes.some((b) => a !== b && !canPass(plan, a, b, frame.tick))),
-      lost:
-        witness.nodes.some((node) => !isUp(node) && witness.reason[node] !== 4) ||
-        inForce.some(({ fault }) => fault.question === 'passage'),
+      // Only a graph that is drawn has crosses to explain.
+      lost: false,
     }
     return Object.entries(states).flatMap(([state, text]) => (can[state as keyof typeof can] ? [text] : []))
   },

@@ -47,7 +47,7 @@ export interface Stage {
 }
 
 /** The nodes make way for the selected node's table if all of them then cover no more than this share of the area. */
-const MAX_COVERAGE = 0.62
+const MAX_COVERAGE = 0.56
 
 interface Plan {
   readonly key: string

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { createLayout } from '../../../src/views/graph/layout.ts'
 import { neighbourOf } from '../../../src/views/graph/neighbour.ts'
+import { stageOf } from '../../support/graph.ts'
+import { openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
 
 describe('an arrow key', () => {
   const places = [
@@ -20,8 +22,7 @@ describe('an arrow key', () => {
   })
 
   test.each([2, 5, 12, 40])('of a cluster of %i leads to every node sooner or later', (nodes) => {
-    const layout = createLayout(nodes, { width: 1000, height: 600 })
-    layout.settle()
+    const layout = stageOf(openLocalRun(scenarioOf({ nodes }))).settle()
     const reached = [0]
     for (const node of reached)
       for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {

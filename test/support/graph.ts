@@ -1,0 +1,38 @@
+/** The graph's picture without a page. */
+import { en } from '../../src/locales/en.ts'
+import { frontScene, groundScene } from '../../src/views/graph/scene.ts'
+import { readScene } from '../../src/views/graph/scene-reader.ts'
+import { createStage, NO_ZOOM } from '../../src/views/graph/stage.ts'
+
+/** The graph's area and text size on the screens that the page is made for. */
+export const SCREENS = {
+  laptop: { area: { width: 1048, height: 560 }, textScale: 1 },
+  presentation: { area: { width: 1920, height: 830 }, textScale: 2 },
+  phone: { area: { width: 390, height: 330 }, textScale: 1 },
+}
+
+/** The stage of a run at rest. */
+export function stageOf(run, view = {}, words = en) {
+  const viewport = { ...SCREENS.laptop, zoom: NO_ZOOM, hovered: null, ...view }
+  const stage = createStage(run, viewport, words)
+  const settle = () => {
+    while (stage.step(viewport, words));
+    return stage.staging()
+  }
+  return { stage, settle, step: () => stage.step(viewport, words) }
+}
+
+/** The picture at the drawn moment, once the nodes are at rest and the messages' contents have arrived. */
+export async function drawGraph(run, view = {}, words = en) {
+  const staging = stageOf(run, view, words).settle()
+  for (;;) {
+    const { version } = run.details
+    const input = readScene(run, staging, { words, beside: null, pointed: null, sideA: null })
+    const [ground, front] = [groundScene(input), frontScene(input)]
+    await run.details.idle()
+    if (run.details.version === version) return { input, ground, front }
+  }
+}
+
+export const labelsOf = (shapes) => shapes.filter(({ shape }) => shape === 'label')
+export const textsOf = (shapes) => labelsOf(shapes).map(({ text }) => text)

@@ -1,0 +1,102 @@
+import { describe, expect, test } from 'vitest'
+import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
+import { createLocalRun } from '../../../src/fleet/local-run.ts'
+import { en } from '../../../src/locales/en.ts'
+import { openRun } from '../../../src/run/open.ts'
+import { captionOf } from '../../../src/views/graph/narration.ts'
+import { messagesUnderWay } from '../../../src/views/panel/in-flight.ts'
+import { drawGraph, textsOf } from '../../support/graph.ts'
+import { drawAt } from '../../support/open-run.ts'
+
+async function opening(nodes = 12) {
+  const run = openRun('', {
+    registry: WORKER_REGISTRY,
+    startFleet: (next) => createLocalRun(next, WORKER_REGISTRY),
+  })
+  await run.load({ ...run.store.get().scenario, nodes })
+  return run
+}
+
+describe('a round of the opening run', () => {
+  test('reads as pick, send, merge, reply, each for long enough to be read', async () => {
+    const run = await opening()
+    await drawAt(run, 80)
+    await run.player.nextRound()
+    const phases = []
+    while (run.shownTick < 90) {
+      const { phase } = captionOf(run, en)
+      if (phases.at(-1)?.phase !== phase) phases.push({ phase, ms: 0 })
+      phases.at(-1).ms += 20
+      run.player.draw(20, true)
+    }
+    const told = phases.filter(({ phase }) => phase !== null)
+    expect(told.map(({ phase }) => phase)).toEqual(['pick', 'send', 'merge', 'reply', 'merge'])
+    expect(Math.min(...told.map(({ ms }) => ms))).toBeGreaterThanOrEqual(700)
+  })
+
+  test('ends with its replies delivered', async () => {
+    const run = await opening()
+    for (let round = 1; round <= 20; round++) {
+      await drawAt(run, 10 * round - 3)
+      expect(messagesUnderWay(run)).toHaveLength(12)
+      await drawAt(run, 10 * round)
+      expect(messagesUnderWay(run)).toEqual([])
+    }
+  })
+
+  test('that is asked for twice skips to the second', async () => {
+    const run = await opening()
+    await run.player.nextRound()
+    await run.player.nextRound()
+    run.player.draw(20, true)
+    expect(Math.floor(run.shownTick)).toBe(10)
+  })
+})
+
+describe('a step by message', () => {
+  test('shows sender, message and receiver, and stepping back reverses it', async () => {
+    const run = await opening(5)
+    await drawAt(run, 80)
+    const step = async (way) => {
+      await run.player.stepMessage(way)
+      run.player.draw(0, false)
+      const { groups } = (await drawGraph(run)).front
+      const columns = groups
+        .filter(({ kind }) => kind.startsWith('merge '))
+        .map(({ shapes }) => textsOf(shapes).join(' '))
+      return [...columns, captionOf(run, en).text]
+    }
+    const first = await step(1)
+    expect(first).toEqual([
+      'n1 sent timestamp time left n0 1.50 n1 2.00 self n2 1.75 n3 1.75 n4 1.50',
+      'message request n0 1.50 n1 2.00 n2 1.75 n3 1.75 n4 1.50',
+      'n0 after the merge timestamp time left n0 2.00 self n1 1.50 → 2.00 n2 1.75 n3 1.50 → 1.75 n4 1.75',
+      'n0 merges the list from n1: 2 entries are newer.',
+    ])
+    const stamps = run.frame.stamps.slice()
+    expect(await step(1)).not.toEqual(first)
+    expect(await step(-1)).toEqual(first)
+    expect(run.frame.stamps).toEqual(stamps)
+    await drawAt(run, 90)
+    expect((await drawGraph(run)).input.merge).toBeNull()
+  })
+
+  test('to a node that is down says that the message is lost', async () => {
+    const run = await opening(5)
+    await run.act({ at: 82, kind: 'kill', node: 0 })
+    await drawAt(run, 80)
+    await run.player.stepMessage(1)
+    expect(captionOf(run, en).text).toBe('The message from n1 to n0 is lost: n0 is down.')
+  })
+})
+
+test('after a kill the caption counts down, and then says who has detected it', async () => {
+  const run = await opening()
+  await run.act({ at: 80, kind: 'kill', node: 3 })
+  await drawAt(run, 130)
+  expect(captionOf(run, en).text).toBe(
+    'n3 is down, but 11 nodes still list it as alive. Next timeout in 0.50\u00a0s.',
+  )
+  await drawAt(run, 160)
+  expect(captionOf(run, en).text).toBe('n3 is down. 11 of 11 nodes have detected it.')
+})
