@@ -7,8 +7,7 @@ import type { Plugin } from 'vite'
 const source = fileURLToPath(new URL('service-worker.js', import.meta.url))
 
 /** What is there for others than the page. */
-const isForOthers = (file: string): boolean =>
-  ['sw.js', 'preview.png', '_headers', 'element.js'].includes(file)
+const isForOthers = (file: string): boolean => ['sw.js', '_headers', 'element.js'].includes(file)
 
 export const offline = (): Plugin => ({
   name: 'offline',

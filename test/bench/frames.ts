@@ -2,6 +2,7 @@
 import type { CDPSession, Page } from '@playwright/test'
 import { SPEEDS } from '../../src/app/commands.ts'
 import { en } from '../../src/locales/en.ts'
+import { showView, toggleSecondView } from '../browser/controls.ts'
 import { launchBrowser } from './browser.ts'
 import { median, quantile } from './statistics.ts'
 import { formatTable, verdict } from './table.ts'
@@ -95,10 +96,10 @@ async function prepare(page: Page, url: string, { nodes, view, beside }: Subject
     await window.playground.follow(3, timestamps[3]?.[3] ?? 0)
   })
   if (beside !== null) {
-    await page.getByRole('button', { name: en.views.beside }).click()
-    await page.locator(`#tab-${view}`).click()
-    await page.locator(`#beside-${beside}`).click()
-  } else await page.locator(`#tab-${view}`).click()
+    await toggleSecondView(page)
+    await showView(page, view)
+    await showView(page, beside, 'second')
+  } else await showView(page, view)
   for (const shown of [view, beside ?? view]) await page.locator(`#view-${shown} > *`).first().waitFor()
   await page
     .getByLabel(en.transport.speed, { exact: true })

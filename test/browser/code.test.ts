@@ -1,6 +1,7 @@
 /** The view of the code: the lines of a call as they ran, by mouse, by keys and in words. */
 import { TIMESTAMPS } from '../../src/code/texts/timestamps.ts'
 import { violations } from './axe.ts'
+import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 /** The first line that holds a piece, from 1. */
@@ -9,7 +10,7 @@ const lineOf = (piece: string): number => TIMESTAMPS.split('\n').findIndex((line
 async function openCode(page: Page): Promise<void> {
   await openPage(page)
   await call(page, 'step', 8)
-  await page.getByRole('tab', { name: 'Code' }).first().click()
+  await showView(page, 'code')
   await expect(page.locator('.code-text [aria-current=step]'), 'a line is lit').toBeVisible()
 }
 
@@ -39,7 +40,7 @@ test('a message is followed line by line, and what its lines make of the list is
 
 test('whoever follows the first call by a key goes on from line to line by keys', async ({ page }) => {
   await openPage(page)
-  await page.getByRole('tab', { name: 'Code' }).click()
+  await showView(page, 'code')
   await page.getByRole('button', { name: 'Follow the first call' }).press('Enter')
   await expect(page.locator('.code-now')).toContainText('Line ')
   const before = await page.locator('.code-now').textContent()

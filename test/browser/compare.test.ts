@@ -1,4 +1,5 @@
 import { violations } from './axe.ts'
+import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 test('a run is seen beside another in which one thing is different, and both stand at one cursor', async ({
@@ -7,7 +8,7 @@ test('a run is seen beside another in which one thing is different, and both sta
   await openPage(page)
   await call(page, 'step', 4)
   const digest = await call(page, 'digest')
-  await page.getByRole('tab', { name: 'Compare' }).click()
+  await showView(page, 'compare')
   await page.getByLabel('What if this were different').selectOption('tFailMs')
   await page.getByLabel('Value').fill('1000')
   await page.getByLabel('Value').press('Enter')
@@ -22,7 +23,7 @@ test('a run is seen beside another in which one thing is different, and both sta
   await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
   await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .* 0 believe it is alive/)
   await expect(page.locator('.compare-parting')).toContainText(
-    /Here they part, after 1\.\d\d\ss\..* \d+ events alike before/,
+    /Here they part, in round \d+ \(1(\.\d+)?\ss\)\..* \d+ events alike before/,
   )
   await expect(page.locator('.compare-parting')).toContainText(/[1-9]\d* beliefs differ \(marked\), about n/)
   await expect(page.getByRole('columnheader').first()).toHaveText('Failures noticed by all')

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { violations } from './axe.ts'
+import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 const nodeButton = (page: Page, node: number): Locator => page.locator('.graph-node').nth(node)
@@ -59,12 +60,12 @@ test('n3 is frozen in two clicks, thawed in one, and undo takes it back @smoke',
   await expect.poll(() => truthOf(page, 3)).toBe('frozen')
   await expect(nodeButton(page, 3)).toHaveAccessibleName(/^n3, frozen/)
   await expect(page.locator('.stage-foot .legend')).toContainText('frozen')
-  await expect(bars(page)).toHaveAccessibleName('Freeze n3, from round 16 on')
+  await expect(bars(page)).toHaveAccessibleName('Freeze n3, from round 16 (4 s) on')
   await call(page, 'step', 5)
   await nodeButton(page, 3).click()
   await page.getByRole('button', { name: 'Thaw n3' }).click()
   await expect.poll(() => truthOf(page, 3)).toBe('up')
-  await expect(bars(page).first()).toHaveAccessibleName('Freeze n3, from round 16 to round 21')
+  await expect(bars(page).first()).toHaveAccessibleName('Freeze n3, rounds 16 – 21 (4 – 5.25 s)')
   await page.keyboard.press('Control+z')
   await expect.poll(() => truthOf(page, 3)).toBe('frozen')
   await page.getByRole('button', { name: /^Undo: Freeze n3/ }).click()
@@ -169,12 +170,12 @@ test('everything can be broken without pointing at it, from one button', async (
   await menu(page)
     .getByRole('button', { name: /^10 % loss/ })
     .click()
-  await expect(bars(page)).toHaveAccessibleName('10 % loss, from round 16.5 on')
+  await expect(bars(page)).toHaveAccessibleName('10 % loss, from round 16.5 (4.125 s) on')
 })
 
 test('the table offers the same for each node', async ({ page }) => {
   await openCluster(page)
-  await page.locator('#tab-table').click()
+  await showView(page, 'table')
   await page.getByRole('button', { name: 'More actions for n8' }).click()
   await menu(page).getByRole('button', { name: 'n8 leaves' }).click()
   await expect(page.locator('.twin tbody tr').nth(8)).toContainText(/left/)
@@ -250,7 +251,7 @@ test('a line through the graph parts the cluster, and Escape draws none', async 
   await menu(page)
     .getByRole('button', { name: /^Heal the network All faults/ })
     .click()
-  await expect(bars(page).first()).toHaveAccessibleName(/^Partition: .*, from round 16 to round 56/)
+  await expect(bars(page).first()).toHaveAccessibleName(/^Partition: .*, rounds 16\s–\s56 \(4\s–\s14\ss\)/)
 })
 
 test('the sides of a partition are chosen one by one by keyboard', async ({ page }) => {
@@ -263,7 +264,7 @@ test('the sides of a partition are chosen one by one by keyboard', async ({ page
     .press('Enter')
   await menu(page).getByRole('checkbox', { name: 'n5' }).press('Space')
   await menu(page).getByRole('button', { name: 'Partition: n0-4 from the rest' }).press('Enter')
-  await expect(bars(page)).toHaveAccessibleName('Partition: n0-4 from the rest, from round 16 on')
+  await expect(bars(page)).toHaveAccessibleName('Partition: n0-4 from the rest, from round 16 (4 s) on')
 })
 
 test('a storm of one seed is the same storm, and is taken out at once', async ({ page }) => {

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 const round = async (page: Page) => (await call(page, 'state')).round
@@ -9,8 +10,8 @@ const clicks: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'the time line': (page) => page.getByRole('slider').click(),
   'the speed': (page) => page.getByRole('combobox', { name: 'Speed' }).selectOption({ index: 1 }),
   'a node': (page) => page.locator('.graph-node').nth(4).click(),
-  'a tab': (page) => page.getByRole('tab', { name: 'Spread' }).click(),
-  'a button': (page) => page.getByRole('button', { name: 'Round', exact: true }).click(),
+  'a tab': (page) => showView(page, 'spread'),
+  'a button': (page) => page.getByRole('button', { name: 'Next round' }).click(),
 }
 
 for (const [what, click] of Object.entries(clicks))
@@ -62,7 +63,7 @@ test('a clicker goes on whatever has the focus, by rounds or by events', async (
 test('who comes by the Tab key presses what has the focus', async ({ page }) => {
   await openPage(page)
   await page.getByRole('heading', { level: 1 }).click()
-  const step = page.getByRole('button', { name: 'Round', exact: true })
+  const step = page.getByRole('button', { name: 'Next round' })
   for (let i = 0; i < 60 && !(await step.evaluate((button) => button === document.activeElement)); i++)
     await page.keyboard.press('Tab')
   await page.keyboard.press('Space')

@@ -19,7 +19,7 @@ async function openPlan(page: Page): Promise<void> {
     ],
   })
   await call(page, 'step', 20)
-  await expect(page.locator('.axis span').last(), 'the time line has grown').toHaveText('30')
+  await expect(page.getByRole('slider'), 'the time line has grown').toHaveAttribute('max', '300')
 }
 
 /** Drags something by so many pixels, and lets go unless told not to. */
@@ -42,7 +42,9 @@ async function roundPx(page: Page): Promise<number> {
   const [first, second] = (await page
     .locator('.axis span')
     .evaluateAll((labels) =>
-      labels.slice(0, 2).map((label) => [Number(label.textContent), label.getBoundingClientRect().left]),
+      labels
+        .slice(0, 2)
+        .map((label) => [Number(/\d+/.exec(label.textContent)?.[0]), label.getBoundingClientRect().left]),
     )) as [[number, number], [number, number]]
   return (second[1] - first[1]) / (second[0] - first[0])
 }
@@ -52,7 +54,7 @@ test('while nothing is scheduled there are no lanes', async ({ page }) => {
   await expect(page.locator('.lanes')).toHaveCount(0)
   const before = (await page.locator('footer').boundingBox())?.height ?? 0
   await call(page, 'act', { at: 60, kind: 'kill', node: 3 })
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6 (1.5 s)')
   expect((await page.locator('footer').boundingBox())?.height ?? 0).toBeLessThan(before + 40)
 })
 
@@ -62,15 +64,15 @@ test('a bar is dragged to another round, which makes another run and keeps the o
   await openPlan(page)
   const px = await roundPx(page)
   await drag(page, kill(page), 2 * px, false)
-  await expect(page.locator('.lane-tip'), 'the preview says where it would be').toHaveText('round 8')
+  await expect(page.locator('.lane-tip'), 'the preview says where it would be').toHaveText('round 8 (2 s)')
   const before = await call(page, 'digest')
   await page.mouse.up()
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8 (2 s)')
   await expect(branches(page)).toContainText('Branch 3 of 3')
   await expect.poll(() => call(page, 'digest')).not.toBe(before)
   expect((await call(page, 'state')).round, 'the cursor stays').toBe(20)
   await page.keyboard.press('Control+z')
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6 (1.5 s)')
   await expect.poll(() => call(page, 'digest')).toBe(before)
 })
 
@@ -82,7 +84,7 @@ test('Escape lets a bar be where it was', async ({ page }) => {
   await page.keyboard.press('Escape')
   await expect(page.locator('.lane-tip')).toHaveCount(0)
   await page.mouse.up()
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6 (1.5 s)')
   await expect(branches(page)).toContainText('Branch 2 of 2')
   expect(await call(page, 'digest')).toBe(before)
   await expect(page.locator('dialog[open]')).toHaveCount(0)
@@ -93,11 +95,11 @@ test('what lasts is stretched at either end', async ({ page }) => {
   const px = await roundPx(page)
   const place = page.locator('.lane-bar', { hasText: 'Partition' })
   await drag(page, place.locator('.grip.end'), 2 * px)
-  await expect(partition(page)).toHaveAccessibleName(/from round 10 to round 20$/)
+  await expect(partition(page)).toHaveAccessibleName(/rounds 10\s–\s20 \(2.5\s–\s5\ss\)$/)
   await drag(page, place.locator('.grip.start'), -3 * px)
-  await expect(partition(page)).toHaveAccessibleName(/from round 7 to round 20$/)
+  await expect(partition(page)).toHaveAccessibleName(/rounds 7\s–\s20 \(1.75\s–\s5\ss\)$/)
   await drag(page, place.locator('.grip.end'), 60 * px)
-  await expect(partition(page)).toHaveAccessibleName(/from round 7 on$/)
+  await expect(partition(page)).toHaveAccessibleName(/from round 7 \(1.75\ss\) on$/)
 })
 
 test('the keyboard moves, stretches, opens and takes out, and the focus is never lost', async ({ page }) => {
@@ -106,8 +108,8 @@ test('the keyboard moves, stretches, opens and takes out, and the focus is never
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('ArrowLeft')
-  await expect(page.locator('.lane-tip')).toHaveText('round 7')
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 7')
+  await expect(page.locator('.lane-tip')).toHaveText('round 7 (1.75 s)')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 7 (1.75 s)')
   await expect(page.locator('.lane-tip'), 'several strokes are one change').toHaveCount(0)
   await expect(branches(page)).toContainText('Branch 3 of 3')
   await expect(kill(page)).toBeFocused()
@@ -116,7 +118,7 @@ test('the keyboard moves, stretches, opens and takes out, and the focus is never
   await page.keyboard.press('Shift+ArrowRight')
   await page.keyboard.press('Alt+ArrowLeft')
   await page.keyboard.press('Enter')
-  await expect(partition(page)).toHaveAccessibleName(/from round 9 to round 19$/)
+  await expect(partition(page)).toHaveAccessibleName(/rounds 9\s–\s19 \(2.25\s–\s4.75\ss\)$/)
   await expect(partition(page)).toBeFocused()
   await expect(partition(page)).toHaveAccessibleDescription(/Delete removes it/)
   await partition(page).click()
@@ -127,7 +129,7 @@ test('the keyboard moves, stretches, opens and takes out, and the focus is never
   await expect(page.getByRole('dialog', { name: 'Scheduled' })).toBeVisible()
   await page.getByRole('spinbutton', { name: 'Round' }).fill('12')
   await page.keyboard.press('Enter')
-  await expect(partition(page)).toHaveAccessibleName(/from round 12 to round 22$/)
+  await expect(partition(page)).toHaveAccessibleName(/rounds 12\s–\s22 \(3\s–\s5.5\ss\)$/)
   await expect(page.getByRole('dialog', { name: 'Scheduled' })).toBeHidden()
   await partition(page).focus()
   await page.keyboard.press('ArrowUp')
@@ -168,7 +170,7 @@ test('one bar is dragged after another, which still has the focus', async ({ pag
   await expect(branches(page)).toContainText('Branch 3 of 3')
   await drag(page, kill(page), -2 * px)
   await expect(branches(page)).toContainText('Branch 4 of 4')
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4 (1 s)')
 })
 
 test.describe('a bar that was let go before the run could follow', () => {
@@ -203,7 +205,7 @@ test.describe('a bar that was let go before the run could follow', () => {
   test('is moved further', async ({ page }) => {
     await hurry(page, async () => drag(page, kill(page), -4 * (await roundPx(page))))
     await expect(branches(page)).toContainText('Branch 4 of 4')
-    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4')
+    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4 (1 s)')
   })
 
   test('is taken out, and that is what is undone', async ({ page }) => {
@@ -212,7 +214,7 @@ test.describe('a bar that was let go before the run could follow', () => {
       await page.keyboard.press('Control+z')
     })
     await expect(branches(page)).toContainText('Branch 3 of 4')
-    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8')
+    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8 (2 s)')
   })
 
   test('stays where a key has put it while another is held, and that stays in the hand', async ({ page }) => {
@@ -220,7 +222,7 @@ test.describe('a bar that was let go before the run could follow', () => {
       const px = await roundPx(page)
       await page.keyboard.press('ArrowLeft')
       await drag(page, partition(page), 2 * px, false)
-      await expect(kill(page)).toHaveAccessibleName('Kill n3, round 7')
+      await expect(kill(page)).toHaveAccessibleName('Kill n3, round 7 (1.75 s)')
     })
     await expect(branches(page)).toContainText('Branch 4 of 4')
     await call(page, 'step', 0)
@@ -232,7 +234,7 @@ test.describe('a bar that was let go before the run could follow', () => {
     await expect(branches(page)).toContainText('Branch 3 of 3')
     await call(page, 'step', 0)
     await page.keyboard.press('Control+z')
-    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6')
+    await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6 (1.5 s)')
   })
 })
 
@@ -257,7 +259,7 @@ test.describe('on a phone', () => {
     await touch('touchStart', 0)
     for (let step = 1; step <= 8; step++) await touch('touchMove', (4 * px * step) / 8)
     await touch('touchEnd', 0)
-    await expect(partition(page)).toHaveAccessibleName(/from round 14 to round 22$/)
+    await expect(partition(page)).toHaveAccessibleName(/rounds 14\s–\s22 \(3.5\s–\s5.5\ss\)$/)
     await partition(page).tap()
     await page.getByRole('button', { name: 'Remove', exact: true }).tap()
     await expect(partition(page)).toHaveCount(0)

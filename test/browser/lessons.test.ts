@@ -6,6 +6,7 @@ import { loadLaterMessages } from '../../src/locales/index.ts'
 import type { QuestionWords } from '../../src/locales/lesson-words.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { violations } from './axe.ts'
+import { switchToChinese } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
 
@@ -172,7 +173,7 @@ test.describe('a lesson', () => {
         const [input, kind] = PLAYED[name]?.[number] ?? ['keys', 'none']
         const byTouch = input === 'touch'
         const said = texts[language].questions[number] as QuestionWords
-        if (number === 1) await page.getByRole('button', { name: '中文' }).click()
+        if (number === 1) await switchToChinese(page)
         await expect(page.locator('.lesson h2')).toHaveText(said.question)
         await expect(page.locator('.lesson input, .lesson button').first()).toBeEnabled()
         if (number === 0)

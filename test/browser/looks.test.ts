@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { violations } from './axe.ts'
+import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 /** A run with something of everything: a death that some have noticed, a node chosen, a timestamp followed. */
@@ -9,7 +10,7 @@ async function playOut(page: Page): Promise<void> {
   await call(page, 'step', 21)
   await call(page, 'select', 5)
   await call(page, 'follow', 3, 8000)
-  await expect(page.locator('.member-list')).toBeVisible()
+  await expect(page.locator('.node-panel > .member-list')).toBeVisible()
 }
 
 const phone = { width: 390, height: 844 }
@@ -29,7 +30,7 @@ for (const [colorScheme, locale] of [
       expect(await violations(page), 'at the start').toEqual([])
       await playOut(page)
       expect(await violations(page), 'with a node chosen').toEqual([])
-      await page.locator('#tab-table').click()
+      await showView(page, 'table')
       expect(await violations(page), 'the table').toEqual([])
       await page.locator('#tab-matrix').click()
       await page.locator('.matrix-grid').focus()
@@ -62,7 +63,7 @@ test('the projector has larger type, and axe finds nothing', async ({ page }) =>
   await openPage(page)
   const size = () => page.evaluate(() => Number.parseFloat(getComputedStyle(document.body).fontSize))
   const usual = await size()
-  await page.getByRole('button', { name: 'Theme' }).click()
+  await page.getByRole('button', { name: 'Language, theme and help' }).click()
   await page.getByRole('radio', { name: 'Projector' }).check()
   expect(await size()).toBeGreaterThan(usual * 1.2)
   await page.keyboard.press('Escape')
@@ -85,7 +86,7 @@ for (const { what, ...viewport } of [
       await playOut(page)
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
       expect(wide).toBeLessThanOrEqual(0)
-      for (const name of ['Reset', 'Back one round', 'Play', 'Round'])
+      for (const name of ['Reset', 'Back one round', 'Play', 'Next round', 'Next message'])
         await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 })
       await expect(page.locator('.position')).toBeInViewport({ ratio: 1 })
       await expect(page.getByRole('slider')).toBeInViewport()
@@ -120,7 +121,7 @@ test.describe('on a phone', () => {
     await page.locator('.graph-node').nth(6).tap()
     await page.getByRole('button', { name: 'Kill n6' }).tap()
     await expect(page.locator('.panel .truth')).toHaveText(/^killed/)
-    await page.getByRole('button', { name: 'Round', exact: true }).tap()
+    await page.getByRole('button', { name: 'Next round' }).tap()
     expect((await call(page, 'state')).nodes[6]?.truth).toBe('down')
   })
 })

@@ -2,6 +2,7 @@ import type { Scenario } from '../../src/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { readFragment } from '../../src/run/share/link.ts'
 import { digestOf, play } from '../support/play.ts'
+import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { createMonkey } from './monkey.ts'
 
@@ -137,6 +138,6 @@ test(`a monkey's ${EVENTS} events leave no error, no dead control, and a run tha
   await page.locator('.break-button').click()
   await expect(page.locator('dialog.break[open] .fault').first(), 'it can be broken').toBeVisible()
   await page.keyboard.press('Escape')
-  await page.locator('#tab-table').click()
+  await showView(page, 'table')
   await expect(page.locator('.twin tbody tr').first(), 'it can be looked at').toBeVisible()
 })

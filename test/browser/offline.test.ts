@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { serve } from '../../scripts/serve.mjs'
+import { showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -30,11 +31,11 @@ test('after one visit the whole page works without its server', async ({ page })
   await openPage(page, 'about:blank').catch(() => undefined)
   await openPage(page, link)
   await expect.poll(() => call(page, 'digest')).toBe(digest)
-  for (const tab of await page.getByRole('tab').all()) {
-    await tab.click()
+  for (const view of VIEW_NAMES) {
+    await showView(page, view)
     await expect(page.getByRole('tabpanel').locator('canvas, svg, table, figure, form').first()).toBeVisible()
   }
-  await page.getByRole('button', { name: '中文' }).click()
+  await switchToChinese(page)
   await expect(page.getByRole('tab').first()).toHaveText(/\p{Script=Han}/u)
   for (const button of ['.chip', '.share']) {
     await page.locator(button).click()

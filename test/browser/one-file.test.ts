@@ -5,6 +5,7 @@ import { buildFileIfNeeded, oneFile } from '../../scripts/build.mjs'
 import { inProject } from '../../scripts/project.mjs'
 import { scenarioOf } from '../support/play.ts'
 import { digestFromStart } from '../support/small-run.ts'
+import { showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { expect, test } from './fixture.ts'
 
 const ROUNDS = 15
@@ -64,13 +65,13 @@ for (const { where, open } of places)
       [SCENARIO, ROUNDS],
     )
     expect(digest).toBe(digestFromStart(scenarioOf(SCENARIO), ROUNDS))
-    for (const tab of await frame.getByRole('tab').all()) {
-      await tab.click()
+    for (const view of VIEW_NAMES) {
+      await showView(frame, view)
       await expect(
         frame.getByRole('tabpanel').locator('canvas, svg, table, figure, form').first(),
       ).toBeVisible()
     }
-    await frame.getByRole('button', { name: '中文' }).click()
+    await switchToChinese(frame)
     await expect(frame.getByRole('tab').first()).toHaveText(/\p{Script=Han}/u)
     expect(await frame.evaluate(() => window.violations)).toEqual([])
     // The address follows, where there is one.

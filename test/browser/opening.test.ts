@@ -22,11 +22,11 @@ test('who only clicks what the page highlights kills a node, and sees it noticed
     expect(await killed(), 'a node is dead').toBeGreaterThanOrEqual(0)
   }).toPass({ intervals: [400], timeout: 30_000 })
   const node = await killed()
-  await expect(page.locator('.wait'), 'who waits is told for how long').toBeVisible()
+  await expect(page.locator('.holders .time-left').first(), 'who waits is told for how long').toBeVisible()
   await expect
     .poll(async () => new Set(await beliefsOf(page, node)), { timeout: 30_000 })
     .toEqual(new Set(['stale']))
-  await expect(page.getByText('All nodes have noticed.')).toBeVisible()
+  await expect(page.getByText('All nodes have detected it.')).toBeVisible()
   expect(await highlighted(page), 'nothing is left to say').toBeNull()
 })
 
@@ -52,8 +52,9 @@ test('a word that a newcomer does not know explains itself to the hand and to th
   page,
 }) => {
   await openPage(page)
-  const word = page.locator('.pace dfn')
-  const meaning = page.getByRole('tooltip').filter({ hasText: 'gossip interval' })
+  await call(page, 'select', 2)
+  const word = page.locator('.holders dfn').last()
+  const meaning = page.locator(`[id="${await word.getAttribute('aria-describedby')}"]`)
   await expect(meaning).toBeHidden()
   await word.hover()
   await expect(meaning).toBeInViewport({ ratio: 1 })
@@ -81,13 +82,13 @@ test('a message that is clicked says first what is in it', async ({ page }) => {
   expect(point, 'a message is drawn').not.toBeNull()
   await page.mouse.click(point?.x ?? 0, point?.y ?? 0)
   const content = page.locator('.message-content')
-  await expect(content.getByText('Its timestamps')).toBeVisible()
+  await expect(content.getByText('in the message')).toBeVisible()
   const { timestamps } = await call(page, 'frame')
   const heading = await page.getByRole('heading', { name: /^Message n\d+ → n\d+/ }).textContent()
   const [, from, to] = /n(\d+) → n(\d+)/.exec(heading ?? '') ?? []
-  const news = content.locator('.news').filter({ hasText: `n${from} ` })
+  const news = content.locator('.news').filter({ has: page.getByText(`n${from}`, { exact: true }) })
   await expect(news, 'what a sender says of itself is always new').toHaveCount(1)
-  const told = Number(/([\d.]+)\ss/.exec((await news.textContent()) ?? '')?.[1]) * 1000
+  const told = Number(/([\d.]+)/.exec((await news.locator('td').first().textContent()) ?? '')?.[1]) * 1000
   expect(told).toBeGreaterThan(timestamps[Number(to)]?.[Number(from)] ?? -1)
 })
 

@@ -1,4 +1,5 @@
 import type { Locator, Page, Response } from '@playwright/test'
+import { switchToChinese } from './controls.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
 
@@ -29,9 +30,9 @@ test('what is clicked before the later parts were fetched is done when they are 
     await route.continue()
   })
   await page.goto('/')
-  await expect(page.getByRole('heading', { name: 'Events' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Cluster status' })).toBeVisible()
   await expect.poll(() => held.length).toBeGreaterThan(0)
-  await page.getByRole('button', { name: 'Round', exact: true }).click()
+  await page.getByRole('button', { name: 'Next round' }).click()
   await page.getByRole('button', { name: 'Break something' }).click()
   await expect(page.getByRole('dialog')).toHaveCount(0)
   isHeld = false
@@ -47,7 +48,7 @@ test('a key that is pressed before anybody listens is not lost', async ({ page }
     await route.continue()
   })
   await page.goto('/')
-  await expect(page.getByRole('heading', { name: 'Events' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Cluster status' })).toBeVisible()
   await expect.poll(() => held.length).toBeGreaterThan(0)
   await page.keyboard.press('p')
   await expect(page.locator('header')).toBeVisible()
@@ -57,7 +58,7 @@ test('a key that is pressed before anybody listens is not lost', async ({ page }
 
 test('a step is exactly one round, forward and back @smoke', async ({ page }) => {
   await openPage(page)
-  await page.getByRole('button', { name: 'Round', exact: true }).click()
+  await page.getByRole('button', { name: 'Next round' }).click()
   await expect(position(page)).toHaveText('round 1 0.25 s')
   expect(await call(page, 'state')).toMatchObject({ round: 1, tick: 10, timeMs: 250, playing: false })
   await page.keyboard.press('ArrowRight')
@@ -120,7 +121,7 @@ test('a killed node that is restarted is known to all again @smoke', async ({ pa
   await page.getByRole('button', { name: 'Kill n7' }).click()
   await call(page, 'step', FAIL_ROUNDS + SPREAD_ROUNDS)
   expect(await beliefsOf(page, 7)).not.toContain('live')
-  await expect(page.getByText('This process has ended and has no beliefs.')).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'What the others hold for n7' })).toBeVisible()
   await page.getByRole('button', { name: 'Restart n7' }).click()
   await expect(page.locator('.panel .truth')).toHaveText(/^up since \d/)
   await call(page, 'step', SPREAD_ROUNDS)
@@ -131,7 +132,7 @@ test('a member list says what its node believes @smoke', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 5).click()
-  const rows = page.locator('.member-list tbody tr')
+  const rows = page.locator('.node-panel > .member-list tbody tr')
   await expect(rows).toHaveCount(12)
   await expect(rows.nth(5)).toContainText('self')
   const { timestamps } = await call(page, 'frame')
@@ -268,7 +269,7 @@ test('the table says of each node what the graph says', async ({ page }) => {
 
 test('the language is switched, and kept @smoke', async ({ page }) => {
   await openPage(page)
-  await page.getByRole('button', { name: '中文' }).click()
+  await switchToChinese(page)
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
   await expect(page.getByRole('button', { name: '播放' })).toBeVisible()
   await expect(page.getByTitle('更改设置')).toHaveText('12 个节点 · 时间戳协议，push · 随机种子 7')
@@ -335,6 +336,6 @@ test('a browser that keeps nothing is no reason to stay shut', async ({ page }) 
     })
   })
   await openPage(page)
-  await page.getByRole('button', { name: '中文' }).click()
+  await switchToChinese(page)
   await expect(page.getByRole('button', { name: '播放' })).toBeVisible()
 })

@@ -67,7 +67,7 @@ test('who presents opens a crowd, and shows a dialog that is open in large lette
 })
 
 test('who presents goes on presenting when a lesson is opened', async ({ page }) => {
-  await openPage(page, '/')
+  await openPage(page)
   await page.getByText('A rumour reaches everybody').click()
   await page.keyboard.press('p')
   await expect(page.getByText('Following n0’s rumour'), 'the lesson has come').toBeAttached()

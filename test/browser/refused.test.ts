@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { switchToChinese } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 /** What a command says when it is refused; the empty text when it is not. */
@@ -82,7 +83,7 @@ test('the door refuses what cannot be, in the language of the page', async ({ pa
   expect(await refusal(page, 'act', null)).toContain('no action')
   expect(await call(page, 'digest')).toBe(before)
   expect((await call(page, 'state')).tick).toBe(0)
-  await page.getByRole('button', { name: '中文' }).click()
+  await switchToChinese(page)
   // The words are fetched when they are asked for, and the page speaks as before until they are there.
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
   expect(await refusal(page, 'step', 1.5)).toContain('必须是整数')

@@ -1,5 +1,6 @@
 import { test as unwatched } from '@playwright/test'
 import { REST_MS } from '../../src/app/surroundings/address.ts'
+import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const branches = (page: Page) =>
@@ -137,7 +138,7 @@ unwatched(
     const digest = await call(page, 'digest')
     const again = page.waitForEvent('load')
     // The page has asked for the part by itself, and would come back before the click if it were gone first.
-    await page.getByRole('tab', { name: 'Spread' }).click()
+    await showView(page, 'spread')
     remove()
     await again
     await expect(page.locator('.position b'), 'the cluster has started again').toBeVisible()
@@ -162,7 +163,7 @@ unwatched('whoever goes elsewhere is not brought back by a part that came too la
     await route.fulfill({ contentType: 'text/html', body: '<p>Elsewhere</p>' })
   })
   await openPage(page)
-  await page.getByRole('tab', { name: 'Spread' }).click()
+  await showView(page, 'spread')
   await page.evaluate(() => location.assign('/elsewhere'))
   await expect(page.getByText('Elsewhere')).toBeVisible()
 })

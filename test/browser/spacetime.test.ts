@@ -1,4 +1,5 @@
 /** Who knows what from whom: following a stamp, lanes and cones, and the curve beside what is expected. */
+import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 test('a node’s next timestamp is followed from the moment it is made, and so it is in the link', async ({
@@ -114,7 +115,7 @@ test('the spread view draws the band where arithmetic knows it, and tells the sa
 }) => {
   await openPage(page)
   await call(page, 'step', 14)
-  await page.getByRole('tab', { name: 'Spread' }).first().click()
+  await showView(page, 'spread')
   await page.getByRole('button', { name: 'Follow n0’s next timestamp' }).click()
   await call(page, 'step', 3)
   const spread = page.locator('.spread')
@@ -146,8 +147,8 @@ for (const [device, size] of [
     await openPage(page)
     await call(page, 'step', 14)
     await call(page, 'follow', 2, 3000)
-    for (const name of ['Space–time', 'Spread']) {
-      await page.getByRole('tab', { name }).first().click()
+    for (const name of ['space-time', 'spread']) {
+      await showView(page, name)
       await call(page, 'step', 2)
       const wide = await page.evaluate(
         () => document.documentElement.scrollWidth - document.documentElement.clientWidth,

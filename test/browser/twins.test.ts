@@ -28,10 +28,10 @@ test('with and without a fault: from its own form, and back by one step', async 
   await openPage(page)
   await call(page, 'act', { kind: 'kill', node: 4, at: 30 })
   await call(page, 'step', 6)
-  await page.getByRole('button', { name: 'Kill n4, round 3' }).click()
+  await page.getByRole('button', { name: 'Kill n4, round 3 (0.75 s)' }).click()
   await page.getByRole('button', { name: 'Compare without this' }).click()
   await expect(parting(page)).toContainText(
-    /Here they part, after 0\.75\ss\. Only in this run n4 goes down\./,
+    /Here they part, in round 3 \(0\.75\ss\)\. Only in this run n4 goes down\./,
   )
   await expect(page.getByRole('button', { name: /^n4, killed/ })).toHaveCount(1)
   await call(page, 'undo')

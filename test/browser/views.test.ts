@@ -1,5 +1,6 @@
 /** Views of one run: one on the page, two side by side, or pages that one swipes between. */
 import type { Page } from '@playwright/test'
+import { showView, toggleSecondView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 
@@ -28,7 +29,7 @@ test('two views stand side by side by keyboard, show one run, and travel in the 
   await page.locator('.graph-node').nth(4).click()
   await expect(page.locator('.twin tbody tr').nth(4)).toHaveAttribute('aria-selected', 'true')
   await page.keyboard.press('e')
-  await page.locator('.stage-foot').getByRole('button', { name: 'Show: stale' }).click()
+  await page.locator('.stage-foot').getByRole('button', { name: 'Show: alive' }).click()
 
   const elsewhere = await browser.newContext()
   const other = await elsewhere.newPage()
@@ -36,12 +37,12 @@ test('two views stand side by side by keyboard, show one run, and travel in the 
   await expect(panel(other, 'graph')).toBeInViewport({ ratio: 1 })
   await expect(other.locator('.twin tbody tr')).toHaveCount(12)
   await expect(other.getByRole('region', { name: 'Viewing as n4' })).toBeVisible()
-  await expect(other.getByRole('button', { name: 'Show: stale' })).toHaveAttribute('aria-pressed', 'false')
+  await expect(other.getByRole('button', { name: 'Show: alive' })).toHaveAttribute('aria-pressed', 'false')
   await elsewhere.close()
 
-  await tab(page, 'Table').click()
+  await showView(page, 'table')
   await expect(second.getByRole('tab', { name: 'Graph' })).toHaveAttribute('aria-selected', 'true')
-  await page.getByRole('button', { name: 'Second view' }).click()
+  await toggleSecondView(page)
   await expect(panel(page, 'graph')).toBeHidden()
   await expect(second).toHaveCount(0)
 })
@@ -65,7 +66,7 @@ test('a graph that nobody sees paints nothing, and stands where it stood when it
   await expect.poll(() => node.boundingBox()).not.toBeNull()
   await waitForLayout(page)
   const stood = await node.boundingBox()
-  await page.getByRole('tab').last().click()
+  await showView(page, 'table')
   const before = await paints()
   await call(page, 'play')
   await expect.poll(async () => (await call(page, 'state')).round, { timeout: 30_000 }).toBeGreaterThan(3)
@@ -214,7 +215,7 @@ test('the news are filtered by kind and by node, and lead to their moment', asyn
   await expect(items.first(), 'the newest stands first').toContainText('converged')
   await expect(
     items,
-    'two deaths, each noticed by the first and by all, the first of them forgotten so too, and three agreements',
+    'two deaths, each detected by some and by all, the first of them forgotten so too, and three agreements',
   ).toHaveCount(11)
   await news.getByRole('button', { name: 'Converged', exact: true }).click()
   await expect(items).toHaveCount(8)
@@ -293,8 +294,9 @@ test.describe('on a phone', () => {
 
   test('a tab turns to its page, and what is not on the page is out of reach', async ({ page }) => {
     await openPage(page)
+    await page.getByRole('button', { name: 'More views' }).tap()
+    await page.getByRole('button', { name: 'Table' }).tap()
     const last = page.getByRole('tab').last()
-    await last.tap()
     await expect(page.locator(`#${await last.getAttribute('aria-controls')}`)).toBeInViewport({ ratio: 1 })
     await expect(last).toHaveAttribute('aria-selected', 'true')
     await expect(panel(page, 'graph')).toHaveAttribute('inert')
@@ -314,7 +316,7 @@ test('the axis of a death that nobody has noticed reaches the present', async ({
     actions: [{ at: 100, kind: 'kill', node: 3 }],
   })
   await call(page, 'seek', 500)
-  await page.getByRole('tab', { name: 'Spread' }).click()
+  await showView(page, 'spread')
   const part = page.locator('.spread-part').filter({ hasText: 'Who noticed when' })
   await expect(part).toContainText('none of 7 has noticed after 40 rounds')
   const marks = (await part.locator('svg text').allTextContents()).map(Number).filter((mark) => mark > 0)

@@ -16,7 +16,6 @@ const message = (x: number, given: Partial<Envelope> = {}): Envelope => ({
   size: 3,
   tail: 6,
   look: 'letter',
-  fill: 'full',
   letter: 'L',
   ink: 'ink',
   ...given,
@@ -48,21 +47,11 @@ describe('small messages', () => {
     expect(fills[0]?.colour).toBe(palette.ink)
   })
 
-  test('that look otherwise are told apart: by news, by kind and by what they bring', () => {
-    const scene = [
-      message(10),
-      message(20, { fill: 'hollow' }),
-      message(30, { look: 'answer' }),
-      message(40, { ink: 'follow' }),
-    ]
+  test('that look otherwise are told apart: by kind and by what they bring', () => {
+    const scene = [message(10), message(30, { look: 'answer' }), message(40, { ink: 'follow' })]
     const fills = fillsOf(scene)
-    expect(fills.map(({ corners }) => corners.length)).toEqual([1, 1, 1, 1])
-    expect(fills.map(({ colour }) => colour)).toEqual([
-      palette.ink,
-      palette.paper,
-      palette.ink,
-      palette.follow,
-    ])
+    expect(fills.map(({ corners }) => corners.length)).toEqual([1, 1, 1])
+    expect(fills.map(({ colour }) => colour)).toEqual([palette.ink, palette.ink, palette.follow])
   })
 
   test('are as many as there are, beside those that are large enough for a letter', () => {

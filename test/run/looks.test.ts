@@ -18,6 +18,7 @@ const chosen: Looks = {
   goal: 400,
   twin: { name: 'tFailMs', value: 2000 },
   step: { position: 33.25, step: 4 },
+  focus: 2,
 }
 
 describe('the looks', () => {
@@ -38,6 +39,7 @@ describe('the looks', () => {
       goal: null,
       twin: null,
       step: null,
+      focus: null,
     })
   })
 
@@ -68,8 +70,8 @@ describe('the looks', () => {
     const looks = createLooks({ view: 'graph' })
     looks.set(chosen)
     looks.leave()
-    const { selected, pair, observer, followed, caption, goal, step } = createLooks().get()
-    expect(looks.get()).toEqual({ ...chosen, selected, pair, observer, followed, caption, goal, step })
+    const { selected, pair, observer, followed, caption, goal, step, focus } = createLooks().get()
+    expect(looks.get()).toEqual({ ...chosen, selected, pair, observer, followed, caption, goal, step, focus })
   })
 
   test('let go of nodes that are not there any more', () => {
@@ -82,7 +84,14 @@ describe('the looks', () => {
     expect(fitted(5)).toEqual(chosen)
     expect(fitted(4)).toEqual({ ...chosen, selected: null, pair: null })
     expect(fitted(3)).toEqual({ ...chosen, selected: null, pair: null, followed: null })
-    expect(fitted(1)).toEqual({ ...chosen, selected: null, pair: null, followed: null, observer: null })
+    expect(fitted(1)).toEqual({
+      ...chosen,
+      selected: null,
+      pair: null,
+      followed: null,
+      observer: null,
+      focus: null,
+    })
   })
 
   test('tell whoever watches them of a change, and of nothing that changes nothing', () => {

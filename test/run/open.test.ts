@@ -65,7 +65,9 @@ test('the nodes start when what they have to wait for is over, and a step that w
 })
 
 /** What a newcomer meets. */
-const opening = scenarioOf({ params: { exchange: 'push-pull', tFailMs: 2000 } })
+const opening = scenarioOf({
+  params: { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 },
+})
 
 test('the page opens with the run that a newcomer meets when the link says nothing of a run', () => {
   for (const fragment of ['', '#', '#somewhere'])

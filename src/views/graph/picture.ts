@@ -111,6 +111,8 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
     zoomTo: (zoom) => look({ zoom }),
     resize(next, nextDensity) {
       look({ area: next })
+      // On paper, the text is scaled with the canvas.
+      elements.texts.parentElement?.setAttribute('viewBox', `0 0 ${next.width} ${next.height}`)
       density = nextDensity
       canvas.width = Math.round(next.width * density)
       canvas.height = Math.round(next.height * density)

@@ -6,6 +6,7 @@ import { buildIfNeeded } from '../../../scripts/build.mjs'
 import { findProgram } from '../../../scripts/programs.mjs'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { drawSchedule } from '../../../src/lab/storm/draw.ts'
+import { MENU_VIEWS, VIEW_NAMES } from '../../browser/controls.ts'
 import { cli } from '../../support/cli.ts'
 import { CROWDS, expectAsInOneThread } from '../../support/crowd-agreement.ts'
 import { hearCrowd } from '../../support/crowd-in-page.ts'
@@ -229,7 +230,8 @@ for (const { name, program, start, documents } of ENGINES) {
     test('writes in a text where its letters are seen, in lines that go on below too', async () => {
       await openPage()
       await browser.resize(500, 900)
-      await browser.click('#tab-code')
+      await browser.click('.more-views')
+      await browser.click('.views-menu button:nth-child(3)')
       await soon(() => see('.code-text li'))
       await browser.click('.code-bar > .quiet:not(.round)')
       await soon(() => see('textarea'))
@@ -279,14 +281,15 @@ for (const { name, program, start, documents } of ENGINES) {
     test('shows every view and every dialog', async () => {
       await openPage()
       await browser.run(() => window.playground.step(6))
-      const views = await browser.run(() => document.querySelectorAll('[role=tab]').length)
-      expect(views).toBeGreaterThan(3)
-      for (let view = 0; view < views; view++) {
-        await browser.click(`[role=tab]:nth-of-type(${view + 1})`)
-        await soon(() => see(`[role=tab]:nth-of-type(${view + 1})[aria-selected=true]`))
+      for (const [i, view] of VIEW_NAMES.entries()) {
+        const tabs = VIEW_NAMES.length - MENU_VIEWS.length
+        if (i >= tabs) await browser.click('.more-views')
+        await browser.click(i < tabs ? `#tab-${view}` : `.views-menu button:nth-child(${i - tabs + 1})`)
+        await soon(() => see(`#tab-${view}[aria-selected=true]`))
         await soon(() => see('[role=tabpanel] :is(canvas, svg, table, figure, form)'))
       }
-      for (const button of ['.chip', '.share', 'header > button:last-of-type']) {
+      for (const button of ['.chip', '.share', '.help-button']) {
+        if (button === '.help-button') await browser.click('.page-menu-button')
         await browser.click(button)
         await soon(() => see('dialog[open] :is(form, section, p)'))
         await browser.press('Escape')

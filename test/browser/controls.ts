@@ -1,0 +1,23 @@
+/** The controls that are behind a menu. They are found by position, so that this works in any language. */
+import type { Frame, Page } from '@playwright/test'
+
+export const MENU_VIEWS = ['spread', 'compare', 'code', 'table']
+export const VIEW_NAMES = ['graph', 'matrix', 'space-time', ...MENU_VIEWS]
+
+/** Shows a view by its tab, or from the More menu. */
+export async function showView(page: Page | Frame, view: string, place: 'first' | 'second' = 'first') {
+  const head = page.locator(`.head-${place}`)
+  if (!MENU_VIEWS.includes(view)) return head.locator(`[aria-controls=view-${view}]`).click()
+  await head.locator('.more-views').click()
+  await head.locator('.views-menu button').nth(MENU_VIEWS.indexOf(view)).click()
+}
+
+export async function toggleSecondView(page: Page) {
+  await page.locator('.head-first .more-views').click()
+  await page.getByRole('button', { name: 'Second view' }).click()
+}
+
+export async function switchToChinese(page: Page | Frame) {
+  await page.locator('.page-menu-button').click()
+  await page.getByRole('button', { name: '中文' }).click()
+}

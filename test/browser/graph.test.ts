@@ -1,0 +1,256 @@
+/** The member lists on the graph, as a browser lays them out. */
+import { readFileSync } from 'node:fs'
+import { violations } from './axe.ts'
+import { call, expect, openPage, test } from './fixture.ts'
+import { waitForFrames, waitForLayout } from './frames.ts'
+
+const LAPTOP = { width: 1440, height: 900 }
+const HALL = { width: 1920, height: 1080 }
+const PHONE = { width: 390, height: 844 }
+const OPENING = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+
+const linkTo = (said) => `/#run=${Buffer.from(JSON.stringify(said)).toString('base64url')}`
+const button = (page, name) => page.getByRole('button', { name, exact: true })
+const caption = (page) => page.locator('.graph-caption')
+
+/** The texts of the graph with their boxes, without the dimmed ones below a merge. */
+const textsOf = (page) =>
+  page.evaluate(() => {
+    const selector = document.querySelector('.graph-text .merge')
+      ? '.graph-text .merge text'
+      : '.graph-text text'
+    return [...document.querySelectorAll(`${selector}, .graph-caption, .stage-foot .legend li`)]
+      .filter((element) => element.checkVisibility())
+      .map((element) => {
+        const { left, right, top, bottom } = element.getBoundingClientRect()
+        const px = Number.parseFloat(getComputedStyle(element).fontSize)
+        // The box of SVG text is that of its font, which is taller than any digit or letter.
+        const spare = element instanceof SVGElement ? Math.max(0, bottom - top - px) / 2 : 0
+        return { text: element.textContent, px, left, right, top: top + spare, bottom: bottom - spare }
+      })
+  })
+
+/** How many current timestamps can be read: on screen, in letters of 11 pixels or more, and not as an old value. */
+async function readableTimestamps(page) {
+  const { width, height } = page.viewportSize()
+  const texts = await textsOf(page)
+  return texts.filter(
+    ({ text, px, left, right, top, bottom }, i) =>
+      /\d\.\d\d$/.test(text) &&
+      texts[i + 1]?.text !== '→' &&
+      px >= 11 &&
+      left >= 0 &&
+      top >= 0 &&
+      right <= width &&
+      bottom <= height,
+  ).length
+}
+
+test.describe('with nothing clicked but Next round', () => {
+  test.use({ reducedMotion: 'reduce' })
+  for (const [viewport, nodes, present, least] of [
+    [LAPTOP, 5, false, 25],
+    [LAPTOP, 12, false, 12],
+    [HALL, 5, true, 25],
+    [PHONE, 4, false, 12],
+  ])
+    test(`${least} timestamps of ${nodes} nodes are readable at ${viewport.width} pixels @smoke`, async ({
+      page,
+    }) => {
+      await page.setViewportSize(viewport)
+      await openPage(page, nodes === 12 ? '/' : linkTo({ scenario: { nodes, params: OPENING }, present }))
+      for (let round = 0; round < 5; round++) await button(page, 'Next round').click()
+      await expect(page.locator('.position b')).toHaveText('round 5')
+      await expect.poll(() => readableTimestamps(page)).toBeGreaterThanOrEqual(least)
+    })
+})
+
+for (const [locale, colorScheme] of [
+  ['en', 'light'],
+  ['zh-CN', 'dark'],
+])
+  test.describe(`in ${locale}`, () => {
+    test.use({ locale, colorScheme, reducedMotion: 'reduce' })
+
+    test('no text on the graph overlaps another, at any size and on any screen', async ({ page }) => {
+      test.slow()
+      await openPage(page)
+      for (const nodes of [4, 5, 8, 12, 24, 64]) {
+        await call(page, 'load', { nodes, params: OPENING, actions: [{ at: 60, kind: 'kill', node: 2 }] })
+        if (nodes > 4) await page.locator('.toast button').last().click()
+        for (const viewport of [LAPTOP, HALL, PHONE]) {
+          await page.setViewportSize(viewport)
+          if (viewport === HALL) await page.keyboard.press('p')
+          for (const tick of [62, 70]) {
+            await call(page, 'seek', tick)
+            await waitForFrames(page, 6)
+            const texts = await textsOf(page)
+            expect(texts.length).toBeGreaterThan(nodes)
+            const touches = (a, b) =>
+              Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+              Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
+            const pairs = texts.flatMap((a, i) =>
+              texts
+                .slice(0, i)
+                .filter((b) => touches(a, b))
+                .map((b) => [a.text, b.text]),
+            )
+            expect(pairs, `${nodes} nodes at ${viewport.width} pixels, tick ${tick}`).toEqual([])
+          }
+          if (viewport === HALL) await page.keyboard.press('p')
+        }
+      }
+    })
+  })
+
+test('the opening screen has one prompt, at most 24 controls, and a legend of what is there @smoke', async ({
+  page,
+}) => {
+  await openPage(page, '/')
+  await expect(page.locator('.guide')).toHaveText('Press Next round.')
+  await page.waitForLoadState('networkidle')
+  const controls = page
+    .locator('button:not(.graph-node), a[href], select, input, summary, dfn')
+    .filter({ visible: true })
+  expect(await controls.count()).toBeLessThanOrEqual(24)
+  await expect(page.locator('.first-lesson, .news-filter')).toHaveCount(0)
+  await expect(page.locator('.stage-foot .legend li')).toHaveText([
+    /centre/,
+    /ring/,
+    /entry for n0/,
+    /unknown/,
+  ])
+  await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none')
+  await button(page, '5 nodes').click()
+  await expect(page.locator('.graph-node')).toHaveCount(5)
+  await expect(page.locator('.graph')).toHaveAttribute('data-level', 'table')
+})
+
+test('Next message shows one merge, and Back reverses it @smoke', async ({ page }) => {
+  await openPage(page, linkTo({ scenario: { nodes: 5, params: OPENING }, tick: 80 }))
+  await expect(page.locator('.position b')).toHaveText('round 8')
+  const before = await call(page, 'frame')
+  await button(page, 'Next message').click()
+  await expect(caption(page)).toHaveText('n0 merges the list from n1: 2 entries are newer.')
+  await expect(page.getByRole('group', { name: 'n1 sent' })).toContainText('n12.00self')
+  await expect(page.getByRole('group', { name: 'message', exact: true })).toContainText('n12.00')
+  await expect(page.getByRole('group', { name: 'n0 after the merge' })).toContainText('n11.50→2.00')
+  expect(await violations(page)).toEqual([])
+  await button(page, 'Back one message').click()
+  await expect(caption(page)).not.toContainText('n0 merges the list from n1')
+  await expect.poll(async () => (await call(page, 'frame')).timestamps[0][1]).toBe(before.timestamps[0][1])
+})
+
+test('after a kill, every node and the panel show what the survivors hold @smoke', async ({ page }) => {
+  await openPage(page, '/')
+  await call(page, 'step', 8)
+  await page.locator('.graph-node').nth(3).click()
+  await button(page, 'Kill n3').click()
+  await expect(page.locator('.panel .truth')).toHaveText(/^killed/)
+  await call(page, 'seek', 130)
+  const rows = page.locator('.holders tbody tr')
+  await expect(rows).toHaveText(Array(11).fill(/^n\d+1\.75alive 0\.50\ss$/))
+  await expect(page.locator('.graph-text text', { hasText: 'n3: 1.75' })).toHaveCount(11)
+  await call(page, 'step', 3)
+  await expect(rows).toHaveText(Array(11).fill(/stale$/))
+  await expect(page.locator('.news-list')).not.toContainText('first')
+})
+
+test('a SWIM ack shows the updates that it piggybacks', async ({ page }) => {
+  const scenario = { protocol: 'swim', nodes: 6, actions: [{ at: 100, kind: 'kill', node: 3 }] }
+  await openPage(page, linkTo({ scenario, tick: 162 }))
+  const ack = page.locator('.graph-text .message', { hasText: 'ack' })
+  await expect(ack).toHaveText(/^ack n\d → n\dn3suspect 0$/)
+  const { x, y, width, height } = await ack.locator('rect').boundingBox()
+  await page.mouse.click(x + width / 2, y + height / 2)
+  await expect(page.locator('.message-content tbody tr')).toHaveText([/^n3suspect 0\s*suspect 0$/])
+})
+
+test('hovering opens a table, and zooming brings the tables back by wheel, keys and button', async ({
+  page,
+}) => {
+  await openPage(page, '/')
+  await call(page, 'step', 8)
+  const graph = page.locator('.graph')
+  await page.locator('.graph-node').nth(5).hover()
+  await expect(page.locator('.graph-text .open')).toContainText(/^n5timestamptime leftn0/)
+  await expect(async () => {
+    await page.mouse.wheel(0, -400)
+    await expect(graph).toHaveAttribute('data-level', 'table', { timeout: 500 })
+  }).toPass()
+  await button(page, 'Show the whole cluster').click()
+  await expect(graph).toHaveAttribute('data-level', 'strip')
+  for (const key of 'iii') await page.keyboard.press(key)
+  await expect(graph).toHaveAttribute('data-level', 'table')
+  await page.keyboard.press('Tab')
+  await page.locator('.graph-node').nth(11).focus()
+  await expect(page.locator('.graph-node').nth(11), 'the view follows the keyboard').toBeInViewport()
+  for (const key of 'ooo') await page.keyboard.press(key)
+  await expect(graph).toHaveAttribute('data-level', 'strip')
+})
+
+test('a presentation keeps the steps and Kill, and gives the graph three quarters of the height', async ({
+  page,
+}) => {
+  await page.setViewportSize(HALL)
+  await openPage(page, linkTo({ scenario: { nodes: 5, params: OPENING }, tick: 80, present: true }))
+  await page.locator('.graph-node').nth(3).click()
+  await button(page, 'Kill n3').click()
+  await expect(button(page, 'Restart n3')).toBeInViewport({ ratio: 1 })
+  for (const name of ['Next round', 'Next message'])
+    await expect(button(page, name)).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('.stage-foot .legend')).toContainText('new to the receiver')
+  expect((await page.locator('.graph').boundingBox()).height).toBeGreaterThanOrEqual(0.75 * HALL.height)
+})
+
+test('an exported picture has the numbers, the round and the legend', async ({ page }) => {
+  await openPage(page, linkTo({ scenario: { nodes: 5, params: OPENING }, tick: 80 }))
+  await expect(caption(page)).toContainText('1.75')
+  await button(page, 'Share').click()
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: /SVG/ }).click(),
+  ])
+  const svg = readFileSync(await download.path(), 'utf8')
+  for (const text of ['>1.75</text>', '>round 8 · 2.00', '>ring: what others believe<'])
+    expect(svg).toContain(text)
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true })
+
+  test('the whole list of the selected node is on the graph, and the handle covers no text', async ({
+    page,
+  }) => {
+    await openPage(page, '/')
+    const [handle, guide] = [
+      await page.locator('.handle').boundingBox(),
+      await page.locator('.guide').boundingBox(),
+    ]
+    expect(handle.y + handle.height).toBeLessThanOrEqual(guide.y + 1)
+    await call(page, 'step', 8)
+    await page.locator('.graph-node').nth(4).tap()
+    const table = page.locator('.graph-text .open')
+    await expect(table).toBeInViewport({ ratio: 1 })
+    await expect(table.locator('text', { hasText: /^n\d+$/ })).toHaveCount(13)
+  })
+
+  test('a pinch zooms the graph', async ({ page }) => {
+    await openPage(page, '/')
+    await page.waitForLoadState('networkidle')
+    await waitForLayout(page)
+    const { x, y, width, height } = await page.locator('.graph').boundingBox()
+    const session = await page.context().newCDPSession(page)
+    const touch = (type, apart) =>
+      session.send('Input.dispatchTouchEvent', {
+        type,
+        touchPoints: apart
+          ? [-1, 1].map((side, id) => ({ id, x: x + width / 2 + side * apart, y: y + height * 0.33 }))
+          : [],
+      })
+    await touch('touchStart', 20)
+    for (let apart = 30; apart <= 150; apart += 20) await touch('touchMove', apart)
+    await touch('touchEnd', 0)
+    await expect(page.locator('.graph')).toHaveAttribute('data-level', 'table')
+  })
+})
