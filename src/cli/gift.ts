@@ -1,14 +1,13 @@
 /** The questions of all lessons in GIFT, which Moodle and others import; what is right is computed, not copied. */
 
 import { LESSONS } from '../app/lessons/registry.ts'
-import { say } from '../app/lessons/say.ts'
 import { readScenario } from '../core/scenario.ts'
 import { createLocalFleet } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import type { Answer, Played, Question } from '../lessons/lesson.ts'
+import { type QuestionWords, say } from '../lessons/lesson-text.ts'
 import { loadLaterMessages } from '../locales/index.ts'
 import type { Language } from '../locales/language.ts'
-import type { QuestionWords } from '../locales/lesson-words.ts'
 import { nodeName } from '../locales/node-name.ts'
 import { createTrace } from '../trace/trace.ts'
 

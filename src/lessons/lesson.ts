@@ -27,6 +27,8 @@ export interface LessonLooks {
   readonly view: string
   readonly beside?: string
   readonly followed?: { readonly member: number; readonly stamp: number }
+  /** The member that is highlighted in every table. */
+  readonly focus?: number
 }
 
 export interface Question extends Experiment {

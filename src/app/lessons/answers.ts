@@ -1,9 +1,8 @@
 /** What a student answered, as a text to hand in. */
 import type { Answer, Lesson, Question } from '../../lessons/lesson.ts'
+import { type LessonWords, type QuestionWords, say } from '../../lessons/lesson-text.ts'
 import type { LaterMessages } from '../../locales/index.ts'
-import type { LessonWords, QuestionWords } from '../../locales/lesson-words.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { say } from './say.ts'
 import type { SessionState } from './session/stage.ts'
 
 /** Each question with the guess, and with what happened. */

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
-import type { LessonWords } from '../../locales/lesson-words.ts'
+import type { LessonWords } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useLaterWords } from '../../ui/words.ts'

@@ -1,8 +1,7 @@
 import './lesson-panel.css'
 import { useEffect, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
-import type { LessonWords } from '../../locales/lesson-words.ts'
-import type { InAll } from '../../locales/table.ts'
+import type { LessonTexts, LessonWords } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
 import { useLaterWords } from '../../ui/words.ts'
@@ -31,7 +30,7 @@ interface Open {
   readonly title: string
   readonly lesson: Lesson
   /** In every language, or in the only one that a teacher wrote. */
-  readonly texts: InAll<LessonWords> | LessonWords
+  readonly texts: LessonTexts | LessonWords
   readonly session: Session
 }
 

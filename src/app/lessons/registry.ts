@@ -1,127 +1,38 @@
+/** The list of lessons. Each lesson is loaded on demand, together with its texts. */
 import type { Lesson } from '../../lessons/lesson.ts'
-import type { LessonWords } from '../../locales/lesson-words.ts'
-import type { InAll } from '../../locales/table.ts'
+import type { LessonTexts } from '../../lessons/lesson-text.ts'
 
 export interface LessonEntry {
+  /** The lesson's folder, and its name in `?lesson=`. */
   readonly name: string
-  /** How long it takes, read without haste. */
+  /** Estimated duration at a relaxed pace. */
   readonly minutes: number
-  /** Fetches the lesson and what it says. */
-  load(): Promise<readonly [Lesson, InAll<LessonWords>]>
+  load(): Promise<readonly [Lesson, LessonTexts]>
 }
 
-/** Every lesson there is, in the order in which they are best taken; one line adds one. */
+interface LessonModule {
+  readonly lesson: Lesson
+  readonly texts: LessonTexts
+}
+
+/** All lessons, in the recommended order. */
 export const LESSONS: readonly LessonEntry[] = [
-  {
-    name: 'rumour',
-    minutes: 2,
-    load: async () => [
-      (await import('../../lessons/rumour.ts')).rumour,
-      (await import('../../locales/lessons/rumour.ts')).rumourWords,
-    ],
-  },
-  {
-    name: 'asking',
-    minutes: 2,
-    load: async () => [
-      (await import('../../lessons/asking.ts')).asking,
-      (await import('../../locales/lessons/asking.ts')).askingWords,
-    ],
-  },
-  {
-    name: 'noticing',
-    minutes: 3,
-    load: async () => [
-      (await import('../../lessons/noticing.ts')).noticing,
-      (await import('../../locales/lessons/noticing.ts')).noticingWords,
-    ],
-  },
-  {
-    name: 'suspicion',
-    minutes: 3,
-    load: async () => [
-      (await import('../../lessons/suspicion.ts')).suspicion,
-      (await import('../../locales/lessons/suspicion.ts')).suspicionWords,
-    ],
-  },
-  {
-    name: 'patience',
-    minutes: 2,
-    load: async () => [
-      (await import('../../lessons/patience.ts')).patience,
-      (await import('../../locales/lessons/patience.ts')).patienceWords,
-    ],
-  },
-  {
-    name: 'growing',
-    minutes: 3,
-    load: async () => [
-      (await import('../../lessons/growing.ts')).growing,
-      (await import('../../locales/lessons/growing.ts')).growingWords,
-    ],
-  },
-  {
-    name: 'pause',
-    minutes: 1,
-    load: async () => [
-      (await import('../../lessons/pause.ts')).pause,
-      (await import('../../locales/lessons/pause.ts')).pauseWords,
-    ],
-  },
-  {
-    name: 'clock',
-    minutes: 3,
-    load: async () => [
-      (await import('../../lessons/clock.ts')).clock,
-      (await import('../../locales/lessons/clock.ts')).clockWords,
-    ],
-  },
-  {
-    name: 'zombies',
-    minutes: 3,
-    load: async () => [
-      (await import('../../lessons/zombies.ts')).zombies,
-      (await import('../../locales/lessons/zombies.ts')).zombiesWords,
-    ],
-  },
-  {
-    name: 'healing',
-    minutes: 3,
-    load: async () => [
-      (await import('../../lessons/healing.ts')).healing,
-      (await import('../../locales/lessons/healing.ts')).healingWords,
-    ],
-  },
-  {
-    name: 'accused',
-    minutes: 3,
-    load: async () => [
-      (await import('../../lessons/accused.ts')).accused,
-      (await import('../../locales/lessons/accused.ts')).accusedWords,
-    ],
-  },
-  {
-    name: 'learning',
-    minutes: 3,
-    load: async () => [
-      (await import('../../lessons/learning.ts')).learning,
-      (await import('../../locales/lessons/learning.ts')).learningWords,
-    ],
-  },
-  {
-    name: 'watchman',
-    minutes: 2,
-    load: async () => [
-      (await import('../../lessons/watchman.ts')).watchman,
-      (await import('../../locales/lessons/watchman.ts')).watchmanWords,
-    ],
-  },
-  {
-    name: 'cost',
-    minutes: 2,
-    load: async () => [
-      (await import('../../lessons/cost.ts')).cost,
-      (await import('../../locales/lessons/cost.ts')).costWords,
-    ],
-  },
+  entry('rumour', 2, () => import('../../lessons/rumour/lesson.ts')),
+  entry('asking', 2, () => import('../../lessons/asking/lesson.ts')),
+  entry('noticing', 3, () => import('../../lessons/noticing/lesson.ts')),
+  entry('suspicion', 3, () => import('../../lessons/suspicion/lesson.ts')),
+  entry('patience', 2, () => import('../../lessons/patience/lesson.ts')),
+  entry('growing', 3, () => import('../../lessons/growing/lesson.ts')),
+  entry('pause', 1, () => import('../../lessons/pause/lesson.ts')),
+  entry('clock', 3, () => import('../../lessons/clock/lesson.ts')),
+  entry('zombies', 3, () => import('../../lessons/zombies/lesson.ts')),
+  entry('healing', 3, () => import('../../lessons/healing/lesson.ts')),
+  entry('accused', 3, () => import('../../lessons/accused/lesson.ts')),
+  entry('learning', 3, () => import('../../lessons/learning/lesson.ts')),
+  entry('watchman', 2, () => import('../../lessons/watchman/lesson.ts')),
+  entry('cost', 2, () => import('../../lessons/cost/lesson.ts')),
 ]
+
+function entry(name: string, minutes: number, importModule: () => Promise<LessonModule>): LessonEntry {
+  return { name, minutes, load: () => importModule().then(({ lesson, texts }) => [lesson, texts]) }
+}

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { readOwnLesson } from '../../../src/app/lessons/own/read-own.ts'
 import { startSession } from '../../../src/app/lessons/session.ts'
 import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
-import { rumour } from '../../../src/lessons/rumour.ts'
+import { lesson as rumour } from '../../../src/lessons/rumour/lesson.ts'
 import type { Run } from '../../../src/run/run.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 

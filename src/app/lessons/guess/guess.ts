@@ -1,5 +1,5 @@
 import type { Answer, Form } from '../../../lessons/lesson.ts'
-import type { QuestionWords } from '../../../locales/lesson-words.ts'
+import type { QuestionWords } from '../../../lessons/lesson-text.ts'
 
 /** What every form of a guess shows: first what somebody expects, then what happens beside it. */
 export interface GuessProps<One extends Form = Form> {

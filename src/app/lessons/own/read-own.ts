@@ -6,7 +6,7 @@ import { bad, good, inBrief, type Result } from '../../../core/problem.ts'
 import { isRecord, type Registry, readScenario, type Scenario } from '../../../core/scenario.ts'
 import { atTick, newsAbout } from '../../../lessons/evidence.ts'
 import type { Answer, Form, Lesson, Played, Question } from '../../../lessons/lesson.ts'
-import type { LessonWords, QuestionWords } from '../../../locales/lesson-words.ts'
+import type { LessonWords, QuestionWords } from '../../../lessons/lesson-text.ts'
 import { FURTHEST_TICK } from '../../../run/share/link.ts'
 import type { News } from '../../../trace/questions/news.ts'
 

@@ -1,0 +1,24 @@
+/** The lesson's text in Chinese. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const zh: LessonWords = {
+  questions: [
+    {
+      scene:
+        '这些节点运行 SWIM，每秒向另一个节点发送一次 ping。未按时返回 ack 的成员会被怀疑，随后可能被判定失效。现在 n0、n1 和 n2 成为慢节点：它们反复暂停，每次数秒。其余 9 个节点运行正常。',
+      question: '9 个正常节点中，有几个会被判定失效？',
+      happened: '9 个正常节点中，有 {buried} 个曾被判定失效。目前它们都已反驳成功。',
+      why: '慢节点发出 ping 后便暂停，读到 ack 时已经超时，于是怀疑正常的成员。它还没读到对方的反驳，怀疑计时器就已到期，对方随即被判定失效。问题出在慢节点，被误报的却是正常节点。',
+      source: 'Lifeguard：Dadgar 等，2018',
+    },
+    {
+      scene:
+        '现在节点启用了 SWIM 的扩展 Lifeguard。节点若多次收不到 ack，就假定是自己变慢，并延长超时时间。这称为本地健康度感知。此外，被怀疑的成员会立即得到通知。',
+      question: '现在 9 个正常节点中，有几个会被判定失效？',
+      happened: '9 个正常节点中，有 {buried} 个被判定失效。',
+      why: '如果一个节点收不到任何成员的 ack，问题多半出在它自身。借助本地健康度感知，它会留给其他节点更长的应答时间。被怀疑的成员也能尽早得知，及时反驳。这两项措施都提高了准确性。',
+      source: 'Lifeguard：Dadgar 等，2018',
+    },
+  ],
+  turn: '这里只启用了本地健康度感知，Lifeguard 的其余机制均已关闭。这样够吗？请点击“播放”。',
+}

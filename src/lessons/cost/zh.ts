@@ -1,0 +1,24 @@
+/** The lesson's text in Chinese. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const zh: LessonWords = {
+  questions: [
+    {
+      scene:
+        '最简单的故障检测方法是全互联心跳：每一轮，每个节点都向其他所有节点发送心跳。这个集群有 32 个节点。',
+      question: '一个节点每轮发送多少条消息？',
+      happened: '每个节点每轮发送了 {messages}。',
+      why: '每个节点向其余 31 个节点各发送一次心跳，合计 32 × 31 条，每轮将近一千条。节点数加倍，消息总数约为原来的四倍，即开销随规模呈平方增长。',
+      source: 'van Renesse 等，1998',
+    },
+    {
+      scene:
+        '这 32 个节点运行 SWIM。每一轮，每个节点只向一个节点发送 ping，对方以 ack 应答。成员状态的更新附在 ping 和 ack 中传播，这称为捎带。',
+      question: '现在一个节点每轮发送多少条消息？',
+      happened: '平均每个节点每轮发送了 {messages}。',
+      why: '每个节点每轮发送一个 ping，平均再回复一个 ack。即使有一千个节点也仍是两条消息，单个节点的开销与规模无关。代价是更新传遍集群所需的时间稍长，这正是 Gossip 的权衡。',
+      source: 'SWIM：Das 等，2002',
+    },
+  ],
+  turn: '这 64 个节点运行 SWIM。请点击“播放”并打开“传播”视图，在“网络开销”中查看消息量。',
+}

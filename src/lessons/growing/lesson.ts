@@ -1,0 +1,59 @@
+/**
+ * Larger, with the same patience. How soon a death is noticed depends on T_fail alone, and so not on the number of nodes. What
+ * grows is the number of healthy members that are doubted, for news takes longer to come round.
+ */
+import { alarmsBetween, atTick, between, newsAbout } from '../evidence.ts'
+import type { Lesson, Question } from '../lesson.ts'
+import type { LessonTexts } from '../lesson-text.ts'
+import { en } from './en.ts'
+import { zh } from './zh.ts'
+
+const T_FAIL_MS = 2500
+const DEAD = 5
+const KILLED_TICK = 300
+const FROM_TICK = 300
+const TO_TICK = 700
+
+const scenario = (nodes: number, actions: readonly object[] = []): object => ({
+  nodes,
+  seed: 7,
+  params: { tFailMs: T_FAIL_MS },
+  actions,
+})
+
+const alarms = (nodes: number, maximum: number, step: number): Omit<Question, 'claim'> => ({
+  scenario: scenario(nodes),
+  looks: { view: 'graph' },
+  roundsPerSecond: 8,
+  askedTick: FROM_TICK,
+  lastRound: TO_TICK / 10,
+  form: { kind: 'number', unit: 'alarms', minimum: 0, maximum, step },
+  end: atTick(TO_TICK),
+  answer: (played, tick) => [alarmsBetween(played, FROM_TICK, tick)],
+  grows: true,
+  figures: (played, tick) => ({
+    alarms: { value: alarmsBetween(played, FROM_TICK, tick), unit: 'alarms' },
+    nodes: { value: nodes, unit: 'nodes' },
+  }),
+})
+
+export const lesson: Lesson = {
+  questions: [
+    {
+      scenario: scenario(32, [{ at: KILLED_TICK, kind: 'kill', node: DEAD }]),
+      looks: { view: 'graph' },
+      roundsPerSecond: 2,
+      askedTick: KILLED_TICK + 1,
+      lastRound: 50,
+      form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 20_000, step: 500 },
+      end: (played) => newsAbout(played, 'all-noticed', DEAD),
+      answer: (played, tick) => [between(played, KILLED_TICK, tick).value],
+      figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
+      claim: { ofHundred: 95, holds: ([ms = 0]) => ms <= 3000 },
+    },
+    { ...alarms(32, 1000, 10), claim: { ofHundred: 95, holds: ([count = 0]) => count >= 100 } },
+  ],
+  turn: alarms(8, 100, 1),
+}
+
+export const texts: LessonTexts = { en, zh }

@@ -1,0 +1,44 @@
+/** The lesson's text in English. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const en: LessonWords = {
+  questions: [
+    {
+      scene:
+        'For a minute, no message could pass between n0 to n5 and the other nodes. This is called a network partition. Each half timed the other out long ago. But every node keeps contacting a few fixed addresses, its seed nodes. Now the partition heals.',
+      question: 'Do the two halves merge again?',
+      choices: [
+        {
+          answer: 'Yes, automatically',
+          reply: 'Correct.',
+        },
+        {
+          answer: 'No, they remain separate',
+          reply: 'These nodes never stop contacting their seed nodes, so a message soon gets through.',
+        },
+      ],
+      happened: '{after} later, every node listed all the others as alive again.',
+      why: 'Every node keeps contacting the seed nodes, even those that have timed out. So messages cross between the halves as soon as the partition heals. Gossip does the rest: nodes compare whole member lists and keep the newer entries. Repairing differences in this way is called anti-entropy.',
+      source: 'Demers et al. 1987',
+    },
+    {
+      scene:
+        'These nodes run SWIM, and were also partitioned for a minute. But they stop contacting members that they have declared dead. Now the partition heals.',
+      question: 'Do the two halves merge again?',
+      choices: [
+        {
+          answer: 'Yes, automatically',
+          reply: 'The network works again, but no node contacts a member that it has declared dead.',
+        },
+        {
+          answer: 'No, they remain separate',
+          reply: 'Correct.',
+        },
+      ],
+      happened: 'After {after}, there were still two clusters.',
+      why: 'Each half has declared the other dead and no longer contacts it. So neither half ever learns that the partition has healed. The network has recovered, but the cluster has not. An operator or another program has to join the halves again.',
+      source: 'HashiCorp memberlist',
+    },
+  ],
+  turn: 'These are the same SWIM nodes, but the partition lasts only 8 seconds. Do the halves merge again? Press Play.',
+}

@@ -1,0 +1,44 @@
+/** The lesson's text in English. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const en: LessonWords = {
+  questions: [
+    {
+      scene:
+        'Four times a second, each node sends all the others a short message, called a heartbeat. After 0.9 seconds without a heartbeat, a member is marked stale. So far, this timeout has been long enough. Now the network slows down: messages take up to 1.5 seconds.',
+      question: 'All nodes stay healthy. What happens to the false positives?',
+      choices: [
+        {
+          answer: 'There are many at first, then they stop',
+          reply: 'A fixed timeout does not adapt. It stays too short for as long as the network is slow.',
+        },
+        {
+          answer: 'They continue for as long as the network is slow',
+          reply: 'Correct.',
+        },
+      ],
+      happened: 'There were {all} false positives, {late} of them in the last 30 rounds.',
+      why: 'A timeout of 0.9 seconds suited the fast network. The latency has changed, but the timeout has not. So healthy nodes are marked stale again and again.',
+      source: 'Hayashibara et al. 2004',
+    },
+    {
+      scene:
+        'These nodes use a phi accrual detector instead of a fixed timeout. Each records the intervals between the heartbeats of every member. It marks a member stale only when such a long silence is very unlikely. The network slows down as before.',
+      question: 'What happens to the false positives now?',
+      choices: [
+        {
+          answer: 'There are a few, then they stop',
+          reply: 'Correct.',
+        },
+        {
+          answer: 'They continue for as long as the network is slow',
+          reply: 'The long intervals are recorded too, so they soon count as normal.',
+        },
+      ],
+      happened: 'False positives: {all} in total, {late} in the last 30 rounds.',
+      why: 'Every late heartbeat adds a long interval to the record. So in a slow network, the detector waits longer: its timeout adapts. Accuracy recovers, but at a price. A real failure also takes longer to detect.',
+      source: 'Hayashibara et al. 2004',
+    },
+  ],
+  turn: 'Here the timeout is fixed again, but at 2 seconds. Is that enough, and what does it cost? Press Play.',
+}

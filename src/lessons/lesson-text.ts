@@ -1,0 +1,48 @@
+/** The types of a lesson's text, and how the figures of a run are filled into it. */
+import type { Figures, FigureUnit } from './lesson.ts'
+
+/** A lesson's text in every language. */
+export type LessonTexts = Readonly<Record<'en' | 'zh', LessonWords>>
+
+/** A lesson's text in one language. A name in braces, such as {rounds}, is a placeholder for a figure of the run. */
+export interface LessonWords {
+  /** In the order of the lesson's questions. */
+  readonly questions: readonly QuestionWords[]
+  /** The closing exercise ("Your turn"). */
+  readonly turn: string
+}
+
+export interface QuestionWords {
+  /** The background that the question needs. */
+  readonly scene: string
+  readonly question: string
+  /** Only for a multiple-choice question. */
+  readonly choices?: readonly ChoiceWords[]
+  /** Only for an ordering question: the events, shuffled. */
+  readonly events?: readonly string[]
+  /** The result of the run. */
+  readonly happened: string
+  /** The explanation, in at most sixty words. */
+  readonly why: string
+  /** Author and year. */
+  readonly source: string
+}
+
+export interface ChoiceWords {
+  readonly answer: string
+  /** Feedback for a student who picked this answer. */
+  readonly reply: string
+}
+
+/** The part of the page's messages that formats a figure with its unit. */
+interface UnitMessages {
+  readonly lessons: { readonly units: Readonly<Record<FigureUnit, (value: number) => string>> }
+}
+
+/** Replaces each placeholder with its formatted figure. Unknown placeholders are left as they are. */
+export function say(text: string, figures: Figures, { lessons }: UnitMessages): string {
+  return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => {
+    const figure = Object.hasOwn(figures, name) ? figures[name] : undefined
+    return figure ? lessons.units[figure.unit](figure.value) : placeholder
+  })
+}

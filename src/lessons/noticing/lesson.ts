@@ -1,0 +1,81 @@
+/**
+ * Who noticed? With timestamps nobody tells of a death: each node waits by its own clock, and all give up at nearly the same
+ * time. In SWIM (Das, Gupta and Motivala 2002) one node asks another each period; whoever gets no answer tells it on.
+ */
+import { newsOf } from '../../trace/questions/news-fold.ts'
+import { between, newsAbout } from '../evidence.ts'
+import type { Lesson, Played } from '../lesson.ts'
+import type { LessonTexts } from '../lesson-text.ts'
+import { en } from './en.ts'
+import { zh } from './zh.ts'
+
+const DEAD = 5
+const KILLED_TICK = 200
+const SWIM_KILLED_TICK = 100
+/** In lock step, two of so few nodes often ping the dead one in the same period, and neither is the first. */
+const SWIM_PARAMS = { stagger: true, roundMs: 2000 }
+
+/** From the first who noticed to the last. */
+const spreadOf = (played: Played, tick: number) =>
+  between(played, newsAbout(played, 'first-noticed', DEAD) ?? tick, tick)
+
+const firstOf = ({ trace }: Played): number => {
+  const first = newsOf(trace).find((item) => item.kind === 'first-noticed' && item.node === DEAD)
+  return first?.kind === 'first-noticed' ? first.observer : -1
+}
+
+/** The answers to how the others find out. */
+const TOLD = 0
+const EACH_BY_ITSELF = 1
+
+export const lesson: Lesson = {
+  questions: [
+    {
+      scenario: { nodes: 6, seed: 7, actions: [{ at: KILLED_TICK, kind: 'kill', node: DEAD }] },
+      looks: { view: 'graph' },
+      roundsPerSecond: 4,
+      askedTick: KILLED_TICK + 1,
+      lastRound: 60,
+      form: { kind: 'choice', choices: 3 },
+      end: (played) => newsAbout(played, 'all-noticed', DEAD),
+      answer: (played, tick) => [spreadOf(played, tick).value <= 1500 ? EACH_BY_ITSELF : TOLD],
+      figures: (played, tick) => ({ all: between(played, KILLED_TICK, tick) }),
+      claim: { ofHundred: 95, holds: ([how]) => how === EACH_BY_ITSELF },
+    },
+    {
+      scenario: {
+        protocol: 'swim',
+        nodes: 6,
+        seed: 7,
+        params: SWIM_PARAMS,
+        actions: [{ at: SWIM_KILLED_TICK, kind: 'kill', node: DEAD }],
+      },
+      looks: { view: 'graph' },
+      roundsPerSecond: 1,
+      askedTick: SWIM_KILLED_TICK + 1,
+      lastRound: 60,
+      form: { kind: 'nodes', except: [DEAD] },
+      end: (played) => newsAbout(played, 'all-noticed', DEAD),
+      answer: (played) => [firstOf(played)],
+      marks: (played) => firstOf(played),
+      figures: (played, tick) => ({
+        who: { value: firstOf(played), unit: 'node' },
+        first: between(played, SWIM_KILLED_TICK, newsAbout(played, 'first-noticed', DEAD) ?? tick),
+        all: between(played, SWIM_KILLED_TICK, tick),
+      }),
+      // One finds out, and the others hear of it later.
+      claim: {
+        ofHundred: 95,
+        holds: ([who = DEAD], { first, all }) =>
+          who !== DEAD && (all?.value ?? 0) - (first?.value ?? 0) >= 500,
+      },
+    },
+  ],
+  turn: {
+    scenario: { protocol: 'swim', nodes: 6, seed: 2, params: SWIM_PARAMS },
+    looks: { view: 'graph' },
+    roundsPerSecond: 1,
+  },
+}
+
+export const texts: LessonTexts = { en, zh }

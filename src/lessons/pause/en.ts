@@ -1,0 +1,30 @@
+/** The lesson's text in English. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const en: LessonWords = {
+  questions: [
+    {
+      scene:
+        'n5 has been paused for 10 seconds. This can happen to any process, for example on an overloaded computer. By now, all the other nodes have marked n5 stale. It is about to resume.',
+      question: 'Which nodes will n5 mark stale when it resumes?',
+      choices: [
+        {
+          answer: 'None: it knows that it was paused',
+          reply: 'A process is not told that it was paused. It only sees that every timestamp is old.',
+        },
+        {
+          answer: 'A few, at random',
+          reply: 'Randomness plays no part here: the timestamps of all the others have expired.',
+        },
+        {
+          answer: 'All the others',
+          reply: 'Correct.',
+        },
+      ],
+      happened: '{doubters} had marked n5 stale. When it resumed, n5 marked {doubted} stale.',
+      why: 'While n5 was paused, its clock kept running, but its member list was not updated. When it resumes, every other timestamp is at least 10 seconds old, well past the timeout. To n5, all the others seem to have failed at once. Each of these is a false positive.',
+      source: 'Dadgar et al. 2018',
+    },
+  ],
+  turn: 'Here n5 is paused for only 3 seconds. Is any node marked stale? Press Play.',
+}

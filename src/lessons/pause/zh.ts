@@ -1,0 +1,30 @@
+/** The lesson's text in Chinese. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const zh: LessonWords = {
+  questions: [
+    {
+      scene:
+        'n5 已暂停 10 秒。计算机过载时，任何进程都可能出现这种情况。其他节点都已将 n5 标记为过期，而它即将恢复运行。',
+      question: 'n5 恢复后，会将哪些节点标记为过期？',
+      choices: [
+        {
+          answer: '一个也没有：它知道自己暂停过',
+          reply: '进程无从得知自己曾被暂停，它只能看到所有时间戳都很旧。',
+        },
+        {
+          answer: '随机的少数几个',
+          reply: '这与随机性无关：其他节点的时间戳全部超时了。',
+        },
+        {
+          answer: '其他所有节点',
+          reply: '正确。',
+        },
+      ],
+      happened: '此前有 {doubters}将 n5 标记为过期。n5 恢复后，将 {doubted}标记为过期。',
+      why: '暂停期间，n5 的时钟照常前进，成员列表却没有更新。恢复时，其他成员的时间戳都已落后至少 10 秒，远大于超时时间。在 n5 看来，其他节点同时失效了，而这些全是误报。',
+      source: 'Dadgar 等，2018',
+    },
+  ],
+  turn: '这次 n5 只暂停 3 秒。会有节点被标记为过期吗？请点击“播放”。',
+}

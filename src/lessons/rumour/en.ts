@@ -1,0 +1,23 @@
+/** The lesson's text in English. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const en: LessonWords = {
+  questions: [
+    {
+      scene:
+        'Each node is a process running on its own computer. n0 has new information, called a rumour. In every round, each node that knows the rumour sends it to one random node. This way of spreading information is called gossip.',
+      question: 'After how many rounds do all 8 nodes know it?',
+      happened: 'All {nodes} knew it after {rounds}.',
+      why: 'Every node that receives the rumour helps to spread it. So at first, the number of informed nodes roughly doubles each round: 1, 2, 4. Near the end, most messages go to nodes that already know the rumour. That costs a few extra rounds.',
+      source: 'Demers et al. 1987',
+    },
+    {
+      scene: 'Now there are 64 nodes, eight times as many.',
+      question: 'How many know the rumour after each round? Draw the curve.',
+      happened: 'All {nodes} knew it after {rounds}.',
+      why: 'Eight times the nodes need only about twice the rounds, because that takes just three more doublings. The last few nodes take a little longer, since random messages rarely reach them. On average, n nodes need about log₂ n + ln n rounds: 10 for 64 nodes. The time grows logarithmically with cluster size.',
+      source: 'Pittel 1987',
+    },
+  ],
+  turn: 'This cluster has 32 nodes. How many rounds will the rumour need? Make a guess, then press Play and count.',
+}

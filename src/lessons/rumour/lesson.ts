@@ -1,0 +1,58 @@
+/**
+ * A rumour reaches everybody. Who knows it tells one other node a round: those who know it double, until most of those who
+ * are told know it already. Pittel 1987: log₂ n + ln n rounds, and a little. So eight times the nodes take about twice the
+ * time, and not eight times.
+ */
+import { knownByAll, knownByRound } from '../knowing.ts'
+import type { Experiment, Figures, Lesson, Played, Question } from '../lesson.ts'
+import type { LessonTexts } from '../lesson-text.ts'
+import { en } from './en.ts'
+import { zh } from './zh.ts'
+
+const RUMOUR = { member: 0, stamp: 1 }
+const FEW = 8
+const MANY = 64
+
+/** Nobody loses interest, and nobody answers: all that is seen is the rumour. */
+const gossip = (nodes: number, seed: number): Experiment => ({
+  scenario: { protocol: 'rumour', nodes, seed, params: { exchange: 'push', feedback: false, k: 100 } },
+  looks: { view: 'graph', followed: RUMOUR },
+  roundsPerSecond: 1,
+})
+
+const roundsTaken = ({ trace }: Played, tick: number): number => Math.floor(tick / trace.ticksPerRound)
+
+const spreading: Pick<Question, 'askedTick' | 'end' | 'figures'> = {
+  askedTick: 1,
+  end: (played) => knownByAll(played, RUMOUR),
+  figures: (played, tick): Figures => ({
+    rounds: { value: roundsTaken(played, tick), unit: 'rounds' },
+    nodes: { value: played.trace.nodes, unit: 'nodes' },
+  }),
+}
+
+export const lesson: Lesson = {
+  questions: [
+    {
+      ...gossip(FEW, 16),
+      ...spreading,
+      lastRound: 24,
+      form: { kind: 'number', unit: 'rounds', minimum: 1, maximum: 24, step: 1 },
+      answer: (played, tick) => [roundsTaken(played, tick)],
+      grows: true,
+      claim: { ofHundred: 95, holds: ([rounds = 0]) => rounds >= 4 && rounds <= 9 },
+    },
+    {
+      ...gossip(MANY, 3),
+      ...spreading,
+      lastRound: 24,
+      form: { kind: 'curve', rounds: 40, nodes: MANY },
+      answer: (played, tick) => knownByRound(played, RUMOUR, tick),
+      grows: true,
+      claim: { ofHundred: 95, holds: (known) => known.length - 1 >= 9 && known.length - 1 <= 14 },
+    },
+  ],
+  turn: gossip(32, 1),
+}
+
+export const texts: LessonTexts = { en, zh }

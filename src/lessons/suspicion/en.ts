@@ -1,0 +1,45 @@
+/** The lesson's text in English. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const en: LessonWords = {
+  questions: [
+    {
+      scene:
+        'Once a second, each node pings one other and waits for an ack. Messages can get lost, so one missing ack proves little. Each table shows a state and an incarnation number for every member. n5 is about to be killed: watch its row.',
+      question: 'In which order will these five things happen?',
+      events: [
+        'A suspicion timer runs out: n5 is declared dead',
+        'Three others are asked to ping n5 (indirect probe)',
+        'Every table shows n5 as suspect',
+        'A node pings n5 and gets no ack',
+        'One table shows n5 as suspect',
+      ],
+      happened: 'n5 was suspected after {suspected}, and declared dead after {declared}.',
+      why: 'The ack may have been lost, so three other nodes try as well: an indirect probe. That can fail too, so n5 is only suspected at first. Each node that hears of it starts a suspicion timer. Until the timer runs out, n5 can still show that it is alive.',
+      source: 'SWIM: Das et al. 2002',
+    },
+    {
+      scene:
+        'This time n5 was not killed, but paused for 5 seconds. The other tables show it as suspect, and their suspicion timers are running. Now it resumes. Watch its incarnation number.',
+      question: 'What makes the others list n5 as alive again?',
+      choices: [
+        {
+          answer: 'The suspicion ends by itself',
+          reply: 'When a suspicion timer runs out, the member is declared dead.',
+        },
+        {
+          answer: 'n5 hears of the suspicion and refutes it',
+          reply: 'Correct.',
+        },
+        {
+          answer: 'Any message from n5 will do',
+          reply: 'A message with the old incarnation number may predate the suspicion. So it proves nothing.',
+        },
+      ],
+      happened: '{after} later, every table showed n5 as alive again.',
+      why: 'n5 learns that it is suspected. It increases its incarnation number, which no other node may change, and announces that it is alive. An update with a higher incarnation number overrides the suspicion. It spreads from table to table and stops each suspicion timer.',
+      source: 'SWIM: Das et al. 2002',
+    },
+  ],
+  turn: 'In round 10 (10 s), n5 is paused for 15 seconds. Does it resume before the suspicion timers run out? Press Play.',
+}

@@ -1,0 +1,45 @@
+/** The lesson's text in Chinese. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const zh: LessonWords = {
+  questions: [
+    {
+      scene:
+        '每个节点每秒向另一个节点发送一次 ping 并等待 ack。消息可能丢失，所以一次未收到 ack 不足以判定失效。每张表记录各成员的状态和 incarnation 编号。n5 即将被终止，请留意它所在的行。',
+      question: '下面五件事会按什么顺序发生？',
+      events: [
+        '怀疑计时器到期，n5 被判定失效',
+        '另外三个节点受托探测 n5（间接探测）',
+        '所有表都显示 n5 可疑',
+        '一个节点向 n5 发送 ping，没有收到 ack',
+        '一张表显示 n5 可疑',
+      ],
+      happened: '{suspected}后 n5 被怀疑，{declared}后被判定失效。',
+      why: 'ack 可能丢失，所以再请三个节点代为探测，这称为间接探测。间接探测也可能失败，所以 n5 起初只是被怀疑。得知此事的节点各自启动怀疑计时器。在计时器到期之前，n5 仍可证明自己存活。',
+      source: 'SWIM：Das 等，2002',
+    },
+    {
+      scene:
+        '这次 n5 没有被终止，只是暂停了 5 秒。其他表显示它可疑，怀疑计时器正在倒计时。现在它恢复运行，请留意它的 incarnation 编号。',
+      question: '怎样才能让其他节点重新把 n5 列为存活？',
+      choices: [
+        {
+          answer: '怀疑会自行解除',
+          reply: '怀疑计时器到期时，该成员会被判定失效。',
+        },
+        {
+          answer: 'n5 得知自己被怀疑，并加以反驳',
+          reply: '正确。',
+        },
+        {
+          answer: '任何一条来自 n5 的消息都可以',
+          reply: '带有旧 incarnation 编号的消息可能早于这次怀疑，不能作为证明。',
+        },
+      ],
+      happened: '{after}后，所有表重新显示 n5 存活。',
+      why: 'n5 得知自己被怀疑，便增大 incarnation 编号，并宣告自己存活。这个编号只有它自己能修改。编号更大的更新会覆盖怀疑。它传到每张表中，各个怀疑计时器随之停止。',
+      source: 'SWIM：Das 等，2002',
+    },
+  ],
+  turn: '第 10 轮（10 秒），n5 会暂停 15 秒。它能在怀疑计时器到期前恢复吗？请点击“播放”。',
+}

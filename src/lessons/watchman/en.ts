@@ -1,0 +1,37 @@
+/** The lesson's text in English. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const en: LessonWords = {
+  questions: [
+    {
+      scene:
+        'Here one node, n0, is the monitor: it detects failures for the whole cluster. Four times a second, every other node sends it a heartbeat. After a timeout of 1 second, the monitor declares a member dead and informs the others. n5 has just been killed.',
+      question: 'How long until all nodes know that n5 is dead?',
+      happened: 'All nodes knew it after {after}.',
+      why: 'The monitor waits for the timeout of 1 second. Then it informs each node in its reply to that node’s next heartbeat. Centralised monitoring is simple and fast, and needs few messages. Many systems are built this way.',
+      source: 'van Renesse et al. 1998',
+    },
+    {
+      scene: 'This time the monitor itself, n0, was killed. Shortly afterwards, n5 was killed too.',
+      question: 'Which failures will the others detect in the next 10 seconds?',
+      choices: [
+        {
+          answer: 'Both',
+          reply: 'The others only know what the monitor reports, and it no longer reports anything.',
+        },
+        {
+          answer: 'Only one of them',
+          reply: 'No node checks the monitor, and only the monitor checks n5.',
+        },
+        {
+          answer: 'Neither',
+          reply: 'Correct.',
+        },
+      ],
+      happened: 'After {after}, no node had detected either failure.',
+      why: 'No node checks the monitor, so it is a single point of failure. Once it is down, the others keep trusting its last member list. Failures go undetected: completeness is lost. With gossip, every node shares the work of detection, so no single failure can stop it.',
+      source: 'van Renesse et al. 1998',
+    },
+  ],
+  turn: 'In round 20, the monitor is killed again. Press Play, and restart n0 once it is down. Did the others detect its failure?',
+}

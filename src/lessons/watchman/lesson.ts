@@ -1,0 +1,56 @@
+/**
+ * The watchman. One node watches all others, and everybody believes what it says. That is simple and quick. But nobody watches
+ * the watchman.
+ */
+import { atTick, between, doubtersOf, newsAbout } from '../evidence.ts'
+import type { Experiment, Lesson } from '../lesson.ts'
+import type { LessonTexts } from '../lesson-text.ts'
+import { en } from './en.ts'
+import { zh } from './zh.ts'
+
+const MONITOR = 0
+const DEAD = 5
+const KILLED_TICK = 200
+const LAST_TICK = 600
+
+const central = (actions: readonly object[]): Experiment => ({
+  scenario: { protocol: 'central', nodes: 12, seed: 7, params: { tFailMs: 1000 }, actions },
+  looks: { view: 'graph' },
+  roundsPerSecond: 2,
+})
+
+export const lesson: Lesson = {
+  questions: [
+    {
+      ...central([{ at: KILLED_TICK, kind: 'kill', node: DEAD }]),
+      askedTick: KILLED_TICK + 1,
+      lastRound: 60,
+      form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 10_000, step: 100 },
+      end: (played) => newsAbout(played, 'all-noticed', DEAD),
+      answer: (played, tick) => [between(played, KILLED_TICK, tick).value],
+      figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
+      claim: { ofHundred: 100, holds: ([ms = 0]) => ms <= 2000 },
+    },
+    {
+      ...central([
+        { at: KILLED_TICK, kind: 'kill', node: MONITOR },
+        { at: KILLED_TICK + 20, kind: 'kill', node: DEAD },
+      ]),
+      roundsPerSecond: 8,
+      askedTick: KILLED_TICK + 21,
+      lastRound: LAST_TICK / 10,
+      form: { kind: 'choice', choices: 3 },
+      end: atTick(LAST_TICK),
+      answer(played, tick) {
+        const doubters = [MONITOR, DEAD].map((node) => doubtersOf(played, node, tick))
+        if (doubters.every((count) => count === 0)) return [2]
+        return [doubters.every((count) => count > 0) ? 0 : 1]
+      },
+      figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
+      claim: { ofHundred: 100, holds: ([who]) => who === 2 },
+    },
+  ],
+  turn: central([{ at: KILLED_TICK, kind: 'kill', node: MONITOR }]),
+}
+
+export const texts: LessonTexts = { en, zh }

@@ -1,0 +1,45 @@
+/** The lesson's text in English. */
+import type { LessonWords } from '../lesson-text.ts'
+
+export const en: LessonWords = {
+  questions: [
+    {
+      scene:
+        'Each node increases its own heartbeat counter every round, and the tables hold the highest counter seen. A counter that has not grown for 8 seconds times out. Here the row is then removed at once. n5 has just been killed: watch its counter and its time left.',
+      question: 'A minute later, does any table still show n5 as alive?',
+      choices: [
+        {
+          answer: 'No, it was removed long ago',
+          reply: 'It was removed, again and again. But some other table always still had the row.',
+        },
+        {
+          answer: 'Yes, some do',
+          reply: 'Correct.',
+        },
+      ],
+      happened: 'In the last 10 rounds, {believers} still listed n5 as alive.',
+      why: 'A node that has removed n5 receives a list from one that has not. It mistakes n5 for a new member, and adds the row with a full timeout. Then it passes the row on. The counter never grows, yet n5 keeps returning: a zombie.',
+      source: 'van Renesse et al. 1998',
+    },
+    {
+      scene:
+        'Two things are different now. After the timeout, the row stays in the table for another 8 seconds, marked stale. And stale rows are no longer sent to others.',
+      question: 'A minute later, does any table still show n5 as alive?',
+      choices: [
+        {
+          answer: 'No, now it is gone for good',
+          reply: 'Correct.',
+        },
+        {
+          answer: 'Yes, that changes little',
+          reply:
+            'It changes the outcome. By the time a node removes n5, no other is still sending its old counter.',
+        },
+      ],
+      happened: 'In the last 10 rounds, {believers} listed n5 as alive.',
+      why: 'The stale row acts as a tombstone: a record that the member is gone. A node that still has it knows that the old heartbeat counter is nothing new. By the time a tombstone is removed, every node has stopped sending the row. So nothing can bring n5 back.',
+      source: 'van Renesse et al. 1998',
+    },
+  ],
+  turn: 'Here stale rows stay in the tables, but they are still sent to others. Is that enough? Press Play and watch the row of n5.',
+}

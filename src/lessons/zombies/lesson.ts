@@ -1,0 +1,71 @@
+/**
+ * Zombies. Who forgets a dead member at once takes the next old list that names it for news, and believes it live. The paper
+ * therefore forgets at twice T_fail (van Renesse, Minsky and Hayden 1998), and who doubts a member must not tell of it.
+ */
+import { LIVE } from '../../core/belief.ts'
+import { frameAt } from '../../trace/derived.ts'
+import { atTick } from '../evidence.ts'
+import type { Lesson, Played, Question } from '../lesson.ts'
+import type { LessonTexts } from '../lesson-text.ts'
+import { en } from './en.ts'
+import { zh } from './zh.ts'
+
+const DEAD = 5
+const TICKS_PER_ROUND = 4
+const KILLED_TICK = 30 * TICKS_PER_ROUND
+const MINUTE_LATER_TICK = KILLED_TICK + 60 * TICKS_PER_ROUND
+
+/** How many believe the dead one live, some time in the last few rounds before a position. */
+const believers = ({ trace }: Played, tick: number): number => {
+  const found = new Set<number>()
+  for (let at = tick - 10 * TICKS_PER_ROUND; at <= tick; at++) {
+    const { nodes, beliefs, up } = frameAt(trace, at)
+    for (let observer = 0; observer < nodes; observer++)
+      if (up[observer] === 1 && beliefs[observer * nodes + DEAD] === LIVE) found.add(observer)
+  }
+  return found.size
+}
+
+const FORGOTTEN = 0
+const STILL_BELIEVED = 1
+
+const death = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim'> => ({
+  scenario: {
+    protocol: 'heartbeats',
+    nodes: 6,
+    seed: 7,
+    params: {
+      roundMs: 1000,
+      ticksPerRound: TICKS_PER_ROUND,
+      latencyMinTicks: 1,
+      latencyMaxTicks: 2,
+      tFailMs: 8000,
+      ...params,
+    },
+    actions: [{ at: KILLED_TICK, kind: 'kill', node: DEAD }],
+  },
+  looks: { view: 'graph' },
+  roundsPerSecond: 8,
+  askedTick: KILLED_TICK + 1,
+  lastRound: MINUTE_LATER_TICK / TICKS_PER_ROUND,
+  form: { kind: 'choice', choices: 2 },
+  end: atTick(MINUTE_LATER_TICK),
+  answer: (played, tick) => [believers(played, tick) > 0 ? STILL_BELIEVED : FORGOTTEN],
+  figures: (played, tick) => ({ believers: { value: believers(played, tick), unit: 'nodes' } }),
+})
+
+export const lesson: Lesson = {
+  questions: [
+    {
+      ...death({ tCleanupMs: 8000, withhold: false }),
+      claim: { ofHundred: 95, holds: ([what]) => what === STILL_BELIEVED },
+    },
+    {
+      ...death({ tCleanupMs: 16_000, withhold: true }),
+      claim: { ofHundred: 95, holds: ([what]) => what === FORGOTTEN },
+    },
+  ],
+  turn: death({ tCleanupMs: 16_000, withhold: false }),
+}
+
+export const texts: LessonTexts = { en, zh }
