@@ -15,7 +15,7 @@ interface Props {
   close(): void
 }
 
-/** Something that is scheduled: when, how, and whether at all. */
+/** Edits or removes a scheduled action. */
 export function ActionEditor({ run, action, close }: Props) {
   const { acting, compare } = useLaterWords()
   const [moment] = useState(() => momentOf(run))

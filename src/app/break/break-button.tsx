@@ -2,12 +2,12 @@ import './break-button.css'
 import { Icon } from '../../ui/icon.tsx'
 import { useWords } from '../../ui/words.ts'
 
-interface Props {
+interface FaultButtonProps {
   open(): void
 }
 
-/** The way to every fault without pointing at anything. */
-export function BreakButton({ open }: Props) {
+/** Opens the fault dialog without a target. */
+export function BreakButton({ open }: FaultButtonProps) {
   const { breaking } = useWords()
   return (
     <button

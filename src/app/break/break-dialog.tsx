@@ -1,3 +1,4 @@
+/** The dialog for injecting a fault or editing a scheduled one. */
 import './break-dialog.css'
 import { useState } from 'react'
 import type { LaterMessages } from '../../locales/index.ts'
@@ -9,26 +10,26 @@ import { useLaterWords } from '../../ui/words.ts'
 import type { Pointed } from '../../views/pointing.ts'
 import type { Struck } from './choices.ts'
 
-const StrikeMenu = later(async () => (await import('./strike-menu.tsx')).StrikeMenu)
+const FaultMenu = later(async () => (await import('./strike-menu.tsx')).StrikeMenu)
 const ActionEditor = later(async () => (await import('./action-editor.tsx')).ActionEditor)
 
-/** What the dialog is open for: something that was pointed at, or whatever one chooses in it. */
+/** The dialog's target, or 'anything' to pick one in the dialog. */
 export type Breaking = Pointed | 'anything'
 
 interface Props {
   readonly run: Run
   readonly breaking: Breaking | null
-  /** Lets the cluster be divided by a line in the graph. */
+  /** Starts drawing a partition line on the graph. */
   cut(): void
   close(): void
 }
 
-/** What can be done to what is pointed at, where it is. */
+/** Shows the faults for a target, next to that target. */
 export function BreakDialog({ run, breaking, cut, close }: Props) {
   const words = useLaterWords()
   const pointed = breaking === 'anything' ? null : breaking
-  const struck = pointed?.run ?? run
-  // A dialog that closes keeps its heading until it is gone.
+  const targetRun = pointed?.run ?? run
+  // Keep the last heading while the dialog closes.
   const [last, setLast] = useState<Breaking>('anything')
   if (breaking !== null && breaking !== last) setLast(breaking)
   return (
@@ -40,10 +41,10 @@ export function BreakDialog({ run, breaking, cut, close }: Props) {
       close={close}
     >
       {pointed?.target.kind === 'action' ? (
-        <ActionEditor run={struck} action={pointed.target.action} close={close} />
+        <ActionEditor run={targetRun} action={pointed.target.action} close={close} />
       ) : (
-        <StrikeMenu
-          run={struck}
+        <FaultMenu
+          run={targetRun}
           pointed={(pointed?.target as Struck | undefined) ?? null}
           cut={() => {
             close()

@@ -1,4 +1,4 @@
-/** Which faults can strike what is pointed at, and what of their fields is thereby said. */
+/** Works out which faults apply to a target at the cursor, and which of their fields the target fills in. */
 import type { Fault } from '../../core/fault.ts'
 import { writeMembers } from '../../core/members.ts'
 import type { Parameter, ParameterValue, Params } from '../../core/parameter.ts'
@@ -8,48 +8,48 @@ import { FAULTS } from '../../faults/registry.ts'
 import type { Target } from '../../views/pointing.ts'
 import type { Moment } from './moment.ts'
 
-/** What can be struck; an action that is scheduled is changed, and not struck. */
+/** What a fault can be injected into. A scheduled action is edited instead. */
 export type Struck = Exclude<Target, { readonly kind: 'action' }>
 
 export interface Choice {
   readonly fault: Fault
-  /** The fields that are said by what is pointed at. */
+  /** The field values that the target determines. */
   readonly given: Params
-  /** The fields that are still to be said, or could be said otherwise. */
+  /** The fields that the user still has to set or may change. */
   readonly fields: readonly Parameter[]
 }
 
-/** All that can be done to it at this moment. */
-export function choicesFor(struck: Struck, moment: Moment): readonly Choice[] {
-  const found = FAULTS.filter((fault) => strikes(fault, struck))
-  // What strikes just this comes before what strikes many such things.
+/** Returns the faults that apply to a target in the current state. */
+export function choicesFor(target: Struck, context: Moment): readonly Choice[] {
+  const found = FAULTS.filter((fault) => appliesTo(fault, target))
+  // Faults for exactly this kind of target come first.
   const ordered = [...found].sort(
-    (a, b) => Number(b.strikes === struck.kind) - Number(a.strikes === struck.kind),
+    (a, b) => Number(b.strikes === target.kind) - Number(a.strikes === target.kind),
   )
   return ordered.flatMap((fault) => {
-    const given = givenBy(fault, struck)
-    if (!changesAnything(fault, { at: 0, kind: fault.kind, ...given }, moment)) return []
-    const hidden = HIDDEN[struck.kind]
+    const given = fieldsFromTarget(fault, target)
+    if (!changesAnything(fault, { at: 0, kind: fault.kind, ...given }, context)) return []
+    const hidden = HIDDEN[target.kind]
     return [{ fault, given, fields: fault.fields.filter(({ name }) => !hidden.includes(name)) }]
   })
 }
 
-/** What can be done to a stream as well: what it carries is neither doubled nor garbled. */
+/** Whether a fault applies to a stream, which never duplicates or corrupts data. */
 export function fitsStream({ fault, given }: Choice): boolean {
   if (fault.question !== 'flight') return true
   const { does } = fault.touch({ at: 0, kind: fault.kind, ...given })
   return does !== 'duplicate' && does !== 'flip'
 }
 
-/** The whole cluster is struck by what strikes it, and by whatever strikes any number of links. */
-function strikes(fault: Fault, { kind }: Struck): boolean {
+/** The cluster as a target also gets the faults that affect any number of links. */
+function appliesTo(fault: Fault, { kind }: Struck): boolean {
   if (kind !== 'cluster') return fault.strikes === kind
   return (
     fault.strikes === 'cluster' || fault.fields.some((field) => field.kind === 'members' && !field.proper)
   )
 }
 
-/** What nobody wants to be asked once he has pointed at it. */
+/** Fields that the target makes redundant. */
 const HIDDEN: Readonly<Record<Struck['kind'], readonly string[]>> = {
   node: ['node'],
   message: ['from', 'seq'],
@@ -57,21 +57,21 @@ const HIDDEN: Readonly<Record<Struck['kind'], readonly string[]>> = {
   cluster: [],
 }
 
-function givenBy(fault: Fault, struck: Struck): Params {
-  switch (struck.kind) {
+function fieldsFromTarget(fault: Fault, target: Struck): Params {
+  switch (target.kind) {
     case 'node':
-      return { node: struck.node }
+      return { node: target.node }
     case 'message':
-      return { from: struck.from, seq: struck.seq }
+      return { from: target.from, seq: target.seq }
     case 'link':
-      return Object.fromEntries(fault.fields.flatMap((field) => endOf(field, struck)))
+      return Object.fromEntries(fault.fields.flatMap((field) => linkEndFields(field, target)))
     case 'cluster':
       return {}
   }
 }
 
-/** A link is said by two members, or, where any number can be named, by both on either side: so it counts both ways. */
-function endOf(
+/** Fills in a link's ends. A member-set field gets both ends, so that the fault applies in both directions. */
+function linkEndFields(
   field: Parameter,
   { from, to }: Extract<Struck, { kind: 'link' }>,
 ): readonly (readonly [string, ParameterValue])[] {
@@ -80,8 +80,8 @@ function endOf(
   return field.name === 'to' ? [[field.name, to]] : []
 }
 
-function changesAnything(fault: Fault, action: Action, moment: Moment): boolean {
-  const { truths, inForce, removes, names } = moment
+function changesAnything(fault: Fault, action: Action, context: Moment): boolean {
+  const { truths, inForce, removes, names } = context
   const { node } = action
   const truth = typeof node === 'number' ? truths[node] : undefined
   if (fault.question === 'none')
@@ -91,6 +91,6 @@ function changesAnything(fault: Fault, action: Action, moment: Moment): boolean 
   if (truth === undefined) return true
   if (change === null) return truth !== 'down'
   if (change.does === 'remove') return removes
-  // To restart a process that runs leaves one that runs, and yet another.
+  // A restart leaves a running node up, but as a new process.
   return change.does === 'restart' || truthAfter(truth, change) !== truth
 }

@@ -1,3 +1,4 @@
+/** The bar that confirms a partition drawn on the graph. */
 import './cut-bar.css'
 import { useLayoutEffect } from 'react'
 import { writeMembers } from '../../core/members.ts'
@@ -9,35 +10,35 @@ import { useRun } from '../../views/use-run.ts'
 interface Props {
   readonly run: Run
   readonly sideA: ReadonlySet<number> | null
-  /** Forgets the line. */
+  /** Discards the line. */
   again(): void
   close(): void
 }
 
-/** So many are named; the others are counted. */
-const NAMED = 6
+/** A larger side is shown as a count. */
+const MAX_NAMED = 6
 
-/** While the cluster is being divided: who would be on which side, and whether it is meant. */
+/** Lists the two sides of the drawn partition and asks for confirmation. */
 export function CutBar({ run, sideA, again, close }: Props) {
   const words = useLaterWords()
   const { cutting } = words.acting
   const nodes = useRun(run, (state) => state.scenario.nodes)
-  // As soon as the bar is seen, Escape takes it away.
+  // A layout effect, so that Escape works as soon as the bar is visible.
   useLayoutEffect(() => {
-    const hear = (event: KeyboardEvent): void => {
+    const onKeyDown = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape' || document.querySelector('dialog[open]')) return
       event.preventDefault()
       event.stopPropagation()
       close()
     }
-    window.addEventListener('keydown', hear, { capture: true })
-    return () => window.removeEventListener('keydown', hear, { capture: true })
+    window.addEventListener('keydown', onKeyDown, { capture: true })
+    return () => window.removeEventListener('keydown', onKeyDown, { capture: true })
   }, [close])
   const all = Array.from({ length: nodes }, (_, node) => node)
   const sides = [all.filter((node) => sideA?.has(node)), all.filter((node) => !sideA?.has(node))] as const
   const isDivided = sides.every((side) => side.length > 0)
   const listed = (side: readonly number[]): string =>
-    side.length <= NAMED ? words.format.list(side.map(nodeName)) : words.nodes(side.length)
+    side.length <= MAX_NAMED ? words.format.list(side.map(nodeName)) : words.nodes(side.length)
   const partition = (): void => {
     close()
     void run.strike({ kind: 'partition', members: writeMembers(sides[0]) })

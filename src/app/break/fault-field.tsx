@@ -15,21 +15,21 @@ interface Props {
   readonly field: Parameter
   readonly value: DraftValue
   readonly nodes: number
-  /** Whether it may name the next node, which is not there yet. */
+  /** Whether the field may name the next node, which does not exist yet. */
   readonly newcomer: boolean
   readonly pace: Pace
   readonly problem: Problem | null
   change(value: DraftValue): void
 }
 
-/** The form of one field of a fault, made from its declaration. */
+/** The input for one field of a fault, generated from its declaration. */
 export function FaultField({ field, value, nodes, newcomer, pace, problem, change }: Props) {
   const words = useLaterWords()
   const id = useId()
   const label = labelOf(words.faultFields, field.name)
   const hint = words.faultFields[field.name]?.hint ?? ''
   const described = { 'aria-describedby': `${id}-hint` }
-  const wrong = problem && words.problems[problem.code](problem.values)
+  const errorText = problem && words.problems[problem.code](problem.values)
   if (field.kind === 'members')
     return (
       <MembersField
@@ -38,7 +38,7 @@ export function FaultField({ field, value, nodes, newcomer, pace, problem, chang
         nodes={nodes}
         value={String(value)}
         sides={field.proper}
-        problem={wrong}
+        problem={errorText}
         change={change}
       />
     )
@@ -71,14 +71,14 @@ export function FaultField({ field, value, nodes, newcomer, pace, problem, chang
             ))}
           </select>
         )}
-        <p className={wrong ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
-          {wrong ?? hint}
+        <p className={errorText ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
+          {errorText ?? hint}
         </p>
       </div>
     )
   const common = { named: words.faultFields, value, problem, change }
   if (isTickDuration(field)) return <RoundsField parameter={field} pace={pace} {...common} />
-  // What is left of the fields declared in ticks is a factor.
+  // Any other field declared in ticks is a factor.
   const isFactor = field.kind === 'number' && field.unit === 'ticks'
   return <ParameterField parameter={field} unit={isFactor ? '×' : undefined} {...common} />
 }

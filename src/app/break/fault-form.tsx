@@ -1,3 +1,4 @@
+/** The form for one fault. */
 import '../../ui/form.css'
 import './expect.css'
 import './fault-form.css'
@@ -22,20 +23,20 @@ interface Props {
   readonly fault: Fault
   readonly fields: readonly Parameter[]
   readonly first: FaultDraft
-  /** When it is scheduled; null means now. */
+  /** The scheduled tick; null means now. */
   readonly firstTick: number | null
-  /** What there is to know about the round; left out, that it can be moved on the time line. */
+  /** The hint under the round field. The default says that the action can be moved on the timeline. */
   readonly whenHint?: string
-  /** What the button says that does it, of the action in a few words. */
+  /** Builds the submit button's label from a short description of the action. */
   submitLabel(what: string): string
-  /** What helps to fill it in, above the fields. */
+  /** Shown above the fields. */
   readonly help?: ReactNode
-  /** Other buttons, beside the one that does it. */
+  /** Extra buttons next to the submit button. */
   readonly children?: ReactNode
   perform(draft: FaultDraft, tick: number | null): Promise<Result<unknown>>
 }
 
-/** A fault's fields as a form, made from its declaration: what it does, what to expect, and since when. */
+/** A fault's form, generated from its declaration: description, expected effect, fields and start round. */
 export function FaultForm(props: Props) {
   const { moment, fault, fields, first, firstTick, submitLabel, perform } = props
   const words = useLaterWords()
@@ -44,14 +45,14 @@ export function FaultForm(props: Props) {
   const { ticksPerRound } = moment.pace
   const [draft, setDraft] = useState(first)
   const [round, setRound] = useState(firstTick === null ? '' : String(firstTick / ticksPerRound))
-  const [refused, setRefused] = useState<Problem | null>(null)
+  const [rejection, setRefused] = useState<Problem | null>(null)
   const about = words.faultWords[fault.kind]
   const tick = round.trim() === '' ? firstTick : Math.round(Number(round) * ticksPerRound)
   const action = { at: tick ?? 0, kind: fault.kind, ...fieldsOf(fault, draft) }
   const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, mostNodes: moment.mostNodes })
-  const problem = read.ok ? refused : read.problem
+  const error = read.ok ? rejection : read.problem
   const concerns = (name: string): boolean =>
-    problem !== null && [problem.values.name, problem.values.low].includes(name)
+    error !== null && [error.values.name, error.values.low].includes(name)
   const change = (name: string, value: DraftValue): void => {
     setRefused(null)
     setDraft({ ...draft, [name]: value })
@@ -79,7 +80,7 @@ export function FaultForm(props: Props) {
             nodes={moment.nodes}
             newcomer={field.name === fault.newcomer && moment.nodes < moment.mostNodes}
             pace={moment.pace}
-            problem={concerns(field.name) ? problem : null}
+            problem={concerns(field.name) ? error : null}
             change={(value) => change(field.name, value)}
           />
         ))}
@@ -102,14 +103,14 @@ export function FaultForm(props: Props) {
             </small>
           </span>
           <p className={concerns('at') ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
-            {concerns('at') && problem
-              ? words.problems[problem.code]({ ...inRounds(problem, ticksPerRound).values, name: form.when })
+            {concerns('at') && error
+              ? words.problems[error.code]({ ...inRounds(error, ticksPerRound).values, name: form.when })
               : (props.whenHint ?? form.whenHint)}
           </p>
         </div>
-        {problem && !['at', ...fields.map(({ name }) => name)].some(concerns) && (
+        {error && !['at', ...fields.map(({ name }) => name)].some(concerns) && (
           <p className="hint wrong" role="alert">
-            {words.problems[problem.code](problem.values)}
+            {words.problems[error.code](error.values)}
           </p>
         )}
       </div>

@@ -1,3 +1,4 @@
+/** The list of faults that apply to a target. */
 import './expect.css'
 import './fault-list.css'
 import { type KeyboardEvent, useState } from 'react'
@@ -10,7 +11,7 @@ import type { Choice } from './choices.ts'
 import { draftFor, fieldsOf, isOpen } from './fault-draft.ts'
 import type { Moment } from './moment.ts'
 
-/** Something else that can be opened from here. */
+/** A list entry that opens another page of the menu. */
 export interface Extra {
   readonly icon: LaterIconName
   readonly name: string
@@ -22,33 +23,33 @@ interface Props {
   readonly choices: readonly Choice[]
   readonly moment: Moment
   readonly extras: readonly Extra[]
-  /** Does it at once, as it was done last. */
+  /** Injects the fault at once, with the values used last. */
   strike(choice: Choice): void
-  /** Asks first. */
+  /** Opens the fault's form. */
   adjust(choice: Choice): void
 }
 
-/** All that can be done here: a click does it, and the button beside it asks how. */
+/** Lists the applicable faults. A click injects one, and the button next to it opens its form. */
 export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
   const words = useLaterWords()
-  const [near, setNear] = useState<Choice | null>(null)
+  const [hovered, setHovered] = useState<Choice | null>(null)
   const move = (event: KeyboardEvent<HTMLElement>): void => {
-    const way = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    const direction = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('.fault')]
     const now = buttons.findIndex((button) => button.parentElement?.contains(document.activeElement))
-    if (way === 0 || buttons.length === 0) return
+    if (direction === 0 || buttons.length === 0) return
     event.preventDefault()
-    buttons[(now + way + buttons.length) % buttons.length]?.focus()
+    buttons[(now + direction + buttons.length) % buttons.length]?.focus()
   }
-  // Of something else that is opened from here, nothing is to be expected yet.
+  // An extra entry at the top has no expected effect to show.
   const first = extras.length === 0 ? choices[0] : undefined
-  const shown = near && choices.includes(near) ? near : first
+  const shown = hovered && choices.includes(hovered) ? hovered : first
   if (choices.length === 0) return <p className="fault-none">{words.acting.menu.nothing}</p>
   return (
     <>
       <ul className="fault-list" onKeyDown={move}>
         {extras.map(({ icon, name, does, open }) => (
-          <li key={icon} onPointerEnter={() => setNear(null)} onFocus={() => setNear(null)}>
+          <li key={icon} onPointerEnter={() => setHovered(null)} onFocus={() => setHovered(null)}>
             <button type="button" className="bare fault" aria-haspopup="dialog" onClick={open}>
               <LaterIcon name={icon} />
               <span className="name">{words.acting.menu.more(name)}</span>
@@ -61,7 +62,7 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
           const about = words.faultWords[kind]
           const name = about?.name ?? kind
           return (
-            <li key={kind} onPointerEnter={() => setNear(choice)} onFocus={() => setNear(choice)}>
+            <li key={kind} onPointerEnter={() => setHovered(choice)} onFocus={() => setHovered(choice)}>
               <button
                 type="button"
                 className="bare fault"
@@ -69,7 +70,7 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
               >
                 <LaterIcon name={faultIcon(choice.fault)} />
                 <span className="name">
-                  {isOpen(choice) ? words.acting.menu.more(name) : whatOf(choice, moment, words)}
+                  {isOpen(choice) ? words.acting.menu.more(name) : describeChoice(choice, moment, words)}
                 </span>
                 <span className="does">
                   {about?.does} <span className="expects">{about?.expect}</span>
@@ -92,8 +93,8 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
   )
 }
 
-/** What a click would do, in a few words. */
-function whatOf(choice: Choice, moment: Moment, words: ReturnType<typeof useLaterWords>): string {
+/** Describes the action that a click would inject. */
+function describeChoice(choice: Choice, moment: Moment, words: ReturnType<typeof useLaterWords>): string {
   const { fault } = choice
   const fields = fieldsOf(fault, draftFor(choice, moment))
   return actionInWords(words.faultWords, { at: 0, kind: fault.kind, ...fields }, moment.pace)

@@ -4,27 +4,27 @@ import { parseMembers, writeMembers } from '../../core/members.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { useLaterWords } from '../../ui/words.ts'
 
-interface Props {
+interface MembersFieldProps {
   readonly label: string
   readonly hint: string
   readonly nodes: number
-  /** As a scenario writes it. */
+  /** In scenario syntax, such as `0-3`. */
   readonly value: string
-  /** Whether it divides the members into two sides. */
+  /** Whether the field splits the members into two sides. */
   readonly sides: boolean
   readonly problem: string | null
   change(value: string): void
 }
 
-/** More than so many are not listed, but named by their numbers. */
+/** Above this many nodes, members are typed by number instead of listed. */
 export const MOST_LISTED = 256
 
-/** Some members, each chosen by a touch or a key; what is chosen is told by a letter or a tick, too. */
-export function MembersField({ label, hint, nodes, value, sides, problem, change }: Props) {
+/** Checkboxes for a set of members. A letter or a check mark shows the selection, so colour is not the only cue. */
+export function MembersField({ label, hint, nodes, value, sides, problem, change }: MembersFieldProps) {
   const words = useLaterWords()
   const { form } = words.acting
   const id = useId()
-  const chosen = new Set(parseMembers(value, nodes) ?? [])
+  const selected = new Set(parseMembers(value, nodes) ?? [])
   const all = Array.from({ length: nodes }, (_, node) => node)
   const choose = (wanted: (node: number) => boolean) => (): void => change(writeMembers(all.filter(wanted)))
   return (
@@ -42,15 +42,15 @@ export function MembersField({ label, hint, nodes, value, sides, problem, change
       )}
       <div className="members-choice">
         {(nodes > MOST_LISTED ? [] : all).map((node) => (
-          <label key={node} className={sides && chosen.has(node) ? 'side-a' : undefined}>
+          <label key={node} className={sides && selected.has(node) ? 'side-a' : undefined}>
             <input
               type="checkbox"
-              checked={chosen.has(node)}
-              onChange={() => choose((each) => (each === node ? !chosen.has(each) : chosen.has(each)))()}
+              checked={selected.has(node)}
+              onChange={() => choose((each) => (each === node ? !selected.has(each) : selected.has(each)))()}
             />
             <span>
               {nodeName(node)}
-              {sides && <b>{chosen.has(node) ? form.sideA : form.sideB}</b>}
+              {sides && <b>{selected.has(node) ? form.sideA : form.sideB}</b>}
             </span>
           </label>
         ))}
@@ -62,7 +62,7 @@ export function MembersField({ label, hint, nodes, value, sides, problem, change
         <button type="button" className="quiet" onClick={choose((node) => node % 2 === 0)}>
           {form.everyOther}
         </button>
-        <button type="button" className="quiet" onClick={choose((node) => !chosen.has(node))}>
+        <button type="button" className="quiet" onClick={choose((node) => !selected.has(node))}>
           {form.invert}
         </button>
       </div>

@@ -1,4 +1,4 @@
-/** What is so at the cursor, as far as it says what can be done now. */
+/** The state at the cursor that decides which faults can be injected. */
 import type { Pace } from '../../core/clock.ts'
 import type { Span } from '../../core/span.ts'
 import type { Truth } from '../../core/truth.ts'
@@ -6,22 +6,22 @@ import type { Run } from '../../run/run.ts'
 import { truthOf } from '../../trace/frame.ts'
 
 export interface Moment {
-  /** How long a tick is. */
+  /** The time base. */
   readonly pace: Pace
   readonly nodes: number
   readonly mostNodes: number
   readonly truths: readonly Truth[]
-  /** Whether some messages travel by streams, so that there is a choice of what a fault strikes. */
+  /** Whether some messages travel by stream, so that a fault can target one transport. */
   readonly streams: boolean
-  /** Whether an operator can remove a member by a command. */
+  /** Whether an operator can remove a member with a command. */
   readonly removes: boolean
-  /** Whether a process can bear another's name, or give another's address. */
+  /** Whether a process can claim another's name or address. */
   readonly names: boolean
-  /** What was done and still lasts. */
+  /** The active faults. */
   readonly inForce: readonly Span[]
 }
 
-/** The moment that is drawn. */
+/** Returns the fault context of the frame on screen. */
 export function momentOf(run: Run): Moment {
   const { frame, shownTick } = run
   const { scenario } = run.store.get()

@@ -4,7 +4,7 @@ import type { Run } from '../../run/run.ts'
 import type { Choice } from './choices.ts'
 import { type FaultDraft, fieldsOf, remember } from './fault-draft.ts'
 
-/** Does what was chosen: now, or at the tick that is named. */
+/** Injects the selected fault, now or at the given tick. */
 export async function perform(
   run: Run,
   choice: Choice,

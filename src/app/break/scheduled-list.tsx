@@ -8,19 +8,19 @@ import { spanInWords } from '../../views/timeline/span-words.ts'
 import { usePlan, useRun } from '../../views/use-run.ts'
 import { remove, stormIn } from './storm.ts'
 
-interface Props {
+interface ScheduledListProps {
   readonly run: Run
   edit(action: Action): void
   back(): void
 }
 
-/** Everything that is scheduled, in words: the twin of the lanes. */
-export function ScheduledList({ run, edit, back }: Props) {
+/** Lists the scheduled actions. It is the text alternative to the timeline's lanes. */
+export function ScheduledList({ run, edit, back }: ScheduledListProps) {
   const words = useLaterWords()
   const { menu, storm } = words.acting
   const scenario = useRun(run, (state) => state.scenario)
   const spans = usePlan(run).spans
-  const stormy = stormIn(scenario)
+  const randomFaults = stormIn(scenario)
   return (
     <>
       {spans.length === 0 && <p className="fault-none">{menu.nothingScheduled}</p>}
@@ -28,7 +28,7 @@ export function ScheduledList({ run, edit, back }: Props) {
         {spans.map((span, i) => {
           const name = spanInWords(span, scenario.params, words)
           return (
-            // biome-ignore lint/suspicious/noArrayIndexKey: an action is its place among the others.
+            // biome-ignore lint/suspicious/noArrayIndexKey: an action is identified by its index.
             <li key={i}>
               <button type="button" className="bare fault" onClick={() => edit(span.action)}>
                 <LaterIcon name={faultIcon(span.fault)} />
@@ -51,9 +51,9 @@ export function ScheduledList({ run, edit, back }: Props) {
         <button type="button" className="quiet" onClick={back}>
           <LaterIcon name="back" /> {menu.back}
         </button>
-        {stormy.length > 0 && stormy.length < spans.length && (
-          <button type="button" onClick={() => void remove(run, stormy)}>
-            {storm.remove(stormy.length)}
+        {randomFaults.length > 0 && randomFaults.length < spans.length && (
+          <button type="button" onClick={() => void remove(run, randomFaults)}>
+            {storm.remove(randomFaults.length)}
           </button>
         )}
         {spans.length > 0 && (

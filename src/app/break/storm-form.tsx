@@ -17,24 +17,24 @@ interface Props {
   close(): void
 }
 
-/** What was wished for last, as long as the page is open. */
-let lastWish: { readonly intensity: Intensity; readonly seed: string } = { intensity: 'breeze', seed: '1' }
+/** The last options used, until the page closes. */
+let lastOptions: { readonly intensity: Intensity; readonly seed: string } = { intensity: 'breeze', seed: '1' }
 
-/** How strong a storm, and which. */
+/** Asks for the intensity and the seed of a batch of random faults. */
 export function StormForm({ run, back, close }: Props) {
   const words = useLaterWords()
   const { storm, menu } = words.acting
   const id = useId()
-  const [wish, setWish] = useState(lastWish)
-  const problem = problemWith(SEED, wish.seed)
+  const [options, setOptions] = useState(lastOptions)
+  const problem = problemWith(SEED, options.seed)
   const old = stormIn(run.store.get().scenario)
   const start = (event: FormEvent): void => {
     event.preventDefault()
     if (problem) return
-    lastWish = { ...wish, seed: String(Number(wish.seed) + 1) }
+    lastOptions = { ...options, seed: String(Number(options.seed) + 1) }
     close()
-    const seed = meantBy(SEED, wish.seed)
-    void run.player.playAfter(startStorm(run, { intensity: wish.intensity, seed }))
+    const seed = meantBy(SEED, options.seed)
+    void run.player.playAfter(startStorm(run, { intensity: options.intensity, seed }))
   }
   return (
     <form className="fault-form" onSubmit={start} noValidate>
@@ -52,8 +52,8 @@ export function StormForm({ run, back, close }: Props) {
                 <input
                   type="radio"
                   name={id}
-                  checked={wish.intensity === intensity}
-                  onChange={() => setWish({ ...wish, intensity })}
+                  checked={options.intensity === intensity}
+                  onChange={() => setOptions({ ...options, intensity })}
                 />
                 <span>{storm.intensities[intensity]}</span>
               </label>
@@ -62,9 +62,9 @@ export function StormForm({ run, back, close }: Props) {
         </div>
         <ParameterField
           parameter={SEED}
-          value={wish.seed}
+          value={options.seed}
           problem={problem}
-          change={(seed) => setWish({ ...wish, seed: String(seed) })}
+          change={(seed) => setOptions({ ...options, seed: String(seed) })}
         />
       </div>
       <div className="dialog-foot">

@@ -1,4 +1,4 @@
-/** A storm: many faults by chance, all of them from one seed. What it schedules is known as its own while the page is open. */
+/** Schedules a batch of random faults from one seed. The batch's actions are tracked until the page closes. */
 import type { Result } from '../../core/problem.ts'
 import type { Action, Scenario } from '../../core/scenario.ts'
 import { drawStorm } from '../../core/storm.ts'
@@ -8,8 +8,8 @@ import type { Run } from '../../run/run.ts'
 export const INTENSITIES = ['breeze', 'gale', 'hurricane'] as const
 export type Intensity = (typeof INTENSITIES)[number]
 
-/** How many faults in how many rounds. */
-const FAULTS_OF: Readonly<Record<Intensity, number>> = { breeze: 4, gale: 12, hurricane: 36 }
+/** The number of faults in a batch. */
+const FAULT_COUNTS: Readonly<Record<Intensity, number>> = { breeze: 4, gale: 12, hurricane: 36 }
 export const STORM_ROUNDS = 40
 
 export interface StormWish {
@@ -17,12 +17,14 @@ export interface StormWish {
   readonly seed: number
 }
 
-/** What people decide, and no chance. */
-const DECIDED = ['join', 'remove']
-/** What strikes a whole run; single messages are struck by hand. */
-const STORMY = FAULTS.filter(({ kind, strikes }) => strikes !== 'message' && !DECIDED.includes(kind))
+/** Operator decisions, which do not happen at random. */
+const OPERATOR_ACTIONS = ['join', 'remove']
+/** Faults on single messages are only injected by hand. */
+const RANDOM_FAULTS = FAULTS.filter(
+  ({ kind, strikes }) => strikes !== 'message' && !OPERATOR_ACTIONS.includes(kind),
+)
 
-/** The faults of a storm that begins with a round. */
+/** Draws a batch of random faults that starts at the given round. */
 export function stormOf(
   { intensity, seed }: StormWish,
   nodes: number,
@@ -31,12 +33,15 @@ export function stormOf(
 ): Action[] {
   const from = round * ticksPerRound
   const until = from + STORM_ROUNDS * ticksPerRound
-  const drawn = drawStorm({ faults: STORMY, nodes, seed, from, until, count: FAULTS_OF[intensity] })
-  return drawn.map((action) => inRounds(action, until, ticksPerRound))
+  const drawn = drawStorm({ faults: RANDOM_FAULTS, nodes, seed, from, until, count: FAULT_COUNTS[intensity] })
+  return drawn.map((action) => alignToRounds(action, until, ticksPerRound))
 }
 
-/** Whole rounds are what a class counts. What lasts ends with the storm, so that one sees what has held. */
-function inRounds(action: Action, until: number, ticksPerRound: number): Action {
+/**
+ * Aligns an action to whole rounds, which a class can count. Every fault ends with the batch, so that recovery is
+ * visible.
+ */
+function alignToRounds(action: Action, until: number, ticksPerRound: number): Action {
   const whole = (ticks: number): number => Math.floor(ticks / ticksPerRound) * ticksPerRound
   const at = whole(action.at)
   const { forTicks } = action
@@ -45,26 +50,26 @@ function inRounds(action: Action, until: number, ticksPerRound: number): Action 
   return { ...action, at, forTicks: Math.min(wanted, until - at) }
 }
 
-const stormy = new WeakSet<Action>()
+const randomActions = new WeakSet<Action>()
 
-/** What is still scheduled of all storms. */
+/** Returns the randomly drawn actions that are still scheduled. */
 export function stormIn({ actions }: Pick<Scenario, 'actions'>): readonly Action[] {
-  return actions.filter((action) => stormy.has(action))
+  return actions.filter((action) => randomActions.has(action))
 }
 
-/** Schedules a storm from now on, as one step. */
-export async function startStorm(run: Run, wish: StormWish): Promise<Result<Scenario>> {
+/** Schedules random faults from the cursor on, as one undo step. */
+export async function startStorm(run: Run, options: StormWish): Promise<Result<Scenario>> {
   const before = new Set(run.store.get().scenario.actions)
   const { scenario } = run.store.get()
   const { cursorTick } = run.player.store.get()
   const { ticksPerRound } = run.trace
-  const actions = stormOf(wish, scenario.nodes, Math.ceil(cursorTick / ticksPerRound), ticksPerRound)
+  const actions = stormOf(options, scenario.nodes, Math.ceil(cursorTick / ticksPerRound), ticksPerRound)
   const done = await run.revise(actions.map((next) => ({ old: null, next })))
-  if (done.ok) for (const action of done.value.actions) if (!before.has(action)) stormy.add(action)
+  if (done.ok) for (const action of done.value.actions) if (!before.has(action)) randomActions.add(action)
   return done
 }
 
-/** Takes scheduled things out, as one step. */
+/** Removes scheduled actions as one undo step. */
 export function remove(run: Run, actions: readonly Action[]): Promise<Result<Scenario>> {
   return run.revise(actions.map((old) => ({ old, next: null })))
 }

@@ -20,40 +20,40 @@ import { useFirstFocus } from './use-first-focus.ts'
 
 interface Props {
   readonly run: Run
-  /** What was pointed at; null lets it be chosen here. */
+  /** The clicked target; null shows the target picker. */
   readonly pointed: Struck | null
-  /** Lets the cluster be divided by a line in the graph. */
+  /** Starts drawing a partition line on the graph. */
   cut(): void
   close(): void
 }
 
-/** What the menu shows: the faults, one of them and how, a storm, or what is scheduled. */
+/** The menu's current page. */
 type Page =
   | { readonly page: 'faults' | 'storm' | 'scheduled' }
   | { readonly page: 'fault'; readonly choice: Choice }
   | { readonly page: 'action'; readonly action: Action }
 
-/** The fault that a line in the graph makes. */
-const CUT_BY_HAND = 'partition'
+/** The fault that can be drawn as a line on the graph. */
+const DRAWABLE_FAULT = 'partition'
 
-/** What was struck last by this menu, as long as the page is open. */
-let lastStruck: Struck = { kind: 'cluster' }
+/** The last target picked in this menu, until the page closes. */
+let lastTarget: Struck = { kind: 'cluster' }
 
-/** The faults that can strike something, and, of the one that is chosen, its form. */
+/** Lists the faults for a target and shows the selected fault's form. */
 export function StrikeMenu({ run, pointed, cut, close }: Props) {
   const { acting } = useLaterWords()
-  const [moment] = useState(() => momentOf(run))
-  const [picked, setPicked] = useState(() => firstPick(run))
+  const [context] = useState(() => momentOf(run))
+  const [picked, setPicked] = useState(() => initialTarget(run))
   const [shown, setShown] = useState<Page>({ page: 'faults' })
-  const struck = pointed ?? picked
+  const target = pointed ?? picked
   const back = (): void => setShown({ page: 'faults' })
   const pick = (next: Struck): void => {
-    lastStruck = next
+    lastTarget = next
     setPicked(next)
   }
-  const strike = (choice: Choice): void => {
+  const inject = (choice: Choice): void => {
     close()
-    void perform(run, choice, draftFor(choice, moment))
+    void perform(run, choice, draftFor(choice, context))
   }
   const pageOf = () => {
     switch (shown.page) {
@@ -67,14 +67,14 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
         const { choice } = shown
         return (
           <FaultForm
-            moment={moment}
+            moment={context}
             fault={choice.fault}
             fields={choice.fields}
-            first={draftFor(choice, moment)}
+            first={draftFor(choice, context)}
             firstTick={null}
             submitLabel={(what) => what}
             help={
-              choice.fault.kind === CUT_BY_HAND && (
+              choice.fault.kind === DRAWABLE_FAULT && (
                 <button type="button" className="draw-cut" onClick={cut}>
                   <Icon name="cut" /> {acting.cutting.open}
                 </button>
@@ -94,8 +94,8 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
         )
       }
     }
-    const known = struck.kind !== 'message' || struck.from >= 0
-    const choices = known ? choicesFor(struck, moment) : []
+    const known = target.kind !== 'message' || target.from >= 0
+    const choices = known ? choicesFor(target, context) : []
     const scheduled = run.store.get().scenario.actions.length
     const extras: Extra[] = [
       {
@@ -114,15 +114,15 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
       })
     return (
       <>
-        {pointed === null && <TargetPicker run={run} moment={moment} struck={struck} choose={pick} />}
-        {struck.kind === 'message' && known && (
-          <MessageContent run={run} from={struck.from} seq={struck.seq} />
+        {pointed === null && <TargetPicker run={run} moment={context} struck={target} choose={pick} />}
+        {target.kind === 'message' && known && (
+          <MessageContent run={run} from={target.from} seq={target.seq} />
         )}
         <FaultList
-          choices={isStream(run, struck) ? choices.filter(fitsStream) : choices}
-          moment={moment}
-          extras={struck.kind === 'cluster' ? extras : []}
-          strike={strike}
+          choices={isStream(run, target) ? choices.filter(fitsStream) : choices}
+          moment={context}
+          extras={target.kind === 'cluster' ? extras : []}
+          strike={inject}
           adjust={(choice) => setShown({ page: 'fault', choice })}
         />
       </>
@@ -136,20 +136,20 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
   )
 }
 
-/** Whether what was pointed at is a message that travels by a stream. */
-function isStream(run: Run, struck: Struck): boolean {
-  if (struck.kind !== 'message') return false
-  const { from, seq } = struck
+/** Whether the target is a message that travels by stream. */
+function isStream(run: Run, target: Struck): boolean {
+  if (target.kind !== 'message') return false
+  const { from, seq } = target
   return messagesUnderWay(run).some((one) => one.isStream && one.from === from && one.seq === seq)
 }
 
-/** The chosen node, or what was struck last, if it is still there. */
-function firstPick(run: Run): Struck {
+/** Returns the initial target: the selected node, else the last target if it still exists. */
+function initialTarget(run: Run): Struck {
   const { selected } = run.looks.get()
   const { scenario } = run.store.get()
   if (selected !== null) return { kind: 'node', node: selected }
-  if (lastStruck.kind === 'node' && lastStruck.node < scenario.nodes) return lastStruck
-  if (lastStruck.kind === 'link' && Math.max(lastStruck.from, lastStruck.to) < scenario.nodes)
-    return lastStruck
+  if (lastTarget.kind === 'node' && lastTarget.node < scenario.nodes) return lastTarget
+  if (lastTarget.kind === 'link' && Math.max(lastTarget.from, lastTarget.to) < scenario.nodes)
+    return lastTarget
   return { kind: 'cluster' }
 }

@@ -1,3 +1,4 @@
+/** Picks a fault's target with form controls, for users without a pointer. */
 import '../../ui/form.css'
 import './target-picker.css'
 import { useId } from 'react'
@@ -20,9 +21,9 @@ interface Props {
 
 const KINDS = ['node', 'link', 'message', 'cluster'] as const
 
-/** What is to be struck, chosen without a pointer. */
+/** Picks a fault's target without a pointer. */
 export function TargetPicker({ run, moment, struck, choose }: Props) {
-  // While the run goes on, messages come and go.
+  // The in-flight messages change while the run plays.
   useRefresh(run)
   const words = useLaterWords()
   const { pick } = words.acting

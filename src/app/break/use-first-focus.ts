@@ -1,15 +1,15 @@
 import { type RefObject, useEffect, useRef } from 'react'
 
-/** What a person wants to begin with; the button that closes a dialog is not it. */
-const WANTED = 'input[type=radio]:checked, .fault, input, select, button'
+/** The elements worth focusing first. */
+const FOCUSABLE = 'input[type=radio]:checked, .fault, input, select, button'
 
-/** Gives the focus to the first thing in an element that can be used, when it appears and whenever `page` changes. */
+/** Focuses an element's first control when it mounts and whenever `page` changes. */
 export function useFirstFocus<T extends HTMLElement>(page: string): RefObject<T | null> {
   const ref = useRef<T>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another page has another first thing.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each page has its own first control.
   useEffect(() => {
-    // A dialog that opens gives the focus to its first button, and does so after this.
-    queueMicrotask(() => ref.current?.querySelector<HTMLElement>(WANTED)?.focus())
+    // Deferred, because an opening dialog focuses its first button after this effect.
+    queueMicrotask(() => ref.current?.querySelector<HTMLElement>(FOCUSABLE)?.focus())
   }, [page])
   return ref
 }
