@@ -1,34 +1,34 @@
-/** What a column says in numbers. */
+/** Counts the beliefs, stamps and messages in a large cluster's round sample. */
 import { ABSENT, isDoubt, isGivenUp, UNKNOWN } from '../../core/belief.ts'
 import type { Column } from '../../run/crowd/crowd.ts'
 
 export interface Counts {
-  /** Those that run, but for the member itself. */
+  /** Running nodes, excluding the focus member. */
   readonly others: number
-  /** How many of them doubt it, and how many do not know it yet. */
+  /** How many of them suspect the member, and how many do not know it yet. */
   readonly doubts: number
   readonly strangers: number
-  /** How many of those that doubt it are sure that it is gone. */
+  /** How many of the suspecting nodes consider it dead. */
   readonly sure: number
-  /** How many nodes have a stamp, or a newer one. */
+  /** How many nodes have the given stamp or a newer one. */
   readonly having: number
 }
 
-/** What was counted of each column, and for which stamp: the curve asks for all of them whenever the picture changes. */
-const counted = new WeakMap<Column, { readonly stamp: number; readonly counts: Counts }>()
+/** Cached per sample, because the curve needs every sample's counts on each redraw. */
+const countsCache = new WeakMap<Column, { readonly stamp: number; readonly counts: Counts }>()
 
-/** Counts the believers of a column. */
-export function countsOf(column: Column, stamp: number): Counts {
-  const known = counted.get(column)
+/** Counts the beliefs in a round sample. */
+export function countsOf(sample: Column, stamp: number): Counts {
+  const known = countsCache.get(sample)
   if (known?.stamp === stamp) return known.counts
-  const counts = count(column, stamp)
-  counted.set(column, { stamp, counts })
+  const counts = count(sample, stamp)
+  countsCache.set(sample, { stamp, counts })
   return counts
 }
 
-function count(column: Column, stamp: number): Counts {
-  const { member, up, beliefs, has } = column
-  const news = newsIn(column, stamp)
+function count(sample: Column, stamp: number): Counts {
+  const { member, up, beliefs, has } = sample
+  const news = newsIn(sample, stamp)
   let [others, doubts, strangers, sure, having] = [0, 0, 0, 0, 0]
   for (let node = 0; node < up.length; node++) {
     if (up[node] === 0) continue
@@ -43,28 +43,28 @@ function count(column: Column, stamp: number): Counts {
   return { others, doubts, strangers, sure, having }
 }
 
-const doubting = new WeakMap<Column, readonly number[]>()
+const suspectersCache = new WeakMap<Column, readonly number[]>()
 
-/** Who of those that run doubts the member; always the same list for a column. */
-export function doubtersIn(column: Column): readonly number[] {
-  const { member, up, beliefs } = column
-  const known = doubting.get(column)
+/** Returns the running nodes that suspect the member. The array is cached per sample. */
+export function doubtersIn(sample: Column): readonly number[] {
+  const { member, up, beliefs } = sample
+  const known = suspectersCache.get(sample)
   if (known) return known
-  const doubters = [...beliefs.keys()].filter(
+  const suspecters = [...beliefs.keys()].filter(
     (node) => up[node] === 1 && node !== member && isDoubt(beliefs[node] as number),
   )
-  doubting.set(column, doubters)
-  return doubters
+  suspectersCache.set(sample, suspecters)
+  return suspecters
 }
 
-/** The place among the column's stamps from which on they are as new as this one; nobody has one that is absent. */
+/** Returns the index of the sample's first stamp that is at least as new as `stamp`. An absent stamp matches none. */
 export function newsIn({ stamps }: Column, stamp: number): number {
   if (stamp === ABSENT) return stamps.length
-  const place = stamps.findIndex((each) => each >= stamp)
-  return place < 0 ? stamps.length : place
+  const index = stamps.findIndex((each) => each >= stamp)
+  return index < 0 ? stamps.length : index
 }
 
-/** To whom a node sent messages in the round, whom of these none reached, and from whom it got some. */
+/** Returns whom a node sent to in the round, which of those nothing reached, and whom it received from. */
 export function callsOf(
   { calls, lost }: Pick<Column, 'calls' | 'lost'>,
   node: number,
@@ -80,7 +80,7 @@ export function callsOf(
   return { called, missed: called.filter((other) => !reached.has(other)), callers }
 }
 
-/** The newest stamp that anybody has of the member. */
+/** Returns the newest stamp that any node has for the member. */
 export function newestStamp({ stamps }: Column): number {
   return stamps.at(-1) ?? ABSENT
 }

@@ -13,22 +13,22 @@ import { MOST_NODES } from './sizes.ts'
 
 const REGISTRY: Registry = { protocols: DECLARATIONS, faults: FAULTS, maximumNodes: MOST_NODES }
 
-/** The address that shows a crowd as it is shown here. */
+/** Returns the link to the large cluster as it is shown now. */
 export function crowdAddress(view: CrowdState, { round }: Column): string {
   return new URL(writeCrowd({ view, round }, REGISTRY), pageAddress()).href
 }
 
-/** What the page's address says of a crowd; null when it says nothing. */
+/** Reads the large cluster in the page's URL; null if there is none. */
 export function crowdInAddress(): ReturnType<typeof readCrowd> | null {
   return dialogOf(location.hash) === 'crowd' ? readCrowd(location.hash, REGISTRY) : null
 }
 
-/** Opens a crowd that a link leads to. */
+/** Opens a large cluster from a link. */
 export function openCrowd({ view, round }: Parameters<typeof writeCrowd>[0]): void {
   crowd.open(view, round, knownManner(view.scenario), usualShards(view.scenario))
 }
 
-/** Keeps the page's address at what is shown of the crowd, as long as it is shown. */
+/** Keeps the page's URL in step with the large cluster while it is shown, and returns that URL. */
 export function useCrowdAddress(state: CrowdState, now: Column): string {
   const address = crowdAddress(state, now)
   const isAtRest = !state.playing && state.awaited === null

@@ -4,7 +4,7 @@ import { useLaterWords } from '../../ui/words.ts'
 import { CrowdMatrix } from './matrix/crowd-matrix.tsx'
 import { tellingOf } from './telling.ts'
 
-interface Props {
+interface CurveOrMatrixProps {
   readonly protocol: string
   readonly now: Column
   /** The curve. */
@@ -13,8 +13,8 @@ interface Props {
 
 const PARTS = ['curve', 'blocks'] as const
 
-/** What stands beside the field: the curve, or who believes what of whom. A rumour leaves nobody to believe anything of. */
-export function CrowdBeside({ protocol, now, children }: Props) {
+/** Switches between the curve and the belief matrix. A rumour has no beliefs, so it gets only the curve. */
+export function CrowdBeside({ protocol, now, children }: CurveOrMatrixProps) {
   const { crowd: words } = useLaterWords()
   const id = useId()
   const [part, setPart] = useState<(typeof PARTS)[number]>('curve')

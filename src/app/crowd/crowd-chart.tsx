@@ -1,3 +1,4 @@
+/** The chart of an update's spread and of suspicions in a large cluster. */
 import type { Scenario } from '../../core/scenario.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { Chart, type Field, fieldOf } from '../../views/spread/chart.tsx'
@@ -15,7 +16,7 @@ const HEIGHT_PX = 240
 const LEAST_ROUNDS = 12
 const MOST_CORNERS = 250
 
-/** How many have the news of the member, and how many doubt it, beside what arithmetic expects. */
+/** Plots how many nodes have the member's update and how many suspect it, next to the theory. */
 export function CrowdChart({ account, scenario, width }: Props) {
   const { crowd, spread, format } = useLaterWords()
   const { points, theory, telling, patience, healing } = account
@@ -27,7 +28,7 @@ export function CrowdChart({ account, scenario, width }: Props) {
     points.at(-1)?.rounds ?? 0,
   )
   const field = fieldOf(width, HEIGHT_PX, 0, last, scenario.nodes)
-  // A line has no more corners than one could see.
+  // Thin the points to what can be seen.
   const every = Math.ceil(points.length / MOST_CORNERS)
   const drawn = points.filter((_, i) => i % every === 0 || i === points.length - 1)
   const pathOf = (what: 'having' | 'doubts'): string =>
@@ -60,7 +61,7 @@ export function CrowdChart({ account, scenario, width }: Props) {
   )
 }
 
-/** Whether theory knows no curve for these nodes, but would if they pushed. */
+/** Whether there is no theory for this scenario, but would be in push mode. */
 function hasOtherTheory(scenario: Scenario): boolean {
   const pushing = { ...scenario, params: { ...scenario.params, exchange: 'push' } }
   return knownManner(scenario) === null && knownManner(pushing) !== null
@@ -69,12 +70,12 @@ function hasOtherTheory(scenario: Scenario): boolean {
 interface MarkProps {
   readonly field: Field
   readonly rounds: number
-  /** In which line from the top its name stands, so that those of two do not meet. */
+  /** The label's row from the top, so that two labels do not overlap. */
   readonly row: number
   readonly name: string
 }
 
-/** A moment that explains the curve; its name stands on the side where there is more room. */
+/** A vertical marker on the curve, labelled on the side with more room. */
 function Mark({ field, rounds, row, name }: MarkProps) {
   const x = field.x(rounds)
   const side = x > (field.left + field.right) / 2 ? -1 : 1

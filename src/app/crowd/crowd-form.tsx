@@ -1,3 +1,4 @@
+/** The form that starts a large cluster. */
 import { type FormEvent, useState } from 'react'
 import type { Scenario } from '../../core/scenario.ts'
 import { actionInWords, choiceOf, labelOf, protocolName } from '../../locales/label.ts'
@@ -22,41 +23,44 @@ import { CROWD_PROTOCOLS, isBroadcast, sizesFor, suggestedFor } from './sizes.ts
 
 interface Props {
   readonly run: Run
-  /** The crowd that is there, and would end; null when there is none. */
+  /** The running large cluster, which a new one would replace; null if there is none. */
   readonly present: Scenario | null
-  /** In how many workers that one was to run. */
+  /** The number of workers requested for it. */
   readonly wanted: number
 }
 
 const SHARDS = Array.from({ length: MOST_SHARDS }, (_, fewer) => fewer + 1)
 
-/** What they will speak, how many there will be, how patient they are, and what that takes. */
+/** The form that starts a large cluster: protocol, size, timeout and workers, with a memory estimate. */
 export function CrowdForm({ run, present, wanted }: Props) {
   const words = useLaterWords()
   const onPage = useRun(run, (state) => state.scenario)
   const [protocol, setProtocol] = useState<string | null>(null)
   const [exchange, setExchange] = useState<string | null>(null)
-  const usual = speaking(protocol ?? present?.protocol ?? onPage.protocol, onPage, run.registry)
-  const running = present?.protocol === usual.protocol ? String(present.params.exchange) : null
-  const scenario = exchanging(exchange ?? running, usual)
-  const exchanges = exchangesOf(usual)
-  const speaks = usual === onPage ? words.crowd.speaks : words.crowd.speaksAsUsual
+  const base = speaking(protocol ?? present?.protocol ?? onPage.protocol, onPage, run.registry)
+  const running = present?.protocol === base.protocol ? String(present.params.exchange) : null
+  const scenario = exchanging(exchange ?? running, base)
+  const exchanges = exchangesOf(base)
+  const speaks = base === onPage ? words.crowd.speaks : words.crowd.speaksAsUsual
   const isPhone = useMedia(NARROW)
   const sizes = sizesFor(scenario, isPhone)
   const canRun = sizes.length > 0
-  const [chosen, setNodes] = useState<number | null>(null)
-  const [isPatient, setPatient] = useState(true)
-  const [chosenShards, setShards] = useState<number | null>(null)
-  const shards = chosenShards ?? (present?.protocol === scenario.protocol ? wanted : usualShards(scenario))
+  const [selectedNodes, setNodes] = useState<number | null>(null)
+  const [raisesTimeout, setRaisesTimeout] = useState(true)
+  const [selectedShards, setShards] = useState<number | null>(null)
+  const shards = selectedShards ?? (present?.protocol === scenario.protocol ? wanted : usualShards(scenario))
   const obstacle = present && wanted > 1 ? unsharded(present) : null
   const sizeIn = (size: number | null) => sizes.find((one) => one === size)
   const nodes =
-    sizeIn(chosen) ?? sizeIn(present?.nodes ?? null) ?? suggestedFor(scenario, isPhone) ?? scenario.nodes
-  const many = manyOf(scenario, nodes)
+    sizeIn(selectedNodes) ??
+    sizeIn(present?.nodes ?? null) ??
+    suggestedFor(scenario, isPhone) ??
+    scenario.nodes
+  const scaled = manyOf(scenario, nodes)
   const nameOf = (one: Scenario): string => protocolName(words.protocolNames, one.protocol)
   const begin = (event: FormEvent): void => {
     event.preventDefault()
-    beginMany(many, isPatient, shards)
+    beginMany(scaled, raisesTimeout, shards)
   }
   return (
     <form className="crowd-form" onSubmit={begin}>
@@ -121,12 +125,15 @@ export function CrowdForm({ run, present, wanted }: Props) {
           </select>
         </label>
       )}
-      {canRun && isImpatient(many) && (
+      {canRun && isImpatient(scaled) && (
         <label>
           {words.crowd.patience}{' '}
-          <select value={String(isPatient)} onChange={({ target }) => setPatient(target.value === 'true')}>
-            <option value="true">{words.crowd.ample(amplePatience(many))}</option>
-            <option value="false">{words.crowd.short(patienceOf(many) ?? 0)}</option>
+          <select
+            value={String(raisesTimeout)}
+            onChange={({ target }) => setRaisesTimeout(target.value === 'true')}
+          >
+            <option value="true">{words.crowd.ample(amplePatience(scaled))}</option>
+            <option value="false">{words.crowd.short(patienceOf(scaled) ?? 0)}</option>
           </select>
         </label>
       )}

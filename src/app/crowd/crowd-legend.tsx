@@ -1,3 +1,4 @@
+/** The legend of a large cluster's grid. */
 import { memo } from 'react'
 import { BELIEFS, LIVE, UNKNOWN } from '../../core/belief.ts'
 import { STILL, useMedia } from '../../ui/use-media.ts'
@@ -9,13 +10,13 @@ import { beliefsIn, tellingOf } from './telling.ts'
 interface Props {
   readonly protocol: string
   readonly member: number
-  /** In which round the news was made that is followed; null when it is the last of a member that makes no more. */
+  /** The round that produced the followed update; null if it is the last one of a member that stopped. */
   readonly newsRound: number | null
-  /** The looks that are there now, with blanks between them: of what nobody sees, nothing need be said. */
+  /** The square styles on screen, separated by spaces. The legend lists only these. */
   readonly looks: string
 }
 
-/** What a node that looks so believes, in words. */
+/** Returns a function that gives a belief's legend text. */
 export function useSquareWords(): (belief: number) => string {
   const { crowd, beliefs } = useLaterWords()
   return (belief) => {
@@ -24,7 +25,7 @@ export function useSquareWords(): (belief: number) => string {
   }
 }
 
-/** Squares as they look, and what each means. */
+/** A list of squares with their meanings. */
 export function Signs({ signs }: { readonly signs: readonly (readonly [number, string])[] }) {
   return (
     <ul className="crowd-signs">
@@ -37,7 +38,7 @@ export function Signs({ signs }: { readonly signs: readonly (readonly [number, s
   )
 }
 
-/** What the squares of the field mean, each beside one of them; painted anew only when that changes, and not in each round. */
+/** The grid's legend. It is memoised so that it is not repainted every round. */
 export const CrowdLegend = memo(({ protocol, member, newsRound, looks }: Props) => {
   const { crowd } = useLaterWords()
   const inWords = useSquareWords()

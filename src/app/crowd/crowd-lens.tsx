@@ -1,3 +1,4 @@
+/** The close-up of one node in a large cluster. */
 import { BELIEFS } from '../../core/belief.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { type Column, type CrowdState, crowd } from '../../run/crowd/crowd.ts'
@@ -13,7 +14,7 @@ interface Props {
   readonly now: Column
 }
 
-/** One node up close, as the ordinary graph would show it: whom it called in the round, who called it, and its list. */
+/** A close-up of one node in the style of the graph: whom it sent to, whom it received from, and its member list. */
 export function CrowdLens({ state, now }: Props) {
   const { crowd: words, beliefs, format } = useLaterWords()
   const { close, scenario } = state
@@ -32,7 +33,7 @@ export function CrowdLens({ state, now }: Props) {
         <NodeInput label={words.close} nodes={scenario.nodes} value={close} choose={crowd.approach} />
         {close === null && <span className="hint">{words.closeHint}</span>}
         {close !== null && (
-          // It stays when it was pressed, and so does the focus.
+          // The button stays after a press, so that it keeps the focus.
           <button
             type="button"
             aria-disabled={close === state.member}

@@ -21,7 +21,7 @@ interface Props {
   readonly run: Run
 }
 
-/** Thousands of nodes instead of a dozen: what all of them believe of one. */
+/** Runs thousands of nodes and shows what they all believe about one member. */
 export function CrowdPanel({ run }: Props) {
   const words = useLaterWords()
   const isPhone = useMedia(NARROW)
@@ -30,14 +30,14 @@ export function CrowdPanel({ run }: Props) {
   const isStarting = state !== null && !hasStopped(state) && now === null
   const [linked] = useState(crowdInAddress)
   const wanted = (linked?.ok && linked.value.view.scenario) || { nodes: 0, protocol: '', params: {} }
-  // Asked once: a window that gets narrow and wide again would open the link anew, over all that was done since.
-  const [most] = useState(sizesFor(wanted, isPhone).at(-1) ?? 0)
-  const isTooLarge = wanted.nodes > most
+  // Computed once. Otherwise resizing the window would reopen the link and discard the user's changes.
+  const [maxNodes] = useState(sizesFor(wanted, isPhone).at(-1) ?? 0)
+  const isTooLarge = wanted.nodes > maxNodes
   const [isHeavy] = useState(() => linked?.ok === true && isHeavyLink(linked.value))
   useEffect(() => {
     if (linked?.ok && !isTooLarge && !isHeavy) openCrowd(linked.value)
   }, [linked, isTooLarge, isHeavy])
-  // Whoever opens it sees a crowd at once, and can choose another then.
+  // Start a cluster at once, so that the dialog does not open empty.
   useEffect(() => {
     const { scenario } = run.store.get()
     const nodes = suggestedFor(scenario, isPhone)
@@ -45,9 +45,9 @@ export function CrowdPanel({ run }: Props) {
   }, [linked, run, isPhone])
   useEffect(coverPage, [])
   useCrowdKeys()
-  // Nobody looks at it any more, and the cluster on the page wants the processor.
+  // Pause on close, to leave the CPU to the page's own cluster.
   useEffect(() => () => crowd.pause(), [])
-  const refusal = (): string | null => {
+  const errorText = (): string | null => {
     if (state?.lost) {
       const { shard, shards } = state.lost
       const { nodes } = state.scenario
@@ -60,15 +60,15 @@ export function CrowdPanel({ run }: Props) {
     if (!linked.ok) return words.problems[linked.problem.code](linked.problem.values)
     if (!isTooLarge) return null
     if (isBroadcast(wanted)) return words.crowd.noBroadcast
-    return most === 0 ? words.crowd.tooMuch : words.crowd.atMost(most)
+    return maxNodes === 0 ? words.crowd.tooMuch : words.crowd.atMost(maxNodes)
   }
-  const refused = refusal()
+  const error = errorText()
   return (
     <div className="crowd">
       <CrowdForm run={run} present={state?.scenario ?? null} wanted={state?.shards ?? 1} />
-      {refused !== null && (
+      {error !== null && (
         <p className="refused" role="alert" data-thrown={state?.lost?.thrown}>
-          {refused}
+          {error}
         </p>
       )}
       {linked?.ok && isHeavy && !isTooLarge && <HeavyLink shared={linked.value} />}

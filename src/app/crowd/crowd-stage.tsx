@@ -22,22 +22,22 @@ interface Props {
   readonly now: Column
 }
 
-/** Slower than this nobody wants to see a message fly. */
-const LONGEST_FLIGHT_MS = 700
+/** The longest that a message's animation may take. */
+const MAX_FLIGHT_MS = 700
 const NOBODY: readonly number[] = []
 
-/** The field, what can be done, and the curve. */
+/** Lays out the grid, the controls and the curve. */
 export function CrowdStage({ state, now }: Props) {
   const { crowd: words, recording } = useLaterWords()
   const [aside, width] = useWidth<HTMLDivElement>()
   const { scenario, columns, perSecond } = state
   const { nodes, protocol } = scenario
-  const account = accountOf(state, now)
-  const { telling, since, division, ending } = account
-  const stamp = telling === 'beliefs' ? null : account.stamp
+  const summary = accountOf(state, now)
+  const { telling, since, division, ending } = summary
+  const stamp = telling === 'beliefs' ? null : summary.stamp
   const sides = division?.spans.map(({ action }) => action.members).join(' ')
   const isOpen = division?.kind !== 'cut'
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the same sides make the same parts.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the same sides give the same groups.
   const parts = useMemo(() => {
     const groups = groupsOf(division?.spans ?? [], nodes)
     return groups && { groups, isOpen }
@@ -45,7 +45,7 @@ export function CrowdStage({ state, now }: Props) {
   const first = ending?.first?.nodes ?? NOBODY
   const address = useCrowdAddress(state, now)
   const before = state.isNext ? (columns[state.shown - 1] ?? null) : null
-  // While the messages of a round fly, the field is that of the round before, and the words agree with it.
+  // While a round's messages are animated, the grid and the text both show the previous round.
   const [landed, setLanded] = useState<number | null>(null)
   const painted = before === null || landed === now.round ? now : before
   return (
@@ -55,22 +55,22 @@ export function CrowdStage({ state, now }: Props) {
           column={now}
           before={before}
           land={setLanded}
-          isFrozen={account.condition === 'frozen'}
-          flightMs={Math.min(LONGEST_FLIGHT_MS, (state.playing ? 800 : 1000) / perSecond)}
+          isFrozen={summary.condition === 'frozen'}
+          flightMs={Math.min(MAX_FLIGHT_MS, (state.playing ? 800 : 1000) / perSecond)}
           parts={parts}
           first={first.length > MOST_NAMED ? NOBODY : first}
           close={state.close}
           stamp={stamp}
           label={
             telling === 'rumour'
-              ? words.haveHeard(account.counts.having, nodes)
+              ? words.haveHeard(summary.counts.having, nodes)
               : words.field(nodes, now.member)
           }
         />
         <CrowdLegend
           protocol={protocol}
           member={now.member}
-          newsRound={now.up[now.member] === 1 && account.makesNews ? since.newsRound : null}
+          newsRound={now.up[now.member] === 1 && summary.makesNews ? since.newsRound : null}
           looks={[...new Set(looksOf(now, stamp))].sort().join(' ')}
         />
       </div>
@@ -78,20 +78,20 @@ export function CrowdStage({ state, now }: Props) {
         <CrowdAccount
           state={state}
           now={painted}
-          account={painted === now ? account : accountOf(state, painted)}
+          account={painted === now ? summary : accountOf(state, painted)}
         />
         <CrowdTransport state={state} now={now} />
         <CrowdActs
           state={state}
           now={now}
-          condition={account.condition}
+          condition={summary.condition}
           isCut={!isOpen}
-          isTroubled={account.isTroubled}
+          isTroubled={summary.isTroubled}
         />
         <CrowdLens state={state} now={now} />
         <CrowdBeside protocol={protocol} now={now}>
           <h3>{words.since(since.round)}</h3>
-          <CrowdChart account={account} scenario={scenario} width={width} />
+          <CrowdChart account={summary} scenario={scenario} width={width} />
         </CrowdBeside>
         <CopyLine label={words.link} text={address} copy={recording.share.copy} />
       </div>

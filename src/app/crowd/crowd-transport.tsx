@@ -10,7 +10,7 @@ interface Props {
 
 const SPEEDS = [1, 4, 8] as const
 
-/** Plays and steps the crowd, and goes back to any round that was seen. */
+/** Plays and steps the large cluster, and rewinds to any round already shown. */
 export function CrowdTransport({ state, now: { round } }: Props) {
   const { crowd: words } = useLaterWords()
   const { transport } = useWords()

@@ -7,18 +7,18 @@ import { openCrowd } from './crowd-address.ts'
 import { usualShards } from './many.ts'
 import { megabytesOf } from './memory.ts'
 
-/** So much memory a link may take before anybody has agreed to it. */
-const UNASKED_MEGABYTES = 256
+/** A link that needs more memory than this asks for confirmation. */
+const CONFIRM_ABOVE_MEGABYTES = 256
 
-const weigh = ({ view: { scenario } }: SharedCrowd): number =>
+const megabytesOfLink = ({ view: { scenario } }: SharedCrowd): number =>
   megabytesOf(scenario.nodes, scenario, usualShards(scenario))
 
-/** Whether the crowd of a link takes so much memory that it is opened only when a person says so. */
+/** Whether a linked cluster needs so much memory that the user must confirm it. */
 export function isHeavyLink(shared: SharedCrowd): boolean {
-  return weigh(shared) > UNASKED_MEGABYTES
+  return megabytesOfLink(shared) > CONFIRM_ABOVE_MEGABYTES
 }
 
-/** Says what the crowd of a link will take, and opens it; nothing where that crowd is there already. */
+/** Shows a linked cluster's memory estimate and a button to open it. Renders nothing if it is already open. */
 export function HeavyLink({ shared }: { readonly shared: SharedCrowd }) {
   const { crowd: words } = useLaterWords()
   const { scenario } = shared.view
@@ -33,7 +33,7 @@ export function HeavyLink({ shared }: { readonly shared: SharedCrowd }) {
   }
   return (
     <div className="crowd-heavy">
-      <p role="status">{words.heavy(scenario.nodes, weigh(shared))}</p>
+      <p role="status">{words.heavy(scenario.nodes, megabytesOfLink(shared))}</p>
       <button type="button" className="prime" onClick={open}>
         {words.openLink}
       </button>

@@ -1,7 +1,7 @@
 import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
 
-/** A message that did not arrive: a line that ends half way, in a cross. */
+/** Draws a lost message: a line that ends halfway in a cross. */
 export function lostLine(from: Point, to: Point, scale: number): Shape[] {
   const [x, y] = [(from.x + to.x) / 2, (from.y + to.y) / 2]
   const drawn = (ink: 'paper' | 'ink', width: number): Shape[] => [

@@ -1,4 +1,4 @@
-/** The page's cluster with thousands of nodes. */
+/** Scales the page's scenario up to thousands of nodes. */
 import { type Registry, readScenario, type Scenario } from '../../core/scenario.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { crowd } from '../../run/crowd/crowd.ts'
@@ -8,19 +8,22 @@ import { knownManner } from '../../views/spread/premise.ts'
 import { amplePatience, patienceOf, withPatience } from './patience.ts'
 import { tellingOf } from './telling.ts'
 
-/** Whether its protocol can begin with lists in which all are. */
+/** Whether the protocol can start with full member lists. */
 export function canBeAcquainted({ params }: Scenario): boolean {
   return 'acquainted' in params
 }
 
-/** The cluster itself if it speaks the protocol, or if there is no such; else one of its seed, with that protocol's usual settings. */
+/**
+ * Returns a scenario with the same seed and the protocol's defaults. The scenario is unchanged if it already uses
+ * that protocol, or if the protocol is unknown.
+ */
 export function speaking(protocol: string, scenario: Scenario, registry: Registry): Scenario {
   if (protocol === scenario.protocol) return scenario
-  const usual = readScenario({ protocol, seed: scenario.seed }, registry)
-  return usual.ok ? usual.value : scenario
+  const defaults = readScenario({ protocol, seed: scenario.seed }, registry)
+  return defaults.ok ? defaults.value : scenario
 }
 
-/** In which directions its lists can travel; none where its nodes exchange no lists round by round. */
+/** Returns the protocol's gossip modes; none if it does not exchange lists every round. */
 export function exchangesOf({ protocol }: Scenario): readonly string[] {
   const parameter = DECLARATIONS.find(({ name }) => name === protocol)?.parameters.find(
     ({ name }) => name === 'exchange',
@@ -28,35 +31,35 @@ export function exchangesOf({ protocol }: Scenario): readonly string[] {
   return parameter?.kind === 'choice' && tellingOf(protocol) === 'news' ? parameter.choices : []
 }
 
-/** The same cluster with lists that travel so, if they can. */
+/** Returns the scenario with the given gossip mode, if the protocol supports it. */
 export function exchanging(exchange: string | null, scenario: Scenario): Scenario {
   return exchange !== null && exchangesOf(scenario).includes(exchange)
     ? { ...scenario, params: { ...scenario.params, exchange } }
     : scenario
 }
 
-/** The same cluster with so many nodes, and without the faults that are scheduled. */
+/** Returns the scenario with a new node count and no scheduled faults. */
 export function manyOf(scenario: Scenario, nodes: number): Scenario {
-  // Not even a text by which nodes live goes along: thousands need the protocol itself.
+  // Drop any script: thousands of nodes need the built-in protocol.
   const { code: _, ...plain } = scenario
-  // Thousands that join one after another would have no other news for long.
+  // Otherwise the joins of thousands of nodes would be the only updates for a long time.
   const params = canBeAcquainted(scenario) ? { ...plain.params, acquainted: true } : plain.params
   return { ...plain, nodes, params, actions: [] }
 }
 
-/** Whether some of so many would be doubted by mistake. */
-export function isImpatient(many: Scenario): boolean {
-  const patience = patienceOf(many)
-  return patience !== null && patience < amplePatience(many)
+/** Whether the timeout is short enough to cause false positives at this size. */
+export function isImpatient(scaled: Scenario): boolean {
+  const timeout = patienceOf(scaled)
+  return timeout !== null && timeout < amplePatience(scaled)
 }
 
-/** In how many workers it runs on this machine when nobody has chosen; a phone has no memory to spare. */
+/** Returns the default worker count on this machine. A phone has no memory for more than one. */
 export function usualShards(scenario: Scenario): number {
   return matchMedia(NARROW).matches ? 1 : suggestShards(scenario, navigator.hardwareConcurrency)
 }
 
-/** Starts a crowd; a patient one waits long enough for news from all of them. */
-export function beginMany(many: Scenario, isPatient = true, shards = usualShards(many)): void {
-  const scenario = isPatient && isImpatient(many) ? withPatience(many, amplePatience(many)) : many
+/** Starts a large cluster, by default with the timeout raised to a safe value for its size. */
+export function beginMany(scaled: Scenario, raisesTimeout = true, shards = usualShards(scaled)): void {
+  const scenario = raisesTimeout && isImpatient(scaled) ? withPatience(scaled, amplePatience(scaled)) : scaled
   crowd.begin(scenario, knownManner(scenario), shards)
 }

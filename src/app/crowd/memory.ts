@@ -1,26 +1,26 @@
-/** What a crowd will weigh. The figures are fitted to what Chromium takes: `npm run bench -- --only crowd-shards`. */
+/** Estimates a large cluster's memory use. The figures are fitted to Chromium: `npm run bench -- --only crowd-shards`. */
 import type { Params } from '../../core/parameter.ts'
 import { PAGE, pagesFor } from '../../protocols/compact/lists.ts'
 import type { Setup } from './sizes.ts'
 
 const MEGABYTE = 1_000_000
-/** Beside its lists a thread takes mostly room for garbage, which grows about as the root of its nodes does. */
+/** Apart from its lists, a thread's memory is mostly garbage, which grows roughly with the square root of its nodes. */
 const THREAD = { leastMegabytes: 34, megabytesPerRoot: 1.2 }
-/** Members of SWIM write down only what is not alike. This holds after a death; when thousands fail it is far more. */
+/** SWIM nodes store only their differences. These figures hold after one failure; thousands of failures take far more. */
 const SWIM = { threadMegabytes: 48, nodeMegabytes: 0.018 }
-/** What lists of heartbeats and messages under way hold of each pair. */
+/** Bytes per pair of nodes in heartbeat lists and in-flight messages. */
 const BYTES_PER_PAIR = 32
-/** So many of a round's replies are under way at a time, with the usual latencies. */
+/** The share of a round's replies in flight at once, with the default latencies. */
 const REPLIES_UNDER_WAY = 0.8
 
-/** In MB, for so many nodes in so many workers. */
+/** Returns the estimate in MB for a node count and a worker count. */
 export function megabytesOf(nodes: number, { protocol, params }: Setup, shards = 1): number {
   if (protocol === 'swim') return Math.round(shards * SWIM.threadMegabytes + nodes * SWIM.nodeMegabytes)
-  // A rumour leaves so little garbage that more threads take no more room for it.
+  // A rumour leaves so little garbage that more threads need no more memory for it.
   const root = Math.sqrt(protocol === 'rumour' ? nodes : nodes * shards)
   const threads = Math.max(shards * THREAD.leastMegabytes, root * THREAD.megabytesPerRoot)
   if (protocol === 'rumour') return Math.round(threads)
-  // `pagesFor` has room for two lists a node.
+  // `pagesFor` allows for two lists per node.
   const bytes =
     protocol === 'heartbeats'
       ? nodes * nodes * BYTES_PER_PAIR
@@ -28,13 +28,14 @@ export function megabytesOf(nodes: number, { protocol, params }: Setup, shards =
   return Math.round(threads + bytes / MEGABYTE)
 }
 
-/** What is pushed to several is one list in each shard that gets it, but each reply is one of its own. */
+/** A list pushed to several nodes is stored once per receiving shard, but each reply is a separate list. */
 function listsPerNode({ exchange = 'push', fanout = 1 }: Params, shards: number): number {
   const crossing = (shards - 1) / shards
   const pushed = exchange === 'pull' ? 0 : Math.min(shards, 1 + (Number(fanout) - 1) * crossing)
   const replies = exchange === 'push' ? 0 : REPLIES_UNDER_WAY * Number(fanout)
   const underWay = Math.max(1, pushed + replies)
-  // At first all call the seeds, whose shard needs room for every list; and what crosses lies in a crate as well.
+  // At first every node contacts the seeds, whose shard needs room for every list. A list that crosses shards is
+  // also in a transfer buffer.
   const shipped = shards === 1 ? 0 : 1 + crossing * underWay
   return 1 + underWay + shipped
 }

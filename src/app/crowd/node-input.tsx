@@ -1,12 +1,14 @@
+/** A number input that selects one of thousands of nodes. */
+
 interface Props {
   readonly label: string
   readonly nodes: number
-  /** Null when none is chosen. */
+  /** Null if no node is selected. */
   readonly value: number | null
   choose(node: number): void
 }
 
-/** One of thousands, by its number. */
+/** Selects a node by its number. */
 export function NodeInput({ label, nodes, value, choose }: Props) {
   return (
     <label className="node-input">

@@ -1,24 +1,24 @@
-/** How long a member may be silent in a crowd: what is ample among a dozen raises false alarms among thousands. */
+/** Timeouts for large clusters. One that is safe for a dozen nodes causes false positives among thousands. */
 import type { Scenario } from '../../core/scenario.ts'
 
 /**
- * So many rounds of silence for each time that the cluster doubles: with fewer, news that is on its way comes too late for
- * somebody. Lists that travel both ways are there sooner.
+ * Rounds of timeout per doubling of the cluster. With fewer, an update reaches some node too late. Push-pull
+ * spreads faster.
  */
 const ROUNDS_PER_DOUBLING = { both: 2, one: 3 } as const
 
-/** After how many rounds of silence a member is stale; null where silence alone tells nothing. */
+/** Returns T_fail in rounds; null if the protocol has no such timeout. */
 export function patienceOf({ params }: Scenario): number | null {
   return typeof params.tFailMs === 'number' ? params.tFailMs / params.roundMs : null
 }
 
-/** After how many rounds of silence hardly anybody is doubted by mistake. */
+/** Returns a timeout, in rounds, that makes false positives rare. */
 export function amplePatience({ nodes, params }: Scenario): number {
   const perDoubling = ROUNDS_PER_DOUBLING[params.exchange === 'push-pull' ? 'both' : 'one']
   return Math.ceil(Math.log2(nodes)) * perDoubling
 }
 
-/** The same cluster with so much patience; the removed are forgotten later by as much. */
+/** Returns the scenario with T_fail set to `rounds`, and T_cleanup scaled in proportion. */
 export function withPatience(scenario: Scenario, rounds: number): Scenario {
   const { params } = scenario
   const { tFailMs, tCleanupMs } = params

@@ -1,4 +1,4 @@
-/** What somebody paints on a small square, as pixels of four bytes each: thousands of copies are set down sooner so than painted. */
+/** Renders a small square to 32-bit pixels. Copying pixels thousands of times is faster than painting each copy. */
 export function pixelsOf(side: number, paint: (context: CanvasRenderingContext2D) => void): Uint32Array {
   const canvas = document.createElement('canvas')
   canvas.width = side

@@ -1,7 +1,7 @@
-/** How large a crowd may be. */
+/** The sizes that a large cluster can have, and estimates of their memory use. */
 import type { Params } from '../../core/parameter.ts'
 
-/** What a crowd runs. */
+/** The protocol that a large cluster runs. */
 export interface Setup {
   readonly protocol: string
   readonly params: Params
@@ -9,12 +9,12 @@ export interface Setup {
 
 export const MOST_NODES = 10_000
 const SIZES = [1024, 4096, MOST_NODES] as const
-/** Telephones have less memory, and less patience. */
+/** Phones have less memory, and their users wait less. */
 const MOST_ON_PHONES = 1024
-/** What is suggested: it can be watched at eight rounds a second. */
+/** The default size, which still plays at eight rounds per second. */
 const SUGGESTED = 4096
 
-/** The protocols that one thread can run with so many nodes, and the most of them. */
+/** The protocols that one thread can run at scale, and the node limit of each. */
 const MOST_BY_PROTOCOL: Readonly<Record<string, number>> = {
   timestamps: 10_000,
   heartbeats: 4096,
@@ -22,15 +22,15 @@ const MOST_BY_PROTOCOL: Readonly<Record<string, number>> = {
   swim: 10_000,
 }
 
-/** The protocols that a crowd can speak. */
+/** The protocols that a large cluster can run. */
 export const CROWD_PROTOCOLS: readonly string[] = Object.keys(MOST_BY_PROTOCOL)
 
-/** Whether each would tell all others in every round, which among thousands are millions of messages. */
+/** Whether every node sends to all others each round, which would be millions of messages. */
 export function isBroadcast({ params }: Setup): boolean {
   return params.spread === 'broadcast'
 }
 
-/** The sizes that can be chosen for a protocol; none when a crowd cannot speak it. */
+/** Returns the sizes on offer for a protocol; none if it cannot run as a large cluster. */
 export function sizesFor(setup: Setup, isPhone: boolean): readonly number[] {
   if (isBroadcast(setup)) return []
   const most = Math.min(
@@ -40,7 +40,7 @@ export function sizesFor(setup: Setup, isPhone: boolean): readonly number[] {
   return SIZES.filter((size) => size <= most)
 }
 
-/** How many are there when nobody has chosen yet; null when a crowd cannot speak the protocol. */
+/** Returns the default size; null if the protocol cannot run as a large cluster. */
 export function suggestedFor(setup: Setup, isPhone: boolean): number | null {
   const most = sizesFor(setup, isPhone).at(-1)
   return most === undefined ? null : Math.min(SUGGESTED, most)

@@ -1,3 +1,4 @@
+/** A small canvas for a scene that rarely changes. */
 import { useEffect, useRef, useState } from 'react'
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import { readPalette } from '../../draw/palette.ts'
@@ -7,13 +8,13 @@ import { type StagedPicture, useStage } from '../../draw/use-stage.ts'
 
 interface Props {
   readonly className: string
-  /** What it says, for those who do not see it; left out, the words beside it say so. */
+  /** The text alternative. Omit it if the adjacent text says the same. */
   readonly label?: string
-  /** What stands on it when it is so large. */
+  /** Builds the scene for a size. */
   scene(size: Size, textScale: number): Scene
 }
 
-/** A picture that seldom changes, as large as its place. */
+/** A canvas that fills its container, for pictures that rarely change. */
 export function SmallPicture({ className, label, scene }: Props) {
   const stage = useRef<HTMLSpanElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)

@@ -1,13 +1,15 @@
+/** Decides from the protocol what a large cluster's grid and curve show. */
 import type { Declaration } from '../../core/protocol.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 
 /**
- * What a crowd tells of a member: who has its latest news, where it makes some in every round; who believes it live, where
- * it is silent as long as all is well; or who has heard the one rumour that there is.
+ * What a large cluster shows about a member. `news`: who has its latest update, for protocols that produce one
+ * every round. `beliefs`: who believes it alive, for protocols that are silent while all is well. `rumour`: who
+ * has heard the single rumour.
  */
 export type Telling = 'news' | 'beliefs' | 'rumour'
 
-const TELLING: Readonly<Record<Declaration['stamp'], Telling>> = {
+const MODE_BY_STAMP: Readonly<Record<Declaration['stamp'], Telling>> = {
   timestamp: 'news',
   heartbeat: 'news',
   incarnation: 'beliefs',
@@ -17,13 +19,13 @@ const TELLING: Readonly<Record<Declaration['stamp'], Telling>> = {
 const declarationOf = (protocol: string): Declaration | undefined =>
   DECLARATIONS.find(({ name }) => name === protocol)
 
-/** What members of a protocol can believe of each other. */
+/** Returns the beliefs that a protocol uses. */
 export function beliefsIn(protocol: string): readonly number[] {
   return declarationOf(protocol)?.beliefs ?? []
 }
 
-/** What is told of a crowd that speaks a protocol. */
+/** Returns the display mode for a protocol. */
 export function tellingOf(protocol: string): Telling {
   const declaration = declarationOf(protocol)
-  return declaration ? TELLING[declaration.stamp] : 'beliefs'
+  return declaration ? MODE_BY_STAMP[declaration.stamp] : 'beliefs'
 }

@@ -19,7 +19,7 @@ const COMMANDS: ReadonlyMap<string, () => void> = new Map([
   ['PageUp', back],
 ])
 
-/** A dialog within that of the crowd has all keys. */
+/** A nested dialog takes all keys. */
 const isUppermost = (): boolean => document.querySelector('dialog[open] dialog[open]') === null
 
 const RULES: KeyRules = {
@@ -29,12 +29,12 @@ const RULES: KeyRules = {
     const chord = key === 'z' ? (shiftKey ? crowd.redo : crowd.undo) : undefined
     const command = ctrlKey || metaKey ? chord : COMMANDS.get(key)
     if (command === undefined) return null
-    // A key that is held would ask for rounds faster than thousands can run them.
+    // A held key would request rounds faster than thousands of nodes can run them.
     return repeat && command !== back ? () => undefined : command
   },
 }
 
-/** Lets the keys that step the page's run, a presenter's clicker among them, step the crowd while that lies over it. */
+/** Redirects the playback keys, including a presenter's clicker, to the large cluster while its dialog is open. */
 export function useCrowdKeys(): void {
   useEffect(() => hearKeys(RULES), [])
 }

@@ -1,4 +1,4 @@
-/** What the columns of a crowd say at the round that is shown. */
+/** Summarises a large cluster at the round on screen: the focus member's state, its detection, and any partition. */
 import { planOf } from '../../../core/plan.ts'
 import type { Scenario } from '../../../core/scenario.ts'
 import type { Span } from '../../../core/span.ts'
@@ -13,52 +13,52 @@ import { conditionOf, type MemberCondition } from './condition.ts'
 import { type Division, divisionOf, isWall } from './division.ts'
 import { type Since, sinceOf } from './since.ts'
 
-/** The counts of one round, so many rounds after the last thing that was done. */
+/** One round's counts; `rounds` is the time since the last action. */
 export interface CountsPoint extends Counts {
   readonly rounds: number
 }
 
-/** More than so many are a number, and not names. */
+/** Longer lists are shown as a count. */
 export const MOST_NAMED = 3
 
-/** How a member ended. */
+/** How the focus member's failure was detected. */
 export interface Ending {
-  /** The last round at whose end it was up. */
+  /** The last round at whose end the member was up. */
   readonly round: number
-  /** How many doubted it even then. */
+  /** How many nodes already suspected it then. */
   readonly doubts: number
-  /** Who noticed first, and in which round; null while nobody has. */
+  /** The first nodes to detect the failure, and the round; null until one does. */
   readonly first: { readonly round: number; readonly nodes: readonly number[] } | null
 }
 
 export interface CrowdSummary {
   readonly telling: Telling
   readonly condition: MemberCondition
-  /** The faults in force that neither the division nor the member's condition tells of. */
+  /** The active faults that `division` and `condition` do not already describe. */
   readonly faults: readonly Span[]
   readonly since: Since
-  /** The stamp that counts as news. */
+  /** The stamp whose spread is followed. */
   readonly stamp: number
   readonly counts: Counts
   readonly points: readonly CountsPoint[]
-  /** How the news should spread; null where arithmetic does not know it. */
+  /** The expected spread; null where no theory applies. */
   readonly theory: SpreadTheory | null
   readonly division: Division | null
-  /** So many rounds after the last thing that was done the last partition ended; null when none did since, or one is left. */
+  /** Rounds from the last action to the end of the last partition; null if none ended since, or one remains. */
   readonly healing: number | null
-  /** Whether anything is wrong with the network. */
+  /** Whether any network fault is active. */
   readonly isTroubled: boolean
-  /** Whether a rumour that was left alone is no longer told by anybody. */
+  /** Whether an undisturbed rumour has stopped spreading. */
   readonly hasDiedOut: boolean
-  /** Null of a member that is up, and of one that was down before all that is known. */
+  /** Null if the member is up, or was down before the first sample. */
   readonly ending: Ending | null
-  /** So many rounds after the last thing that was done the silence of the member is noticed; null when it was before, or never is. */
+  /** Rounds from the last action until the member's timeout expires; null if it expired earlier or never does. */
   readonly patience: number | null
-  /** Whether the member made the news that is followed: who is frozen makes none. */
+  /** Whether the member produced the followed update. A frozen member produces none. */
   readonly makesNews: boolean
 }
 
-/** Reads the columns since the last thing that was done. */
+/** Summarises the samples since the last action. */
 export function accountOf(state: CrowdState, now: Column): CrowdSummary {
   const { columns, scenario } = state
   const telling = tellingOf(scenario.protocol)
@@ -70,17 +70,17 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
   const tick = now.round * scenario.params.ticksPerRound
   const begun = planOf(scenario, FAULTS).spans.filter(({ from }) => from <= tick)
   const division = divisionOf(begun, tick, now)
-  // Arithmetic knows networks that are left alone.
+  // The theory only covers networks without faults.
   const sinceTick = since.round * scenario.params.ticksPerRound
   const isDisturbed = begun.some(
     ({ fault, until }) => sinceTick < until && LINK_QUESTIONS.has(fault.question),
   )
   const last = columns.findLast(({ round }) => round < oldest.round)
-  // Whoever is frozen makes no news, though it has not ended.
+  // A frozen member is up but produces no updates.
   const isNewer = telling !== 'news' || last === undefined || newestStamp(last) < stamp
-  const ending = endingIn(columns, now)
+  const ending = detectionIn(columns, now)
   const cut = division?.kind === 'cut' ? roundOf(division.spans[0], scenario) : null
-  const isTold = (span: Span): boolean =>
+  const isDescribed = (span: Span): boolean =>
     telling !== 'rumour' &&
     (division?.spans.includes(span) || (span.fault.kind === 'freeze' && span.action.node === now.member))
   const isNew = oldest.round > since.round && isNewer
@@ -88,7 +88,7 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
   return {
     telling,
     condition: conditionOf(begun, tick, now),
-    faults: begun.filter((span) => tick < span.until && !isTold(span)),
+    faults: begun.filter((span) => tick < span.until && !isDescribed(span)),
     since,
     stamp,
     counts,
@@ -96,13 +96,13 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
     healing: cut === null ? healedAfter(begun, sinceTick, scenario) : null,
     isTroubled: begun.some(({ fault, until }) => tick < until && LINK_QUESTIONS.has(fault.question)),
     hasDiedOut: telling === 'rumour' && isSilent(scenario, seen),
-    // A stamp that is new was known to its maker alone when it was made.
+    // A new stamp starts out known only to its author.
     points: isNew
       ? [{ ...(last ? countsOf(last, stamp) : counts), rounds: 0, having: 1 }, ...points]
       : points,
     theory: isNew && oldest.live > NEARLY_ALL && !isDisturbed ? state.theory : null,
     ending,
-    patience: noticedAfter(scenario, since, ending?.round ?? cut),
+    patience: roundsUntilTimeout(scenario, since, ending?.round ?? cut),
     makesNews: isNewer,
   }
 }
@@ -113,7 +113,7 @@ function healedAfter(begun: readonly Span[], sinceTick: number, { params }: Scen
   return last < 0 ? null : last / params.ticksPerRound
 }
 
-/** Whoever hears a rumour tells it in the next round, or the one after where the round was over when it came. */
+/** A node passes a rumour on in the next round, or one later if it arrived after the round ended. */
 const SILENT_ROUNDS = 2
 
 function isSilent({ actions, params }: Scenario, seen: readonly Column[]): boolean {
@@ -126,27 +126,28 @@ function roundOf(span: Span | undefined, { params }: Scenario): number | null {
   return span ? Math.floor(span.from / params.ticksPerRound) : null
 }
 
-/** When a silence is noticed that began in a round; silence alone may tell nothing. */
-function noticedAfter(scenario: Scenario, { round }: Since, silentSince: number | null): number | null {
-  const patience = patienceOf(scenario)
-  if (patience === null || silentSince === null) return null
-  const rounds = silentSince + patience - round
+/** Returns the rounds until a silence that began in `silentSince` times out; null if the protocol has no such timeout. */
+function roundsUntilTimeout(scenario: Scenario, { round }: Since, silentSince: number | null): number | null {
+  const timeout = patienceOf(scenario)
+  if (timeout === null || silentSince === null) return null
+  const rounds = silentSince + timeout - round
   return rounds > 0 ? rounds : null
 }
 
-function endingIn(columns: readonly Column[], now: Column): Ending | null {
+function detectionIn(columns: readonly Column[], now: Column): Ending | null {
   if (now.up[now.member] === 1) return null
   const past = columns.filter(({ round }) => round <= now.round)
   const lastUp = past.findLastIndex(({ up, member }) => up[member] === 1)
   const last = past[lastUp]
   if (last === undefined) return null
   const doubts = doubtersIn(last).length
-  // Whoever has doubted it all along has not noticed this. Its last news may still reach them, and then they do.
-  let doubting = doubtersIn(last)
+  // Nodes that suspected the member all along have not detected this failure. They still can, if its last update
+  // reaches them first.
+  let suspecting = doubtersIn(last)
   for (const column of past.slice(lastUp + 1)) {
-    const before = new Set(doubting)
-    doubting = doubtersIn(column)
-    const nodes = doubting.filter((node) => !before.has(node))
+    const before = new Set(suspecting)
+    suspecting = doubtersIn(column)
+    const nodes = suspecting.filter((node) => !before.has(node))
     if (nodes.length > 0) return { round: last.round, doubts, first: { round: column.round, nodes } }
   }
   return { round: last.round, doubts, first: null }

@@ -1,10 +1,10 @@
 import type { Span } from '../../../core/span.ts'
 import type { Column } from '../../../run/crowd/crowd.ts'
 
-/** What is so of the member that is looked at, whatever the others believe. */
+/** The focus member's actual state, whatever the others believe. */
 export type MemberCondition = 'up' | 'frozen' | 'down' | 'left'
 
-/** The member's condition when all before a tick has happened; a column only says whether it has a process. */
+/** Returns the member's state just before a tick. A round sample only says whether it has a process. */
 export function conditionOf(
   spans: readonly Span[],
   tick: number,
@@ -17,7 +17,7 @@ export function conditionOf(
     own.some(({ fault, from, until }) => fault.kind === 'freeze' && from <= then && then < until)
   if (up[member] === 1) return isFrozenAt(tick - 1) ? 'frozen' : 'up'
   const life = own.slice(own.findLastIndex(({ fault }) => STARTS.has(fault.kind)) + 1)
-  // Only the first end of a life is one, and who is frozen cannot say good-bye.
+  // Only the first stop after a start counts, and a frozen node cannot announce that it leaves.
   const end = life.find(({ fault, from }) =>
     fault.kind === 'leave' ? !isFrozenAt(from) : ENDS.has(fault.kind),
   )

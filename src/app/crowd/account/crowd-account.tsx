@@ -1,3 +1,4 @@
+/** The sentences that describe a large cluster's current state. */
 import { actionInWords } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Column, CrowdState } from '../../../run/crowd/crowd.ts'
@@ -11,20 +12,20 @@ interface Props {
   readonly account: CrowdSummary
 }
 
-/** What has become of the member, and below it why, and what comes next. */
+/** Describes the focus member's state, the reasons for it, and what happens next. */
 export function CrowdAccount({ state: { scenario }, now, account }: Props) {
   const { crowd: words, faultWords, format } = useLaterWords()
   const { telling, condition, faults, counts, division, ending } = account
   const { params, nodes } = scenario
-  const says = (): string => {
+  const headline = (): string => {
     if (telling === 'rumour') return words.haveHeard(counts.having, nodes)
     const { doubts, others, strangers } = counts
-    const tell = { up: words.isUp, frozen: words.isFrozen, down: words.isDown, left: words.hasLeft }[
+    const describe = { up: words.isUp, frozen: words.isFrozen, down: words.isDown, left: words.hasLeft }[
       condition
     ]
-    return tell(now.member, doubts, others, strangers)
+    return describe(now.member, doubts, others, strangers)
   }
-  const resting = (): string | null => {
+  const steadyLine = (): string | null => {
     const { having, others, strangers, doubts } = counts
     const isCalm = division === null && condition === 'up' && strangers === 0
     if (!isCalm || telling === 'rumour' || !account.makesNews) return null
@@ -33,25 +34,25 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
     if (telling === 'news') return words.allHave(newsRound, now.member)
     return doubts === 0 ? words.tryKilling(now.member) : null
   }
-  const noticing = (): string | null => {
+  const detectionLine = (): string | null => {
     if (ending === null || counts.strangers === counts.others) return null
     const { first, round } = ending
-    const patience = patienceOf(scenario)
-    if (first === null) return patience === null ? null : words.willNotice(patience, round + patience)
+    const timeout = patienceOf(scenario)
+    if (first === null) return timeout === null ? null : words.willNotice(timeout, round + timeout)
     if (first.nodes.length === counts.others)
       return (scenario.protocol === 'timestamps' ? words.allByTimestamp : words.allAtOnce)(first.round)
     return first.nodes.length > MOST_NAMED
       ? words.firstMany(first.nodes.length, first.round)
       : words.first(format.list(first.nodes.map(nodeName)), first.round)
   }
-  /** Where a suspicion is not the end of it. */
-  const marking = (): string | null => {
+  /** For protocols in which a suspect is later declared dead. */
+  const declaredDeadLine = (): string | null => {
     const { sure, doubts, others } = counts
     return telling !== 'beliefs' || condition === 'left' || ending === null || doubts === 0
       ? null
       : words.holdDead(sure, others)
   }
-  const dividing = (): string | null => {
+  const partitionLine = (): string | null => {
     const [span] = division?.spans ?? []
     if (division === null || span === undefined || telling === 'rumour') return null
     if (division.kind === 'cut') return words.parted
@@ -65,29 +66,29 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
     const removed = span.from / params.ticksPerRound + Number(params.tCleanupMs) / params.roundMs
     return now.round < removed ? words.apart(Math.ceil(removed)) : words.meeting
   }
-  /** Nobody hears of a member that has ended, so the picture does not change when the sides meet. */
-  const healing = (): string | null =>
+  /** A dead member sends no updates, so the picture does not change when the partition heals. */
+  const healLine = (): string | null =>
     account.healing !== null && telling !== 'rumour' && now.up[now.member] === 0
       ? words.healedUnseen(now.member)
       : null
-  const lasting = (): string | null => {
+  const activeFaultsLine = (): string | null => {
     const named = faults.slice(-MOST_NAMED).map(({ action }) => actionInWords(faultWords, action, params))
     return named.length === 0 ? null : words.inForce(named, faults.length - named.length)
   }
   return (
     <div className="crowd-account">
       <p className="crowd-says" role="status">
-        {says()}
+        {headline()}
       </p>
       {[
-        resting(),
+        steadyLine(),
         account.hasDiedOut ? words.diedOut(nodes - counts.having) : null,
         ending?.doubts ? words.doubtedBefore(ending.doubts) : null,
-        noticing(),
-        marking(),
-        dividing(),
-        healing(),
-        lasting(),
+        detectionLine(),
+        declaredDeadLine(),
+        partitionLine(),
+        healLine(),
+        activeFaultsLine(),
       ].map((line) => line !== null && <p key={line}>{line}</p>)}
     </div>
   )

@@ -1,4 +1,4 @@
-/** What keeps parts of a crowd from each other in a round. */
+/** What separates parts of a large cluster in a round. */
 import { isDoubt, SUSPECT } from '../../../core/belief.ts'
 import { strikesTransport } from '../../../core/fault.ts'
 import { isAmong } from '../../../core/members.ts'
@@ -6,28 +6,31 @@ import type { Span } from '../../../core/span.ts'
 import type { Column } from '../../../run/crowd/crowd.ts'
 
 export interface Division {
-  /** Nothing gets across; or nothing is in the way any more, but the sides have not met again; or it takes long. */
+  /** `cut`: nothing gets across. `apart`: healed, but the sides have not met again. `far`: high latency. */
   readonly kind: 'cut' | 'apart' | 'far'
-  /** The partitions or regions that make the parts. */
+  /** The partitions or regions that cause it. */
   readonly spans: readonly Span[]
 }
 
-/** By so much more the other side must have given a member up than its own has, as shares of those that run. */
-const APART = 0.2
+/**
+ * The sides count as apart when the share of running nodes that gave the member up is this much higher on the
+ * other side.
+ */
+const APART_THRESHOLD = 0.2
 
-/** What divides the crowd at a tick, of all that was done up to then; null while it is whole. */
+/** Returns what divides the cluster at a tick, given the faults begun by then; null if nothing does. */
 export function divisionOf(begun: readonly Span[], tick: number, column: Beliefs): Division | null {
-  const inForce = (kind: string): readonly Span[] =>
+  const active = (kind: string): readonly Span[] =>
     begun.filter(({ fault, until }) => fault.kind === kind && tick < until)
-  const cuts = inForce('partition').filter(isWall)
+  const cuts = active('partition').filter(isWall)
   if (cuts.length > 0) return { kind: 'cut', spans: cuts }
   const last = begun.findLast(isWall)
   if (last && isApart(last, column)) return { kind: 'apart', spans: [last] }
-  const regions = inForce('region')
+  const regions = active('region')
   return regions.length > 0 ? { kind: 'far', spans: regions } : null
 }
 
-/** A partition that spares datagrams or streams is none of which one could say that nothing gets across. */
+/** Whether a fault is a partition that blocks both datagrams and streams. */
 export function isWall({ fault, action }: Span): boolean {
   return (
     fault.kind === 'partition' && strikesTransport(action, 'datagram') && strikesTransport(action, 'stream')
@@ -37,8 +40,8 @@ export function isWall({ fault, action }: Span): boolean {
 type Beliefs = Pick<Column, 'up' | 'member' | 'beliefs'>
 
 /**
- * Whether the sides of a partition that is over have not met again: then it is the other side that does not call the member. Of
- * one that has just been restarted both sides think alike.
+ * Whether the sides of a healed partition have not met again, in which case only the other side has stopped
+ * contacting the member. Both sides agree about a member that has just restarted.
  */
 function isApart({ action }: Span, { up, member, beliefs }: Beliefs): boolean {
   if (up[member] === 0) return false
@@ -51,12 +54,12 @@ function isApart({ action }: Span, { up, member, beliefs }: Beliefs): boolean {
     if (up[node] === 0) continue
     const side = isInside(node) === isInside(member) ? own : other
     side.nodes++
-    if (isUncalled(belief)) side.silent++
+    if (isNoLongerProbed(belief)) side.silent++
   }
-  return other.silent / Math.max(other.nodes, 1) - own.silent / own.nodes > APART
+  return other.silent / Math.max(other.nodes, 1) - own.silent / own.nodes > APART_THRESHOLD
 }
 
-/** Who is suspected is still called, to be asked. */
-function isUncalled(belief: number): boolean {
+/** A suspect is still probed. */
+function isNoLongerProbed(belief: number): boolean {
   return isDoubt(belief) && belief !== SUSPECT
 }

@@ -1,3 +1,4 @@
+/** The action buttons of a large cluster. */
 import { useState } from 'react'
 import { type Column, type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
@@ -12,13 +13,13 @@ interface Props {
   readonly state: CrowdState
   readonly now: Column
   readonly condition: MemberCondition
-  /** Whether the network is parted. */
+  /** Whether the network is partitioned. */
   readonly isCut: boolean
-  /** Whether anything is wrong with it, which a healing would end. */
+  /** Whether there is a network fault that Heal would end. */
   readonly isTroubled: boolean
 }
 
-/** Who is looked at, what is done most, and the way to all that can be done. */
+/** The focus member's input, the common actions, and the button that opens all faults. */
 export function CrowdActs({ state, now, condition, isCut, isTroubled }: Props) {
   const { crowd: words, breaking } = useLaterWords()
   const [isBreaking, setBreaking] = useState(false)

@@ -17,44 +17,44 @@ interface Props {
   close(): void
 }
 
-/** All that can be done to the cluster on the page can be done to a crowd, but for what strikes a single message. */
+/** The fault menu for a large cluster. It offers every fault except those on single messages. */
 export function CrowdBreak({ state, now, close }: Props) {
   const { acting, crowd: words } = useLaterWords()
-  const [moment] = useState(() => momentIn(state, now))
-  const [struck, setStruck] = useState<Struck>({ kind: 'node', node: state.close ?? state.member })
-  const [chosen, setChosen] = useState<Choice | null>(null)
-  const strike = (choice: Choice, draft: FaultDraft, tick: number | null): Result<unknown> | null => {
+  const [context] = useState(() => momentIn(state, now))
+  const [target, setTarget] = useState<Struck>({ kind: 'node', node: state.close ?? state.member })
+  const [selected, setSelected] = useState<Choice | null>(null)
+  const inject = (choice: Choice, draft: FaultDraft, tick: number | null): Result<unknown> | null => {
     const done = crowd.strike({ ...fieldsOf(choice.fault, draft), kind: choice.fault.kind }, tick)
     if (done?.ok) remember(choice, draft)
     if (done?.ok !== false) close()
     return done
   }
-  if (chosen === null)
+  if (selected === null)
     return (
       <div className="break-body">
-        <CrowdTarget nodes={moment.nodes} struck={struck} choose={setStruck} />
+        <CrowdTarget nodes={context.nodes} struck={target} choose={setTarget} />
         <FaultList
-          choices={choicesFor(struck, moment)}
-          moment={moment}
+          choices={choicesFor(target, context)}
+          moment={context}
           extras={[]}
-          strike={(choice) => strike(choice, draftFor(choice, moment), null)}
-          adjust={setChosen}
+          strike={(choice) => inject(choice, draftFor(choice, context), null)}
+          adjust={setSelected}
         />
       </div>
     )
   return (
     <div className="break-body">
       <FaultForm
-        moment={moment}
-        fault={chosen.fault}
-        fields={chosen.fields}
-        first={draftFor(chosen, moment)}
+        moment={context}
+        fault={selected.fault}
+        fields={selected.fields}
+        first={draftFor(selected, context)}
         firstTick={null}
         whenHint={words.whenHint}
         submitLabel={(what) => what}
-        perform={async (draft, tick) => strike(chosen, draft, tick) ?? { ok: true, value: null }}
+        perform={async (draft, tick) => inject(selected, draft, tick) ?? { ok: true, value: null }}
       >
-        <button type="button" className="quiet" onClick={() => setChosen(null)}>
+        <button type="button" className="quiet" onClick={() => setSelected(null)}>
           <Icon name="back" /> {acting.menu.back}
         </button>
       </FaultForm>

@@ -4,7 +4,7 @@ import { useLaterWords } from '../../../ui/words.ts'
 import type { Struck } from '../../break/choices.ts'
 import { NodeInput } from '../node-input.tsx'
 
-interface Props {
+interface CrowdTargetPickerProps {
   readonly nodes: number
   readonly struck: Struck
   choose(struck: Struck): void
@@ -12,8 +12,8 @@ interface Props {
 
 const KINDS = ['node', 'link', 'cluster'] as const
 
-/** What of a crowd is to be struck; its nodes are too many for a list. */
-export function CrowdTarget({ nodes, struck, choose }: Props) {
+/** Picks a fault's target by node number, since there are too many nodes to list. */
+export function CrowdTarget({ nodes, struck, choose }: CrowdTargetPickerProps) {
   const { pick } = useLaterWords().acting
   const id = useId()
   const { kind } = struck

@@ -4,12 +4,12 @@ import { leftOver, sameScenario } from '../../../run/same.ts'
 import { LaterIcon } from '../../../ui/later-icon.tsx'
 import { useLaterWords } from '../../../ui/words.ts'
 
-interface Props {
+interface CrowdUndoProps {
   readonly state: CrowdState
 }
 
-/** The way back from what was done last, and the way on from there again. */
-export function CrowdUndo({ state }: Props) {
+/** Undo and redo for a large cluster. */
+export function CrowdUndo({ state }: CrowdUndoProps) {
   const { crowd: words } = useLaterWords()
   return (
     <>
@@ -23,8 +23,8 @@ export function CrowdUndo({ state }: Props) {
   )
 }
 
-/** Where what was done has put another run aside, it says so in words. */
-function UndoButton({ state: { scenario, history } }: Props) {
+/** Shows a text label when undoing returns to another run. */
+function UndoButton({ state: { scenario, history } }: CrowdUndoProps) {
   const { acting, crowd: words, faultWords } = useLaterWords()
   const last = history.at(-1)
   if (last === undefined) return null

@@ -5,7 +5,7 @@ import { DECLARATIONS } from '../../../protocols/registry.ts'
 import type { Column, CrowdState } from '../../../run/crowd/crowd.ts'
 import type { Moment } from '../../break/moment.ts'
 
-/** What is so in a crowd at the end of the round that is shown, as far as it says what can be done to it. */
+/** Returns the fault context of a large cluster at the end of the round on screen. */
 export function momentIn({ scenario }: CrowdState, { round, up }: Column): Moment {
   const { nodes, params, protocol } = scenario
   const tick = round * params.ticksPerRound
@@ -16,7 +16,7 @@ export function momentIn({ scenario }: CrowdState, { round, up }: Column): Momen
       truths[Number(action.node)] = 'frozen'
   const declaration = DECLARATIONS.find(({ name }) => name === protocol)
   return {
-    // Nobody joins: whoever there is has a place in all lists from the start.
+    // No node can join: every list has a fixed slot for each node from the start.
     pace: params,
     nodes,
     mostNodes: nodes,

@@ -15,30 +15,30 @@ import { paintStill } from './paint-still.ts'
 
 interface Props extends Watching {
   readonly column: Column
-  /** The round before, from which its messages fly; null when it was not come to by a step. */
+  /** The previous round, from which the messages are animated; null if this round was not reached by a step. */
   readonly before: Column | null
-  /** How long a message flies. */
+  /** The duration of a message's animation. */
   readonly flightMs: number
-  /** The parts of the network; null while that is whole. */
+  /** The network's partitions; null if there are none. */
   readonly parts: Parts | null
-  /** Who noticed first that the member ended. */
+  /** The first nodes to detect the member's failure. */
   readonly first: readonly number[]
-  /** What the picture says, for those who do not see it. */
+  /** The text alternative. */
   readonly label: string
   readonly isFrozen: boolean
-  /** Is told the round whose messages have come in, when it is painted; null as those of another take off. */
+  /** Called with the round once its messages have arrived and it is painted, and with null when an animation starts. */
   land(round: number | null): void
 }
 
 /**
- * The field on a canvas, and its messages on another above it; whoever is clicked is seen up close. The form beside it does
- * the same for a keyboard.
+ * Draws the grid on one canvas and its messages on another. A click opens a node's close-up; the input next to it
+ * does the same by keyboard.
  */
 export function CrowdField(props: Props) {
   const { column, before, flightMs, close, stamp, parts, first, label, isFrozen, land } = props
   const stage = useRef<HTMLDivElement>(null)
-  const ground = useRef<HTMLCanvasElement>(null)
-  const sky = useRef<HTMLCanvasElement>(null)
+  const gridCanvas = useRef<HTMLCanvasElement>(null)
+  const messageCanvas = useRef<HTMLCanvasElement>(null)
   const [{ size, scale, theme }, setStaged] = useState({ size: NO_SIZE, scale: 1, theme: 0 })
   const staged = useRef<StagedPicture>({
     resize: ({ width, height }, density) => {
@@ -49,15 +49,15 @@ export function CrowdField(props: Props) {
   })
   useStage(stage, staged)
   const nodes = column.up.length
-  const places = useMemo(() => placesOf(nodes, size), [nodes, size])
+  const layout = useMemo(() => placesOf(nodes, size), [nodes, size])
   const [paintField] = useState(createFieldPainter)
   const [paintFlights] = useState(createFlightPainter)
-  /** Read once a theme: whoever asks for a colour has the browser work out the style of the whole page. */
+  /** Read once per theme, because reading a colour forces a style recalculation of the whole page. */
   const colours = useRef<{ readonly theme: number; readonly palette: Palette } | null>(null)
-  /** What was painted last, and whose messages have flown. */
+  /** The last sample painted, and the last one whose messages were animated. */
   const seen = useRef<{ painted: Column | null; flown: Column | null }>({ painted: null, flown: null })
   useEffect(() => {
-    const [below, above] = [ground, sky].map((canvas) => contextOf(canvas.current, size))
+    const [below, above] = [gridCanvas, messageCanvas].map((canvas) => contextOf(canvas.current, size))
     if (!below || !above) return
     if (colours.current?.theme !== theme) colours.current = { theme, palette: readPalette(below.canvas) }
     const { palette } = colours.current
@@ -70,7 +70,7 @@ export function CrowdField(props: Props) {
         stamp,
         parts,
         first,
-        places,
+        places: layout,
         palette,
         scale,
       })
@@ -79,20 +79,20 @@ export function CrowdField(props: Props) {
     }
     const isNew = seen.current.flown !== column
     seen.current.flown = column
-    if (before === null || !isNew || isStill()) return paint(column)
+    if (before === null || !isNew || prefersReducedMotion()) return paint(column)
     if (seen.current.painted !== before) paint(before)
     const flights = flightsOf(column, before, { close, stamp })
-    const end = fly({
+    const cancel = fly({
       durationMs: flightMs,
       paint: (done) =>
-        paintFlights(above, palette, (plot) => plotFlights(flights, done, places, scale, plot)),
+        paintFlights(above, palette, (plot) => plotFlights(flights, done, layout, scale, plot)),
       land() {
         clearCanvas(above)
         paint(column)
       },
     })
     return () => {
-      end()
+      cancel()
       clearCanvas(above)
     }
   }, [
@@ -105,28 +105,28 @@ export function CrowdField(props: Props) {
     stamp,
     parts,
     first,
-    places,
+    layout,
     paintField,
     paintFlights,
     size,
     scale,
     theme,
   ])
-  const look = ({ nativeEvent }: MouseEvent): void => {
-    const node = nodeAt(places, nodes, nativeEvent.offsetX * scale, nativeEvent.offsetY * scale)
+  const onClick = ({ nativeEvent }: MouseEvent): void => {
+    const node = nodeAt(layout, nodes, nativeEvent.offsetX * scale, nativeEvent.offsetY * scale)
     crowd.approach(node === close ? null : node)
   }
   return (
     <div className="crowd-field" ref={stage}>
-      <canvas ref={ground} role="img" aria-label={label} onClick={look} />
-      <canvas ref={sky} className="crowd-sky" />
+      <canvas ref={gridCanvas} role="img" aria-label={label} onClick={onClick} />
+      <canvas ref={messageCanvas} className="crowd-sky" />
     </div>
   )
 }
 
 const NO_SIZE: Size = { width: 1, height: 1 }
 
-/** Whoever sets a canvas' size makes it anew, even if that is the same. */
+/** Setting a canvas's size resets it, even to the same value. */
 function contextOf(
   canvas: HTMLCanvasElement | null,
   { width, height }: Size,
@@ -136,7 +136,7 @@ function contextOf(
   return canvas?.getContext('2d') ?? null
 }
 
-/** Whether a person wants nothing to move. */
-function isStill(): boolean {
+/** Whether the user prefers reduced motion. */
+function prefersReducedMotion(): boolean {
   return matchMedia(STILL).matches
 }

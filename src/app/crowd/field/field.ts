@@ -1,6 +1,7 @@
 /**
- * The field: all nodes in fixed places, row by row, each drawn as what it believes of one member. Whoever has its newest
- * stamp is a full square, whoever has an older one a small one; doubts look as they do in the matrix.
+ * The grid of a large cluster: one square per node, row by row, showing what it believes about one member. A
+ * node with the newest stamp is a full square and one with an older stamp a small one. Suspicions look as they
+ * do in the matrix.
  */
 import { LIVE } from '../../../core/belief.ts'
 import type { Ink, Scene, Shape } from '../../../draw/shape.ts'
@@ -10,7 +11,7 @@ import { styleOf, styleShapes } from '../../../views/matrix/cell-style.ts'
 import { callsOf, newsIn } from '../counts.ts'
 import { lostLine } from '../lost-line.ts'
 
-/** Where the nodes stand, in whole pixels of the device. */
+/** The grid's geometry, in whole device pixels. */
 export interface Places {
   readonly columns: number
   readonly rows: number
@@ -22,16 +23,16 @@ export interface Places {
 /** Room for the ring around a member at the edge. */
 const MARGIN = 10
 
-/** Where so many nodes stand in a place of this size. */
+/** Fits a grid of `nodes` squares into an area. */
 export function placesOf(nodes: number, size: Size): Places {
   const width = Math.max(1, size.width - 2 * MARGIN)
   const height = Math.max(1, size.height - 2 * MARGIN)
-  // As many in a row as make the cells largest.
+  // Use the column count that gives the largest cells.
   let columns = Math.max(1, Math.floor(Math.sqrt((nodes * width) / height)))
   const cellOf = (many: number): number =>
     Math.floor(Math.min(width / many, height / Math.ceil(nodes / many)))
   if (cellOf(columns + 1) > cellOf(columns)) columns++
-  // Among those that make them as large, one by which the last row is full, if there is any.
+  // Among equally good counts, prefer one that fills the last row.
   const cell = Math.max(1, cellOf(columns))
   const isAsLarge = (many: number): boolean => cellOf(many) === cell
   for (let fewer = columns; fewer > 0 && isAsLarge(fewer); fewer--)
@@ -49,7 +50,7 @@ export function placesOf(nodes: number, size: Size): Places {
   }
 }
 
-/** Who stands at a point; null when nobody does. */
+/** Returns the node at a point, or null. */
 export function nodeAt(
   { columns, cell, left, top }: Places,
   nodes: number,
@@ -61,7 +62,7 @@ export function nodeAt(
   return column >= 0 && column < columns && node >= 0 && node < nodes ? node : null
 }
 
-/** The middle of a node's square. */
+/** Returns the centre of a node's square. */
 export function middleOf(
   node: number,
   { columns, cell, left, top }: Places,
@@ -69,12 +70,12 @@ export function middleOf(
   return { x: left + ((node % columns) + 0.5) * cell, y: top + (Math.floor(node / columns) + 0.5) * cell }
 }
 
-/** Lines from a node that is seen up close to whom it called, and to it from who called it, which are dashed. */
-export function callShapes(column: Column, node: number, places: Places, scale: number): Scene {
-  const from = middleOf(node, places)
+/** Draws the close-up node's messages: solid lines for those it sent, dashed for those it received. */
+export function callShapes(column: Column, node: number, layout: Places, scale: number): Scene {
+  const from = middleOf(node, layout)
   const { called, missed, callers } = callsOf(column, node)
   const lineTo = (other: number, dash: readonly number[]): Scene => {
-    const to = middleOf(other, places)
+    const to = middleOf(other, layout)
     const line = { shape: 'line', x1: from.x, y1: from.y, x2: to.x, y2: to.y, opacity: 1 } as const
     const end = {
       shape: 'circle',
@@ -91,35 +92,35 @@ export function callShapes(column: Column, node: number, places: Places, scale: 
   return [
     ...callers.flatMap((other) => lineTo(other, dots)),
     ...called.flatMap((other) =>
-      missed.includes(other) ? lostLine(from, middleOf(other, places), scale) : lineTo(other, []),
+      missed.includes(other) ? lostLine(from, middleOf(other, layout), scale) : lineTo(other, []),
     ),
     { shape: 'circle', ...from, r: 7 * scale, fill: 'ink', ink: 'paper', width: 2 * scale, dash: [] },
   ]
 }
 
-/** What a node looks like beside what it doubts: it has the news, or older news, or has ended. */
+/** Square styles in addition to the beliefs: has the update, has an older one, is down. */
 export const NEWS = -1
 export const OLDER = -2
 export const DOWN = -3
-/** No look is a smaller number. */
+/** The lowest style number. */
 export const LEAST_LOOK = DOWN
 
-/** What each node looks like; `stamp` is the one that counts as new, and null where none is ever news. */
+/** Returns each node's square style. `stamp` is the followed stamp, or null if the protocol has none to follow. */
 export function looksOf(column: Column, stamp: number | null): Int8Array {
   const { up, beliefs, has } = column
   const news = stamp === null ? 0 : newsIn(column, stamp)
-  const looks = new Int8Array(up.length)
-  for (let node = 0; node < looks.length; node++) {
+  const styles = new Int8Array(up.length)
+  for (let node = 0; node < styles.length; node++) {
     const belief = beliefs[node] as number
-    if (up[node] === 0) looks[node] = DOWN
-    else if (belief !== LIVE || stamp === null) looks[node] = belief
-    else looks[node] = (has[node] as number) >= news ? NEWS : OLDER
+    if (up[node] === 0) styles[node] = DOWN
+    else if (belief !== LIVE || stamp === null) styles[node] = belief
+    else styles[node] = (has[node] as number) >= news ? NEWS : OLDER
   }
-  return looks
+  return styles
 }
 
-/** The shapes of a node that looks so, in a square of this side. */
-export function lookShapes(look: number, side: number): Scene {
+/** Draws one square in a style; `side` is in pixels. */
+export function lookShapes(style: number, side: number): Scene {
   const square = (share: number, fill: Ink): Shape => {
     const width = Math.max(1, Math.round(side * share))
     const edge = Math.floor((side - width) / 2)
@@ -135,38 +136,38 @@ export function lookShapes(look: number, side: number): Scene {
       line: 0,
     }
   }
-  if (look === NEWS) return [square(0.86, 'follow')]
-  if (look === OLDER) return [square(0.5, 'live')]
-  if (look !== DOWN) return styleShapes(styleOf(look, 0), 0, 0, side)
+  if (style === NEWS) return [square(0.86, 'follow')]
+  if (style === OLDER) return [square(0.5, 'live')]
+  if (style !== DOWN) return styleShapes(styleOf(style, 0), 0, 0, side)
   const middle = { x: side / 2, y: side / 2, size: side * 0.4 }
   return [{ shape: 'cross', ...middle, ink: 'ink', width: Math.max(1, side * 0.15), opacity: 1 }]
 }
 
-/** How large the ring around a node is; `scale` is device pixels for each of the page's. */
+/** Returns the radius of the ring around a node; `scale` is device pixels per CSS pixel. */
 export function ringRadius({ cell }: Places, scale: number): number {
   return Math.max(cell, 9 * scale)
 }
 
 /**
- * The ring around the member that is looked at; `scale` is device pixels for each of the page's. What the member is stands in
- * it in a size that can be seen: a cross when it is down, two bars when it is frozen.
+ * Draws the ring around the focus member, with its actual state inside at a visible size: a cross if it is down,
+ * two bars if it is frozen. `scale` is device pixels per CSS pixel.
  */
 export function ringShapes(
   { member, up }: Pick<Column, 'member' | 'up'>,
   isFrozen: boolean,
-  places: Places,
+  layout: Places,
   scale: number,
 ): Scene {
-  const { x, y } = middleOf(member, places)
-  const r = ringRadius(places, scale)
+  const { x, y } = middleOf(member, layout)
+  const r = ringRadius(layout, scale)
   const ring = { shape: 'circle', x, y, r, fill: null, dash: [] } as const
   const pen = { ink: 'paper', width: r / 4, opacity: 1 } as const
-  // What is so stands out dark from all that is only believed.
+  // The actual state is drawn dark, to set it apart from beliefs.
   const dark: Scene = [{ ...ring, fill: 'ink', ink: 'paper', width: 3 * scale, r: r + 2 * scale }]
   if (!up[member]) return [...dark, { shape: 'cross', x, y, size: r * 0.5, ...pen }]
   const bar = (side: number) => [x + side * r * 0.3, y - r * 0.5, x + side * r * 0.3, y + r * 0.5]
   if (isFrozen) return [...dark, { shape: 'strokes', points: [...bar(-1), ...bar(1)], dash: [], ...pen }]
-  const isSmall = places.cell < 9 * scale
+  const isSmall = layout.cell < 9 * scale
   const dot: Shape = { ...ring, r: r * 0.45, fill: 'follow', ink: null, width: 0 }
   return [
     { ...ring, fill: isSmall ? 'paper' : null, ink: 'paper', width: 6 * scale },

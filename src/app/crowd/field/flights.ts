@@ -1,24 +1,24 @@
-/** Messages of a round that are seen to fly over the field: those that bring news, and those of whom one looks at. */
+/** Selects, plots and paints the in-flight messages over a large cluster's grid. */
 import type { Column } from '../../../run/crowd/crowd.ts'
 import { newsIn } from '../counts.ts'
 import { middleOf, type Places } from './field.ts'
 
 export interface DrawnFlights {
-  /** From, to, and 1 if it is lost, for each. */
+  /** Triples of sender, receiver, and 1 if the message is lost. */
   readonly news: readonly number[]
   readonly own: readonly number[]
 }
 
-/** What of a field decides which messages are shown. */
+/** The view state that decides which messages are shown. */
 export interface Watching {
   readonly close: number | null
-  /** The stamp that counts as new; null where none is ever news. */
+  /** The followed stamp; null if the protocol has none to follow. */
   readonly stamp: number | null
 }
 
 /**
- * The messages of a round, of which `before` was the end of the last. News is brought by whoever had it then to whoever did
- * not, be it that another was faster.
+ * Selects a round's messages to animate. A message carries the update if its sender had it in `before` and its
+ * receiver did not, even if another message arrived first.
  */
 export function flightsOf(now: Column, before: Column, { close, stamp }: Watching): DrawnFlights {
   const { calls, lost, member } = now
@@ -30,65 +30,65 @@ export function flightsOf(now: Column, before: Column, { close, stamp }: Watchin
     if ([from, to].includes(close ?? member)) own.push(...one)
     else if ((before.has[from] as number) >= isNews && (before.has[to] as number) < isNews) news.push(...one)
   }
-  return { news: someOf(news), own }
+  return { news: thinOut(news), own }
 }
 
-/** Of more than so many, the eye sees no single one, and a frame would take too long. */
+/** More messages than this cannot be told apart and make a frame too slow. */
 const MOST_FLIGHTS = 400
 
-/** All flights, or as many from all over the field. */
-function someOf(flights: readonly number[]): readonly number[] {
+/** Thins the messages evenly to at most `MAX_FLIGHTS`. */
+function thinOut(flights: readonly number[]): readonly number[] {
   const every = Math.ceil(flights.length / 3 / MOST_FLIGHTS)
   return every <= 1 ? flights : flights.filter((_, i) => Math.floor(i / 3) % every === 0)
 }
 
-/** How long the tail of a message is, in its own widths: hundreds of longer ones would hide the field. */
+/** The tail's length in message widths. Hundreds of longer tails would hide the grid. */
 const TAIL = 4
-/** Where a lost one stays. */
+/** The fraction of the way at which a lost message stops. */
 const LOST_AT = 0.5
 const WIDTH = 2
-/** Messages of whom one looks at are so much larger. */
+/** Size factor for the inspected node's messages. */
 const OWN = 1.6
 
-/** Marks a square of so many pixels around a point. */
+/** Fills a square of `side` pixels around a point. */
 export type Plot = (x: number, y: number, side: number, ink: 'paper' | 'ink' | 'alarm') => void
 
-/** Marks the messages when they have come so far, from 0 to 1. */
+/** Plots the messages at a progress from 0 to 1. */
 export function plotFlights(
   { news, own }: DrawnFlights,
-  done: number,
-  places: Places,
+  progress: number,
+  layout: Places,
   scale: number,
   plot: Plot,
 ): void {
-  // The light edges come first, so that none hides another message.
+  // Draw the light outlines first, so that none covers another message.
   for (const edge of [scale, 0]) {
-    plotSwarm(news, done, places, { width: WIDTH * scale, edge }, plot)
-    plotSwarm(own, done, places, { width: WIDTH * OWN * scale, edge }, plot)
+    plotSwarm(news, progress, layout, { width: WIDTH * scale, edge }, plot)
+    plotSwarm(own, progress, layout, { width: WIDTH * OWN * scale, edge }, plot)
   }
 }
 
 interface Pen {
   readonly width: number
-  /** So much is marked around the message instead of itself; 0 marks itself. */
+  /** The outline's width; 0 draws the message itself. */
   readonly edge: number
 }
 
 function plotSwarm(
   flights: readonly number[],
-  done: number,
-  places: Places,
+  progress: number,
+  layout: Places,
   { width, edge }: Pen,
   plot: Plot,
 ): void {
   const side = width + 2 * edge
   const ink = edge > 0 ? 'paper' : 'ink'
   for (let i = 0; i < flights.length; i += 3) {
-    const from = middleOf(flights[i] as number, places)
-    const to = middleOf(flights[i + 1] as number, places)
-    const isStopped = flights[i + 2] === 1 && done > LOST_AT
+    const from = middleOf(flights[i] as number, layout)
+    const to = middleOf(flights[i + 1] as number, layout)
+    const isStopped = flights[i + 2] === 1 && progress > LOST_AT
     const [dx, dy] = [to.x - from.x, to.y - from.y]
-    const head = isStopped ? LOST_AT : done
+    const head = isStopped ? LOST_AT : progress
     const [x, y] = [from.x + dx * head, from.y + dy * head]
     if (isStopped) {
       for (let arm = -2 * width; arm <= 2 * width; arm++) {
@@ -97,12 +97,12 @@ function plotSwarm(
       }
       continue
     }
-    const way = Math.max(Math.abs(dx), Math.abs(dy))
-    for (let step = 1; step <= TAIL && step * width <= head * way; step++) {
-      const behind = (step * width) / way
+    const distance = Math.max(Math.abs(dx), Math.abs(dy))
+    for (let step = 1; step <= TAIL && step * width <= head * distance; step++) {
+      const behind = (step * width) / distance
       plot(x - dx * behind, y - dy * behind, side, ink)
     }
-    // A head says where it goes.
+    // A larger head shows the direction.
     plot(x, y, 2 * width + 2 * edge, ink)
   }
 }

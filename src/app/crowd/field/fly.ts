@@ -1,12 +1,12 @@
-interface Flying {
+interface FlightAnimation {
   readonly durationMs: number
-  /** Paints what is seen when so much is done, from 0 to 1. */
+  /** Paints one frame at a progress from 0 to 1. */
   paint(done: number): void
   land(): void
 }
 
-/** Lets something fly, and lands; the answer ends it before. */
-export function fly({ durationMs, paint, land }: Flying): () => void {
+/** Runs an animation and calls `land` at its end. Returns a function that cancels it. */
+export function fly({ durationMs, paint, land }: FlightAnimation): () => void {
   let beganMs: number | null = null
   const next = (nowMs: number): void => {
     beganMs ??= nowMs

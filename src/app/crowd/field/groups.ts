@@ -1,10 +1,10 @@
-/** The parts into which the network of a crowd is divided, as areas of the field. */
+/** Draws a large cluster's partitions as areas of the grid. */
 import { isAmong } from '../../../core/members.ts'
 import type { Span } from '../../../core/span.ts'
 import type { Ink, Scene, Shape } from '../../../draw/shape.ts'
 import { middleOf, type Places } from './field.ts'
 
-/** By node: in which part it is. Null while the network is whole. Two partitions at once make up to four parts. */
+/** Returns each node's group, or null if there is no partition. Two partitions at once give up to four groups. */
 export function groupsOf(spans: readonly Span[], nodes: number): Uint8Array | null {
   const sides = spans.flatMap(({ action, fault }) => {
     const field = fault.fields.find((each) => each.kind === 'members' && each.proper)
@@ -20,27 +20,27 @@ export function groupsOf(spans: readonly Span[], nodes: number): Uint8Array | nu
   })
 }
 
-/** What a part is called. */
+/** Returns a group's letter. */
 export function groupName(group: number): string {
   return String.fromCharCode(65 + group)
 }
 
-/** About so long are the dashes of an outline, in pixels of the page. */
+/** The approximate dash length of an outline, in CSS pixels. */
 const DASH = 12
 const INKS: readonly Ink[] = ['sideA', 'sideB']
-/** Parts that lie among each other like the squares of a chessboard have no outline that anybody could read. */
+/** Groups that interleave like a chessboard have no readable outline. */
 const MOST_EDGES = 3000
 
-/** By node its part, and whether anything gets from one to another. */
+/** Each node's group, and whether messages get from one group to another. */
 export interface Parts {
   readonly groups: Uint8Array
   readonly isOpen: boolean
 }
 
-/** The wall between the parts while nothing gets through: that it falls is all that is seen of a healing at first. */
-export function wallShapes({ groups, isOpen }: Parts, places: Places, scale: number): Scene {
+/** Draws the wall between groups while nothing gets through. Its disappearance is the first visible sign of a heal. */
+export function wallShapes({ groups, isOpen }: Parts, layout: Places, scale: number): Scene {
   if (isOpen) return []
-  const { columns, cell, left, top } = places
+  const { columns, cell, left, top } = layout
   const points: number[] = []
   groups.forEach((group, node) => {
     const [x, y] = [left + (node % columns) * cell, top + Math.floor(node / columns) * cell]
@@ -55,13 +55,13 @@ export function wallShapes({ groups, isOpen }: Parts, places: Places, scale: num
   ]
 }
 
-/** An outline around each part, which is dashed where something gets through, and its name in the middle of it. */
-export function groupShapes({ groups, isOpen }: Parts, places: Places, scale: number): Scene {
-  const pen: Pen = { inset: 1.5 * scale, dash: isOpen ? Math.ceil((DASH * scale) / places.cell) : null }
+/** Draws each group's outline, dashed if messages get through, and its letter in the centre. */
+export function groupShapes({ groups, isOpen }: Parts, layout: Places, scale: number): Scene {
+  const pen: Pen = { inset: 1.5 * scale, dash: isOpen ? Math.ceil((DASH * scale) / layout.cell) : null }
   const count = Math.max(...groups) + 1
   return Array.from({ length: count }, (_, group) => {
     const ink = INKS[group] ?? 'ink'
-    const points = edgesOf(group, groups, places, pen)
+    const points = edgesOf(group, groups, layout, pen)
     const strokes = { shape: 'strokes', points, opacity: 1, dash: [] } as const
     const outline: Scene =
       points.length > 4 * MOST_EDGES
@@ -70,18 +70,18 @@ export function groupShapes({ groups, isOpen }: Parts, places: Places, scale: nu
             { ...strokes, ink: 'paper', width: 6 * scale },
             { ...strokes, ink, width: 3 * scale },
           ]
-    return [...outline, ...nameShapes(group, groups, places, { ink, scale })]
+    return [...outline, ...nameShapes(group, groups, layout, { ink, scale })]
   }).flat()
 }
 
 interface Pen {
-  /** The outline lies within its part by so much. */
+  /** How far the outline lies inside its group. */
   readonly inset: number
-  /** It is drawn along so many squares, and then left out along as many; null draws all of it. */
+  /** The length of a dash and of a gap, in squares; null draws a solid line. */
   readonly dash: number | null
 }
 
-/** The sides of its squares behind which another part begins, or nothing. */
+/** Returns the edges of a group's squares that border another group or the outside. */
 function edgesOf(
   group: number,
   groups: Uint8Array,
@@ -89,7 +89,7 @@ function edgesOf(
   { inset, dash }: Pen,
 ): number[] {
   const points: number[] = []
-  const isDrawn = (place: number): boolean => dash === null || Math.floor(place / dash) % 2 === 0
+  const isDrawn = (index: number): boolean => dash === null || Math.floor(index / dash) % 2 === 0
   const isOther = (column: number, node: number): boolean =>
     column < 0 || column >= columns || groups[node] !== group
   for (let node = 0; node < groups.length; node++) {
@@ -113,13 +113,13 @@ function edgesOf(
 function nameShapes(
   group: number,
   groups: Uint8Array,
-  places: Places,
+  layout: Places,
   { ink, scale }: { readonly ink: Ink; readonly scale: number },
 ): readonly Shape[] {
   const sum = { x: 0, y: 0, nodes: 0 }
   groups.forEach((each, node) => {
     if (each !== group) return
-    const middle = middleOf(node, places)
+    const middle = middleOf(node, layout)
     sum.x += middle.x
     sum.y += middle.y
     sum.nodes++

@@ -3,8 +3,8 @@ import type { Ink } from '../../../draw/shape.ts'
 import { pixelsOf } from '../pixels.ts'
 import type { Plot } from './flights.ts'
 
-/** What is kept from frame to frame. */
-interface Sky {
+/** The buffer reused between frames. */
+interface PixelBuffer {
   readonly palette: Palette
   readonly picture: ImageData
   readonly pixels: Uint32Array
@@ -18,17 +18,17 @@ export type FlightPainter = (
 ) => void
 
 /**
- * Paints hundreds of messages pixel by pixel: where no graphics card helps, that takes a twentieth of the time in which the
- * browser strokes as many lines.
+ * Creates a painter that writes messages pixel by pixel. Without a GPU, that takes a twentieth of the time of
+ * stroking as many lines.
  */
 export function createFlightPainter(): FlightPainter {
-  let last: Sky | null = null
+  let last: PixelBuffer | null = null
   return (context, palette, draw) => {
     const { width, height } = context.canvas
     const isSame = last?.palette === palette && last.picture.width === width && last.picture.height === height
-    const sky: Sky = last && isSame ? last : openSky(context, palette)
-    last = sky
-    const { picture, pixels, inks } = sky
+    const buffer: PixelBuffer = last && isSame ? last : createPixelBuffer(context, palette)
+    last = buffer
+    const { picture, pixels, inks } = buffer
     pixels.fill(0)
     draw((x, y, side, ink) => {
       const [left, top] = [Math.round(x - side / 2), Math.round(y - side / 2)]
@@ -43,7 +43,7 @@ export function createFlightPainter(): FlightPainter {
   }
 }
 
-function openSky(context: CanvasRenderingContext2D, palette: Palette): Sky {
+function createPixelBuffer(context: CanvasRenderingContext2D, palette: Palette): PixelBuffer {
   const picture = context.createImageData(context.canvas.width, context.canvas.height)
   const inks = {
     paper: pixelOf('paper', palette),
@@ -53,7 +53,7 @@ function openSky(context: CanvasRenderingContext2D, palette: Palette): Sky {
   return { palette, picture, pixels: new Uint32Array(picture.data.buffer), inks }
 }
 
-/** An ink as the four bytes of a pixel. */
+/** Returns a colour as a 32-bit pixel. */
 function pixelOf(ink: Ink, palette: Palette): number {
   const [pixel = 0] = pixelsOf(1, (context) => {
     context.fillStyle = palette[ink]

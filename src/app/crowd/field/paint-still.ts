@@ -7,24 +7,24 @@ import { groupShapes, type Parts, wallShapes } from './groups.ts'
 import type { FieldPainter } from './paint-field.ts'
 import { firstShapes, tagShapes } from './tags.ts'
 
-/** What the field shows at the end of a round. */
+/** What the grid shows at the end of a round. */
 export interface Still extends Watching {
   readonly column: Column
-  /** Whether the member is frozen, which no column says. */
+  /** Whether the member is frozen, which a round sample does not record. */
   readonly isFrozen: boolean
-  /** It keeps what it painted last. */
+  /** Holds the previous image. */
   readonly paintField: FieldPainter
-  /** The parts of the network; null while that is whole. */
+  /** The network's partitions; null if there are none. */
   readonly parts: Parts | null
-  /** Who noticed first that the member ended. */
+  /** The first nodes to detect the member's failure. */
   readonly first: readonly number[]
   readonly places: Places
   readonly palette: Palette
-  /** Device pixels for each of the page's. */
+  /** Device pixels per CSS pixel. */
   readonly scale: number
 }
 
-/** Paints the nodes, the parts of the network, and the rings around whom one looks at. */
+/** Paints the nodes, the partitions, and the rings around the highlighted nodes. */
 export function paintStill(context: CanvasRenderingContext2D, still: Still): void {
   const { column, isFrozen, paintField, close, stamp, parts, first, places, palette, scale } = still
   clearCanvas(context)

@@ -8,17 +8,17 @@ import { type Cells, paintCells } from './paint-blocks.ts'
 
 interface Props {
   readonly cells: Cells
-  /** Who stands along its sides. */
+  /** The node ranges along the axes. */
   readonly rows: Ends
   readonly columns: Ends
-  /** What it says, for those who do not see it. */
+  /** The text alternative. */
   readonly label: string
-  /** The cell that is marked. */
+  /** The highlighted cell. */
   readonly marked?: BlockPlace
   choose?(place: BlockPlace): void
 }
 
-/** Who believes what of whom, as a square of cells. Fields beside it choose one for the keyboard. */
+/** Draws a belief matrix as a square of cells. The inputs next to it select a cell by keyboard. */
 export function BlockPicture({ cells, rows, columns, label, marked, choose }: Props) {
   const stage = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
@@ -30,7 +30,7 @@ export function BlockPicture({ cells, rows, columns, label, marked, choose }: Pr
   useStage(stage, staged)
   const { across } = cells
   const cell = Math.max(1, Math.floor((side * density) / across))
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another theme has other colours.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the colours depend on the theme.
   useEffect(() => {
     const context = canvas.current?.getContext('2d')
     if (!context) return

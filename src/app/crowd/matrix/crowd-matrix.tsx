@@ -14,7 +14,7 @@ interface Props {
   readonly now: Column
 }
 
-/** Who believes what of whom: all pairs as blocks, and one of the blocks pair by pair. */
+/** Shows all pairs aggregated into blocks, and one block pair by pair. */
 export function CrowdMatrix({ protocol, now }: Props) {
   const { crowd: words, beliefs, format } = useLaterWords()
   const inWords = useSquareWords()

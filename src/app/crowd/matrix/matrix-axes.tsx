@@ -2,20 +2,20 @@ import type { ReactNode } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 
-/** The first and the last along a side. */
+/** The first and last node along an axis. */
 export type Ends = readonly [number, number]
 
-interface Props {
+interface MatrixAxesProps {
   readonly rows: Ends
   readonly columns: Ends
-  /** How wide the square is painted, in its place that may be a little wider. */
+  /** The painted width of the square. Its container may be slightly wider. */
   readonly width: number
   /** The square. */
   readonly children: ReactNode
 }
 
-/** A square of pairs, and along its sides who believes, and of whom. The picture's name says so, too. */
-export function MatrixAxes({ rows, columns, width, children }: Props) {
+/** Labels the observer and member axes. They are hidden from screen readers, since the picture's label covers them. */
+export function MatrixAxes({ rows, columns, width, children }: MatrixAxesProps) {
   const { blocks } = useLaterWords().crowd
   const axis = ([first, last]: Ends, what: string) => (
     <>

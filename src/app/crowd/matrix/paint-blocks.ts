@@ -1,4 +1,4 @@
-/** Blocks of pairs as the cells of the matrix: in each as many pixels show a belief as pairs have it. */
+/** Paints blocks of pairs as matrix cells. Each belief gets a share of a cell's pixels equal to its share of the pairs. */
 import { LIVE } from '../../../core/belief.ts'
 import type { Palette } from '../../../draw/palette.ts'
 import { type Blocks, KINDS, SILENT } from '../../../run/crowd/crowd.ts'
@@ -6,14 +6,14 @@ import { NOTHING, styleOf } from '../../../views/matrix/cell-style.ts'
 import { createSprites } from '../../../views/matrix/sprites.ts'
 import { pixelsOf } from '../pixels.ts'
 
-/** How many pairs of a cell believe what, for so many cells in a row. */
+/** Belief counts for a square of `across` by `across` cells. */
 export interface Cells {
   readonly across: number
-  /** By cell, row by row, and in it by kind. */
+  /** Indexed by cell, row by row, and then by belief. */
   readonly counts: Uint8Array
 }
 
-/** The pairs of the block that is seen up close, each a cell of its own. */
+/** Converts the selected block to one cell per pair. */
 export function cellsOfPairs({ side, pairs }: Pick<Blocks, 'side' | 'pairs'>): Cells {
   const counts = new Uint8Array(pairs.length * KINDS)
   pairs.forEach((kind, pair) => {
@@ -22,7 +22,7 @@ export function cellsOfPairs({ side, pairs }: Pick<Blocks, 'side' | 'pairs'>): C
   return { across: side, counts }
 }
 
-/** Which kind a pixel of a cell shows; `share` is how many of its pixels come before it, from 0 to 1. */
+/** Returns the belief that a pixel shows; `share` is the pixel's position within the cell, from 0 to 1. */
 export function kindAt({ counts }: Cells, cell: number, share: number): number {
   const [first, end] = [cell * KINDS, (cell + 1) * KINDS]
   let all = 0
@@ -35,10 +35,10 @@ export function kindAt({ counts }: Cells, cell: number, share: number): number {
   return SILENT
 }
 
-/** A step by this share of a row scatters what it meets, without ever meeting a place twice. */
+/** Stepping by the golden ratio scatters the pixels evenly and never repeats. */
 const GOLDEN = 0.618034
 
-/** Paints them as large as the canvas allows, in whole pixels. */
+/** Paints the cells as large as the canvas allows, in whole pixels. */
 export function paintCells(
   context: CanvasRenderingContext2D,
   cells: Cells,
@@ -47,21 +47,23 @@ export function paintCells(
 ): void {
   const { across } = cells
   const cell = Math.max(1, Math.floor(context.canvas.width / across))
-  const looks = looksOf(cell, palette, scale)
+  const spritePixels = beliefSprites(cell, palette, scale)
   const picture = context.createImageData(across * cell, across * cell)
   const pixels = new Uint32Array(picture.data.buffer)
   for (let at = 0; at < across * across; at++) {
     const first = Math.floor(at / across) * cell * across * cell + (at % across) * cell
     for (let dot = 0; dot < cell * cell; dot++) {
       const kind = kindAt(cells, at, (dot * GOLDEN) % 1)
-      pixels[first + Math.floor(dot / cell) * across * cell + (dot % cell)] = looks[kind]?.[dot] as number
+      pixels[first + Math.floor(dot / cell) * across * cell + (dot % cell)] = spritePixels[kind]?.[
+        dot
+      ] as number
     }
   }
   context.putImageData(picture, 0, 0)
 }
 
-/** The pixels of each kind, as the matrix of the page paints them. */
-function looksOf(cell: number, palette: Palette, scale: number): readonly Uint32Array[] {
+/** Returns each belief's pixels, as the matrix view paints them. */
+function beliefSprites(cell: number, palette: Palette, scale: number): readonly Uint32Array[] {
   const sprites = createSprites()
   sprites.renew(palette, cell, scale)
   return Array.from({ length: KINDS }, (_, kind) =>
@@ -69,7 +71,7 @@ function looksOf(cell: number, palette: Palette, scale: number): readonly Uint32
   )
 }
 
-/** How many of the asked pairs hold the member live; the picture says so in words, too. */
+/** Returns the share of sampled pairs in which the member is believed alive, for the text alternative. */
 export function liveShare({ counts }: Pick<Blocks, 'counts'>): number {
   let [live, all] = [0, 0]
   counts.forEach((count, at) => {
