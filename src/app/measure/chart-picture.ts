@@ -1,11 +1,11 @@
-/** A chart as a file of its own: with its heading, its legend and its colours, and with the plan that it came from. */
+/** Exports a chart as a standalone SVG file with its heading, legend, colours and plan. */
 
 const SVG = 'http://www.w3.org/2000/svg'
 const HEADING_PX = 32
 const LINE_PX = 22
 
-/** What a sheet of the page says of a shape, and nobody elsewhere knows. */
-const LOOKS = [
+/** Style properties that come from the page's CSS and must be inlined. */
+const STYLE_PROPERTIES = [
   'fill',
   'fill-opacity',
   'stroke',
@@ -18,7 +18,7 @@ const LOOKS = [
   'text-anchor',
 ]
 
-/** The chart among the results that the page shows, as an SVG document; null while there is none. */
+/** Serialises the results' chart as an SVG document; null if there is no chart. */
 export function chartPicture(results: Element, plan: string): string | null {
   const chart = results.querySelector<SVGSVGElement>('svg.chart')
   if (chart === null) return null
@@ -40,13 +40,15 @@ export function chartPicture(results: Element, plan: string): string | null {
     element('metadata', {}, plan),
     element('rect', { width: '100%', height: '100%', fill: paper }),
     element('text', { x: '12', y: '22', 'font-size': '16', 'font-weight': '650' }, heading),
-    moved(chart, 0, HEADING_PX),
+    copyWithStyles(chart, 0, HEADING_PX),
   )
   lines.forEach((line, at) => {
     const y = below + (at + 0.8) * LINE_PX
-    const sign = line.querySelector('svg')
-    if (sign) picture.append(moved(sign, 12, y - 13))
-    picture.append(element('text', { x: sign ? '54' : '12', y: `${y}`, 'font-size': '13' }, line.textContent))
+    const marker = line.querySelector('svg')
+    if (marker) picture.append(copyWithStyles(marker, 12, y - 13))
+    picture.append(
+      element('text', { x: marker ? '54' : '12', y: `${y}`, 'font-size': '13' }, line.textContent),
+    )
   })
   return new XMLSerializer().serializeToString(picture)
 }
@@ -63,16 +65,16 @@ function element(name: string, attributes: Readonly<Record<string, string>>, tex
   return made
 }
 
-/** What is in a picture of the page, with all its looks, elsewhere. */
-function moved(picture: SVGSVGElement, x: number, y: number): SVGElement {
+/** Copies an SVG's content, with its styles inlined, to an offset. */
+function copyWithStyles(picture: SVGSVGElement, x: number, y: number): SVGElement {
   const group = element('g', { transform: `translate(${x} ${y})` })
   const copy = picture.cloneNode(true) as SVGSVGElement
   const copies = copy.querySelectorAll('*')
   picture.querySelectorAll('*').forEach((original, at) => {
     const style = getComputedStyle(original)
-    // Not every program knows units.
-    for (const look of LOOKS)
-      copies[at]?.setAttribute(look, style.getPropertyValue(look).replaceAll('px', ''))
+    // Some programs do not understand units.
+    for (const property of STYLE_PROPERTIES)
+      copies[at]?.setAttribute(property, style.getPropertyValue(property).replaceAll('px', ''))
     for (const name of ['class', 'href', 'target']) copies[at]?.removeAttribute(name)
   })
   group.append(...copy.children)

@@ -3,7 +3,7 @@ import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import { unitOf } from '../../lab/sweep/unit.ts'
 import type { Dot } from './measure-chart.tsx'
 
-/** What each trial found, in the unit of the table; those in which it never happened have no place in a picture. */
+/** Returns each trial's value in the table's unit, skipping trials in which the outcome never occurred. */
 export function dotsOf(
   { cells, measure }: SweepPlan,
   found: readonly Found[],

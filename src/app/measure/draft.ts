@@ -1,4 +1,4 @@
-/** What is being filled in, before it becomes the plan of a sweep. */
+/** The sweep form's state, its defaults, and its conversion to a plan. */
 import { CLUSTER_PARAMETERS, parametersOf } from '../../core/cluster-parameters.ts'
 import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../core/parameter.ts'
 import { type Declaration, detectsFailures, findProtocol } from '../../core/protocol.ts'
@@ -16,19 +16,19 @@ import { typedNumbers } from './typed-numbers.ts'
 export interface PlanDraft {
   readonly measure: string
   readonly across: string
-  /** As typed, for an axis of numbers. */
+  /** As typed, for a numeric axis. */
   readonly acrossValues: string
-  /** What tells the lines apart; empty for one line. */
+  /** The parameter that varies between lines; empty for a single line. */
   readonly lines: string
   readonly lineValues: string
   readonly trials: number
 }
 
-/** More lines than these nobody can tell apart. */
+/** More lines than this cannot be told apart. */
 export const MOST_LINES = 7
 const MOST_VALUES = 12
 
-/** The cluster on the page, and what it may speak of. */
+/** The page's scenario and its registry. */
 export interface PageCluster {
   readonly scenario: Scenario
   readonly registry: Registry
@@ -36,7 +36,7 @@ export interface PageCluster {
 
 const NODES = 'nodes'
 
-/** What can be changed from cluster to cluster: the network, the protocol's parameters, and for lines the protocol itself. */
+/** Returns the parameters that a sweep can vary: node count, loss, and the protocol's own. */
 export function axesOf({ scenario, registry }: PageCluster): readonly Parameter[] {
   const { protocol, params } = scenario
   const nodes = number(NODES, { unit: 'count', default: 12, minimum: 2, maximum: registry.maximumNodes })
@@ -49,24 +49,24 @@ export function axesOf({ scenario, registry }: PageCluster): readonly Parameter[
   ]
 }
 
-/** Whether a protocol can be asked this; each has its price. */
-const CAN_BE_ASKED: Readonly<Record<string, (protocol: Declaration) => boolean>> = {
+/** Whether a measure applies to a protocol. Unlisted measures, such as cost, apply to all. */
+const MEASURE_APPLIES: Readonly<Record<string, (protocol: Declaration) => boolean>> = {
   noticing: detectsFailures,
-  // News that is there without an event: what a node says of itself in each round.
+  // Needs an update that a node produces every round without any event.
   spreading: ({ stamp }) => stamp === 'timestamp' || stamp === 'heartbeat',
   telling: ({ stamp }) => stamp === 'rumour',
-  // Timeouts are weighed for whole systems, which have a form of their own.
+  // Timeouts are compared for whole systems, which have their own form.
   weighing: () => false,
   growing: () => false,
 }
 
-/** What can be asked of a cluster. */
+/** Returns the measures that apply to a cluster. */
 export function measuresOf({ scenario, registry }: PageCluster): readonly Measure[] {
   const protocol = findProtocol(scenario, registry)
-  return MEASURES.filter(({ name }) => CAN_BE_ASKED[name]?.(protocol) ?? true)
+  return MEASURES.filter(({ name }) => MEASURE_APPLIES[name]?.(protocol) ?? true)
 }
 
-/** Values that one would try first: around the one that is set, or powers of two. */
+/** Suggests an axis's values: around the current one, or powers of two. */
 export function firstValues(parameter: Parameter, { scenario }: PageCluster): string {
   if (parameter.name === NODES) return nodesAround(scenario.nodes)
   if (parameter.name === LOSS.name) return '0 10 30'
@@ -79,54 +79,54 @@ export function firstValues(parameter: Parameter, { scenario }: PageCluster): st
   return [...new Set(tried)].join(' ')
 }
 
-/** Powers of two, and as many nodes as there are. */
+/** Returns some powers of two and the current node count. */
 export function nodesAround(nodes: number): string {
   return [...new Set([8, 16, 32, 64, nodes])].sort((a, b) => a - b).join(' ')
 }
 
-/** The values of an axis; null when what was typed is none. */
+/** Parses an axis's values; null if the input is invalid. */
 export function valuesOf(parameter: Parameter, typed: string): readonly ParameterValue[] | null {
   if (parameter.kind === 'choice') return parameter.choices
   if (parameter.kind === 'switch') return [false, true]
   const values = typedNumbers(typed)
-  const isGood = values.every((value) => readValue(parameter, value).ok)
+  const isValid = values.every((value) => readValue(parameter, value).ok)
   const isFew = values.length > 0 && values.length <= MOST_VALUES
-  return isGood && isFew && new Set(values).size === values.length ? [...values].sort((a, b) => a - b) : null
+  return isValid && isFew && new Set(values).size === values.length ? [...values].sort((a, b) => a - b) : null
 }
 
-/** What one would ask first of a cluster. */
+/** Returns the default draft for a cluster. */
 export function firstDraft(cluster: PageCluster): PlanDraft {
   const measure = measuresOf(cluster)[0]?.name ?? ''
   const acrossValues = nodesAround(cluster.scenario.nodes)
   return { measure, across: NODES, acrossValues, lines: '', lineValues: '', trials: 20 }
 }
 
-/** Whether what was filled in for one cluster can be asked of another: some settings belong to a protocol. */
+/** Whether a draft is valid for a cluster. Some parameters belong to one protocol. */
 export function fits({ measure, across, lines }: PlanDraft, cluster: PageCluster): boolean {
   const names = ['', ...otherLines(cluster), ...axesOf(cluster).map(({ name }) => name)]
-  const canBeAsked = measuresOf(cluster).some(({ name }) => name === measure)
-  return canBeAsked && names.includes(across) && names.includes(lines)
+  const isApplicable = measuresOf(cluster).some(({ name }) => name === measure)
+  return isApplicable && names.includes(across) && names.includes(lines)
 }
 
-/** Whoever asks about these asks how long members are waited for, or each cluster has that of its own. */
-const SAY_TIMEOUTS = ['tFailMs', 'tCleanupMs', PRESET, PROTOCOL]
+/** Axes that vary the timeouts, directly or through each cluster's own defaults. */
+const TIMEOUT_AXES = ['tFailMs', 'tCleanupMs', PRESET, PROTOCOL]
 
 /**
- * The cluster that is measured. While news spreads nobody fails, and whoever is given up by mistake is called no more: so members
- * are waited for as long as the cluster needs that takes longest, unless it is this that is asked about.
+ * Returns the scenario to measure. A false positive would stop gossip to a healthy node and distort the spread
+ * time, so the timeout is raised to what the slowest cluster needs, unless the sweep varies it.
  */
 export function measuredScenario(draft: PlanDraft, { scenario, registry }: PageCluster): Scenario {
   const rounds = patienceOf(scenario)
-  const saysTimeouts = SAY_TIMEOUTS.some((name) => [draft.across, draft.lines].includes(name))
-  if (draft.measure !== 'spreading' || rounds === null || saysTimeouts) return scenario
-  const asked = readPlan(planIn(draft, { scenario, registry }), registry)
-  const clusters = [scenario, ...(asked.ok ? asked.value.cells.map((cell) => cell.scenario) : [])]
+  const variesTimeouts = TIMEOUT_AXES.some((name) => [draft.across, draft.lines].includes(name))
+  if (draft.measure !== 'spreading' || rounds === null || variesTimeouts) return scenario
+  const plan = readPlan(planIn(draft, { scenario, registry }), registry)
+  const clusters = [scenario, ...(plan.ok ? plan.value.cells.map((cell) => cell.scenario) : [])]
   const longestMs = Math.max(...clusters.map((one) => amplePatience(one) * one.params.roundMs))
-  const ample = Math.ceil(longestMs / scenario.params.roundMs)
-  return ample > rounds ? withPatience(scenario, ample) : scenario
+  const safeRounds = Math.ceil(longestMs / scenario.params.roundMs)
+  return safeRounds > rounds ? withPatience(scenario, safeRounds) : scenario
 }
 
-/** The plan as anybody can have it; null while a value is wrong. What is scheduled is left out, but for steady loss. */
+/** Builds the plan's JSON; null if a value is invalid. Scheduled actions are dropped, except constant loss. */
 export function planOfDraft(draft: PlanDraft, cluster: PageCluster): object | null {
   return planIn(draft, { ...cluster, scenario: measuredScenario(draft, cluster) })
 }
@@ -142,7 +142,7 @@ function planIn(draft: PlanDraft, cluster: PageCluster): object | null {
   return { version: 1, measure, scenario: base, across, ...(lines ? { lines } : {}), trials, seed }
 }
 
-/** By what lines can be told apart that is no parameter. */
+/** Returns the line axes that are not parameters. */
 export function otherLines({ scenario }: PageCluster): readonly string[] {
   return presetsOf(scenario).length > 1 ? [PROTOCOL, PRESET] : [PROTOCOL]
 }

@@ -1,17 +1,17 @@
-/** What arithmetic says of what is measured, where it says anything, in the unit of the table. */
+/** Theoretical values for the measured outcomes, and a logarithmic fit where no theory applies. */
 import type { Scenario } from '../../core/scenario.ts'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import { type Lack, theoryIn } from '../../views/spread/premise.ts'
 
-/** Where it comes from, and in what sense it holds. */
+/** The theory that gives the value, which also decides how to read it. */
 export type Theory = 'spread' | 'mistake' | 'firstDetection' | 'lists'
 
 export interface Expected {
-  /** By cell; null where no theory holds. */
+  /** By cell; null where no theory applies. */
   readonly values: readonly (number | null)[]
-  /** Null when there is none anywhere. */
+  /** Null if no cell has a value. */
   readonly theory: Theory | null
-  /** Why there is none, where one was to be expected. */
+  /** Why there is no theory where the user might expect one. */
   readonly lack: Lack | null
 }
 
@@ -29,13 +29,13 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, Source>>>> = {
   },
   noticing: { firstSuspicion: { theory: 'firstDetection', valueIn: firstDetectionMs } },
   calm: {
-    falseAlarms: { theory: 'mistake', valueIn: mostAlarms },
-    messages: { theory: 'lists', valueIn: (scenario) => listsIn(scenario)?.messages ?? null },
-    bytes: { theory: 'lists', valueIn: (scenario) => listsIn(scenario)?.bytes ?? null },
+    falseAlarms: { theory: 'mistake', valueIn: maxFalsePositives },
+    messages: { theory: 'lists', valueIn: (scenario) => listTraffic(scenario)?.messages ?? null },
+    bytes: { theory: 'lists', valueIn: (scenario) => listTraffic(scenario)?.bytes ?? null },
   },
 }
 
-/** What theory expects of an outcome, in each cluster of a plan. */
+/** Returns an outcome's theoretical value for each cell of a plan. */
 export function expectedOf({ measure, cells }: SweepPlan, outcome: string): Expected {
   const source = SOURCES[measure.name]?.[outcome]
   const values = cells.map(({ scenario }) => source?.valueIn(scenario) ?? null)
@@ -46,8 +46,8 @@ export function expectedOf({ measure, cells }: SweepPlan, outcome: string): Expe
 }
 
 /**
- * SWIM, section 5.1: in each period a dead member is pinged by nobody with the probability (1 − 1/(n − 1))^(n − 1). It dies at a
- * tick of any period, and what reaches it after that is not answered.
+ * SWIM, section 5.1: in each period, nobody pings a dead member with probability (1 − 1/(n − 1))^(n − 1). The
+ * member dies at any tick of a period and answers no ping that arrives later.
  */
 function firstDetectionMs({ protocol, nodes, params, actions }: Scenario): number | null {
   if (protocol !== 'swim' || params.dialect !== 'paper' || params.targets !== 'random' || actions.length > 0)
@@ -59,8 +59,8 @@ function firstDetectionMs({ protocol, nodes, params, actions }: Scenario): numbe
   return roundMs * (restTicks / ticksPerRound + 1 / (1 - missed))
 }
 
-/** Whoever is doubted in a round said something T_fail before that has not reached all: so often that happens, at most. */
-function mostAlarms(scenario: Scenario): number | null {
+/** An upper bound: a false positive needs an update from T_fail earlier that has not reached every node. */
+function maxFalsePositives(scenario: Scenario): number | null {
   const { theory } = theoryIn(scenario)
   const { roundMs, tFailMs } = scenario.params
   if (theory === null || scenario.protocol !== 'timestamps') return null
@@ -68,8 +68,13 @@ function mostAlarms(scenario: Scenario): number | null {
   return ((1 - reached) * MS_PER_HOUR) / roundMs
 }
 
-/** Where whole lists are told, each node sends as many as it calls others and answers them, and each has an entry for all. */
-function listsIn({ protocol, nodes, params, actions }: Scenario): { messages: number; bytes: number } | null {
+/** With full-list gossip, a node sends one list per request and per reply, and each list has an entry for every node. */
+function listTraffic({
+  protocol,
+  nodes,
+  params,
+  actions,
+}: Scenario): { messages: number; bytes: number } | null {
   if ((protocol !== 'timestamps' && protocol !== 'heartbeats') || actions.length > 0) return null
   const calls = (params.spread === 'broadcast' ? nodes - 1 : Number(params.fanout)) * (1000 / params.roundMs)
   const list = nodes * BYTES_PER_ENTRY

@@ -1,4 +1,4 @@
-/** Where no theory says how long news takes, the measured times can still be held against growth with the logarithm of n. */
+/** Fits measured spread times to the logarithm of n, for cases that have no theory. */
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import type { Row } from '../../lab/sweep/table.ts'
 
@@ -8,10 +8,13 @@ export interface Growth {
   readonly each: number
 }
 
-/** With fewer points than these any two numbers fit. */
-const FEWEST = 3
+/** Two parameters fit any two points. */
+const MIN_POINTS = 3
 
-/** The growth of each line that lies nearest to its means (least squares); null where it is not known, or not of this kind. */
+/**
+ * Fits each line's means by least squares; null if there are too few points or the sweep is not spread time over
+ * node count.
+ */
 export function growthOf({ measure, across }: SweepPlan, rows: readonly Row[]): readonly (Growth | null)[] {
   const count = across.values.length
   const lines = Array.from({ length: rows.length / count }, (_, line) =>
@@ -22,11 +25,11 @@ export function growthOf({ measure, across }: SweepPlan, rows: readonly Row[]): 
     const points = own.flatMap(({ across: nodes, mean }) =>
       mean === null ? [] : [{ x: Math.log2(Number(nodes)), y: mean }],
     )
-    return isOfNodes && points.length >= FEWEST ? nearest(points) : null
+    return isOfNodes && points.length >= MIN_POINTS ? leastSquares(points) : null
   })
 }
 
-/** What the growth of its line says of each cluster, as far as there are measured ones: it promises nothing. */
+/** Evaluates the fit at each measured cell. It does not extrapolate. */
 export function grown(growth: readonly (Growth | null)[], rows: readonly Row[]): readonly (number | null)[] {
   const count = rows.length / growth.length
   return rows.map(({ across: nodes, mean }, at) => {
@@ -35,12 +38,12 @@ export function grown(growth: readonly (Growth | null)[], rows: readonly Row[]):
   })
 }
 
-function nearest(points: readonly { readonly x: number; readonly y: number }[]): Growth {
+function leastSquares(points: readonly { readonly x: number; readonly y: number }[]): Growth {
   const meanOf = (values: readonly number[]): number =>
     values.reduce((sum, value) => sum + value, 0) / values.length
   const x = meanOf(points.map((point) => point.x))
   const y = meanOf(points.map((point) => point.y))
-  const both = meanOf(points.map((point) => (point.x - x) * (point.y - y)))
-  const each = both / meanOf(points.map((point) => (point.x - x) ** 2))
+  const covariance = meanOf(points.map((point) => (point.x - x) * (point.y - y)))
+  const each = covariance / meanOf(points.map((point) => (point.x - x) ** 2))
   return { first: y - each * x, each }
 }

@@ -1,6 +1,6 @@
 /**
- * What was typed into the forms. It stays while their dialog is closed, and beside results that came otherwise, by a link or
- * from before the page was loaded again, stands what they were measured with.
+ * The forms' contents. They outlive the dialog, and are filled in from the plan when results come from a link or a
+ * reload.
  */
 import { steadyLoss } from '../../core/steady-loss.ts'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
@@ -8,44 +8,44 @@ import { createStore } from '../../run/store.ts'
 import { type PageCluster, type PlanDraft, planOfDraft } from './draft.ts'
 import { planOf, settingOf, type TimeoutQuestion } from './timeout/question.ts'
 
-interface Inputs {
-  /** Null until somebody has typed, or something was measured. */
+interface FormState {
+  /** Null until the user types or something is measured. */
   readonly draft: PlanDraft | null
   readonly question: TimeoutQuestion | null
 }
 
-export const inputs = createStore<Inputs>({ draft: null, question: null })
+export const inputs = createStore<FormState>({ draft: null, question: null })
 
-/** Fills the forms in as they were for this plan, unless somebody has typed there already. */
+/** Fills in the forms from a plan, unless the user has already typed in them. */
 export function recallInputs(plan: SweepPlan): void {
   const { draft, question } = inputs.get()
   if (plan.measure.name === 'weighing') inputs.set({ question: question ?? questionOf(plan) })
   else inputs.set({ draft: draft ?? draftOf(plan) })
 }
 
-/** What a plan asks, however many runs it makes: the same text for the same question. */
+/** Returns a key that is equal for plans that differ only in their number of trials. */
 export function askedBy(plan: SweepPlan): string {
   const filledIn = plan.measure.name === 'weighing' ? questionOf(plan) : draftOf(plan)
   return JSON.stringify({ ...filledIn, trials: null })
 }
 
-/** Whether the form that is seen asks for something else than was measured. */
+/** Whether the visible form no longer matches the measured plan. */
 export function asksOther(
-  { draft, question }: Inputs,
+  { draft, question }: FormState,
   form: 'cluster' | 'timeout',
   plan: SweepPlan,
   cluster: PageCluster,
 ): boolean {
   if ((form === 'timeout') !== (plan.measure.name === 'weighing')) return true
   const typed = form === 'timeout' ? question : draft
-  // Where nobody has typed, nothing was changed.
+  // An untouched form has not changed.
   if (typed === null) return false
   const raw = form === 'timeout' ? question && planOf(question) : draft && planOfDraft(draft, cluster)
   const asked = readPlan(raw, cluster.registry)
   return !asked.ok || askedBy(asked.value) !== askedBy(plan)
 }
 
-/** A plan as it would be filled in. */
+/** Converts a plan to a form draft. */
 export function draftOf({ measure, across, lines, trials }: SweepPlan): PlanDraft {
   return {
     measure: measure.name,
@@ -57,7 +57,7 @@ export function draftOf({ measure, across, lines, trials }: SweepPlan): PlanDraf
   }
 }
 
-/** What was asked by a plan that weighs timeouts; latencies are what was measured, in whole ticks. */
+/** Recovers the form's values from a timeout plan. Latencies are as measured, rounded to whole ticks. */
 export function questionOf({ cells, across, trials }: SweepPlan): TimeoutQuestion | null {
   const scenario = cells[0]?.scenario
   const systems = new Set(across.values.flatMap((name) => settingOf(name)?.system.name ?? []))

@@ -1,4 +1,4 @@
-/** What was measured, for whoever loads the page again: it is kept as a terminal keeps it, in a line for each block. */
+/** Persists results across a reload, in the command's format of one line per block. */
 
 import { RULES } from '../../core/digest.ts'
 import type { Registry } from '../../core/scenario.ts'
@@ -7,7 +7,7 @@ import { headLine, lineOf, type Results, readResults } from '../../lab/sweep/res
 
 const KEY = 'gossip-playground-measured'
 
-/** Keeps what was found under a plan, where the browser lets the page; null forgets it. */
+/** Stores a plan's results in sessionStorage if possible; null removes them. */
 export function keepMeasured(
   measured: { readonly text: string; readonly found: readonly Found[] } | null,
 ): void {
@@ -15,17 +15,17 @@ export function keepMeasured(
     if (measured === null) sessionStorage.removeItem(KEY)
     else sessionStorage.setItem(KEY, headLine(measured.text) + measured.found.map(lineOf).join(''))
   } catch {
-    // More than a browser keeps can be measured again: the plan gives the same numbers.
+    // Results too large to store can be measured again: the plan gives the same numbers.
   }
 }
 
-/** What was kept; null when there is nothing that can be read. */
+/** Returns the stored results; null if there are none or they are unreadable. */
 export function readMeasured(registry: Registry): Results | null {
   try {
-    const kept = sessionStorage.getItem(KEY)
-    const results = kept === null ? null : readResults(kept, registry)
+    const stored = sessionStorage.getItem(KEY)
+    const results = stored === null ? null : readResults(stored, registry)
     if (!results?.ok) return null
-    // A newer page may have other rules, and what was found by the old ones does not count.
+    // Discard results from another rules edition.
     const found = results.value.found.filter(({ rules }) => rules === RULES)
     return { ...results.value, found }
   } catch {

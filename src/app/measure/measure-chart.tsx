@@ -8,7 +8,7 @@ import { type ChartScale, evenScale, placesOf, powerScale } from './places.ts'
 import { SeriesSign, seriesClass } from './series.tsx'
 import { placeInWords } from './value-words.ts'
 
-/** A trial's own value, and where it belongs. */
+/** One trial's value. */
 export interface Dot {
   readonly cell: number
   readonly trial: number
@@ -17,55 +17,58 @@ export interface Dot {
 
 interface Props {
   readonly plan: SweepPlan
-  /** Of one outcome: for each cell what is known of it. */
+  /** One outcome's statistics, by cell. */
   readonly rows: readonly Row[]
   readonly dots: readonly Dot[]
-  /** By cell: what theory says; null where none holds. */
+  /** The theoretical value by cell; null where there is none. */
   readonly expected: readonly (number | null)[]
   readonly width: number
-  /** What the chart says, in a sentence. */
+  /** The text alternative. */
   readonly label: string
   addressOf(dot: Dot): string
 }
 
 const HEIGHT_PX = 320
 const STEPS = 5
-/** Of the chart's width. */
-const BESIDE = 0.09
+/** The gap between side-by-side series, as a share of the chart's width. */
+const SERIES_GAP = 0.09
 
-/** Values of which one is so many times the other are told apart by their powers of ten. */
-const WIDE = 100
+/** From this ratio of largest to smallest value, the scale is logarithmic. */
+const LOG_SCALE_RATIO = 100
 
-/** Of a time the median is drawn. What is counted is often 0, or the same few whole numbers: there the mean shows the curve. */
+/**
+ * Returns the median of a time or the mean of a count. Counts are often 0 or a few integers, so their median hides
+ * the trend.
+ */
 export function middleOf({ unit, mean, p50 }: Row): number | null {
   return unit === 'ms' ? p50 : mean
 }
 
-function isWide(seen: readonly number[]): boolean {
-  return seen.length > 1 && Math.max(...seen) / Math.min(...seen) >= WIDE
+function isWide(values: readonly number[]): boolean {
+  return values.length > 1 && Math.max(...values) / Math.min(...values) >= LOG_SCALE_RATIO
 }
 
-function scaleOf(seen: readonly number[]): ChartScale {
-  return isWide(seen) ? powerScale(seen) : evenScale(seen.length > 0 ? Math.max(...seen) : 1, STEPS)
+function scaleOf(values: readonly number[]): ChartScale {
+  return isWide(values) ? powerScale(values) : evenScale(values.length > 0 ? Math.max(...values) : 1, STEPS)
 }
 
-/** The middle of each line and the band in which nine runs in ten lie; each line has a sign and a dash of its own. */
+/** Plots each series' central value and the band that holds 90 % of the runs. */
 export function MeasureChart({ plan, rows, dots, expected, width, label, addressOf }: Props) {
   const words = useLaterWords()
   const unit = rows[0]?.unit ?? 'count'
   const tops = rows.flatMap((row) => [row.p95 ?? 0, middleOf(row) ?? 0])
-  const seen = [...tops, ...dots.map(({ value }) => value)].filter((value) => value > 0)
-  const scale = scaleOf(seen)
+  const values = [...tops, ...dots.map(({ value }) => value)].filter((value) => value > 0)
+  const scale = scaleOf(values)
   const field = fieldOf(width, HEIGHT_PX, 0, 1, 1)
   const y = (value: number | null): number => field.y(Math.min(1, scale.at(value ?? 0)))
-  const places = placesOf(plan.across.values)
+  const positions = placesOf(plan.across.values)
   const across = plan.across.values.length
   const lines = plan.lines?.values ?? [null]
-  /** With one value alone the lines would be points upon each other, and so stand side by side. */
-  const beside = (line: number): number => (across === 1 ? (line - (lines.length - 1) / 2) * BESIDE : 0)
-  const x = (at: number, line: number): number => field.x((places[at] ?? 0) + beside(line))
+  /** With a single x value the series would overlap, so they are placed side by side. */
+  const offsetOf = (line: number): number => (across === 1 ? (line - (lines.length - 1) / 2) * SERIES_GAP : 0)
+  const x = (at: number, line: number): number => field.x((positions[at] ?? 0) + offsetOf(line))
   return (
-    // A picture has nothing in it that one could choose; with the runs it is a group of links.
+    // The img role cannot contain links, so the chart is a group when it shows runs.
     <svg
       className="chart measure-chart"
       width={width}
@@ -73,7 +76,7 @@ export function MeasureChart({ plan, rows, dots, expected, width, label, address
       role={dots.length > 0 ? 'group' : 'img'}
       aria-label={label}
     >
-      {isWide(seen) && (
+      {isWide(values) && (
         <text className="tick" x={field.left + 6} y={field.top + 12}>
           {words.measure.logarithmic}
         </text>
@@ -87,7 +90,7 @@ export function MeasureChart({ plan, rows, dots, expected, width, label, address
         </g>
       ))}
       {plan.across.values.map((value, at) => (
-        <text key={String(value)} className="tick x" x={field.x(places[at] ?? 0)} y={field.bottom + 16}>
+        <text key={String(value)} className="tick x" x={field.x(positions[at] ?? 0)} y={field.bottom + 16}>
           {placeInWords(plan.across.name, value, plan, words)}
         </text>
       ))}
@@ -103,7 +106,7 @@ export function MeasureChart({ plan, rows, dots, expected, width, label, address
           .flatMap((mean, i) => (mean === null ? [] : [`${x(i, at)},${y(mean)}`]))
         const upper = own.map((row) => `${row.x},${y(row.p95)}`)
         return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a line is known by its place.
+          // biome-ignore lint/suspicious/noArrayIndexKey: a series is identified by its index.
           <g key={at} className={`series ${seriesClass(at)}`}>
             <polygon className="series-band" points={[...upper, ...lower.reverse()].join(' ')} />
             <polyline className="series-line" points={middle.join(' ')} />
@@ -146,8 +149,8 @@ interface DotLinkProps {
 }
 
 /**
- * One run, with the sign of its line; a click opens it, and the table has the way for the keyboard. There are many, so only the
- * one pointed at has an address.
+ * A marker that links to one run; the table offers links for the keyboard. There are many, so the URL is built on
+ * hover.
  */
 function DotLink({ series, x, y, findAddress }: DotLinkProps) {
   const { measure } = useLaterWords()
@@ -161,7 +164,7 @@ function DotLink({ series, x, y, findAddress }: DotLinkProps) {
       rel="noreferrer"
       tabIndex={-1}
       onPointerEnter={point}
-      // Whoever is quick clicks before the page has heard of the pointer.
+      // A fast click can arrive before pointerenter is handled.
       onPointerDown={point}
     >
       <title>{measure.openRun}</title>

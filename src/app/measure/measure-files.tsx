@@ -7,7 +7,7 @@ import { chartPicture } from './chart-picture.ts'
 import type { MeasurementProgress } from './measurement.ts'
 import { planAddress } from './plan-link.ts'
 
-/** What was found, to take along: for a spreadsheet, for a program, as a picture; and the plan, which is in all of them. */
+/** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
 export function MeasureFiles({ progress }: { readonly progress: MeasurementProgress }) {
   const { measure, recording } = useLaterWords()
   const { plan, found, text } = progress

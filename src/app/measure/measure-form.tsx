@@ -1,3 +1,4 @@
+/** The form that defines a sweep. */
 import { type ReactNode, useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -24,7 +25,7 @@ interface Props {
 
 const TRIALS = [20, 100, 400, 1000]
 
-/** What is measured, across what, and how often. */
+/** The form for a sweep: the measure, the axes and the number of trials. */
 export function MeasureForm({ cluster, start }: Props) {
   const words = useLaterWords()
   const { measure } = words
@@ -32,9 +33,9 @@ export function MeasureForm({ cluster, start }: Props) {
   const measures = measuresOf(cluster)
   const typed = useStore(inputs, ({ draft }) => draft)
   const draft = typed !== null && fits(typed, cluster) ? typed : firstDraft(cluster)
-  const [isWrong, setWrong] = useState(false)
+  const [isInvalid, setInvalid] = useState(false)
   const change = (part: Partial<PlanDraft>): void => {
-    setWrong(false)
+    setInvalid(false)
     inputs.set({ draft: { ...draft, ...part } })
   }
   const firstOf = (name: string): string => {
@@ -43,7 +44,7 @@ export function MeasureForm({ cluster, start }: Props) {
   }
   const isNumeric = (name: string): boolean => axes.find((one) => one.name === name)?.kind === 'number'
   const nameOf = (name: string): string => axisInWords(name, words)
-  const [set, patient] = [cluster.scenario, measuredScenario(draft, cluster)].map(
+  const [set, raised] = [cluster.scenario, measuredScenario(draft, cluster)].map(
     ({ params }) => params.tFailMs,
   )
   return (
@@ -54,7 +55,7 @@ export function MeasureForm({ cluster, start }: Props) {
         const raw = planOfDraft(draft, cluster)
         const plan = raw && readPlan(raw, cluster.registry)
         if (plan?.ok) start(JSON.stringify(raw), plan.value)
-        else setWrong(true)
+        else setInvalid(true)
       }}
     >
       <Choice label={measure.what} value={draft.measure} change={(name) => change({ measure: name })}>
@@ -109,14 +110,14 @@ export function MeasureForm({ cluster, start }: Props) {
       <button type="submit" className="prime">
         {measure.start}
       </button>
-      {isWrong && (
+      {isInvalid && (
         <p className="refused" role="alert">
           {measure.wrongValues}
         </p>
       )}
       <p className="hint">
         {measure.about[draft.measure]} {measure.rows} {cluster.scenario.actions.length > 0 && measure.leftOut}{' '}
-        {patient !== set && measure.patient(Number(patient), Number(set))}
+        {raised !== set && measure.patient(Number(raised), Number(set))}
       </p>
     </form>
   )
@@ -129,7 +130,7 @@ interface ChoiceProps {
   change(value: string): void
 }
 
-/** One of several, under its name. */
+/** A labelled select. */
 export function Choice({ label, value, children, change }: ChoiceProps) {
   const id = useId()
   return (

@@ -5,16 +5,16 @@ import type { Growth } from './growth.ts'
 import { SeriesSign, seriesClass } from './series.tsx'
 import { axisInWords, placeInWords } from './value-words.ts'
 
-interface Props {
+interface SweepLegendProps {
   readonly plan: SweepPlan
-  /** Whose line is drawn beside what was measured; null where none is. */
+  /** The theory drawn next to the measurements, or null. */
   readonly theory: Theory | null
-  /** By line: the growth that is drawn where no theory is known. */
+  /** The logarithmic fit of each series, drawn where there is no theory. */
   readonly growth: readonly (Growth | null)[]
 }
 
-/** What each line of the chart is. */
-export function MeasureLegend({ plan, theory, growth }: Props) {
+/** The chart's legend. */
+export function MeasureLegend({ plan, theory, growth }: SweepLegendProps) {
   const words = useLaterWords()
   const { lines } = plan
   const [grows] = growth.filter((one) => one !== null)

@@ -1,4 +1,4 @@
-/** Measures what the page's address says, unless that is there already. */
+/** Starts the experiment in the page's URL, unless it is already loaded. */
 import type { Registry } from '../../core/scenario.ts'
 import { blocksInCell } from '../../lab/sweep/block.ts'
 import { readPlan } from '../../lab/sweep/plan.ts'
@@ -6,10 +6,10 @@ import { parseJson } from '../../run/share/link.ts'
 import { measurement } from './measurement.ts'
 import { planInAddress } from './plan-link.ts'
 
-/** A stranger's plan may ask for more than a page can hold; a terminal takes it. */
+/** An untrusted plan may be too large for the page. The command can still run it. */
 const MOST_BLOCKS = 20_000
 
-/** Starts the plan in the address; false when it cannot be measured here. */
+/** Starts the plan in the URL. Returns false if it is invalid or too large. */
 export function measureLinked(registry: Registry): boolean {
   const text = planInAddress()
   if (text === null || text === measurement.get().progress?.text) return true

@@ -16,26 +16,26 @@ import { TimeoutResults } from './timeout/timeout-results.tsx'
 
 interface Props {
   readonly run: Run
-  /** What is measured at once; null leaves it to the form. */
+  /** A comparison to measure at once; null waits for the form. */
   readonly wish: MeasureWish | null
 }
 
-/** Asks not one run but many: how soon, how often, at what price. */
+/** Measures detection time, false positives and cost over many runs. */
 export function MeasurePanel({ run, wish }: Props) {
   const { measure, timeout } = useLaterWords()
   const scenario = useRun(run, (state) => state.scenario)
-  // What is measured is the cluster that stood on the page when this was opened.
+  // Use the scenario that was on the page when the dialog opened.
   const [cluster] = useState({ scenario, registry: run.registry })
   const progress = useStore(measurement, (state) => state.progress)
   const isTimeout = progress?.plan.measure.name === 'weighing'
-  const [chosen, setChosen] = useState<'cluster' | 'timeout' | null>(null)
-  const asksTimeout = chosen === null ? isTimeout : chosen === 'timeout'
-  const [isRefused, setRefused] = useState(false)
+  const [selected, setSelected] = useState<'cluster' | 'timeout' | null>(null)
+  const asksTimeout = selected === null ? isTimeout : selected === 'timeout'
+  const [isInvalidLink, setInvalidLink] = useState(false)
   const typed = useStore(inputs, (state) => state)
   const form = asksTimeout ? 'timeout' : 'cluster'
   const measured = progress?.plan ?? null
-  // A plan is read for it, and while one is measured there is progress a few times a second.
-  const isOld = useMemo(
+  // Memoised, because this parses a plan and progress arrives several times a second.
+  const isOutdated = useMemo(
     () => measured !== null && asksOther(typed, form, measured, cluster),
     [typed, form, measured, cluster],
   )
@@ -44,7 +44,7 @@ export function MeasurePanel({ run, wish }: Props) {
   useEffect(() => {
     if (wish) return measureWished(run, wish)
     measurement.bringBack(run.registry)
-    setRefused(!measureLinked(run.registry))
+    setInvalidLink(!measureLinked(run.registry))
     const { progress: measured } = measurement.get()
     if (measured) recallInputs(measured.plan)
   }, [run, wish])
@@ -56,7 +56,7 @@ export function MeasurePanel({ run, wish }: Props) {
           type="button"
           className="quiet"
           aria-pressed={!asksTimeout}
-          onClick={() => setChosen('cluster')}
+          onClick={() => setSelected('cluster')}
         >
           {timeout.question}
         </button>
@@ -64,18 +64,18 @@ export function MeasurePanel({ run, wish }: Props) {
           type="button"
           className="quiet"
           aria-pressed={asksTimeout}
-          onClick={() => setChosen('timeout')}
+          onClick={() => setSelected('timeout')}
         >
           {timeout.heading}
         </button>
       </div>
-      {isRefused && (
+      {isInvalidLink && (
         <p className="refused" role="alert">
           {measure.noPlan}
         </p>
       )}
       <Form cluster={cluster} start={measurement.start} />
-      {isOld && (
+      {isOutdated && (
         <p className="measure-old" role="status">
           {measure.old}
         </p>

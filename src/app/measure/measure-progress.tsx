@@ -5,7 +5,7 @@ interface Props {
   readonly progress: MeasurementProgress
 }
 
-/** How far it is, how long it will take, how to stop it, and how to throw away what was found. */
+/** Shows the progress and the time left, with buttons to pause, cancel and clear. */
 export function MeasureProgress({ progress: { plan, done, state, leftMs } }: Props) {
   const { measure } = useLaterWords()
   const all = runsOf(plan)

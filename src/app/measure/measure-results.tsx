@@ -25,19 +25,19 @@ interface Props {
   readonly registry: Registry
 }
 
-/** More dots than these hide each other, and take long to draw. */
+/** More dots than this overlap and are slow to draw. */
 const MOST_DOTS = 3000
 
-/** What was found so far: it gets surer with every run. */
+/** Shows the results so far. */
 export function MeasureResults({ progress, registry }: Props) {
   const words = useLaterWords()
   const { measure } = words
   const { plan, found, state } = progress
   const outcomes = Object.keys(plan.measure.outcomes)
-  const [chosen, setChosen] = useState('')
+  const [selected, setSelected] = useState('')
   const [showsDots, setShowsDots] = useState(false)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const outcome = outcomes.includes(chosen) ? chosen : firstOutcome(plan)
+  const outcome = outcomes.includes(selected) ? selected : defaultOutcome(plan)
   const rows = useMemo(() => rowsOf(plan, found, [outcome]), [plan, found, outcome])
   const dots = useMemo(() => dotsOf(plan, found, outcome), [plan, found, outcome])
   const expected = useMemo(() => expectedOf(plan, outcome), [plan, outcome])
@@ -50,7 +50,7 @@ export function MeasureResults({ progress, registry }: Props) {
     <section className="measure-results" ref={ref} aria-label={heading}>
       <MeasureProgress progress={progress} />
       <div className="measure-choices">
-        <Choice label={measure.outcome} value={outcome} change={setChosen}>
+        <Choice label={measure.outcome} value={outcome} change={setSelected}>
           {outcomes.map((name) => (
             <option key={name} value={name}>
               {measure.outcomes[name]}
@@ -107,8 +107,11 @@ export function MeasureResults({ progress, registry }: Props) {
   )
 }
 
-/** What one asks for first: when all know that it failed, which in some protocols is more than that all suspect it. */
-function firstOutcome({ measure, cells }: SweepPlan): string {
+/**
+ * Returns the default outcome: all nodes know of the failure. In protocols with suspicion, that is later than all
+ * suspecting it.
+ */
+function defaultOutcome({ measure, cells }: SweepPlan): string {
   const protocols = new Set(cells.map(({ scenario }) => scenario.protocol))
   const saysDead = DECLARATIONS.some(({ name, beliefs }) => protocols.has(name) && beliefs.includes(SUSPECT))
   const first = saysDead ? 'allDead' : 'allSuspicion'

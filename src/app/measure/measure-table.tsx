@@ -7,15 +7,15 @@ import { useLaterWords } from '../../ui/words.ts'
 import type { Dot } from './measure-chart.tsx'
 import { axisInWords, placeInWords } from './value-words.ts'
 
-interface Props {
+interface SweepTableProps {
   readonly plan: SweepPlan
   readonly rows: readonly Row[]
   readonly dots: readonly Dot[]
   addressOf(dot: Dot): string
 }
 
-/** The chart in numbers, and from each of its points the way to a run: the one in the middle, and the highest. */
-export function MeasureTable({ plan, rows, dots, addressOf }: Props) {
+/** The chart as a table, with links to each cell's median and highest run. */
+export function MeasureTable({ plan, rows, dots, addressOf }: SweepTableProps) {
   const words = useLaterWords()
   const { measure, format } = words
   const figureOf = (row: Row, value: number | null): string =>
@@ -24,7 +24,7 @@ export function MeasureTable({ plan, rows, dots, addressOf }: Props) {
       : row.unit === 'ms'
         ? format.seconds(value)
         : format.number(value < 1 ? Number(value.toPrecision(2)) : Math.round(value * 10) / 10)
-  /** What never came is told by what it stays below, and what always came out the same needs no interval. */
+  /** An outcome that never occurred is shown as an upper bound, and a constant one needs no interval. */
   const meanOf = (row: Row): string => {
     const { mean, low, high } = row
     if (low === null || high === null || low === high) return figureOf(row, mean)
@@ -50,12 +50,12 @@ export function MeasureTable({ plan, rows, dots, addressOf }: Props) {
       <tbody>
         {rows.map((row, cell) => {
           const own = dots.filter((dot) => dot.cell === cell).sort((a, b) => a.value - b.value)
-          const ways = [
+          const links = [
             { dot: own[Math.floor((own.length - 1) / 2)], word: measure.table.typical },
             { dot: own.at(-1), word: measure.table.slowest },
           ]
           return (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a cell is known by its place.
+            // biome-ignore lint/suspicious/noArrayIndexKey: a cell is identified by its index.
             <tr key={cell}>
               {plan.lines && <th scope="row">{name(plan.lines, row.line)}</th>}
               <th scope="row">{name(plan.across, row.across)}</th>
@@ -68,7 +68,7 @@ export function MeasureTable({ plan, rows, dots, addressOf }: Props) {
                 <td>{row.happened < row.trials && measure.neverIn(row.trials - row.happened, row.trials)}</td>
               )}
               <td>
-                {ways.map(({ dot, word }) =>
+                {links.map(({ dot, word }) =>
                   dot ? (
                     <a
                       key={word}

@@ -1,4 +1,4 @@
-/** Measures what a comparison of two runs could only guess at: the same two clusters, with many seeds each. */
+/** Turns a comparison of two runs into an experiment: the same two clusters, with many seeds each. */
 import type { ParameterValue } from '../../core/parameter.ts'
 import { detectsFailures } from '../../core/protocol.ts'
 import { leanScenario, type Scenario } from '../../core/scenario.ts'
@@ -11,7 +11,7 @@ import { measurement } from './measurement.ts'
 
 const TRIALS = 100
 
-/** Starts the measurement; what cannot be measured so is left to whoever fills in the form. */
+/** Starts the experiment. If the comparison cannot be expressed as a plan, the user fills in the form. */
 export function measureWished(run: Run, { change }: MeasureWish): void {
   const { registry, protocol } = run
   const { scenario } = run.store.get()
@@ -33,7 +33,7 @@ export function measureWished(run: Run, { change }: MeasureWish): void {
   if (plan.ok) measurement.start(JSON.stringify(raw), plan.value)
 }
 
-/** What a scenario has where another may have something else; null where that is no single value. */
+/** Returns the scenario's value of a compared setting; null if it is not a single value. */
 function valueNow(name: string, scenario: Scenario): ParameterValue | null {
   if (name === LOSS.name) return steadyLoss(scenario)
   if (name === 'protocol') return scenario.protocol

@@ -1,6 +1,6 @@
 /**
- * The page's one measurement. It goes on while its dialog is closed, for a key that closes a dialog must not throw away what
- * took minutes; only another one, or whoever clears it, throws it away.
+ * The page's current experiment. It keeps running while its dialog is closed, so that Escape cannot discard
+ * minutes of work. Only Clear or a new experiment discards it.
  */
 
 import type { Registry } from '../../core/scenario.ts'
@@ -15,39 +15,38 @@ import { createTimeLeft, type TimeLeft } from './time-left.ts'
 
 export interface MeasurementProgress {
   readonly plan: SweepPlan
-  /** The plan as it was given, for whoever wants to do the same elsewhere. */
+  /** The plan's original JSON, for reproducing the experiment. */
   readonly text: string
   readonly found: readonly Found[]
-  /** How many runs are done, of `runsOf` the plan. */
+  /** The number of finished runs. */
   readonly done: number
   readonly state: 'running' | 'paused' | 'cancelled' | 'done' | 'failed'
-  /** How long it will take; null while nobody can tell. */
+  /** The estimated time left; null if unknown. */
   readonly leftMs: number | null
 }
 
 export interface Measurement extends Watched<{ readonly progress: MeasurementProgress | null }> {
   start(text: string, plan: SweepPlan): void
-  /** Goes on to so many runs of each cluster; those that are done count. */
+  /** Raises the number of trials per cell, keeping the finished ones. */
   extend(trials: number, registry: Registry): void
-  /** Brings back what was measured before the page was loaded again; what was not finished waits to go on. */
+  /** Restores the results from before a reload. An unfinished experiment comes back paused. */
   bringBack(registry: Registry): void
   pause(): void
   goOn(): void
-  /** Ends it, and keeps what was found. */
+  /** Stops and keeps the results. */
   cancel(): void
-  /** Throws away what was found. */
+  /** Discards the results. */
   clear(): void
 }
 
-/** What comes in is shown a few times a second: nobody reads faster, and each time all of it is summed up. */
-const BEAT_MS = 250
+/** Results are published a few times a second, since each update aggregates all of them. */
+const THROTTLE_MS = 250
 
-/** How many runs a plan asks for. */
+/** Returns the total number of runs in a plan. */
 export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): number {
   return trials * cells.length
 }
 
-/** Nothing is measured yet. */
 function createMeasurement(): Measurement {
   const store = createStore<{ readonly progress: MeasurementProgress | null }>({ progress: null })
   let measuring: Measuring | null = null
@@ -63,7 +62,7 @@ function createMeasurement(): Measurement {
     measuring?.end()
     measuring = null
   }
-  const show = (): void => {
+  const publish = (): void => {
     isScheduled = false
     const { progress } = store.get()
     if (progress === null || gathered === null) return
@@ -75,16 +74,16 @@ function createMeasurement(): Measurement {
     change({ found: gathered.found(), done, leftMs, ...(isDone ? { state: 'done' } : {}) })
     if (isDone) end()
   }
-  const hear = ({ cell, trial, outcomes, tookMs }: Tried): void => {
+  const onTrial = ({ cell, trial, outcomes, tookMs }: Tried): void => {
     gathered?.add(cell, trial, outcomes)
     timeLeft.heard(cell, tookMs)
-    if (!isScheduled) setTimeout(show, BEAT_MS)
+    if (!isScheduled) setTimeout(publish, THROTTLE_MS)
     isScheduled = true
   }
-  /** Makes the trials of the plan that are missing. */
+  /** Runs the plan's missing trials. */
   const measure = ({ text, plan }: MeasurementProgress, { has }: Gathered): void => {
     measuring = startMeasuring(text, turnsOf(plan, has), {
-      tried: hear,
+      tried: onTrial,
       failed: () => change({ state: 'failed', leftMs: null }),
     })
   }
@@ -124,8 +123,8 @@ function createMeasurement(): Measurement {
       goOn()
     },
     bringBack(registry) {
-      const kept = store.get().progress === null ? readMeasured(registry) : null
-      if (kept) open(kept.text, kept.plan, kept.found)
+      const stored = store.get().progress === null ? readMeasured(registry) : null
+      if (stored) open(stored.text, stored.plan, stored.found)
     },
     pause() {
       end()
@@ -134,8 +133,8 @@ function createMeasurement(): Measurement {
     goOn,
     cancel() {
       end()
-      show()
-      // The last run may have come just before.
+      publish()
+      // The last run may have just finished.
       if (store.get().progress?.state !== 'done') change({ state: 'cancelled', leftMs: null })
     },
     clear() {

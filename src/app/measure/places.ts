@@ -1,18 +1,18 @@
-/** Where the values of an axis and the steps of a scale are. */
+/** Axis positions and scale ticks for the experiment charts. */
 import type { ParameterValue } from '../../core/parameter.ts'
 
-/** Values that reach so far are told apart by how often one is the other. */
-const WIDE = 8
+/** From this ratio of last to first value, an axis is logarithmic. */
+const LOG_AXIS_RATIO = 8
 
-/** Whether values are told apart by how often one is the other, and not by how much lies between them. */
+/** Whether these values get a logarithmic axis. */
 export function isLogarithmic(values: readonly ParameterValue[]): boolean {
-  const [least = 0] = values
-  const most = values.at(-1)
+  const [lowest = 0] = values
+  const max = values.at(-1)
   const isOrdered = values.every((value) => typeof value === 'number')
-  return isOrdered && Number(least) > 0 && Number(most) / Number(least) >= WIDE
+  return isOrdered && Number(lowest) > 0 && Number(max) / Number(lowest) >= LOG_AXIS_RATIO
 }
 
-/** Where each value stands, from 0 to 1: by its size, or evenly where it has none. The first and last leave some room. */
+/** Returns each value's position from 0 to 1, with a margin at both ends. Non-numeric values are spaced evenly. */
 export function placesOf(values: readonly ParameterValue[]): readonly number[] {
   const numbers = values.filter((value) => typeof value === 'number')
   const isOrdered = numbers.length === values.length && numbers.length > 1
@@ -26,34 +26,34 @@ export function placesOf(values: readonly ParameterValue[]): readonly number[] {
   return sizes.map((size) => 0.06 + 0.88 * (span === 0 ? 0.5 : (size - first) / span))
 }
 
-/** How high a chart's values stand. */
+/** A vertical scale. */
 export interface ChartScale {
-  /** The values that are written beside it. */
+  /** The tick values. */
   readonly steps: readonly number[]
-  /** From 0 to 1. */
+  /** Maps a value to the range 0 to 1. */
   at(value: number): number
 }
 
-/** From 0 to a round number that is at least `most`, in about so many steps. */
-export function evenScale(most: number, count: number): ChartScale {
-  const rough = most / count
+/** Returns a linear scale with about `count` ticks, from 0 to a round number at or above the maximum. */
+export function evenScale(max: number, count: number): ChartScale {
+  const rough = max / count
   const power = 10 ** Math.floor(Math.log10(rough))
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= rough) ?? rough
-  const last = Math.ceil(most / step)
+  const last = Math.ceil(max / step)
   const steps = Array.from({ length: last + 1 }, (_, at) => at * step)
   return { steps, at: (value) => value / (last * step) }
 }
 
-/** In powers of ten around what was seen. What never was, 0, stands on the ground, a step below all that was. */
+/** Returns a scale in powers of ten around the values. Zero sits on the baseline, one step below the rest. */
 export function powerScale(values: readonly number[]): ChartScale {
   const logs = values.filter((value) => value > 0).map(Math.log10)
-  const ground = Math.floor(Math.min(...logs)) - 1
-  const last = Math.ceil(Math.max(...logs)) - ground
-  const steps = Array.from({ length: last + 1 }, (_, at) => (at === 0 ? 0 : 10 ** (ground + at)))
-  return { steps, at: (value) => (value > 0 ? Math.max(0, Math.log10(value) - ground) / last : 0) }
+  const baseline = Math.floor(Math.min(...logs)) - 1
+  const last = Math.ceil(Math.max(...logs)) - baseline
+  const steps = Array.from({ length: last + 1 }, (_, at) => (at === 0 ? 0 : 10 ** (baseline + at)))
+  return { steps, at: (value) => (value > 0 ? Math.max(0, Math.log10(value) - baseline) / last : 0) }
 }
 
-/** Round numbers on a logarithmic scale: 1, 2 and 5 of each power of ten between two bounds. */
+/** Returns the ticks 1, 2 and 5 of each power of ten between two bounds. */
 export function logSteps(from: number, to: number): readonly number[] {
   const first = Math.floor(Math.log10(from))
   const powers = Array.from({ length: Math.ceil(Math.log10(to)) - first + 1 }, (_, at) => 10 ** (first + at))

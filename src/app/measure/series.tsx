@@ -1,6 +1,6 @@
-/** What tells the lines of a chart apart. */
+/** The markers that distinguish a chart's series. */
 
-const SIGNS = [
+const MARKERS = [
   'M-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0',
   'M-5-5h10v10h-10z',
   'M0-6 6 5H-6z',
@@ -10,21 +10,21 @@ const SIGNS = [
   'M-5-5 5 5M5-5-5 5',
 ]
 
-interface SignProps {
+interface MarkerProps {
   readonly series: number
   readonly x: number
   readonly y: number
   readonly scale?: number
 }
 
-/** The colour and the dash of a line. */
+/** Returns the CSS class for a series' colour and dash pattern. */
 export function seriesClass(series: number): string {
-  return `series-${series % SIGNS.length}`
+  return `series-${series % MARKERS.length}`
 }
 
-/** By this a line is known, also where there is no colour; when all colours are used up, each comes with another sign. */
-export function SeriesSign({ series, x, y, scale = 1 }: SignProps) {
-  const place = `translate(${x} ${y}) scale(${scale})`
-  const sign = SIGNS[(series + Math.floor(series / SIGNS.length)) % SIGNS.length]
-  return <path className="series-sign" transform={place} d={sign} />
+/** A series' marker, which identifies it without colour. When the colours repeat, each gets a different marker. */
+export function SeriesSign({ series, x, y, scale = 1 }: MarkerProps) {
+  const transform = `translate(${x} ${y}) scale(${scale})`
+  const marker = MARKERS[(series + Math.floor(series / MARKERS.length)) % MARKERS.length]
+  return <path className="series-sign" transform={transform} d={marker} />
 }

@@ -1,12 +1,11 @@
-/** How long a measurement will still take: clusters take unlike times, so each is reckoned by its own trials. */
+/** Estimates the time left. Cells differ in cost, so each is estimated from its own trials. */
 export interface TimeLeft {
-  /** A trial of a cell took so long. */
+  /** Records the duration of one trial. */
   heard(cell: number, tookMs: number): void
-  /** With so many trials missing in each cell; null before the first was made. */
+  /** Returns the estimate, given each cell's missing trials; null before the first trial finishes. */
   leftMs(missing: readonly number[], threads: number): number | null
 }
 
-/** Nothing was made yet. */
 export function createTimeLeft(): TimeLeft {
   const byCell = new Map<number, { readonly count: number; readonly ms: number }>()
   return {
@@ -17,7 +16,7 @@ export function createTimeLeft(): TimeLeft {
     leftMs(missing, threads) {
       if (byCell.size === 0) return null
       const means = new Map([...byCell].map(([cell, { count, ms }]) => [cell, ms / count]))
-      // Of what was never tried one had better not think that it is quick.
+      // Assume that an untried cell is as slow as the slowest.
       const longest = Math.max(...means.values())
       const all = missing.reduce((sum, trials, cell) => sum + trials * (means.get(cell) ?? longest), 0)
       return all / threads

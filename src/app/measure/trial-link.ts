@@ -8,18 +8,18 @@ import type { Followed } from '../../run/look-values.ts'
 import { writeFragment } from '../../run/share/link.ts'
 import { pageAddress } from '../page-address.ts'
 
-/** The address that opens one trial of a sweep, at the moment that it is about, and with the news followed that it is about. */
+/** Returns the link to one trial, at the tick it measures and following the update it measures. */
 export function trialAddress(plan: SweepPlan, cell: number, trial: number, registry: Registry): string {
   const one = trialOf(plan, cell, trial)
   const { scenario, tick, node } = one
   const followed = plan.measure.name === 'spreading' ? newsOf(one, registry) : null
   const looks = { ...(node === null ? {} : { selected: node }), ...(followed ? { followed } : {}) }
-  // One tick later the news is there, and nobody else has it.
+  // One tick later the update exists, and only its author has it.
   const at = followed ? tick + 1 : tick
   return new URL(writeFragment({ scenario, tick: at, looks, digest: null }, registry), pageAddress()).href
 }
 
-/** What the trial's node says of itself next, in a cluster that was left alone until then. */
+/** Returns the next update of the trial's node, assuming no faults until then. */
 export function newsOf({ scenario, tick, node }: SweepTrial, registry: Registry): Followed | null {
   if (node === null) return null
   const counts = findProtocol(scenario, registry).stamp === 'heartbeat'

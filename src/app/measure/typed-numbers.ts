@@ -1,31 +1,35 @@
-/** Numbers as one writes them down: one by one, or the first of a row, an ellipsis and the last. */
+/** Parses a list of numbers, in which an ellipsis continues a sequence: `1 2 4 … 64`. */
 
 const ELLIPSIS = '…'
-/** A row that would never end is none. */
-const MOST = 1000
+/** The longest sequence that an ellipsis expands to. */
+const MAX_SEQUENCE_LENGTH = 1000
 
-/** The numbers that were typed; NaN for what is none. Two numbers go on by steps, and three by factors where they do. */
+/**
+ * Parses the list; invalid entries become NaN. Two numbers continue arithmetically, and three geometrically if
+ * they fit.
+ */
 export function typedNumbers(typed: string): readonly number[] {
-  const words = typed
+  const tokens = typed
     .replace(/\.{2,}|…+/g, ` ${ELLIPSIS} `)
     .split(/[\s,;，、]+/)
     .filter(Boolean)
   const numbers: number[] = []
-  words.forEach((word, at) => {
-    if (word !== ELLIPSIS) numbers.push(Number(word))
-    else numbers.push(...rowAfter(numbers, Number(words[at + 1])))
+  tokens.forEach((token, at) => {
+    if (token !== ELLIPSIS) numbers.push(Number(token))
+    else numbers.push(...continueSequence(numbers, Number(tokens[at + 1])))
   })
   return numbers
 }
 
-/** What lies between the numbers so far and the last of their row. */
-function rowAfter(numbers: readonly number[], last: number): readonly number[] {
+/** Returns the terms between the numbers so far and `last`. */
+function continueSequence(numbers: readonly number[], last: number): readonly number[] {
   const [first = Number.NaN, second = Number.NaN, third] = numbers.slice(-3)
   const [before, now] = third === undefined ? [first, second] : [second, third]
-  const isByFactors =
+  const isGeometric =
     third !== undefined && first * third === second * second && third - second !== second - first
-  const next = (value: number): number => (isByFactors ? value * (now / before) : value + (now - before))
-  const row: number[] = []
-  for (let value = next(now); value < last && row.length < MOST; value = next(value)) row.push(value)
-  return now > before && last > now ? row : [Number.NaN]
+  const next = (value: number): number => (isGeometric ? value * (now / before) : value + (now - before))
+  const sequence: number[] = []
+  for (let value = next(now); value < last && sequence.length < MAX_SEQUENCE_LENGTH; value = next(value))
+    sequence.push(value)
+  return now > before && last > now ? sequence : [Number.NaN]
 }

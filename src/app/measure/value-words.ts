@@ -1,3 +1,4 @@
+/** Labels for a sweep's axes and values. */
 import { parametersOf } from '../../core/cluster-parameters.ts'
 import type { ParameterValue } from '../../core/parameter.ts'
 import { LOSS } from '../../core/steady-loss.ts'
@@ -6,14 +7,14 @@ import type { LaterMessages } from '../../locales/index.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { nameInWords, unitOf, valueInWords } from '../../views/compare/value-words.ts'
 
-/** What an axis is called, with the unit of its values. */
+/** Returns an axis's label, with its unit. */
 export function axisInWords(name: string, words: LaterMessages): string {
   const declared = [LOSS, ...DECLARATIONS.flatMap(parametersOf)].find((parameter) => parameter.name === name)
   const unit = unitOf(declared, words)
   return nameInWords(name, words) + (unit && ` (${unit})`)
 }
 
-/** What all clusters of a plan have in common that one asks for first. */
+/** Describes the protocol and the node count, where all cells share them. */
 export function clusterInWords({ cells }: Pick<SweepPlan, 'cells'>, words: LaterMessages): string {
   const facts = (['protocol', 'nodes'] as const).flatMap((name) => {
     const [value, ...others] = new Set(cells.map(({ scenario }) => scenario[name]))
@@ -24,7 +25,7 @@ export function clusterInWords({ cells }: Pick<SweepPlan, 'cells'>, words: Later
   return facts.join(' · ')
 }
 
-/** A value of an axis of a plan. */
+/** Formats one value of an axis. */
 export function placeInWords(
   name: string,
   value: ParameterValue,

@@ -1,45 +1,45 @@
-/** What can be said of some settings after so many runs, however few, and how many more would say more. */
+/** Summarises the results of each timeout setting and recommends one. */
 import type { Weighed } from './weighed.ts'
 
 export interface Advice {
-  /** The quickest of those that gave up no healthy node so far; null when all did. */
+  /** The fastest setting with no false positive so far; null if all had one. */
   readonly quickest: Weighed | null
-  /** The one that did so least often. */
+  /** The setting with the fewest false positives. */
   readonly calmest: Weighed
   /**
-   * What the quickest's system ships with, if that is slower and gave up nobody either: then nothing that was seen speaks for
-   * less patience. Null otherwise.
+   * The default of the fastest setting's system, if it is slower and also had no false positive. The runs then
+   * give no reason to shorten the timeout. Null otherwise.
    */
   readonly shipped: Weighed | null
-  /** The one to write down. */
+  /** The recommended setting. */
   readonly named: Weighed
-  /** Below how many false alarms per node and day the quickest would be known to stay with `moreRuns` more runs of each. */
+  /** The bound on false positives per node and day that `moreRuns` more runs would give the fastest setting. */
   readonly goal: number
-  /** 0 when nobody would wait for them. */
+  /** 0 if it would take too many. */
   readonly moreRuns: number
 }
 
-/** Nobody asks for more runs of each than these. */
+/** The most runs per setting worth suggesting. */
 const MOST_RUNS = 1000
 
-/** What fewer runs of each say is chance: they recommend nothing. */
-const FEWEST_RUNS = 3
-/** So many are worth asking for then. */
+/** Fewer runs per setting are too noisy for a recommendation. */
+const MIN_RUNS = 3
+/** The number of runs suggested in that case. */
 export const USUAL_RUNS = 20
 
-/** Null before enough is known of each. */
+/** Recommends a setting; null until every setting has enough runs. */
 export function adviceOn(settings: readonly Weighed[], trials: number): Advice | null {
   const [first] = settings
-  if (first === undefined || settings.some(({ runs }) => runs < FEWEST_RUNS)) return null
+  if (first === undefined || settings.some(({ runs }) => runs < MIN_RUNS)) return null
   const quicker = (one: Weighed, other: Weighed): Weighed => (other.noticedMs < one.noticedMs ? other : one)
-  const calm = settings.filter(({ falseDeaths }) => falseDeaths === 0)
-  const quickest = calm.length > 0 ? calm.reduce(quicker) : null
+  const withoutFalsePositives = settings.filter(({ falseDeaths }) => falseDeaths === 0)
+  const quickest = withoutFalsePositives.length > 0 ? withoutFalsePositives.reduce(quicker) : null
   const calmest = settings.reduce((one, other) => (other.falseDeaths < one.falseDeaths ? other : one))
-  const shipped = quickest && (calm.find((one) => isShippedBeside(one, quickest)) ?? null)
+  const shipped = quickest && (withoutFalsePositives.find((one) => isSlowerDefault(one, quickest)) ?? null)
   const named = shipped ?? quickest ?? calmest
   const { high } = quickest ?? calmest
-  // What never came in twice as many runs is known to be half as frequent at most. The next power of ten is worth asking for,
-  // and nobody cares to know that it happens less than ten times a day.
+  // Doubling the runs without a false positive halves the bound. Aim for the next power of ten, and for at most
+  // one a day, since a bound of ten a day is useless.
   const goal = Math.min(1, 10 ** (Math.ceil(Math.log10(high)) - 1))
   const all = Math.ceil((trials * high) / goal)
   return {
@@ -52,6 +52,6 @@ export function adviceOn(settings: readonly Weighed[], trials: number): Advice |
   }
 }
 
-function isShippedBeside({ system, value, noticedMs }: Weighed, quickest: Weighed): boolean {
+function isSlowerDefault({ system, value, noticedMs }: Weighed, quickest: Weighed): boolean {
   return system === quickest.system && value === system.shipped && noticedMs > quickest.noticedMs
 }

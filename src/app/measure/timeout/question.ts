@@ -1,32 +1,32 @@
-/** What an operator knows of the cluster, and the plan that weighs the timeouts of some systems in it. */
+/** Builds the plan that compares the timeouts of real systems in an operator's cluster. */
 import { PAUSE_ROUND } from '../../../lab/sweep/measures/weighing.ts'
 import { SYSTEMS, type System } from './systems.ts'
 
 export interface TimeoutQuestion {
   readonly nodes: number
-  /** Of a hundred messages. */
+  /** In percent. */
   readonly loss: number
   /** One way. */
   readonly latencyMs: number
-  /** Between two halves of the cluster; 0 when all are in one place. */
+  /** Latency between two halves of the cluster; 0 for a single region. */
   readonly regionMs: number
-  /** How long a process may stand still; 0 for never. */
+  /** The longest process pause; 0 for none. */
   readonly pauseMs: number
-  /** By name. */
+  /** System names. */
   readonly systems: readonly string[]
   readonly trials: number
 }
 
-/** One system with one value of its setting: a cluster of the plan. */
+/** One system with one value of its parameter: a cell of the plan. */
 export interface Setting {
   readonly system: System
   readonly value: number
 }
 
-/** Periods are cut finely, or a LAN would be as slow as the world. */
+/** Ticks must be short enough to tell a LAN's latency from a WAN's. */
 const TICKS_PER_ROUND = 100
 
-/** The plan as anybody can have it. */
+/** Builds the plan's JSON. */
 export function planOf(question: TimeoutQuestion): object {
   const settings = SYSTEMS.filter(({ name }) => question.systems.includes(name)).flatMap((system) =>
     system.values.map((value) => ({ system, value })),
@@ -38,7 +38,7 @@ export function planOf(question: TimeoutQuestion): object {
   return { version: 1, measure: 'weighing', across, clusters, trials: question.trials, seed: 1 }
 }
 
-/** The setting that a cluster of such a plan stands for; null when somebody else has written it. */
+/** Returns the setting that a cell's name stands for; null if the plan was not built here. */
 export function settingOf(name: unknown): Setting | null {
   for (const system of SYSTEMS)
     for (const value of system.values) if (nameOf({ system, value }) === name) return { system, value }

@@ -1,24 +1,24 @@
 /**
- * The real systems whose timeouts can be weighed: what each ships with, the one setting that is tried, and how an operator
- * writes it down. Where a system ships a number of its own it is told here, also where our default differs.
+ * The real systems whose timeouts can be compared: each one's defaults, the parameter to vary, and its
+ * configuration syntax. A system's own defaults are listed even where ours differ.
  */
 import type { Params } from '../../../core/parameter.ts'
 
 export interface System {
-  /** As its makers write it, in any language. */
+  /** The product's name, which is not translated. */
   readonly name: string
   readonly protocol: string
   readonly params: Params
-  /** The parameter that is tried, and with which values. */
+  /** The parameter to vary, and its values. */
   readonly knob: string
   readonly values: readonly number[]
-  /** The value that it ships with; one of those. */
+  /** The system's default, which is one of `values`. */
   readonly shipped: number
-  /** The lines of its own configuration that set it. */
+  /** Returns the configuration lines that set the value. */
   write(value: number): string
 }
 
-/** memberlist's config.go, DefaultLANConfig and DefaultWANConfig; Consul and Serf take them as they are. */
+/** DefaultLANConfig and DefaultWANConfig in memberlist's config.go. Consul and Serf use them unchanged. */
 const LAN = { roundMs: 1000, probeTimeoutMs: 500, gossipIntervalMs: 200, gossipNodes: 3 }
 const WAN = {
   roundMs: 5000,

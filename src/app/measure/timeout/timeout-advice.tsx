@@ -3,22 +3,22 @@ import { axisInWords } from '../value-words.ts'
 import { type Advice, USUAL_RUNS } from './advice.ts'
 import type { TimeoutQuestion } from './question.ts'
 
-interface Props {
-  /** Null after too few runs. */
+interface TimeoutAdviceProps {
+  /** Null if there are too few runs. */
   readonly said: Advice | null
-  /** What was asked; null when nobody can tell. */
+  /** The form's values; null if they cannot be recovered from the plan. */
   readonly question: TimeoutQuestion | null
-  /** How many runs of each are planned. */
+  /** The planned runs per setting. */
   readonly trials: number
-  /** Whether all of them are done. */
+  /** Whether all of them have finished. */
   readonly isDone: boolean
-  /** Shows the configuration of the setting that is named. */
+  /** Shows the recommended setting's configuration. */
   show(): void
   measureMore(trials: number): void
 }
 
-/** What these runs say for a timeout, and what they leave open; the runs that would tell are one click away. */
-export function TimeoutAdvice({ said, question, trials, isDone, show, measureMore }: Props) {
+/** States the recommendation and its uncertainty, and offers the runs that would narrow it. */
+export function TimeoutAdvice({ said, question, trials, isDone, show, measureMore }: TimeoutAdviceProps) {
   const words = useLaterWords()
   const { advice } = words.timeout
   const measuredFor = question && <p className="note">{advice.measuredFor(question)}</p>

@@ -1,3 +1,4 @@
+/** The chart of detection time against false positives. */
 import { useLaterWords } from '../../../ui/words.ts'
 import { fieldOf } from '../../../views/spread/chart.tsx'
 import { logSteps, powerScale } from '../places.ts'
@@ -13,14 +14,14 @@ interface Props {
 }
 
 const HEIGHT_PX = 360
-/** Room beside the outermost points, as a factor. */
-const BESIDE = 1.25
+/** The margin beyond the outermost points, as a factor. */
+const MARGIN_FACTOR = 1.25
 
-/** Soon against rarely wrong: each setting of a system has a sign, and the one that it ships with its name. */
+/** Plots detection time against false positives. Each setting is a marker, and each system's default is labelled. */
 export function TimeoutChart({ settings, chosen, width, choose }: Props) {
   const { timeout, format } = useLaterWords()
   const seconds = settings.map(({ noticedMs }) => noticedMs / 1000)
-  const [from, to] = [Math.min(...seconds) / BESIDE, Math.max(...seconds) * BESIDE]
+  const [from, to] = [Math.min(...seconds) / MARGIN_FACTOR, Math.max(...seconds) * MARGIN_FACTOR]
   const rates = powerScale([1, ...settings.flatMap(({ falseDeaths, high }) => [falseDeaths, high])])
   const field = fieldOf(width, HEIGHT_PX, Math.log10(from), Math.log10(to), 1)
   const x = (ms: number): number => field.x(Math.log10(ms / 1000))
@@ -56,20 +57,20 @@ export function TimeoutChart({ settings, chosen, width, choose }: Props) {
               points={own.map((one) => `${x(one.noticedMs)},${y(one.falseDeaths)}`).join(' ')}
             />
             {own.map((one) => {
-              const place = { x: x(one.noticedMs), y: y(one.falseDeaths) }
+              const point = { x: x(one.noticedMs), y: y(one.falseDeaths) }
               const isShipped = one.value === system.shipped
               return (
-                // biome-ignore lint/a11y/noStaticElementInteractions: the table has the way for the keyboard.
+                // biome-ignore lint/a11y/noStaticElementInteractions: the table offers the same by keyboard.
                 <g
                   key={one.cell}
                   className={one.cell === chosen ? 'setting chosen' : 'setting'}
                   onClick={() => choose(one.cell)}
                 >
-                  <line className="reach" x1={place.x} x2={place.x} y1={y(one.high)} y2={y(one.low)} />
-                  <circle className="target" cx={place.x} cy={place.y} r="14" />
-                  <SeriesSign series={series} {...place} scale={isShipped ? 1.5 : 1} />
+                  <line className="reach" x1={point.x} x2={point.x} y1={y(one.high)} y2={y(one.low)} />
+                  <circle className="target" cx={point.x} cy={point.y} r="14" />
+                  <SeriesSign series={series} {...point} scale={isShipped ? 1.5 : 1} />
                   {isShipped && (
-                    <text className="shipped" x={place.x} y={place.y - 20}>
+                    <text className="shipped" x={point.x} y={point.y - 20}>
                       {system.name}
                     </text>
                   )}

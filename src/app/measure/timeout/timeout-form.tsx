@@ -1,3 +1,4 @@
+/** The form for comparing timeouts of real systems. */
 import { useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../../lab/sweep/plan.ts'
 import { useStore } from '../../../ui/use-store.ts'
@@ -14,7 +15,7 @@ interface Props {
 
 type Numbers = Omit<TimeoutQuestion, 'systems'>
 
-const MOST: Readonly<Record<keyof Numbers, number>> = {
+const MAXIMA: Readonly<Record<keyof Numbers, number>> = {
   nodes: 512,
   loss: 90,
   latencyMs: 10_000,
@@ -22,7 +23,7 @@ const MOST: Readonly<Record<keyof Numbers, number>> = {
   pauseMs: 60_000,
   trials: 1000,
 }
-const FIRST: TimeoutQuestion = {
+const DEFAULTS: TimeoutQuestion = {
   nodes: 32,
   loss: 2,
   latencyMs: 1,
@@ -32,13 +33,13 @@ const FIRST: TimeoutQuestion = {
   systems: ['Consul LAN', 'Consul WAN'],
 }
 
-/** What an operator knows: how many nodes there are, what the network does to messages, and for how long a process stands. */
+/** Asks for the cluster's size, loss, latency and longest process pause. */
 export function TimeoutForm({ cluster, start }: Props) {
   const { measure, timeout } = useLaterWords()
-  const question = useStore(inputs, (typed) => typed.question) ?? FIRST
-  const [isWrong, setWrong] = useState(false)
+  const question = useStore(inputs, (typed) => typed.question) ?? DEFAULTS
+  const [isInvalid, setInvalid] = useState(false)
   const change = (part: Partial<TimeoutQuestion>): void => {
-    setWrong(false)
+    setInvalid(false)
     inputs.set({ question: { ...question, ...part } })
   }
   const toggle = (name: string): void => {
@@ -53,7 +54,7 @@ export function TimeoutForm({ cluster, start }: Props) {
         const raw = planOf(question)
         const plan = readPlan(raw, cluster.registry)
         if (plan.ok) start(JSON.stringify(raw), plan.value)
-        else setWrong(true)
+        else setInvalid(true)
       }}
     >
       <fieldset className="timeout-systems">
@@ -65,20 +66,20 @@ export function TimeoutForm({ cluster, start }: Props) {
           </label>
         ))}
       </fieldset>
-      {(Object.keys(MOST) as (keyof Numbers)[]).map((name) => (
+      {(Object.keys(MAXIMA) as (keyof Numbers)[]).map((name) => (
         <NumberField
           key={name}
           label={timeout.fields[name]}
           value={question[name]}
           minimum={name === 'nodes' ? 4 : name === 'trials' ? 1 : 0}
-          maximum={MOST[name]}
+          maximum={MAXIMA[name]}
           change={(value) => change({ [name]: value })}
         />
       ))}
       <button type="submit" className="prime">
         {measure.start}
       </button>
-      {isWrong && (
+      {isInvalid && (
         <p className="refused" role="alert">
           {timeout.wrong}
         </p>
@@ -96,7 +97,7 @@ interface NumberFieldProps {
   change(value: number): void
 }
 
-/** A whole number under its name; the browser says what is wrong with one that cannot be. */
+/** A labelled integer input, validated by the browser. */
 export function NumberField({ label, value, minimum, maximum, change }: NumberFieldProps) {
   const id = useId()
   return (

@@ -20,7 +20,7 @@ interface Props {
   readonly registry: Registry
 }
 
-/** How soon against how often wrong, and what to write into the system's own configuration. */
+/** Shows detection time against false positives, and the configuration for the selected setting. */
 export function TimeoutResults({ progress, registry }: Props) {
   const { timeout } = useLaterWords()
   const { plan, found, state } = progress
@@ -29,13 +29,13 @@ export function TimeoutResults({ progress, registry }: Props) {
   const configuration = useRef<HTMLElement>(null)
   const [ref, width] = useWidth<HTMLDivElement>()
   const settings = useMemo(() => weigh(plan, found, pauses || 0), [plan, found, pauses])
-  const said = adviceOn(settings, plan.trials)
+  const recommendation = adviceOn(settings, plan.trials)
   const asked = askedBy(plan)
   const choose = (cell: number): void => setPick({ cell, asked })
-  // Until somebody chooses in this measurement, it is about the setting that is named, or what the first system ships with.
-  const chosen =
+  // Until the user selects a setting, show the recommended one, or else the first system's default.
+  const selected =
     settings.find(({ cell }) => pick?.asked === asked && pick.cell === cell) ??
-    said?.named ??
+    recommendation?.named ??
     settings.find(({ system, value }) => system.shipped === value)
   return (
     <section className="measure-results" ref={ref} aria-label={timeout.heading}>
@@ -53,7 +53,7 @@ export function TimeoutResults({ progress, registry }: Props) {
       )}
       {settings.length > 0 && (
         <TimeoutAdvice
-          said={said}
+          said={recommendation}
           question={questionOf(plan)}
           trials={plan.trials}
           isDone={state === 'done'}
@@ -68,22 +68,22 @@ export function TimeoutResults({ progress, registry }: Props) {
       {settings.length > 0 && width > 0 && (
         <>
           <h3>{timeout.up}</h3>
-          <TimeoutChart settings={settings} width={width} chosen={chosen?.cell ?? -1} choose={choose} />
+          <TimeoutChart settings={settings} width={width} chosen={selected?.cell ?? -1} choose={choose} />
           <p className="measure-axis">{timeout.across}</p>
           <p className="note">{timeout.legend}</p>
         </>
       )}
-      {chosen && (
+      {selected && (
         <section className="timeout-setting" aria-label={timeout.write} ref={configuration} tabIndex={-1}>
-          <h3>{chosen.system.name}</h3>
-          <pre>{chosen.system.write(chosen.value)}</pre>
-          <a href={trialAddress(plan, chosen.cell, 0, registry)} target="_blank" rel="noreferrer">
+          <h3>{selected.system.name}</h3>
+          <pre>{selected.system.write(selected.value)}</pre>
+          <a href={trialAddress(plan, selected.cell, 0, registry)} target="_blank" rel="noreferrer">
             {timeout.openRun}
           </a>
         </section>
       )}
       {settings.length > 0 && (
-        <TimeoutTable settings={settings} chosen={chosen?.cell ?? -1} choose={choose} />
+        <TimeoutTable settings={settings} chosen={selected?.cell ?? -1} choose={choose} />
       )}
       {state !== 'running' && found.length > 0 && <MeasureFiles progress={progress} />}
     </section>

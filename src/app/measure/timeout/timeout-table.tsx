@@ -4,14 +4,14 @@ import { axisInWords } from '../value-words.ts'
 import { SYSTEMS } from './systems.ts'
 import type { Weighed } from './weighed.ts'
 
-interface Props {
+interface TimeoutTableProps {
   readonly settings: readonly Weighed[]
   readonly chosen: number
   choose(cell: number): void
 }
 
-/** The chart in numbers; each setting can be chosen here, too. */
-export function TimeoutTable({ settings, chosen, choose }: Props) {
+/** The chart as a table, in which a setting can also be selected. */
+export function TimeoutTable({ settings, chosen, choose }: TimeoutTableProps) {
   const words = useLaterWords()
   const { timeout, measure, format } = words
   const { table } = timeout

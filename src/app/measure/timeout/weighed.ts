@@ -1,29 +1,29 @@
-/** What is known of each setting so far, in the units in which an operator weighs it. */
+/** One setting's results so far, in an operator's units. */
 import type { Found } from '../../../lab/sweep/block.ts'
 import type { SweepPlan } from '../../../lab/sweep/plan.ts'
 import { type Row, rowsOf } from '../../../lab/sweep/table.ts'
 import { type Setting, settingOf } from './question.ts'
 
 export interface Weighed extends Setting {
-  /** The place of its cluster in the plan. */
+  /** The index of its cell in the plan. */
   readonly cell: number
-  /** How many runs of it are done. */
+  /** The number of finished runs. */
   readonly runs: number
-  /** Until all know of a death: the median, and where nine runs in ten lie. */
+  /** Time until all nodes detect a failure: the median, and the range that holds 90 % of the runs. */
   readonly noticedMs: number
   readonly fromMs: number
   readonly toMs: number
-  /** How often a healthy node is declared failed, per node and day: the mean, and its 90 % interval. */
+  /** False positives per node and day: the mean and its 90 % interval. */
   readonly falseDeaths: number
   readonly low: number
   readonly high: number
-  /** Per node and second. */
+  /** Bytes per node and second. */
   readonly bytes: number
 }
 
 const HOURS_PER_DAY = 24
 
-/** Those of which a run is done; each node pauses so many times a day. */
+/** Summarises the settings that have a finished run. Each node is assumed to pause `pausesPerDay` times a day. */
 export function weigh(plan: SweepPlan, found: readonly Found[], pausesPerDay: number): readonly Weighed[] {
   const rows = rowsOf(plan, found)
   const outcomes = Object.keys(plan.measure.outcomes)
@@ -53,7 +53,7 @@ export function weigh(plan: SweepPlan, found: readonly Found[], pausesPerDay: nu
   })
 }
 
-/** Whether a cluster of the plan has a pause. */
+/** Whether a cell's scenario includes a process pause. */
 export function hasPause({ cells }: SweepPlan, cell: number): boolean {
   return cells[cell]?.scenario.actions.some(({ kind }) => kind === 'freeze') ?? false
 }
