@@ -1,4 +1,4 @@
-/** What stands beside a field of the form: the same value in other words, and what follows from it. */
+/** The hints next to the settings fields: the value in other units, its consequences, and its name in real systems. */
 
 import { parametersOf, ROUND_MS } from '../../core/cluster-parameters.ts'
 import { gossipMistake, SMALLEST_MISTAKE } from '../../core/mistake.ts'
@@ -13,7 +13,7 @@ import { nodesUpTo, numberIn, problemWith, type SettingsDraft } from './settings
 /** DefaultLANConfig in memberlist's config.go. */
 const MEMBERLIST_PROBE_TIMEOUT_MS = 500
 
-/** The hint beside a field: a time in ms as seconds and rounds, or what follows from the value. */
+/** Returns a field's hint: a duration in seconds and rounds, or what follows from the value. */
 export function asideOf(
   parameter: Parameter,
   draft: SettingsDraft,
@@ -22,22 +22,23 @@ export function asideOf(
   words: LaterMessages,
 ): string | undefined {
   const value = values[parameter.name]
-  const inSwim = SWIM_ASIDES[parameter.name]
+  const swimHint = SWIM_HINTS[parameter.name]
   const nodes = numberIn(draft.nodes)
-  if (inSwim && nodes > 0 && isReadBy(values, parametersOf({ parameters: SWIM_PARAMETERS })))
-    return inSwim(nodes, values, words)
+  if (swimHint && nodes > 0 && isReadBy(values, parametersOf({ parameters: SWIM_PARAMETERS })))
+    return swimHint(nodes, values, words)
   const roundMs = valueIn(values, ROUND_MS)
   if (parameter.kind !== 'number' || typeof value !== 'number' || !(value > 0)) return undefined
   if (parameter.unit !== 'ms') return undefined
-  // Below a second the field itself says it in ms.
+  // Below a second, the field's own value in ms is clear enough.
   const time = value < 1000 ? [] : [words.format.duration(value)]
   if (parameter.name === 'roundMs') return time[0]
   const spans = [...time, words.settings.rounds(value / roundMs)].join(' · ')
-  const mistake = parameter.name === 'tFailMs' ? mistakeIn(draft, values, mostNodes, words) : undefined
+  const mistake =
+    parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, mostNodes, words) : undefined
   return mistake === undefined ? spans : `${spans}\n${mistake}`
 }
 
-/** In how many workers the nodes would run. */
+/** Describes how many workers the nodes would run in. */
 export function workersOf(
   { nodes }: SettingsDraft,
   mostNodes: number,
@@ -48,20 +49,20 @@ export function workersOf(
   return settings.workers(workers, Number(nodes) / workers)
 }
 
-/** What the real system sets where ours differs: swim/premise.ts says why. */
+/** Notes the real system's default where ours differs. The timing assumptions in sim/protocols/swim explain why. */
 export function noteOn(
   { name }: Parameter,
   { protocol, own }: SettingsDraft,
   { settings, format }: LaterMessages,
 ): string | undefined {
-  const isUsual = own.roundMs === undefined && own.probeTimeoutMs === undefined
+  const isDefault = own.roundMs === undefined && own.probeTimeoutMs === undefined
   const isReal = protocol === 'swim' && own.dialect !== undefined && own.dialect !== 'paper'
-  if (name !== 'probeTimeoutMs' || !isUsual || !isReal) return undefined
+  if (name !== 'probeTimeoutMs' || !isDefault || !isReal) return undefined
   return settings.realTimeout(format.duration(MEMBERLIST_PROBE_TIMEOUT_MS))
 }
 
-/** What follows from SWIM's multipliers in a cluster of so many nodes. */
-const SWIM_ASIDES: Readonly<
+/** The effect of SWIM's multipliers at a given cluster size. */
+const SWIM_HINTS: Readonly<
   Record<string, (nodes: number, values: SwimSettings, words: LaterMessages) => string>
 > = {
   suspicionMult(nodes, values, { settings, format }) {
@@ -78,8 +79,8 @@ const SWIM_ASIDES: Readonly<
     settings.retransmitted(nodes, retransmitLimit(values.retransmitMult, nodes, values)),
 }
 
-/** How likely a healthy member is failed under these settings, where the protocol has a theory of that. */
-function mistakeIn(
+/** Describes the probability of a false positive, if the protocol has a formula for it. */
+function falsePositiveHint(
   draft: SettingsDraft,
   values: Params,
   mostNodes: number,
@@ -91,7 +92,7 @@ function mistakeIn(
   const gossiping = protocol.mistake(values)
   if (gossiping === null) return undefined
   const probability = gossipMistake(numberIn(draft.nodes), gossiping.fanout, gossiping.rounds)
-  // Of so many members that may be mistaken, a bound of one or more says nothing.
+  // The bound sums over all members, so it can reach 1, where it says nothing.
   if (probability >= 1) return mistake.unbounded
   return probability < SMALLEST_MISTAKE ? mistake.below(SMALLEST_MISTAKE) : mistake.atMost(probability)
 }

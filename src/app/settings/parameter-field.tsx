@@ -10,24 +10,24 @@ import type { DraftValue } from './settings-draft.ts'
 
 interface Props {
   readonly parameter: Parameter
-  /** What it is called, among others; as a rule the scenario's parameters. */
+  /** Labels and hints by parameter name. Defaults to those of the scenario's parameters. */
   readonly named?: Readonly<Record<string, ParameterWords>>
   readonly value: DraftValue
-  /** What the real system calls it. */
+  /** The parameter's name in the real system. */
   readonly real?: string | undefined
   /** Replaces the declared unit. */
   readonly unit?: string | undefined
   /** Whether the number may have decimals. */
   readonly fractional?: boolean
-  /** The same value in other words, for example in rounds. */
+  /** The same value in other units, such as rounds. */
   readonly aside?: string
-  /** What there is to say of this value beside the hint. */
+  /** A note on this value, shown after the hint. */
   readonly note?: string | undefined
   readonly problem: Problem | null
   change(value: DraftValue): void
 }
 
-/** The form of one parameter, made from its declaration. */
+/** The input for one parameter, generated from its declaration. */
 export function ParameterField(props: Props) {
   const { parameter, named, real, value, unit, fractional, aside, note, problem, change } = props
   const words = useLaterWords()

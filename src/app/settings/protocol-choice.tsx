@@ -7,15 +7,15 @@ import { DECLARATIONS } from '../../protocols/registry.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { useLaterWords } from '../../ui/words.ts'
 
-interface Props {
+interface ProtocolChoiceProps {
   readonly protocol: string
   choose(protocol: string): void
-  /** Takes over a preset's parameters. */
+  /** Applies a preset's parameters. */
   preset(params: Params): void
 }
 
-/** The protocols, what is to be said of the chosen one, and its presets. */
-export function ProtocolChoice({ protocol, choose, preset }: Props) {
+/** Selects a protocol and shows its description and presets. */
+export function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
   const words = useLaterWords()
   const about: ProtocolWords | undefined = words.protocols[protocol]
   const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
@@ -47,7 +47,7 @@ export function ProtocolChoice({ protocol, choose, preset }: Props) {
         </dl>
       )}
       {presets.length > 0 && (
-        // biome-ignore lint/a11y/useSemanticElements: these buttons are no fields of the form.
+        // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
         <div className="presets" role="group" aria-label={words.settings.presets}>
           <span className="hint">{words.settings.presets}</span>
           {presets.map(({ name, params }) => (

@@ -1,9 +1,9 @@
-/** What the real systems call the parameters, so that whoever runs one finds his own settings again. */
+/** The parameters' names in real systems, so that operators recognise their own settings. */
 import type { Params } from '../../core/parameter.ts'
 
 type Names = Readonly<Record<string, string>>
 
-/** Consul's and Serf's configuration where it has a name for it, else memberlist's. */
+/** Consul's and Serf's name where they have one, else memberlist's. */
 const MEMBERLIST: Names = {
   roundMs: 'probe_interval',
   probeTimeoutMs: 'probe_timeout',
@@ -21,7 +21,7 @@ const MEMBERLIST: Names = {
   reconnectTimeoutMs: 'reconnect_timeout',
 }
 
-/** By the form of φ. */
+/** By variant of φ. */
 const PHI: Readonly<Record<string, Names>> = {
   pekko: {
     roundMs: 'heartbeat-interval',
@@ -40,7 +40,7 @@ const PHI: Readonly<Record<string, Names>> = {
   },
 }
 
-/** The name of a parameter in the system that the settings stand for; undefined where there is none. */
+/** Returns a parameter's name in the system being modelled, if it has one. */
 export function realName(protocol: string, parameter: string, values: Params): string | undefined {
   if (protocol === 'swim' && values.dialect !== 'paper') return MEMBERLIST[parameter]
   return protocol === 'phi' ? PHI[String(values.form)]?.[parameter] : undefined

@@ -7,13 +7,14 @@ import { formatRounds, parseRounds } from '../../views/rounds-input.ts'
 import { ParameterField } from './parameter-field.tsx'
 import { numberIn } from './settings-draft.ts'
 
-interface Props extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'fractional'> {
+interface RoundsFieldProps
+  extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'fractional'> {
   readonly parameter: NumberParameter
   readonly pace: Pace
 }
 
 /** A duration that is typed in rounds, with seconds beside it. `value`, `problem` and `change` are in ticks. */
-export function RoundsField({ parameter, pace, value, problem, change, ...rest }: Props) {
+export function RoundsField({ parameter, pace, value, problem, change, ...rest }: RoundsFieldProps) {
   const { format, time } = useLaterWords()
   const { ticksPerRound, roundMs } = pace
   const ticks = numberIn(value)

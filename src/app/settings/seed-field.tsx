@@ -3,15 +3,15 @@ import { useLaterWords } from '../../ui/words.ts'
 import { ParameterField } from './parameter-field.tsx'
 import { problemWith, SEED } from './settings-draft.ts'
 
-interface Props {
+interface SeedFieldProps {
   readonly seed: string
   change(seed: string): void
 }
 
 const SEEDS = 100_000
 
-/** The seed, as it is typed, and a die that throws another. */
-export function SeedField({ seed, change }: Props) {
+/** The seed input, with a button that picks a random seed. */
+export function SeedField({ seed, change }: SeedFieldProps) {
   const { settings } = useLaterWords()
   return (
     <div className="with-button">

@@ -1,4 +1,4 @@
-/** What is being filled in, before it becomes a scenario. Numbers are kept as they are typed. */
+/** The settings form's state before it becomes a scenario. Numbers are kept as typed. */
 
 import { inTicks } from '../../core/change.ts'
 import type { Pace } from '../../core/clock.ts'
@@ -27,36 +27,36 @@ export type DraftValue = string | boolean
 
 export interface SettingsDraft {
   readonly protocol: string
-  /** The text that its nodes live by, if there is one. */
+  /** The nodes' script, if any. */
   readonly code?: Code | undefined
   readonly nodes: string
   readonly seed: string
-  /** Of a hundred messages so many get lost all the time. */
+  /** Constant message loss, in percent. */
   readonly loss: string
-  /** What differs from the defaults; the others follow what they are computed from. */
+  /** The values that differ from the defaults. The rest keep following the values they are derived from. */
   readonly own: Readonly<Record<string, DraftValue>>
 }
 
 export const SEED = number('seed', { unit: 'count', default: DEFAULT_SEED, minimum: 0, maximum: 4294967295 })
 
-/** How many nodes there are, at most so many. */
+/** Declares the node count parameter with the given maximum. */
 export function nodesUpTo(maximum: number): NumberParameter {
   return number('nodes', { unit: 'count', default: DEFAULT_NODES, minimum: 1, maximum })
 }
 
-/** What is declared of the protocol that a draft names. */
+/** Returns the declaration of a draft's protocol. */
 function declaredIn({ protocol, code }: Pick<SettingsDraft, 'protocol' | 'code'>): Declaration | undefined {
   if (protocol === OWN) return code?.declares && declarationOf(code.declares)
   return DECLARATIONS.find(({ name }) => name === protocol)
 }
 
-/** The declarations that a draft fills in. */
+/** Returns the parameters of a draft's protocol. */
 export function declarationsOf(draft: Pick<SettingsDraft, 'protocol' | 'code'>): readonly Parameter[] {
   const found = declaredIn(draft)
   return found ? parametersOf(found) : []
 }
 
-/** A scenario, to be changed. */
+/** Converts a scenario to a draft. */
 export function draftOf(scenario: Scenario): SettingsDraft {
   const { protocol, nodes, seed, params, code } = scenario
   const own: Record<string, DraftValue> = {}
@@ -69,14 +69,14 @@ export function draftOf(scenario: Scenario): SettingsDraft {
   return { protocol, code, nodes: String(nodes), seed: String(seed), loss, own }
 }
 
-/** Values as they would have been typed. */
+/** Converts parameter values to their typed form. */
 export function ownOf(params: Params): SettingsDraft['own'] {
   return Object.fromEntries(
     Object.entries(params).map(([name, value]) => [name, typeof value === 'number' ? String(value) : value]),
   )
 }
 
-/** The values as the run would get them: what was typed, and the defaults for the rest. */
+/** Returns the effective values: the typed ones, and defaults for the rest. */
 export function valuesOf(draft: SettingsDraft): Params {
   const values: Record<string, ParameterValue> = {}
   for (const parameter of declarationsOf(draft)) {
@@ -95,38 +95,38 @@ export function paceIn(values: Params): Pace {
   return { roundMs: valid(ROUND_MS), ticksPerRound: valid(TICKS_PER_ROUND) }
 }
 
-/** What was typed, as the value it means. */
+/** Parses a typed value. */
 export function meantBy(parameter: NumberParameter, typed: DraftValue): number
 export function meantBy(parameter: Parameter, typed: DraftValue): ParameterValue
 export function meantBy(parameter: Parameter, typed: DraftValue): ParameterValue {
   return parameter.kind === 'number' ? numberIn(typed) : typed
 }
 
-/** What was typed, as a number; NaN when it is none. */
+/** Parses a typed number; NaN if it is not one. */
 export function numberIn(typed: DraftValue): number {
   return String(typed).trim() === '' ? Number.NaN : Number(typed)
 }
 
-/** What is wrong with one value by itself. */
+/** Validates one value on its own. */
 export function problemWith(parameter: Parameter, typed: DraftValue): Problem | null {
   const read = readValue(parameter, meantBy(parameter, typed))
   return read.ok ? null : read.problem
 }
 
-/** What the protocol takes for granted and these values break; null while all is well. */
+/** Returns the protocol's timing assumption that these values break, or null. */
 export function brokenPremise(draft: SettingsDraft, values: Params): Problem | null {
   const found = declaredIn(draft)
   return found?.premise && isReadBy(values, parametersOf(found)) ? found.premise(values) : null
 }
 
-/** What becomes of the actions of a run under other settings. */
+/** A run's actions, split by whether they survive new settings. */
 export interface Replanned {
   readonly stay: readonly Action[]
-  /** What these settings have no place for: a node that is not there, or a message of the run that was. */
+  /** Actions that no longer apply: their node is gone, or they target a message of the old run. */
   readonly go: readonly Action[]
 }
 
-/** The actions of a run under a draft: each in the round in which it was, however many ticks that has now. */
+/** Adapts a run's actions to a draft. Each stays in its round, even if the ticks per round change. */
 export function replan(draft: SettingsDraft, { actions, params }: Scenario): Replanned {
   const nodes = numberIn(draft.nodes)
   const scale = valueIn(valuesOf(draft), TICKS_PER_ROUND) / params.ticksPerRound
@@ -142,7 +142,7 @@ export function replan(draft: SettingsDraft, { actions, params }: Scenario): Rep
   return { stay, go }
 }
 
-/** The scenario as it would be loaded. What is scheduled stays, as far as it still makes sense. */
+/** Builds the scenario to load, keeping the scheduled actions that still apply. */
 export function scenarioOf(draft: SettingsDraft, scenario: Scenario): unknown {
   const params: Record<string, unknown> = {}
   for (const parameter of declarationsOf(draft)) {

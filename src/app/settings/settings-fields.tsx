@@ -30,11 +30,11 @@ interface Props {
   change(part: Partial<SettingsDraft>): void
 }
 
-/** What one asks of a network first. */
+/** The network parameters that are always shown. */
 const NETWORK: readonly string[] = [LATENCY_MIN_TICKS.name, LATENCY_MAX_TICKS.name]
 const SHARED = new Set<string>(CLUSTER_PARAMETERS.map(({ name }) => name))
 
-/** The fields of a draft: few first, the network and the clocks behind one click. */
+/** The draft's fields. Advanced network and clock settings are collapsed. */
 export function SettingsFields({ draft, maximumNodes, change }: Props) {
   const words = useLaterWords()
   const values = valuesOf(draft)
@@ -77,7 +77,7 @@ export function SettingsFields({ draft, maximumNodes, change }: Props) {
           choose={(protocol) => change({ protocol, own: {}, code: protocol === OWN ? ownCode() : undefined })}
           preset={(params) => change({ own: ownOf(params) })}
         />
-        {declared.filter((parameter) => !isLatency(parameter) && !isLater(parameter)).map(fieldOf)}
+        {declared.filter((parameter) => !isLatency(parameter) && !isAdvanced(parameter)).map(fieldOf)}
       </fieldset>
       <fieldset>
         <legend>{words.settings.messages}</legend>
@@ -96,7 +96,7 @@ export function SettingsFields({ draft, maximumNodes, change }: Props) {
       </fieldset>
       <details>
         <summary>{words.settings.network}</summary>
-        <fieldset aria-label={words.settings.network}>{declared.filter(isLater).map(fieldOf)}</fieldset>
+        <fieldset aria-label={words.settings.network}>{declared.filter(isAdvanced).map(fieldOf)}</fieldset>
       </details>
     </div>
   )
@@ -106,6 +106,6 @@ function isLatency({ name }: Parameter): boolean {
   return NETWORK.includes(name)
 }
 
-function isLater(parameter: Parameter): boolean {
+function isAdvanced(parameter: Parameter): boolean {
   return !isLatency(parameter) && (parameter.rare === true || SHARED.has(parameter.name))
 }

@@ -13,10 +13,10 @@ interface Props {
   close(): void
 }
 
-/** More actions than these are counted, and not named. */
+/** Further actions are shown as a count. */
 const MOST_NAMED = 6
 
-/** The scenario as a form: its fields, what would be lost by them, and the ways out. */
+/** The settings form: its fields, the actions that would be dropped, and its buttons. */
 export function SettingsForm({ run, close }: Props) {
   const words = useLaterWords()
   const { draft, scenario, isOther, refused, isStarting, change, apply, compare } = useDraft(run, close)

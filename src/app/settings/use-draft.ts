@@ -11,19 +11,19 @@ export interface DraftInForm {
   readonly draft: SettingsDraft
   /** The scenario on the page. */
   readonly scenario: Scenario
-  /** Whether the draft is a scenario, and another than that on the page. */
+  /** Whether the draft is valid and differs from the page's scenario. */
   readonly isOther: boolean
-  /** What was wrong with the draft when it was to be opened; null again once it is changed. */
+  /** Why the draft failed to load; reset to null by the next change. */
   readonly refused: Problem | null
   readonly isStarting: boolean
   change(part: Partial<SettingsDraft>): void
-  /** Opens the scenario in the place of that on the page, unless it is refused. */
+  /** Replaces the page's scenario with the draft, if it is valid. */
   apply(): Promise<void>
-  /** Opens it beside that on the page. */
+  /** Opens the draft as the comparison run. */
   compare(): Promise<void>
 }
 
-/** What is being set in the form, from the scenario on the page on; `close` is called once it is done with. */
+/** Holds the form's draft, starting from the page's scenario. Calls `close` once the draft is applied. */
 export function useDraft(run: Run, close: () => void): DraftInForm {
   const scenario = useRun(run, (state) => state.scenario)
   const [draft, setDraft] = useState(() => draftOf(scenario))
@@ -46,7 +46,7 @@ export function useDraft(run: Run, close: () => void): DraftInForm {
       const result = await run.load(scenarioOf(draft, scenario))
       if (result.ok) return close()
       setStarting(false)
-      // The sentence stands in the form, beside what is to be mended, and not behind the dialog.
+      // Show the error in the form, next to the fields, instead of behind the dialog.
       run.dismiss()
       setRefused(result.problem)
     },

@@ -1,14 +1,15 @@
+/** A line of text with a copy button. */
 import { useRef, useState } from 'react'
 import { useLaterWords } from '../../ui/words.ts'
 
 interface Props {
   readonly label: string
   readonly text: string
-  /** What the button says. */
+  /** The button's label. */
   readonly copy: string
 }
 
-/** A line to take away, with the button that copies it. */
+/** A read-only line of text with a copy button. */
 export function CopyLine({ label, text, copy: offer }: Props) {
   const { share } = useLaterWords().recording
   const line = useRef<HTMLInputElement>(null)
@@ -19,7 +20,7 @@ export function CopyLine({ label, text, copy: offer }: Props) {
       await navigator.clipboard.writeText(text)
       setCopied(text)
     } catch {
-      // Where the browser does not let the page copy, the line stands there selected for the person to do it.
+      // Without clipboard access, select the text so that the user can copy it.
       line.current?.select()
     }
   }

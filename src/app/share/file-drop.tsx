@@ -1,3 +1,4 @@
+/** Lets the user drop a saved run or a lesson on the page. */
 import './file-drop.css'
 import { useEffect, useState } from 'react'
 import type { Run } from '../../run/run.ts'
@@ -8,18 +9,18 @@ const FileOpener = later(async () => (await import('./file-opener.tsx')).FileOpe
 
 declare global {
   interface Window {
-    /** A file that was dropped before the page could open it; public/start.js keeps it. */
+    /** A file dropped before the page was ready, stored by public/start.js. */
     readonly droppedEarly?: File
   }
 }
 
 interface Props {
   readonly run: Run
-  /** Opens a lesson, or closes the one that is open. */
+  /** Opens a lesson; null closes the current one. */
   learn(lesson: string | null): void
 }
 
-/** A saved run or a lesson can be dropped anywhere on the page. */
+/** Accepts a saved run or a lesson dropped anywhere on the page. */
 export function FileDrop({ run, learn }: Props) {
   const { dropHere } = useLaterWords()
   const [over, setOver] = useState(false)

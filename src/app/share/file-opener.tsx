@@ -5,11 +5,11 @@ import { openAnyFile } from './open-any-file.ts'
 interface Props {
   readonly run: Run
   readonly file: File
-  /** Opens a lesson, or closes the one that is open. */
+  /** Opens a lesson; null closes the current one. */
   learn(lesson: string | null): void
 }
 
-/** Opens a file as soon as it is there. */
+/** Opens a file on mount. */
 export function FileOpener({ run, file, learn }: Props) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a file is opened once.
   useEffect(() => {

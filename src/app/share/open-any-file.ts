@@ -5,16 +5,13 @@ import { openFile } from '../../run/share/saving.ts'
 import { OWN, ownFragment, readOwnFragment } from '../lessons/own/own-link.ts'
 import { writePlace } from '../lessons/place.ts'
 
-/**
- * Opens what a file holds: a run that was saved, or a lesson, which is then in the address as if a link had brought it. What
- * is neither is refused, and the page says so.
- */
+/** Opens a saved run or a lesson. A lesson is put in the URL as if it came from a link. Anything else shows an error. */
 export async function openAnyFile(
   run: Run,
   text: string,
   learn: (lesson: string | null) => void,
 ): Promise<void> {
-  // No lesson is as long as a run may be.
+  // Only a saved run can be this long.
   const raw = text.length <= MAXIMUM_CHARACTERS ? parseJson(text) : null
   if (typeof raw !== 'object' || raw === null || !('questions' in raw)) {
     await openFile(run, text)
@@ -22,10 +19,10 @@ export async function openAnyFile(
   }
   const fragment = ownFragment(raw)
   if (!run.refuse(readOwnFragment(fragment, run.registry)).ok) return
-  // One that is open ends first.
+  // Close any open lesson first.
   flushSync(() => learn(null))
   history.replaceState(null, '', fragment)
-  // From now on the address belongs to the lesson, which may still have to be fetched.
+  // The URL now belongs to the lesson, which may still be loading.
   writePlace(OWN)
   learn(OWN)
 }

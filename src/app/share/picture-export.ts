@@ -1,4 +1,4 @@
-/** The view on the page as a picture that stands by itself: with the round, the caption and the legend below it. */
+/** Exports the current view as a standalone picture, with the round, the caption and the legend below it. */
 import { clockAt, roundOf } from '../../core/clock.ts'
 import { paintScene } from '../../draw/canvas.ts'
 import { densityNow } from '../../draw/density.ts'
@@ -44,7 +44,7 @@ function footerOf(run: Run, words: Messages, { size, palette, caption }: Painted
     x += itemWidth + MARGIN
   }
   const height = (y + LINE_HEIGHT) * scale
-  // What a zoomed picture has beyond its lower edge must not show.
+  // Cover whatever a zoomed view draws below its lower edge.
   const paper = {
     x: 0,
     y: size.height,
@@ -64,7 +64,7 @@ export function pictureSvg(run: Run, words: Messages, painted: Painted): string 
   return sceneSvg([...scene, ...shapes], palette, { width: size.width, height: size.height + height })
 }
 
-/** Paints the picture on a canvas. Unless `keepsSize`, as the frames of a video must, the canvas is made to fit it. */
+/** Paints the picture on a canvas, which is resized to fit unless `keepsSize` is set, as video frames require. */
 export function paintPicture(
   canvas: HTMLCanvasElement,
   run: Run,

@@ -3,17 +3,17 @@ import { generate } from 'lean-qr'
 import { useMemo, useState } from 'react'
 import { useLaterWords } from '../../ui/words.ts'
 
-interface Props {
+interface QrCodeProps {
   readonly text: string
 }
 
-/** More than this no camera at the back of a room can read off a screen. */
+/** A camera at the back of a room cannot read a denser code from a screen. */
 const MOST_CHARACTERS = 1800
-/** The quiet zone that the standard asks for around a code, in modules. */
+/** The quiet zone that the standard requires, in modules. */
 const QUIET = 4
 
-/** A text as a QR code, drawn as one path; a press fills the screen with it, and the next one takes it back. */
-export function QrCode({ text }: Props) {
+/** Draws text as a QR code in one path. A click toggles full screen. */
+export function QrCode({ text }: QrCodeProps) {
   const { share } = useLaterWords().recording
   const [large, setLarge] = useState(false)
   const code = useMemo(() => (text.length > MOST_CHARACTERS ? null : drawCode(text)), [text])

@@ -3,25 +3,25 @@ import { useLaterWords } from '../../ui/words.ts'
 import { heightFor } from '../embed/height.ts'
 import { CopyLine } from './copy-line.tsx'
 
-interface Props {
+interface ShareEmbedProps {
   readonly link: string
 }
 
-const FIRST_WIDTH = 800
+const DEFAULT_WIDTH = 800
 const LIMITS = { min: 280, max: 2000, step: 20 }
-/** What is shown of its size is so much smaller. */
+/** The scale of the size preview. */
 const SCALE = 1 / 8
 
-/** The line that puts this run into another page, and how large it will be there. */
-export function ShareEmbed({ link }: Props) {
+/** Shows the iframe code that embeds this run, with a preview of its size. */
+export function ShareEmbed({ link }: ShareEmbedProps) {
   const { embed, title } = useLaterWords()
-  const [width, setWidth] = useState(FIRST_WIDTH)
-  const [height, setHeight] = useState(heightFor(FIRST_WIDTH))
+  const [width, setWidth] = useState(DEFAULT_WIDTH)
+  const [height, setHeight] = useState(heightFor(DEFAULT_WIDTH))
   const [panel, setPanel] = useState(false)
   const id = useId()
-  const address = new URL(link)
-  address.search = panel ? '?embed=1' : '?embed=1&hide=panel'
-  const src = address.href.replaceAll('&', '&amp;')
+  const url = new URL(link)
+  url.search = panel ? '?embed=1' : '?embed=1&hide=panel'
+  const src = url.href.replaceAll('&', '&amp;')
   const line = `<iframe src="${src}" width="${width}" height="${height}" style="border:0;max-width:100%" allow="clipboard-write; fullscreen" title="${title}"></iframe>`
   return (
     <section>
@@ -36,8 +36,8 @@ export function ShareEmbed({ link }: Props) {
               {...LIMITS}
               value={width}
               onChange={(event) => {
-                setWidth(event.target.valueAsNumber || FIRST_WIDTH)
-                setHeight(heightFor(event.target.valueAsNumber || FIRST_WIDTH))
+                setWidth(event.target.valueAsNumber || DEFAULT_WIDTH)
+                setHeight(heightFor(event.target.valueAsNumber || DEFAULT_WIDTH))
               }}
             />
           </label>

@@ -1,3 +1,4 @@
+/** The share dialog's file and export buttons. */
 import { useRef } from 'react'
 import { currentPicture } from '../../draw/picture-source.ts'
 import { wordOf } from '../../locales/label.ts'
@@ -12,12 +13,12 @@ import { paintPicture, pictureSvg } from './picture-export.ts'
 
 interface Props {
   readonly run: Run
-  /** Opens a lesson, or closes the one that is open. */
+  /** Opens a lesson; null closes the current one. */
   learn(lesson: string | null): void
   close(): void
 }
 
-/** The run as a file, to keep and to open, and what happened as files for other tools. */
+/** Saves and opens run files, and exports the trace for other tools. */
 export function ShareFiles({ run, learn, close }: Props) {
   const words = useLaterWords()
   const { share } = words.recording
@@ -35,7 +36,7 @@ export function ShareFiles({ run, learn, close }: Props) {
   const save = (): void => {
     const text = saveFile(run)
     if (text.ok) download(nameOf('json'), [text.value], 'application/json')
-    // What is wrong is said on the page, below the dialog.
+    // The error appears on the page, behind the dialog.
     else close()
   }
   const saveSvg = (): void => {

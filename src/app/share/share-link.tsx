@@ -8,7 +8,7 @@ interface NoLinkProps {
   readonly problem: Problem
 }
 
-/** Why there is no link, where it would stand. */
+/** Explains why the run has no link. */
 export function NoLink({ problem }: NoLinkProps) {
   const { recording, problems } = useLaterWords()
   return (
@@ -21,21 +21,21 @@ export function NoLink({ problem }: NoLinkProps) {
 
 interface Props {
   readonly link: string
-  /** What the link may say beside the run. */
+  /** The link's options. */
   readonly options?: ReactNode
 }
 
-/** Addresses that lead nowhere from another computer. */
-const ONLY_HERE = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
+/** URLs that do not work from another computer. */
+const LOCAL_URL = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
 
-/** The link to this very moment: to copy, and for a camera. */
+/** Shows the link to the current moment, as text and as a QR code. */
 export function ShareLink({ link, options }: Props) {
   const { share } = useLaterWords().recording
   return (
     <section>
       <h3>{share.link}</h3>
       <p className="hint">{share.linkHelp}</p>
-      {ONLY_HERE.test(link) && <p className="note">{share.onlyHere}</p>}
+      {LOCAL_URL.test(link) && <p className="note">{share.onlyHere}</p>}
       <CopyLine label={share.link} text={link} copy={share.copy} />
       {options}
       <QrCode text={link} />

@@ -1,25 +1,25 @@
 import { LANGUAGE_NAMES } from '../../locales/language.ts'
 import { useLaterWords } from '../../ui/words.ts'
 
-/** What a link may say beside the run. */
+/** The options that a link can carry in addition to the run. */
 export interface LinkWish {
   readonly caption: string
-  /** Whether it leads to the start, and not to this moment. */
+  /** Whether the link opens at the start instead of the current moment. */
   readonly fromStart: boolean
-  /** Whether it is read in the language of this page, whatever the reader prefers. */
+  /** Whether the link forces this page's language over the reader's preference. */
   readonly inLanguage: boolean
   readonly present: boolean
 }
 
 export const NO_WISH: LinkWish = { caption: '', fromStart: false, inLanguage: false, present: false }
 
-interface Props {
+interface ShareOptionsProps {
   readonly wish: LinkWish
   change(wish: LinkWish): void
 }
 
-/** How whoever opens the link finds the page. */
-export function ShareOptions({ wish, change }: Props) {
+/** The inputs for a link's options. */
+export function ShareOptions({ wish, change }: ShareOptionsProps) {
   const { language, recording } = useLaterWords()
   const { options } = recording.share
   const box = (name: 'fromStart' | 'inLanguage' | 'present', label: string) => (

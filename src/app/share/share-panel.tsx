@@ -10,29 +10,29 @@ import { NO_WISH, ShareOptions } from './share-options.tsx'
 
 interface Props {
   readonly run: Run
-  /** Opens a lesson, or closes the one that is open. */
+  /** Opens a lesson; null closes the current one. */
   learn(lesson: string | null): void
   close(): void
 }
 
-/** All the ways in which a run leaves the page, and comes back. */
+/** The share dialog: link, embed code, files and exports. */
 export function SharePanel({ run, learn, close }: Props) {
   const { language } = useLaterWords()
-  const [wish, setWish] = useState(NO_WISH)
+  const [options, setOptions] = useState(NO_WISH)
   const looks = run.looks.get()
   const link = linkOf(run, {
-    ...(wish.fromStart ? { tick: 0, digest: null } : {}),
+    ...(options.fromStart ? { tick: 0, digest: null } : {}),
     looks: {
       ...looks,
-      caption: wish.caption.trim() || looks.caption,
-      language: wish.inLanguage ? language : looks.language,
-      present: wish.present || looks.present,
+      caption: options.caption.trim() || looks.caption,
+      language: options.inLanguage ? language : looks.language,
+      present: options.present || looks.present,
     },
   })
   return (
     <div className="share-dialog">
       {link.ok ? (
-        <ShareLink link={link.value} options={<ShareOptions wish={wish} change={setWish} />} />
+        <ShareLink link={link.value} options={<ShareOptions wish={options} change={setOptions} />} />
       ) : (
         <NoLink problem={link.problem} />
       )}

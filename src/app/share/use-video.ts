@@ -7,13 +7,13 @@ import { paintPicture } from './picture-export.ts'
 const FRAMES_PER_SECOND = 30
 const TYPES = ['video/webm;codecs=vp9', 'video/webm', 'video/mp4']
 
-/** The kind of video this browser can record; null when it cannot. */
+/** Returns a video MIME type that this browser can record, or null. */
 export function videoType(): string | null {
   if (typeof MediaRecorder === 'undefined') return null
   return TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? null
 }
 
-/** Records the moving picture; `saved` gets the video when the recording is stopped. */
+/** Records the current view. `saved` receives the video when recording stops. */
 export function useVideo(
   run: Run,
   saved: (video: Blob) => void,

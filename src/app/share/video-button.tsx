@@ -6,11 +6,11 @@ import { useVideo, videoType } from './use-video.ts'
 
 interface Props {
   readonly run: Run
-  /** Hears when a recording begins and ends, so that it can be seen while the menu is closed. */
+  /** Called when recording starts or stops, so that it can be indicated while the menu is closed. */
   onRecording(recording: boolean): void
 }
 
-/** Records the moving picture while the run goes on; pressed again, it saves the video. */
+/** Starts recording the view. A second press saves the video. */
 export function VideoButton({ run, onRecording }: Props) {
   const { share } = useLaterWords().recording
   const { recording, toggle } = useVideo(run, (video) => {

@@ -2,7 +2,7 @@ import type { Complaint } from '../../core/complaint.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { WithCode } from '../../views/code/with-code.tsx'
 
-/** Why a text is not tried out. */
+/** Explains why a script cannot be tested. */
 export function CannotRun({ complaint }: { readonly complaint: Complaint }) {
   const { code, ownText } = useLaterWords()
   return (

@@ -4,9 +4,8 @@ import { readDraft, settleDraft } from '../../run/drafts.ts'
 import type { Run } from '../../run/run.ts'
 
 /**
- * Lets what somebody has made of the text run, if it does not yet: whoever asks about a text means the one that he sees, in his
- * own run. So `leave` first goes back to that from an example. Answers with the first thing that keeps the text from running;
- * null when it runs.
+ * Loads the editor's draft if it is not running yet, since the user means to test the code on screen. Calls
+ * `leave` first to return from a counterexample to the user's own run. Returns the first compile error, or null.
  */
 export async function runDraft(run: Run, leave: () => Promise<void>): Promise<Complaint | null> {
   const { code } = run.store.get().scenario

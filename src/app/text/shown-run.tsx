@@ -5,18 +5,18 @@ import { eventInWords } from '../../views/compare/parting-words.ts'
 import { paceOf } from '../../views/moment.ts'
 import type { ExampleLaw } from './use-example.ts'
 
-interface Props {
+interface CounterexampleNoteProps {
   readonly run: Run
   readonly broken: ExampleLaw
 }
 
-/** What there is to see in a run in which a law falls, while it is on the page. */
-export function ShownRun({ run, broken: { tick, parting } }: Props) {
+/** Explains the counterexample that is on the page. */
+export function ShownRun({ run, broken: { tick, parting } }: CounterexampleNoteProps) {
   const words = useLaterWords()
   const { ownText, transport } = words
   const when = (at: number): string =>
     transport.positionOf(roundOf(at, paceOf(run)), clockAt(at, paceOf(run)))
-  const [here, there] = [parting?.first, parting?.second].map((told) => told && eventInWords(told, words))
+  const [here, there] = [parting?.first, parting?.second].map((event) => event && eventInWords(event, words))
   if (!parting) return null
   return (
     <div className="own-text-shown" role="status">

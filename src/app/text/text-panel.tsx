@@ -1,3 +1,4 @@
+/** The side panel's section for testing a custom script. */
 import './text-panel.css'
 import { OWN } from '../../core/own-protocol.ts'
 import type { Run } from '../../run/run.ts'
@@ -7,14 +8,14 @@ import { useTrying } from './use-trying.ts'
 import { Verdicts } from './verdicts.tsx'
 import { WayBack } from './way-back.tsx'
 
-/** Clocks can be wrong in them, as anywhere. */
-const ORDER = { runs: 50, hasTrueClocks: false }
+/** The test runs include clock faults. */
+const TEST_OPTIONS = { runs: 50, hasTrueClocks: false }
 
-/** What there is to find out about a text that nodes live by: which laws fall by it, and in which run one sees that. */
+/** Tests the nodes' script against the invariants, and links each violation to a run that shows it. */
 export function TextPanel({ run }: { readonly run: Run }) {
   const { ownText } = useLaterWords()
-  const { verdict, complaint, example, isLost, start } = useTrying(run, ORDER)
-  const leave = (): void => {
+  const { verdict, complaint, example, isLost, start } = useTrying(run, TEST_OPTIONS)
+  const removeScript = (): void => {
     const { code: _, ...scenario } = run.store.get().scenario
     void run.load(scenario)
   }
@@ -32,7 +33,7 @@ export function TextPanel({ run }: { readonly run: Run }) {
       {complaint && <CannotRun complaint={complaint} />}
       {isLost && <p>{ownText.lost}</p>}
       {run.protocol.name !== OWN && (
-        <button type="button" className="quiet" onClick={leave}>
+        <button type="button" className="quiet" onClick={removeScript}>
           {ownText.withoutIt}
         </button>
       )}

@@ -5,25 +5,25 @@ import { useRun } from '../../views/use-run.ts'
 
 export type ExampleLaw = TextVerdict['broken'][number]
 
-/** A run in which one sees how a law falls; it stands in the place of one's own until one goes back. */
+/** A run that violates an invariant. It replaces the user's own run until they go back. */
 export interface Example {
-  /** The law that falls in it; null while one's own run is on the page. */
+  /** The violated invariant; null while the user's own run is shown. */
   readonly law: string | null
   show(broken: ExampleLaw): Promise<void>
   leave(): Promise<void>
 }
 
-/** The law, and the branch from which one came. */
+/** The invariant, and the branch to return to. */
 interface Shown {
   readonly law: string
   readonly home: number
 }
 
-/** One's own run is on the page. */
+/** Switches between the user's own run and a counterexample. */
 export function useExample(run: Run): Example {
   const [shown, setShown] = useState<Shown | null>(null)
   const branch = useRun(run, (state) => state.branch)
-  // Whoever changes something in the example makes a branch of it, and is still away.
+  // Editing a counterexample creates a branch, which is still not the user's own run.
   const away = shown !== null && shown.home !== branch ? shown : null
   return {
     law: away?.law ?? null,

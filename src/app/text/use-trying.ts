@@ -7,46 +7,46 @@ import { runDraft } from './run-draft.ts'
 import { type Example, useExample } from './use-example.ts'
 
 export interface Trying {
-  /** What is known of the text on the page; null before anybody asked. */
+  /** The current script's results; null before it is tested. */
   readonly verdict: TextVerdict | null
-  /** Why what was written last cannot be tried out; null when it can, or nobody asked. */
+  /** Why the latest draft cannot be tested; null if it can, or before a test. */
   readonly complaint: Complaint | null
-  /** The run that shows how a law falls. */
+  /** The run that shows a violation. */
   readonly example: Example
-  /** Whether the worker that tried it out was lost. */
+  /** Whether the test worker was lost. */
   readonly isLost: boolean
   start(): Promise<void>
 }
 
-/** It takes a moment until there is more to say. */
-const BEGUN: TextVerdict = { runs: 0, broken: [], isOver: false }
+/** Shown until the first results arrive. */
+const EMPTY_VERDICT: TextVerdict = { runs: 0, broken: [], isOver: false }
 
-/** Holds the text on the page to the laws, in so many other runs; another text has not been asked about. */
+/** Checks the page's script against the invariants in `runs` runs. The results are hidden when the script changes. */
 export function useTrying(run: Run, { runs, hasTrueClocks }: Omit<TryOrder, 'scenario'>): Trying {
   const text = useRun(run, ({ scenario }) => scenario.code?.text)
   const example = useExample(run)
-  const [asked, setAsked] = useState<{ readonly text: string } | null>(null)
-  const [said, setSaid] = useState<TextVerdict | 'lost' | null>(null)
+  const [request, setRequest] = useState<{ readonly text: string } | null>(null)
+  const [result, setResult] = useState<TextVerdict | 'lost' | null>(null)
   const [complaint, setComplaint] = useState<Complaint | null>(null)
-  const isAsked = text !== undefined && asked?.text === text
+  const isRequested = text !== undefined && request?.text === text
   useEffect(() => {
-    if (asked === null) return
+    if (request === null) return
     const { scenario } = run.store.get()
-    const trying = startTrying({ scenario, runs, hasTrueClocks }, (verdict) => setSaid(verdict ?? 'lost'))
-    return () => trying.end()
-  }, [asked, run, runs, hasTrueClocks])
+    const tests = startTrying({ scenario, runs, hasTrueClocks }, (verdict) => setResult(verdict ?? 'lost'))
+    return () => tests.end()
+  }, [request, run, runs, hasTrueClocks])
   return {
-    verdict: isAsked && said !== 'lost' ? said : null,
+    verdict: isRequested && result !== 'lost' ? result : null,
     complaint,
     example,
-    isLost: isAsked && said === 'lost',
+    isLost: isRequested && result === 'lost',
     async start() {
-      const wrong = await runDraft(run, example.leave)
-      setComplaint(wrong)
+      const compileError = await runDraft(run, example.leave)
+      setComplaint(compileError)
       const { code } = run.store.get().scenario
-      // The same text can be asked about again.
-      setAsked(wrong || !code ? null : { text: code.text })
-      setSaid(BEGUN)
+      // A new object, so that the same script can be tested again.
+      setRequest(compileError || !code ? null : { text: code.text })
+      setResult(EMPTY_VERDICT)
     },
   }
 }

@@ -11,7 +11,7 @@ interface Props {
   readonly example: Example
 }
 
-/** The laws that fell, each with the way to a run that shows it. */
+/** Lists the violated invariants, each with a button that opens a counterexample. */
 export function Verdicts({ run, verdict: { runs, broken, isOver }, example }: Props) {
   const { ownText } = useLaterWords()
   return (

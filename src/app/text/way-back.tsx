@@ -1,6 +1,6 @@
 import { useLaterWords } from '../../ui/words.ts'
 
-/** Leads from a run that shows how a law falls back to one's own. */
+/** Returns from a counterexample to the user's own run. */
 export function WayBack({ leave }: { leave(): Promise<void> }) {
   const { ownText } = useLaterWords()
   return (
