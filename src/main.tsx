@@ -1,9 +1,10 @@
+/** The entry point of the page. */
 import { startPage } from './app/start.tsx'
 import { PAGE_REGISTRY } from './fleet/browser-registry.ts'
 import { trustedUrl } from './fleet/thread/script-url.ts'
 import { createWorkerFleet } from './fleet/workers.ts'
 
-// Where public/start.js has found that the page cannot run, what it says stays.
+// If public/start.js found that the page cannot run here, leave its message in place.
 if (document.documentElement.dataset.stopped === undefined)
   void startPage(document.querySelector('#root') as Element, {
     registry: PAGE_REGISTRY,

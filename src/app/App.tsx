@@ -21,18 +21,18 @@ interface Props {
   readonly run: Run
 }
 
-/** Nobody sees anything of them in the first picture, and what is opened before they are there opens with them. */
+/** Loaded lazily, since the first paint shows neither. A dialog opened before they arrive appears when they do. */
 const Overlays = later(async () => (await import('./overlays.tsx')).Overlays)
-const CutBar = later(async () => (await import('./break/cut-bar.tsx')).CutBar)
+const PartitionBar = later(async () => (await import('./break/cut-bar.tsx')).CutBar)
 
-/** The page: what stands where. */
+/** Lays out the page and tracks which dialog and lesson are open. */
 export function App({ run }: Props) {
   const words = useWords()
   const [open, setOpen] = useState<Open | null>(() => dialogOf(location.hash))
   const [lesson, setLesson] = useState(() => new URLSearchParams(location.search).get('lesson'))
   const main = useRef<HTMLElement>(null)
   const close = (): void => setOpen(null)
-  const learn = (name: string | null): void => {
+  const openLesson = (name: string | null): void => {
     setLesson(name)
     close()
   }
@@ -47,10 +47,10 @@ export function App({ run }: Props) {
   const openBreaking = useCallback(() => setOpen({ breaking: 'anything' }), [])
   useEffect(() => {
     const openers = { openHelp: () => setOpen('help'), openBreaking }
-    const pressAgain = keepEarlyKeys()
+    const replayKeys = keepEarlyKeys()
     const listening = import('./keys/keyboard.ts').then(({ listenToKeys }) => {
       const end = listenToKeys(run, openers)
-      pressAgain()
+      replayKeys()
       return end
     })
     return () => void listening.then((end) => end())
@@ -79,14 +79,22 @@ export function App({ run }: Props) {
               <Stage run={run} />
             </TasksContext>
           </CuttingContext>
-          {cut && <CutBar run={run} sideA={cut.sideA} again={() => setCut({ sideA: null })} close={endCut} />}
+          {cut && (
+            <PartitionBar run={run} sideA={cut.sideA} again={() => setCut({ sideA: null })} close={endCut} />
+          )}
           <div className="stage-foot">
             <Legend run={run} />
           </div>
         </main>
-        <SidePanel run={run} lesson={lesson} learn={learn} />
+        <SidePanel run={run} lesson={lesson} learn={openLesson} />
         <Transport run={run} open={setOpen} />
-        <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} learn={learn} close={close} />
+        <Overlays
+          run={run}
+          open={open}
+          cut={() => setCut({ sideA: null })}
+          learn={openLesson}
+          close={close}
+        />
       </div>
     </PointingContext>
   )

@@ -1,13 +1,13 @@
-/** What an address asks of the page beside the run itself, for whoever embeds it; the table is in `docs/scripting.md`. */
+/** Reads the URL query options for embedding pages. `docs/scripting.md` lists them. */
 
 import { readLanguage, readSigns } from '../run/look-values.ts'
 import type { Looks } from '../run/looks.ts'
 import { THEMES, type Theme } from './preferences.ts'
 
 export interface AddressOptions {
-  /** What the trace may weigh; left out, the trace's own default. */
+  /** Memory budget of the trace; undefined uses the trace's default. */
   readonly budgetBytes: number | undefined
-  /** The colours here, whatever the reader prefers elsewhere. */
+  /** Overrides the user's stored theme. */
   readonly theme: Theme | undefined
   readonly looks: Partial<Looks>
 }
@@ -15,7 +15,7 @@ export interface AddressOptions {
 const MEGABYTE = 1024 * 1024
 const MOST_MEGABYTES = 4096
 
-/** Reads them; what means nothing is as if it had not been said. */
+/** Parses the query string. Invalid values are ignored. */
 export function readAddressOptions(search: string): AddressOptions {
   const given = new URLSearchParams(search)
   const megabytes = Number(given.get('budget'))

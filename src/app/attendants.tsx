@@ -3,14 +3,14 @@ import { LiveRegion } from './notices/live-region.tsx'
 import { Toast } from './notices/toast.tsx'
 import { FileDrop } from './share/file-drop.tsx'
 
-interface Props {
+interface BackgroundEffectsProps {
   readonly run: Run
-  /** Opens a lesson, or closes the one that is open. */
+  /** Opens a lesson; null closes the current one. */
   learn(lesson: string | null): void
 }
 
-/** What nobody sees when the page opens, and what waits for something to happen. */
-export function Attendants({ run, learn }: Props) {
+/** Components that stay invisible until something happens: the toast, the live region and the file drop target. */
+export function Attendants({ run, learn }: BackgroundEffectsProps) {
   return (
     <>
       <Toast run={run} />

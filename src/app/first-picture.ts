@@ -1,15 +1,15 @@
-/** A page that nobody sees draws nothing, and yet its cluster runs. */
-const LONGEST_WAIT_MS = 500
+/** A hidden tab gets no animation frames, but its cluster must still start. */
+const MAX_WAIT_MS = 500
 
-/** Answers when the browser has shown what is put into an element first, and what was painted on it then. */
+/** Resolves once the element's first content is on screen, canvases included. */
 export function firstPicture(element: Element): Promise<void> {
   return new Promise((resolve) => {
-    const filled = new MutationObserver(() => {
-      filled.disconnect()
-      setTimeout(resolve, LONGEST_WAIT_MS)
-      // The first frame shows the elements, and the next one what their painters have put on them.
+    const observer = new MutationObserver(() => {
+      observer.disconnect()
+      setTimeout(resolve, MAX_WAIT_MS)
+      // The first frame shows the elements, the second what was painted on them.
       requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve)))
     })
-    filled.observe(element, { childList: true })
+    observer.observe(element, { childList: true })
   })
 }

@@ -19,7 +19,7 @@ const Tasks = later(async () => (await import('./lessons/task-list.tsx')).TaskLi
 const Measure = later(async () => (await import('./measure/measure-panel.tsx')).MeasurePanel, Meanwhile)
 const Crowd = later(async () => (await import('./crowd/crowd-panel.tsx')).CrowdPanel, Meanwhile)
 
-/** What is open over the page: one of its dialogs, or what can be done to something that was pointed at. */
+/** The open dialog: a named one, or the fault dialog with its target. */
 export type Open =
   | 'settings'
   | 'help'
@@ -33,19 +33,19 @@ export type Open =
 interface Props {
   readonly run: Run
   readonly open: Open | null
-  /** Lets the cluster be divided by a line in the graph. */
+  /** Starts drawing a partition line on the graph. */
   cut(): void
-  /** Opens a lesson, or closes the one that is open. */
+  /** Opens a lesson; null closes the current one. */
   learn(lesson: string | null): void
   close(): void
 }
 
-/** What lies over the page when it is wanted: its dialogs, what a person must be told, and where a file can be dropped. */
+/** Renders the dialogs, the notices and the file drop target. */
 export function Overlays({ run, open, cut, learn, close }: Props) {
   const { dialogs } = useWords()
   const wish = useStore(measureWish, (wished) => wished.wish)
-  /** Closes a dialog that has an address of its own. */
-  const leave = (): void => {
+  /** Closes a dialog that has its own URL fragment. */
+  const closeLinked = (): void => {
     if (dialogOf(location.hash)) history.replaceState(null, '', location.pathname + location.search)
     close()
   }
@@ -70,13 +70,13 @@ export function Overlays({ run, open, cut, learn, close }: Props) {
         open={open === 'measure' || wish !== null}
         close={() => {
           measureWish.set({ wish: null })
-          leave()
+          closeLinked()
         }}
         className="tall wide"
       >
         <Measure run={run} wish={wish} />
       </Dialog>
-      <Dialog heading={dialogs.crowd} open={open === 'crowd'} close={leave} className="tall vast">
+      <Dialog heading={dialogs.crowd} open={open === 'crowd'} close={closeLinked} className="tall vast">
         <Crowd run={run} />
       </Dialog>
       <Dialog heading={dialogs.help} open={open === 'help'} className="tall" close={close}>

@@ -1,6 +1,6 @@
-/** Where others find this page, for links that are handed out: without the lesson that is open here. */
+/** Returns the page's public URL for shared links, without the open lesson. */
 export function pageAddress(): URL {
-  // A page that is one file may lie where nobody else can open it, and was told where it can be found.
+  // The single-file build may be opened from a private location, so it is given its public URL at build time.
   const address = new URL(import.meta.env.VITE_ADDRESS ?? location.href)
   for (const name of ['lesson', 'at']) address.searchParams.delete(name)
   return address

@@ -1,4 +1,4 @@
-/** The language that the page speaks: the one that a link asks for, or the one that is preferred, once it was fetched. */
+/** Loads the page's language: the one a link asks for, or else the user's preference. */
 import { loadLaterMessages, loadMessages, type Messages } from '../locales/index.ts'
 import { LANGUAGE_TAGS, LANGUAGES, type Language } from '../locales/language.ts'
 import type { LooksStore } from '../run/looks.ts'
@@ -9,14 +9,14 @@ export interface PageLanguage {
   readonly words: Messages
 }
 
-/** Fetches the language that is wanted, and from then on each that is; the document bears its title. */
+/** Loads the current language and follows later changes. Keeps the document's title and `lang` in step. */
 export async function openPageLanguage(
   preferences: Store<Preferences>,
   looks: LooksStore,
 ): Promise<Store<PageLanguage>> {
-  const wish = (): Language =>
+  const requestedLanguage = (): Language =>
     LANGUAGES.find((language) => language === looks.get().language) ?? preferences.get().language
-  let wanted = wish()
+  let wanted = requestedLanguage()
   const store = createStore<PageLanguage>({ words: await loadMessages(wanted) })
   const name = (): void => {
     const { title, language } = store.get().words
@@ -24,15 +24,15 @@ export async function openPageLanguage(
     document.documentElement.lang = LANGUAGE_TAGS[language]
   }
   const follow = async (): Promise<void> => {
-    const language = wish()
+    const language = requestedLanguage()
     if (language === wanted) return
     wanted = language
-    // In full, so that no part which is open meanwhile goes on in another language.
+    // Load the lazy messages too, so that no open component stays in the old language.
     const [words] = await Promise.all([loadMessages(language), loadLaterMessages(language)])
-    // Meanwhile another may have been preferred.
+    // The user may have picked another language while this one loaded.
     if (wanted === language) store.set({ words })
   }
-  // When a language cannot be fetched now, the page goes on in the one that it has.
+  // If a language fails to load, the page stays in the current one.
   const change = (): void => void follow().catch(() => undefined)
   preferences.watch(change)
   looks.watch(change)

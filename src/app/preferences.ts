@@ -1,4 +1,4 @@
-/** What a person likes: the language and the colours. Kept by the browser, where it lets the page. */
+/** The user's language and theme, persisted in localStorage where the browser allows it. */
 import { LANGUAGES, type Language, pickLanguage } from '../locales/language.ts'
 import { createStore, type Store } from '../run/store.ts'
 
@@ -13,41 +13,41 @@ export interface Preferences {
 
 const KEY = 'gossip-playground'
 
-/** Reads what was kept, and keeps what is chosen from now on; the document follows. */
-export function openPreferences(asked?: Theme): Store<Preferences> {
-  const kept = readKept()
+/** Loads the stored preferences, persists changes, and applies the theme to the document. */
+export function openPreferences(themeOverride?: Theme): Store<Preferences> {
+  const stored = readStored()
   const store = createStore<Preferences>({
-    language: LANGUAGES.find((language) => language === kept.language) ?? pickLanguage(navigator.languages),
-    theme: asked ?? THEMES.find((theme) => theme === kept.theme) ?? 'system',
+    language: LANGUAGES.find((language) => language === stored.language) ?? pickLanguage(navigator.languages),
+    theme: themeOverride ?? THEMES.find((theme) => theme === stored.theme) ?? 'system',
   })
   const dark = matchMedia('(prefers-color-scheme: dark)')
-  const follow = (): void => {
+  const applyTheme = (): void => {
     const { theme } = store.get()
     document.documentElement.dataset.theme = theme === 'system' ? (dark.matches ? 'dark' : 'light') : theme
   }
   store.watch(() => {
-    follow()
-    writeKept(store.get())
+    applyTheme()
+    writeStored(store.get())
   })
-  dark.addEventListener('change', follow)
-  follow()
+  dark.addEventListener('change', applyTheme)
+  applyTheme()
   return store
 }
 
-function readKept(): Partial<Record<keyof Preferences, unknown>> {
+function readStored(): Partial<Record<keyof Preferences, unknown>> {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}')
-    return typeof kept === 'object' && kept !== null ? kept : {}
+    const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}')
+    return typeof stored === 'object' && stored !== null ? stored : {}
   } catch {
-    // The browser may keep nothing, or something else may be kept there; both are no reason to stop.
+    // Storage may be unavailable or hold something else. Use the defaults.
     return {}
   }
 }
 
-function writeKept(preferences: Preferences): void {
+function writeStored(preferences: Preferences): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(preferences))
   } catch {
-    // Then the choice holds until the page is closed.
+    // Without storage the choice lasts until the page closes.
   }
 }

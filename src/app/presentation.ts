@@ -1,8 +1,8 @@
-/** Which parts of the page are there: a link may leave some out, and who presents to a room shows the picture alone. */
+/** Hides parts of the page, as a link asks or for presentation mode. */
 import './presentation.css'
 import type { Run } from '../run/run.ts'
 
-/** Has the document say what is hidden, for the sheets: any of `header`, `tools`, `panel`, `legend` and `playback`. */
+/** Mirrors the hidden parts (`header`, `tools`, `panel`, `legend`, `playback`) into data attributes for CSS. */
 export function followHidden({ looks }: Run): void {
   const follow = (): void => {
     const { hide, present } = looks.get()

@@ -13,7 +13,7 @@ interface Props {
   readonly pageLanguage: Store<PageLanguage>
 }
 
-/** Hands the language and the preferences down to the page. */
+/** Provides the messages and the preferences to the page. */
 export function Shell({ run, preferences, pageLanguage }: Props) {
   const words = useStore(pageLanguage, (language) => language.words)
   return (

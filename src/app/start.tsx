@@ -20,22 +20,22 @@ import { followHidden } from './presentation.ts'
 import { Shell } from './shell.tsx'
 import { readLeft } from './surroundings/left.ts'
 
-/** What runs the nodes, and what a scenario may speak of: the page is made of parts that know neither by name. */
+/** The engine and the registry. They are injected so that the page imports neither. */
 export interface Runtime extends Pick<RunOptions, 'registry' | 'startFleet'> {
-  /** Vouches for the address of a script of the page's own. */
+  /** Wraps the URL of one of the page's own scripts for Trusted Types. */
   trusted(url: string): unknown
 }
 
-/** Opens the page: the run that the address names, the door, the loop, and what is seen of them. */
+/** Opens the run that the URL names, installs `window.playground`, starts the drawing loop and renders the page. */
 export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
   const { theme, looks, budgetBytes } = readAddressOptions(location.search)
-  // It shows nothing that the nodes have to say, and a dozen threads that start would take the processor from it.
-  const pictured = firstPicture(root)
+  // Workers start after the first paint: it needs nothing from them, and a dozen starting threads would delay it.
+  const firstPaint = firstPicture(root)
   const run = openRun(readLeft()?.fragment ?? location.hash, {
     ...cluster,
     looks: { ...looks, view: FIRST_VIEW.name },
     budgetBytes,
-    after: pictured,
+    after: firstPaint,
   })
   followHidden(run)
   const preferences = openPreferences(theme)
@@ -44,10 +44,10 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   window.playground = openDoor(run, fetchWords)
   startDrawing(run)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
-  await pictured
+  await firstPaint
   const { mindSurroundings } = await import('./surroundings/surroundings.ts')
   mindSurroundings(run, { trusted, fetchWords })
-  // Nobody shall have to wait for what the first picture did without.
+  // Prefetch the lazy chunks so that nobody waits for them on first use.
   await import('../run/later-commands.ts')
   await fetchParts()
 }

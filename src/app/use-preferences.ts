@@ -3,10 +3,9 @@ import type { Store } from '../run/store.ts'
 import { useStore } from '../ui/use-store.ts'
 import type { Preferences } from './preferences.ts'
 
-/** The preferences of the page, handed down by the shell. */
 export const PreferencesContext = createContext<Store<Preferences> | null>(null)
 
-/** What is preferred now, and how to prefer something else. */
+/** Returns the current preferences and a function that changes them. */
 export function usePreferences(): readonly [Preferences, (change: Partial<Preferences>) => void] {
   const store = useContext(PreferencesContext)
   if (store === null) throw new Error('there are no preferences here')

@@ -1,4 +1,4 @@
-/** What a run is at its cursor, as scripts read and name it. */
+/** Converts the run's state at the cursor to the scripting API's types. */
 import { clockAt, roundOf } from '../../core/clock.ts'
 import { readWhole } from '../../core/parameter.ts'
 import { good, type Result } from '../../core/problem.ts'
@@ -11,7 +11,7 @@ import { nextOf } from '../../views/follow/followed.ts'
 import { paceOf } from '../../views/moment.ts'
 import type { PlaygroundState } from './playground.ts'
 
-/** Where a run is, and what its nodes are. */
+/** Returns the cursor position and each node's actual state. */
 export function stateOf(run: Run): PlaygroundState {
   const { cursorTick, playing } = run.player.store.get()
   const { scenario } = run.store.get()
@@ -21,7 +21,7 @@ export function stateOf(run: Run): PlaygroundState {
     return frozen[node] === 1 ? 'frozen' : 'up'
   })
   const pace = paceOf(run)
-  // What is done at this very tick is not in the frame before it, and yet whoever did it wants to see it done.
+  // The frame does not yet include actions at this very tick, but a caller expects to see its own action applied.
   for (const action of scenario.actions) {
     const fault = FAULTS.find(({ kind }) => kind === action.kind)
     if (action.at !== cursorTick || fault?.question !== 'life') continue
@@ -37,12 +37,12 @@ export function stateOf(run: Run): PlaygroundState {
   }
 }
 
-/** What its nodes believe at the cursor. */
+/** Returns the nodes' beliefs at the cursor. */
 export function frameOf(run: Run): PlainFrame {
   return toPlainFrame(run.frameAtCursor())
 }
 
-/** A member's timestamp that is to be followed; without one it is the next that it makes, and null while it is down. */
+/** Validates the stamp to follow. It defaults to the member's next stamp, or null while the member is down. */
 export function followedOf(run: Run, member: unknown, stamp: unknown): Result<Followed | null> {
   if (member === null) return good(null)
   const node = readWhole('node', member, 0, run.store.get().scenario.nodes - 1)

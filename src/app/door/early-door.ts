@@ -1,9 +1,9 @@
-/** The door that is there from the first moment on: what is behind it is fetched with the first call, which waits for it. */
+/** A stub of `window.playground` that exists from the start and loads the implementation on the first call. */
 import type { LaterMessages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import type { Playground } from './door.ts'
 
-/** The same as `createDoor`, which opening the page does not wait for. */
+/** Same interface as `createApi`, without adding it to the opening page. */
 export function openDoor(run: Run, fetchWords: () => Promise<LaterMessages>): Playground {
   const door = async (): Promise<Playground> => (await import('./door.ts')).createDoor(run, fetchWords)
   return {

@@ -3,25 +3,25 @@ import type { Action, Scenario } from '../../core/scenario.ts'
 import type { Truth } from '../../core/truth.ts'
 import type { PlainFrame } from '../../trace/plain-frame.ts'
 
-/** All commands answer with a promise; what is refused rejects with a sentence and leaves the run alone. */
+/** Every command returns a promise. An invalid call rejects with an explanation and leaves the run unchanged. */
 export interface Playground {
   load(scenario: unknown): Promise<Scenario>
-  /** By whole rounds, one when left out, backward when negative. */
+  /** Steps by whole rounds: one by default, backward if negative. */
   step(rounds?: number): Promise<void>
   play(): Promise<void>
   pause(): Promise<void>
   seek(tick: number): Promise<void>
   /** An action without `at` happens now. */
   act(action: unknown): Promise<Action>
-  /** Puts another action in the place of a scheduled one, by its place among the scenario's; null takes it out. */
+  /** Replaces the scheduled action at an index; null removes it. */
   edit(index: number, action: unknown): Promise<Scenario>
-  /** Takes back what was done last. */
+  /** Undoes the last change. */
   undo(): Promise<void>
   follow(member: number | null, stamp?: number): Promise<void>
   select(node: number | null): Promise<void>
   state(): Promise<PlaygroundState>
   frame(): Promise<PlainFrame>
-  /** Puts a twin beside the run, or none; left out, it stays. Answers with what has come of it. */
+  /** Sets the comparison run: null removes it, and no argument keeps it. Returns its state. */
   twin(scenario?: unknown): Promise<PlaygroundTwin | null>
   digest(): Promise<string>
   link(): Promise<string>
@@ -35,11 +35,11 @@ export interface PlaygroundState {
   readonly nodes: readonly { readonly id: number; readonly truth: Truth }[]
 }
 
-/** The twin at the cursor. */
+/** The comparison run at the cursor. */
 export interface PlaygroundTwin extends PlainFrame {
   readonly scenario: Scenario
-  /** Of its trace from the start to the cursor. */
+  /** The digest of its trace from the start to the cursor. */
   readonly digest: string
-  /** The first tick at which something happens that is not the same in both; null while all is. */
+  /** The first tick at which the two runs diverge; null if they have not. */
   readonly partedAt: number | null
 }

@@ -1,26 +1,28 @@
-/** How high a frame should be that is as wide as this one: the page fills whatever it gets. */
+/** Chooses the height of an embedded page and requests it from the host. */
+
+/** Suggests an iframe height for a width, since the page fills whatever space it gets. */
 const NARROW = 700
-const SHARE = 0.62
-const LEAST = 480
-const MOST = 820
+const ASPECT_RATIO = 0.62
+const MIN_HEIGHT = 480
+const MAX_HEIGHT = 820
 
 export function heightFor(width: number): number {
-  return width < NARROW ? 640 : Math.round(Math.min(Math.max(width * SHARE, LEAST), MOST))
+  return width < NARROW ? 640 : Math.round(Math.min(Math.max(width * ASPECT_RATIO, MIN_HEIGHT), MAX_HEIGHT))
 }
 
-/** Asks the page around this one for that height, in the words of Canvas and of H5P, whenever the width is another. */
-export function askForHeight(tell: (event: object) => void): void {
+/** Asks the parent page for that height whenever the width changes, also in the formats of Canvas and H5P. */
+export function askForHeight(emit: (event: object) => void): void {
   if (parent === window) return
   let width = 0
-  const ask = (): void => {
+  const request = (): void => {
     if (innerWidth === width) return
     width = innerWidth
     const height = heightFor(width)
-    tell({ event: 'height', height })
-    // Nothing but a number is said, so anybody may hear it.
+    emit({ event: 'height', height })
+    // The message holds only a number, so any origin may receive it.
     parent.postMessage(JSON.stringify({ subject: 'lti.frameResize', height }), '*')
     parent.postMessage({ context: 'h5p', action: 'resize', scrollHeight: height }, '*')
   }
-  addEventListener('resize', ask)
-  ask()
+  addEventListener('resize', request)
+  request()
 }

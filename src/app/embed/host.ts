@@ -1,6 +1,6 @@
 /**
- * The page inside another one. The host posts `PING` until it hears `PONG`, which brings it a port; over that it calls what is
- * on `window.playground`, and hears what happens. Nobody but the page around this one, or the one that opened it, is heard.
+ * The embedding protocol. The host posts `PING` until it receives `PONG` with a port. Over that port it calls
+ * the methods of `window.playground` and receives events. Only the parent window and the opener are accepted.
  */
 import type { LaterMessages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
@@ -10,20 +10,20 @@ import { askForHeight, heightFor } from './height.ts'
 import { readRequest } from './request.ts'
 import { watchRun } from './watch-run.ts'
 
-/** A host that asks again gets another port; so many stay open. */
+/** Each `PING` gets a new port. The oldest is closed beyond this many. */
 const MOST_PORTS = 8
 
-/** Begins to listen. */
+/** Starts listening for a host page. */
 export function listenToHost(run: Run, door: Playground, fetchWords: () => Promise<LaterMessages>): void {
   const ports: MessagePort[] = []
-  const tell = (message: object): void => {
+  const emit = (message: object): void => {
     for (const port of ports) port.postMessage(message)
   }
-  watchRun(run, door, tell)
-  askForHeight(tell)
-  newestDone.watch(() => tell({ event: 'lesson', lesson: newestDone.get().name }))
+  watchRun(run, door, emit)
+  askForHeight(emit)
+  newestDone.watch(() => emit({ event: 'lesson', lesson: newestDone.get().name }))
 
-  const obey = async (port: MessagePort, raw: unknown): Promise<void> => {
+  const handleRequest = async (port: MessagePort, raw: unknown): Promise<void> => {
     const request = readRequest(raw)
     if (request === null) return
     const { id, command, args } = request
@@ -40,11 +40,11 @@ export function listenToHost(run: Run, door: Playground, fetchWords: () => Promi
     const isHost = source !== null && source !== window && (source === parent || source === opener)
     if (!isHost || data !== 'PING') return
     const { port1, port2 } = new MessageChannel()
-    port1.onmessage = (event) => void obey(port1, event.data)
+    port1.onmessage = (event) => void handleRequest(port1, event.data)
     ports.push(port1)
     if (ports.length > MOST_PORTS)
       ports.shift()?.close()
-      // The port is for whoever asked, wherever that page comes from: it may be a file.
+      // Any origin, because the host may be a local file.
     ;(source as Window).postMessage('PONG', { targetOrigin: '*', transfer: [port2] })
     port1.postMessage({ event: 'height', height: heightFor(innerWidth) })
   })

@@ -1,4 +1,4 @@
-/** A call from the page around this one: a stranger's data until it was read. */
+/** A validated call from the host page. */
 export interface Request {
   readonly id: number | string
   readonly command: string
@@ -8,7 +8,7 @@ export interface Request {
 const MOST_CHARACTERS = 100
 const MOST_ARGUMENTS = 4
 
-/** What a message asks for; null when it is no call. Whether there is such a command is another question. */
+/** Parses an untrusted message; null if it is not a call. It does not check that the command exists. */
 export function readRequest(raw: unknown): Request | null {
   if (typeof raw !== 'object' || raw === null) return null
   const { id, command, args = [] } = raw as Partial<Record<keyof Request, unknown>>

@@ -1,29 +1,30 @@
+/** Reports a run's state and events to the host page. */
 import type { Run } from '../../run/run.ts'
 import type { Playground } from '../door/door.ts'
 
-/** Changes that follow each other closer than this are told together. */
-const REST_MS = 100
+/** Changes within this interval are reported together. */
+const THROTTLE_MS = 100
 
-/** Tells what becomes of the run: its state after each change, and what happened on the way that the cursor went. */
-export function watchRun(run: Run, door: Playground, tell: (event: object) => void): void {
+/** Emits the run's state after each change, and the events that the cursor has passed. */
+export function watchRun(run: Run, door: Playground, emit: (event: object) => void): void {
   let isScheduled = false
-  let told = run.player.store.get().cursorTick
+  let reportedTick = run.player.store.get().cursorTick
   const report = async (): Promise<void> => {
     isScheduled = false
     const { cursorTick } = run.player.store.get()
-    const news = run.news.filter(({ tick }) => told < tick && tick <= cursorTick)
-    told = cursorTick
-    tell({ event: 'state', state: await door.state() })
-    if (news.length > 0) tell({ event: 'news', news })
+    const news = run.news.filter(({ tick }) => reportedTick < tick && tick <= cursorTick)
+    reportedTick = cursorTick
+    emit({ event: 'state', state: await door.state() })
+    if (news.length > 0) emit({ event: 'news', news })
   }
   const schedule = (): void => {
-    if (!isScheduled) setTimeout(() => void report(), REST_MS)
+    if (!isScheduled) setTimeout(() => void report(), THROTTLE_MS)
     isScheduled = true
   }
   run.store.watch(schedule)
   run.player.store.watch(() => {
-    // Whoever goes back and on again within that time passes by all of it once more.
-    told = Math.min(told, run.player.store.get().cursorTick)
+    // Rewinding and playing again within the interval reports the events again.
+    reportedTick = Math.min(reportedTick, run.player.store.get().cursorTick)
     schedule()
   })
 }

@@ -1,14 +1,11 @@
-/**
- * Keeps the keys that are pressed before the part that understands them was fetched; the answer presses them again, when
- * it is there.
- */
+/** Buffers key presses until the keyboard handler has loaded. Returns a function that replays them. */
 export function keepEarlyKeys(): () => void {
-  const kept: KeyboardEvent[] = []
-  const keep = (event: KeyboardEvent): void => void kept.push(event)
-  window.addEventListener('keydown', keep)
+  const buffered: KeyboardEvent[] = []
+  const buffer = (event: KeyboardEvent): void => void buffered.push(event)
+  window.addEventListener('keydown', buffer)
   return () => {
-    window.removeEventListener('keydown', keep)
-    for (const event of kept)
+    window.removeEventListener('keydown', buffer)
+    for (const event of buffered)
       if (!event.defaultPrevented) event.target?.dispatchEvent(new KeyboardEvent(event.type, event))
   }
 }

@@ -1,20 +1,23 @@
 import { keyName } from './key-name.ts'
 
-/** Which keys somebody takes, and what they do. */
+/** Decides which keys a listener takes and what they do. */
 export interface KeyRules {
-  /** Whether a key is taken before what has the focus sees it; `clicked` says that a click put it there, and not the Tab key. */
+  /**
+   * Whether to take a key before the focused element sees it. `clicked` is true if a click moved the focus there,
+   * not Tab.
+   */
   isFirst(event: KeyboardEvent, key: string, clicked: boolean): boolean
-  /** Whether one is taken that nothing else has. */
+  /** Whether to take a key that nothing else handled. */
   isLeft(event: KeyboardEvent, key: string): boolean
-  /** What it does; null where it means nothing. */
+  /** Returns the key's command, or null. */
   commandOf(event: KeyboardEvent, key: string): (() => void) | null
 }
 
-/** Listens to the keys of the whole window; the answer ends it. */
+/** Listens for keys on the window. Returns a function that stops listening. */
 export function hearKeys({ isFirst, isLeft, commandOf }: KeyRules): () => void {
   let clicked = false
   let taken: string | null = null
-  const hear = (event: KeyboardEvent, isTaken: (key: string) => boolean): void => {
+  const handle = (event: KeyboardEvent, isTaken: (key: string) => boolean): void => {
     const key = keyName(event)
     const command = event.defaultPrevented || event.altKey || !isTaken(key) ? null : commandOf(event, key)
     if (command === null) return
@@ -23,29 +26,29 @@ export function hearKeys({ isFirst, isLeft, commandOf }: KeyRules): () => void {
     taken = event.key
     command()
   }
-  const over = new AbortController()
-  const [early, late] = [{ capture: true, signal: over.signal }, { signal: over.signal }]
-  const touch = (): void => {
+  const controller = new AbortController()
+  const [capturing, bubbling] = [{ capture: true, signal: controller.signal }, { signal: controller.signal }]
+  const onMouseDown = (): void => {
     clicked = true
   }
-  window.addEventListener('mousedown', touch, early)
+  window.addEventListener('mousedown', onMouseDown, capturing)
   window.addEventListener(
     'keydown',
     (event) => {
       if (event.key === 'Tab') clicked = false
-      hear(event, (key) => isFirst(event, key, clicked))
+      handle(event, (key) => isFirst(event, key, clicked))
     },
-    early,
+    capturing,
   )
-  window.addEventListener('keydown', (event) => hear(event, (key) => isLeft(event, key)), late)
-  // Some browsers press a button when the key comes up, whatever became of its going down.
+  window.addEventListener('keydown', (event) => handle(event, (key) => isLeft(event, key)), bubbling)
+  // Some browsers activate a button on keyup even if keydown was prevented.
   window.addEventListener(
     'keyup',
     (event) => {
       if (event.key === taken) event.preventDefault()
       taken = null
     },
-    early,
+    capturing,
   )
-  return () => over.abort()
+  return () => controller.abort()
 }

@@ -1,3 +1,4 @@
+/** The help dialog's content. */
 import '../../ui/kbd.css'
 import './help-text.css'
 import type { LaterMessages } from '../../locales/index.ts'
@@ -6,7 +7,7 @@ import { useLaterWords } from '../../ui/words.ts'
 
 type KeyMeaning = keyof LaterMessages['help']['does']
 
-/** The keys as they are printed on them; those that have a name come from the messages. */
+/** Lists the shortcuts. Named keys such as Space come from the messages. */
 function keysOf({ keyNames }: LaterMessages['help']): readonly (readonly [readonly string[], KeyMeaning])[] {
   return [
     [[keyNames.space], 'play'],
@@ -32,7 +33,7 @@ function keysOf({ keyNames }: LaterMessages['help']): readonly (readonly [readon
   ]
 }
 
-/** What this page is about, in three paragraphs, and all its keys. */
+/** The help dialog: an introduction, the glossary and the keyboard shortcuts. */
 export function HelpText() {
   const { help, glossary } = useLaterWords()
   return (

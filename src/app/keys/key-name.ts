@@ -1,9 +1,9 @@
-/** Signs that other layouts have elsewhere, by where they are on the one that the help speaks of. */
-const PLACES: Readonly<Record<string, string>> = { BracketLeft: '[', BracketRight: ']' }
+/** Symbols that other layouts put elsewhere, by their physical key on the layout that the help describes. */
+const KEYS_BY_CODE: Readonly<Record<string, string>> = { BracketLeft: '[', BracketRight: ']' }
 
 /**
- * What a key is called among the page's commands: by the letter that it writes, and where the layout has no Latin letters by
- * its place. Empty while an input method composes, for then it is part of another word.
+ * Returns a key's name for command lookup: its character or, on a non-Latin layout, its physical position. Returns
+ * an empty string while an input method is composing.
  */
 export function keyName({
   key,
@@ -14,5 +14,5 @@ export function keyName({
   if (key.length > 1) return key
   const isLatin = key <= '\u024f'
   const [, letter] = /^Key(.)$/.exec(code) ?? []
-  return (isLatin ? key : (letter ?? PLACES[code] ?? key)).toLowerCase()
+  return (isLatin ? key : (letter ?? KEYS_BY_CODE[code] ?? key)).toLowerCase()
 }

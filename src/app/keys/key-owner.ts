@@ -1,63 +1,60 @@
-/** Whose a key is: the page's, or that of what has the focus. */
+/** Decides whether a key goes to the page or to the focused element. */
 
-/** A clicker's two keys. Whoever holds one stands far from the page, and does not see where the focus is. */
+/** A presenter's clicker sends these. The presenter is far from the screen and cannot see the focus. */
 const CLICKER = /^Page(Up|Down)$/
 
-/** Where a lesson is open, the clicker leads through it. */
-const LED = '[data-led]'
+/** In an open lesson, the clicker steps through the lesson. */
+const LESSON_STEPPER = '[data-led]'
 
-/** Where one types, every key is a letter or moves among letters. */
-const TEXT = 'textarea, [contenteditable], input:not([type=range], [type=checkbox], [type=radio])'
+/** Text inputs keep all keys. */
+const TEXT_INPUT = 'textarea, [contenteditable], input:not([type=range], [type=checkbox], [type=radio])'
 
-/** Where one clicks on a thing to walk on from it, or to change it, the keys for that stay. */
-const WALKED = '[data-walked]'
-const WALKING = /^(Arrow.*|Home|End|Delete|Backspace|[-+=])$/
+/** Elements that the user clicks and then navigates or edits by keyboard keep those keys. */
+const NAVIGABLE = '[data-walked]'
+const NAVIGATION_KEYS = /^(Arrow.*|Home|End|Delete|Backspace|[-+=])$/
 
-/** What browsers themselves do with a key. */
+/** Keys that browsers handle natively. */
 const NATIVE: readonly (readonly [selector: string, keys: RegExp])[] = [
   ['button, a, summary, [type=checkbox], [type=radio]', /^ $/],
   ['[type=range], [type=radio]', /^(Arrow.*|Home|End)$/],
-  // A letter looks for an entry.
+  // A letter jumps to an option.
   ['select', /^(.|Arrow.*|Home|End)$/],
 ]
 
-/**
- * Whether the page takes a key before anything else sees it. Who has clicked on something goes on watching the run: only
- * the Tab key brings the focus somewhere for the keys' sake.
- */
+/** Whether the page takes a key first. After a click, keys still control the run; only Tab hands them to an element. */
 export function isForPage(event: KeyboardEvent, key: string, clicked: boolean): boolean {
-  if (isCovered()) return false
-  if (CLICKER.test(key)) return document.querySelector(LED) === null
+  if (isDialogOpen()) return false
+  if (CLICKER.test(key)) return document.querySelector(LESSON_STEPPER) === null
   return clicked && isFreeAfterClick(event, key)
 }
 
-/** Whether what was clicked on has no use for a key. */
+/** Whether the clicked element has no use for a key. */
 export function isFreeAfterClick({ target, shiftKey }: KeyboardEvent, key: string): boolean {
-  // Escape closes what was opened last, and with Shift the arrows move what was clicked.
+  // Escape closes whatever opened last, and Shift with an arrow moves the clicked element.
   if (key === 'Escape' || (shiftKey && key.startsWith('Arrow'))) return false
   const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null
-  return !isIn(TEXT) && !(WALKING.test(key) && isIn(WALKED))
+  return !isIn(TEXT_INPUT) && !(NAVIGATION_KEYS.test(key) && isIn(NAVIGABLE))
 }
 
-/** A class is shown what lies over the page, too, and large. */
+/** Presentation mode can be toggled in a dialog too. */
 const PRESENT = 'p'
 
-/** Whether a key that nothing has taken is for the page: the browser may still do something with it. */
+/** Whether an unhandled key goes to the page rather than to the browser's default action. */
 export function isLeftToPage(event: KeyboardEvent, key: string): boolean {
-  if (isCovered() && key !== PRESENT) return false
-  // Escape closes a menu that is open, wherever the focus is.
+  if (isDialogOpen() && key !== PRESENT) return false
+  // Escape closes an open menu, wherever the focus is.
   if (key === 'Escape' && document.querySelector(':popover-open')) return false
   return !isKeptByFocus(event, key)
 }
 
-/** Whether what has the focus does something with a key by itself. */
+/** Whether the focused element handles a key natively. */
 export function isKeptByFocus({ target }: KeyboardEvent, key: string): boolean {
   if (!(target instanceof Element)) return false
-  const isKept = NATIVE.some(([selector, keys]) => keys.test(key) && target.closest(selector) !== null)
-  return isKept || target.closest(TEXT) !== null
+  const isHandled = NATIVE.some(([selector, keys]) => keys.test(key) && target.closest(selector) !== null)
+  return isHandled || target.closest(TEXT_INPUT) !== null
 }
 
-/** A dialog that lies over the page has all keys. */
-function isCovered(): boolean {
+/** An open dialog takes all keys. */
+function isDialogOpen(): boolean {
   return document.querySelector('dialog[open]') !== null
 }

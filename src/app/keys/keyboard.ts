@@ -1,3 +1,4 @@
+/** The page's keyboard shortcuts. */
 import type { Run } from '../../run/run.ts'
 import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
 import { killOrRestart, toggleBeside, togglePlay, togglePresenting } from '../commands.ts'
@@ -13,7 +14,7 @@ import {
 import { hearKeys } from './hear-keys.ts'
 import { isForPage, isLeftToPage } from './key-owner.ts'
 
-/** What the keys do beside the run itself. */
+/** Callbacks for the shortcuts that open dialogs. */
 export interface KeyboardListener {
   openHelp(): void
   openBreaking(): void
@@ -29,7 +30,7 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   PageDown: (run) => click(run, 1),
   PageUp: (run) => click(run, -1),
   '.': (run) => togglePlay(run),
-  // The keys of film editors: back, halt, on; pressed again, faster.
+  // As in video editors: backward, pause, forward. Pressing again speeds up.
   j: (run) => playFaster(run, true),
   k: (run) => run.player.pause(),
   l: (run) => playFaster(run, false),
@@ -49,8 +50,8 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   '+': (run) => changeSpeed(run, 1),
   '=': (run) => changeSpeed(run, 1),
   '-': (run) => changeSpeed(run, -1),
-  Delete: strikeSelected,
-  Backspace: strikeSelected,
+  Delete: killOrRestartSelected,
+  Backspace: killOrRestartSelected,
   Escape: (run) => {
     const { selected, present } = run.looks.get()
     run.looks.set(selected === null && present ? { present: false } : { selected: null })
@@ -59,10 +60,10 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   '?': (_run, listener) => listener.openHelp(),
 }
 
-/** What a key does only once while it is held. */
-const ONCE: ReadonlySet<string> = new Set([...' .rjklnvebfpx?', 'Delete', 'Backspace'])
+/** Keys that do not auto-repeat. */
+const NO_REPEAT: ReadonlySet<string> = new Set([...' .rjklnvebfpx?', 'Delete', 'Backspace'])
 
-/** Listens to the keys of the whole page; the answer ends it. */
+/** Installs the page's shortcuts. Returns a function that removes them. */
 export function listenToKeys(run: Run, listener: KeyboardListener): () => void {
   return hearKeys({
     isFirst: isForPage,
@@ -71,7 +72,7 @@ export function listenToKeys(run: Run, listener: KeyboardListener): () => void {
       if (ctrlKey || metaKey) return key === 'z' && !shiftKey ? () => void run.undo() : null
       if (!Object.hasOwn(COMMANDS, key)) return null
       return () => {
-        if (!repeat || !ONCE.has(key)) COMMANDS[key]?.(run, listener)
+        if (!repeat || !NO_REPEAT.has(key)) COMMANDS[key]?.(run, listener)
       }
     },
   })
@@ -82,7 +83,7 @@ function followSelected(run: Run): void {
   if (selected !== null) toggleFollow(run, selected)
 }
 
-function strikeSelected(run: Run): void {
+function killOrRestartSelected(run: Run): void {
   const { selected } = run.looks.get()
   if (selected !== null) killOrRestart(run, selected)
 }

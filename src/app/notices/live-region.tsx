@@ -1,3 +1,4 @@
+/** The ARIA live region that announces the run's events. */
 import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import type { NewsItem } from '../../trace/questions/news-lines.ts'
@@ -8,11 +9,11 @@ interface Props {
   readonly run: Run
 }
 
-/** A voice needs time: what happens meanwhile is told together. */
+/** Speech takes time, so events within this interval are announced together. */
 const PAUSE_MS = 2500
 const MOST_SENTENCES = 3
 
-/** The deaths first, the false alarms last, when there is more than can be told. */
+/** Priority when there are too many events to announce: failures first, false positives last. */
 const RANKS: Readonly<Record<NewsItem['kind'], number>> = {
   down: 0,
   up: 1,
@@ -29,31 +30,31 @@ const RANKS: Readonly<Record<NewsItem['kind'], number>> = {
   'fault-over': 1,
 }
 
-/** Tells the news to those who do not see them, a few at a time. */
+/** Announces events to screen readers, a few at a time. */
 export function LiveRegion({ run }: Props) {
   const words = useLaterWords()
   const { items: news, lines, say } = useNewsFeed(run)
   const [text, setText] = useState('')
   const items = useRef(0)
-  const toldAtMs = useRef(0)
+  const announcedAtMs = useRef(0)
   const count = news.length
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the news only grow, so their number says that there are more.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: events are only appended, so the count is enough.
   useEffect(() => {
     if (count <= items.current) {
       items.current = count
       return
     }
-    const tell = (): void => {
+    const announce = (): void => {
       const fresh = [...lines(news.slice(items.current, count))].sort(
         ([a], [b]) => RANKS[a.kind] - RANKS[b.kind],
       )
       items.current = count
-      toldAtMs.current = performance.now()
+      announcedAtMs.current = performance.now()
       const sentences = fresh.slice(0, MOST_SENTENCES).map(say)
       if (fresh.length > MOST_SENTENCES) sentences.push(words.news.more(fresh.length - MOST_SENTENCES))
       setText(words.happened.joined(sentences))
     }
-    const timer = setTimeout(tell, Math.max(0, toldAtMs.current + PAUSE_MS - performance.now()))
+    const timer = setTimeout(announce, Math.max(0, announcedAtMs.current + PAUSE_MS - performance.now()))
     return () => clearTimeout(timer)
   }, [count, words])
   return (

@@ -4,7 +4,7 @@ import { useStore } from '../../ui/use-store.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { newVersion } from '../surroundings/offline.ts'
 
-/** Offers a newer version of the page, and waits for ever. */
+/** Offers to load a newer version of the page. It stays until dismissed. */
 export function NewVersion() {
   const words = useLaterWords()
   const isThere = useStore(newVersion, (version) => version.isThere)

@@ -8,13 +8,13 @@ import { useLaterWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import { OwnText } from './own-text.tsx'
 
-const ProblemNotice = later(async () => (await import('./problem-notice.tsx')).ProblemNotice)
+const ErrorNotice = later(async () => (await import('./problem-notice.tsx')).ProblemNotice)
 
 interface Props {
   readonly run: Run
 }
 
-/** What a person must be told at once: what was refused, which worker has crashed unasked, that the cluster is lost. */
+/** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
 export function Notices({ run }: Props) {
   const words = useLaterWords()
   const problem = useRun(run, (state) => state.problem)
@@ -22,7 +22,7 @@ export function Notices({ run }: Props) {
   const crashes = useRun(run, (state) => state.crashes)
   const [read, setRead] = useState<typeof crashes>([])
   const crash = read === crashes ? undefined : crashes.at(-1)
-  const complaint = crash && unpackComplaint(crash.message)
+  const diagnostic = crash && unpackComplaint(crash.message)
   return (
     <div className="notices-stack">
       <OwnText run={run} />
@@ -30,15 +30,15 @@ export function Notices({ run }: Props) {
       {crash && (
         <Notice
           text={
-            complaint
-              ? words.codeView.endedBy(crash.nodes[0] ?? 0, words.code.complaint(complaint))
+            diagnostic
+              ? words.codeView.endedBy(crash.nodes[0] ?? 0, words.code.complaint(diagnostic))
               : words.acting.crashNotice(crash.nodes, crash.message)
           }
           label={words.dismiss}
           act={() => setRead(crashes)}
         />
       )}
-      {problem && <ProblemNotice problem={problem} dismiss={() => run.dismiss()} />}
+      {problem && <ErrorNotice problem={problem} dismiss={() => run.dismiss()} />}
     </div>
   )
 }

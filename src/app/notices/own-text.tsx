@@ -5,7 +5,7 @@ import { Notice } from '../../ui/notice.tsx'
 import { useLaterWords } from '../../ui/words.ts'
 import { useLooks, useRun } from '../../views/use-run.ts'
 
-/** Says that a run has somebody's own protocol in it, and leads to it, until it was seen. */
+/** Points out that the run uses a custom script, until the user has viewed it. */
 export function OwnText({ run }: { readonly run: Run }) {
   const { codeView } = useLaterWords()
   const text = useRun(run, ({ scenario }) => scenario.code?.text)

@@ -7,7 +7,7 @@ interface Props {
   dismiss(): void
 }
 
-/** What was refused, and what to do about it. */
+/** Shows an error and how to fix it. */
 export function ProblemNotice({ problem, dismiss }: Props) {
   const words = useLaterWords()
   return <Notice text={words.problems[problem.code](problem.values)} label={words.dismiss} act={dismiss} />

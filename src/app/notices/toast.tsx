@@ -11,24 +11,24 @@ interface Props {
   readonly run: Run
 }
 
-/** Long enough to read it and to find the button. The key that does the same goes on working. */
+/** Long enough to read the toast and find its button. The shortcut keeps working afterwards. */
 const SHOWN_FOR_MS = 20_000
 
-/** After a reset or a load: the run that left the page can be brought back. */
+/** After a reset or a load, offers to restore the previous run. */
 export function Toast({ run }: Props) {
   const words = useLaterWords()
-  // A run that nobody has seen any of is no loss.
+  // A run that never advanced is not worth restoring.
   const previous = useRun(run, ({ previous, branches }) =>
     branches.some(({ id, seenTick }) => id === previous && seenTick > 0) ? previous : null,
   )
-  const [gone, setGone] = useState<typeof previous>(null)
+  const [dismissed, setDismissed] = useState<typeof previous>(null)
   const [held, setHeld] = useState(false)
   useEffect(() => {
     if (previous === null || held) return
-    const timer = setTimeout(() => setGone(previous), SHOWN_FOR_MS)
+    const timer = setTimeout(() => setDismissed(previous), SHOWN_FOR_MS)
     return () => clearTimeout(timer)
   }, [previous, held])
-  const shown = previous !== null && previous !== gone
+  const shown = previous !== null && previous !== dismissed
   return (
     <div
       className="toast-place"
@@ -44,7 +44,7 @@ export function Toast({ run }: Props) {
           <button type="button" onClick={() => void run.restore()}>
             {words.toast.restore}
           </button>
-          <RoundButton icon="close" label={words.dismiss} onClick={() => setGone(previous)} />
+          <RoundButton icon="close" label={words.dismiss} onClick={() => setDismissed(previous)} />
         </div>
       )}
       <NewVersion />

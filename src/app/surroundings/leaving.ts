@@ -1,4 +1,4 @@
-/** Leaving the page and coming back to it, by whatever way: the run is there as it was. */
+/** Saves the run when the user leaves the page, and restores it when they return. */
 
 import type { Run } from '../../run/run.ts'
 import { writeFile } from '../../run/share/file.ts'
@@ -6,45 +6,45 @@ import { dialogOf, isRunFragment } from '../../run/share/link.ts'
 import { openFile } from '../../run/share/saving.ts'
 import { forgetLeft, readLeft, writeLeft } from './left.ts'
 
-/** So many addresses that were replaced still lead back to the run. */
-const FORMER_ADDRESSES = 4
+/** How many replaced URLs still restore the run. */
+const MAX_FORMER_URLS = 4
 
-/** What whoever writes the address has to do with coming back. */
+/** What the URL writer needs from session restore. */
 export interface Returning {
-  /** Whether the run stands where its link leads, or where it was left. */
+  /** Whether the run has reached the linked or the saved position. */
   isBack(): boolean
-  /** Notes an address that is about to be replaced. */
+  /** Records a URL that is about to be replaced. */
   noteFormer(address: string): void
 }
 
-/** Brings the branches back that were left here, and keeps what there is whenever the page is left. */
+/** Restores the saved branches, and saves the session whenever the page is left. */
 export function keepForReturn(run: Run): Returning {
-  const left = readLeft()
+  const snapshot = readLeft()
   let isBack = false
   let former: readonly string[] = []
-  // The file holds the run that the address has opened already, too.
-  void (left?.file ? openFile(run, left.file, true) : run.opened).finally(() => {
+  // The file also contains the run that the URL has already opened.
+  void (snapshot?.file ? openFile(run, snapshot.file, true) : run.opened).finally(() => {
     isBack = true
   })
-  let isForAnother = false
-  // Who pastes another link into the same tab wants to see what it names, and a link is only read at the start.
+  let isOpeningAnotherLink = false
+  // Links are read only at start-up, so pasting another into the same tab needs a reload.
   addEventListener('hashchange', () => {
     if (!isRunFragment(location.hash) && dialogOf(location.hash) === null) return
-    isForAnother = true
+    isOpeningAnotherLink = true
     location.reload()
   })
   addEventListener('pagehide', () => {
-    if (isForAnother) forgetLeft()
-    else if (isBack) leave(run, former)
-    // Who leaves again before all is back leaves what was left before, or else the link that he came by.
-    else if (left !== null) writeLeft({ ...left, address: location.hash })
+    if (isOpeningAnotherLink) forgetLeft()
+    else if (isBack) saveSession(run, former)
+    // Left again before the restore finished: keep the earlier snapshot, or else just the link.
+    else if (snapshot !== null) writeLeft({ ...snapshot, address: location.hash })
     else forgetLeft()
   })
   addEventListener('pageshow', ({ persisted }) => {
     if (!persisted) return
-    // The browser has kept the page, but its cluster ended when it was left.
+    // The page came from the back/forward cache, but its workers were stopped when it was left.
     const fragment = run.fragment()
-    // A lesson has an address of its own, and may be all in it.
+    // A lesson has its own URL, which may contain the whole lesson.
     const isLesson = new URLSearchParams(location.search).has('lesson')
     if (fragment.ok && !isLesson) history.replaceState(null, '', fragment.value)
     location.reload()
@@ -52,13 +52,13 @@ export function keepForReturn(run: Run): Returning {
   return {
     isBack: () => isBack,
     noteFormer(address) {
-      former = [...former, address].slice(-FORMER_ADDRESSES)
+      former = [...former, address].slice(-MAX_FORMER_URLS)
     },
   }
 }
 
-/** Keeps the very moment, with all branches. */
-function leave(run: Run, former: readonly string[]): void {
+/** Saves the current moment with all branches. */
+function saveSession(run: Run, former: readonly string[]): void {
   const fragment = run.fragment()
   const saved = run.saved()
   const written = saved.branches.length > 1 ? writeFile(saved) : null

@@ -1,53 +1,57 @@
+/** Stores a snapshot of the tab's run in sessionStorage. */
+
 /**
- * What a tab showed when it was left, for whoever comes back to it or loads it again. The address lags behind while a run
- * plays, and holds one branch of it; where the browser keeps nothing, it has to do.
+ * What a tab showed when it was left, for a return or a reload. The URL lags during playback and holds only one
+ * branch, so it is just the fallback for browsers without storage.
  */
 export interface Left {
-  /** The address without its fragment: a lesson has another, and so has another copy of the page on the same host. */
+  /** The URL without its fragment. It differs for a lesson and for another copy of the page on the same host. */
   readonly place: string
-  /** The fragment that the address had. */
+  /** The fragment that was in the URL. */
   readonly address: string
-  /** The last few that it had before. A reload takes the address of its start, and the page lives on until another comes. */
+  /** The few fragments before that. A reload uses the URL from when it began, while the old page may still change it. */
   readonly former?: readonly string[]
-  /** The one of the very moment. */
+  /** The fragment for the exact moment of leaving. */
   readonly fragment: string
-  /** The run as a file, when it has other branches. */
+  /** The run as a file, if it has several branches. */
   readonly file: string | null
 }
 
 const KEY = 'gossip-playground-left'
 
-/** Where the page is, whatever is on it. */
-const here = (): string => location.pathname + location.search
+/** The page's URL without the fragment. */
+const currentPath = (): string => location.pathname + location.search
 
-/** What was left at this address; null for who comes to it anew. */
+/** Returns the snapshot saved for this URL; null on a fresh navigation. */
 export function readLeft(): Left | null {
   const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (arrival?.type === 'navigate') return null
   try {
-    const left = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Left | null
-    if (left?.place !== here()) return null
-    return [left.address, left.fragment, ...(left.former ?? [])].includes(location.hash) ? left : null
+    const snapshot = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Left | null
+    if (snapshot?.place !== currentPath()) return null
+    return [snapshot.address, snapshot.fragment, ...(snapshot.former ?? [])].includes(location.hash)
+      ? snapshot
+      : null
   } catch {
     return null
   }
 }
 
-/** Nothing is left for whoever comes next. */
+/** Removes the snapshot. */
 export function forgetLeft(): void {
   try {
     sessionStorage.removeItem(KEY)
   } catch {
-    // Where nothing can be kept there is nothing to forget.
+    // Without storage there is nothing to remove.
   }
 }
 
-/** Keeps what is left, where the browser lets the page. */
-export function writeLeft(left: Omit<Left, 'place'>): void {
+/** Stores the snapshot, if the browser allows it. */
+export function writeLeft(snapshot: Omit<Left, 'place'>): void {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify({ ...left, place: here() }))
+    sessionStorage.setItem(KEY, JSON.stringify({ ...snapshot, place: currentPath() }))
   } catch {
-    // Too much to keep is left without its other branches, and the address is always there.
-    if (left.file !== null) writeLeft({ ...left, file: null })
+    // If it is too large, retry without the other branches. The URL remains as the fallback.
+    if (snapshot.file !== null) writeLeft({ ...snapshot, file: null })
   }
 }

@@ -1,27 +1,27 @@
-/** The page without a network: the browser keeps all of it after the first visit, and says when there is a newer one. */
+/** Registers the service worker, which caches the page for offline use and reports new versions. */
 import { createStore, type Store } from '../../run/store.ts'
 
-/** Whether the server has a newer version than this page; it is there as soon as the page is loaded again. */
+/** Whether the server has a newer version, which a reload would load. */
 export const newVersion: Store<{ readonly isThere: boolean }> = createStore({ isThere: false })
 
-/** Has the page kept, where the browser can. `trusted` vouches for a script's address. */
+/** Registers the service worker, where supported. `trusted` wraps its URL for Trusted Types. */
 export async function keepPage(trusted: (url: string) => unknown): Promise<void> {
-  // While it is written, the page has to be loaded as it is now; and one that is a file needs no keeping.
+  // Development must load the current sources, and the single-file build needs no cache.
   if (import.meta.env.MODE !== 'production' || !('serviceWorker' in navigator)) return
   try {
-    const kept = await navigator.serviceWorker.register(trusted('sw.js') as string)
-    // A tab may stay open for weeks, and browsers ask by themselves only when a page is loaded.
+    const registration = await navigator.serviceWorker.register(trusted('sw.js') as string)
+    // A tab may stay open for weeks, and browsers check for updates only on page load.
     document.addEventListener('visibilitychange', () => {
-      if (document.visibilityState === 'visible') kept.update().catch(() => undefined)
+      if (document.visibilityState === 'visible') registration.update().catch(() => undefined)
     })
-    kept.addEventListener('updatefound', () => {
-      const { installing, active } = kept
+    registration.addEventListener('updatefound', () => {
+      const { installing, active } = registration
       installing?.addEventListener('statechange', () => {
-        // All of it is kept then. When it takes over is up to the browser, which may wait for minutes.
+        // The new version is now fully cached. The browser may wait minutes before activating it.
         if (active && installing.state === 'installed') newVersion.set({ isThere: true })
       })
     })
   } catch {
-    // Not every browser keeps pages, nor in every window; this one needs its server then.
+    // Some browsers and windows disallow service workers. The page then needs its server.
   }
 }

@@ -1,7 +1,7 @@
 import './printing.css'
 import { paintAll } from '../../ui/painters.ts'
 
-/** Sees to it that what is printed is dark on white, whatever the theme. */
+/** Switches to the light theme while printing. */
 export function mindPrinting(): void {
   const { dataset } = document.documentElement
   let { theme } = dataset
@@ -9,7 +9,7 @@ export function mindPrinting(): void {
     theme = dataset.theme
     dataset.theme = 'light'
   })
-  // By now the pictures have heard of the other theme.
+  // By now the views have picked up the new theme.
   window.addEventListener('beforeprint', paintAll)
   window.addEventListener('afterprint', () => {
     if (theme) dataset.theme = theme

@@ -1,29 +1,32 @@
-/** After a new version of the page was put in its place, parts of the old one that were not fetched yet are gone. */
+/** Reloads the page when a deployment has removed lazy chunks that this version still needs. */
 
 const KEY = 'gossip-playground-renewed'
-/** Who is still here after so long has not left. */
+/** If the page is still open this long after `beforeunload`, the user did not leave. */
 const LEAVING_MS = 30_000
 
-/** Loads the page again when a part of it is gone: once for each version, and only when there is a page to be had. */
+/** Reloads when a chunk fails to load: once per version, and only if the server is reachable. */
 export function renewWhenParted(): void {
-  let leftMs = Number.NEGATIVE_INFINITY
-  // Whoever goes elsewhere breaks off what is still being fetched, and must not be brought back by that.
+  let unloadMs = Number.NEGATIVE_INFINITY
+  // Navigating away aborts pending fetches, and that must not trigger a reload.
   addEventListener('beforeunload', () => {
-    leftMs = performance.now()
+    unloadMs = performance.now()
   })
   addEventListener('vite:preloadError', () => {
     const version = import.meta.url
-    // Nothing else may be asked than a picture. Without a network the page stays, with all that is on it.
+    // The page may only request images. If it is offline, it stays as it is.
     const probe = new Image()
     probe.onload = () => {
-      if (performance.now() - leftMs > LEAVING_MS && noteRenewal(version)) location.reload()
+      if (performance.now() - unloadMs > LEAVING_MS && recordReload(version)) location.reload()
     }
     probe.src = `favicon.svg?there=${performance.now()}`
   })
 }
 
-/** Notes that a version is loaded again; false when it was before, or when there is no place to note it, lest it never end. */
-function noteRenewal(version: string): boolean {
+/**
+ * Records a reload for this version. Returns false if there was one already or storage is unavailable, to prevent
+ * a reload loop.
+ */
+function recordReload(version: string): boolean {
   try {
     if (sessionStorage.getItem(KEY) === version) return false
     sessionStorage.setItem(KEY, version)

@@ -1,4 +1,3 @@
-/** What the page has to do with the tab, the server and the pages around it, once it is there. */
 import type { LaterMessages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { listenToHost } from '../embed/host.ts'
@@ -9,13 +8,13 @@ import { mindPrinting } from './printing.ts'
 import { renewWhenParted } from './renewal.ts'
 
 export interface Surroundings {
-  /** Vouches for the address of a script of the page's own. */
+  /** Wraps the URL of one of the page's own scripts for Trusted Types. */
   trusted(url: string): unknown
-  /** The page's language at the time. */
+  /** Loads the messages in the page's current language. */
   fetchWords(): Promise<LaterMessages>
 }
 
-/** Begins to mind all of them. */
+/** Starts reloading on new versions, print handling, URL sync, session restore, embedding and offline caching. */
 export function mindSurroundings(run: Run, { trusted, fetchWords }: Surroundings): void {
   renewWhenParted()
   mindPrinting()
