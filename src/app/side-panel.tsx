@@ -1,3 +1,4 @@
+/** The side panel, which shows a lesson, the selected node or the cluster. */
 import './side-panel.css'
 import { useCallback, useState } from 'react'
 import { detectsFailures } from '../core/protocol.ts'
@@ -23,28 +24,28 @@ const NextSteps = later(async () => (await import('./lessons/next-steps.tsx')).N
 const TextPanel = later(async () => (await import('./text/text-panel.tsx')).TextPanel)
 const LessonPanel = later(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 
-/** What a newcomer begins with. */
+/** The lesson suggested to new users. */
 const FIRST_LESSON = 'rumour'
 
 interface Props {
   readonly run: Run
-  /** The lesson that is open, by its name. */
+  /** The name of the open lesson. */
   readonly lesson: string | null
-  /** Opens a lesson, or closes the one that is open. */
+  /** Opens a lesson; null closes the current one. */
   learn(name: string | null): void
 }
 
-/** A lesson, or the chosen node with the cluster in brief, or the cluster in full. On a phone it can be given more room. */
+/** Shows a lesson, the selected node with a cluster summary, or the full cluster. On a phone it can be expanded. */
 export function SidePanel({ run, lesson, learn }: Props) {
   const { panel } = useWords()
   const selected = useLooks(run, (looks) => looks.selected)
-  // Who has done something needs no first hint any more.
+  // The introduction disappears after the first action.
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const hasText = useRun(run, ({ scenario }) => scenario.code !== undefined)
   const isPresenting = useLooks(run, (looks) => looks.present)
   const [large, setLarge] = useState(false)
-  // Whoever comes by a link comes to see a run, and not the page.
+  // A visitor who follows a link came for that run and gets no guide.
   const [guided, setGuided] = useState(() => !isRunFragment(location.hash))
   const endGuide = useCallback(() => setGuided(false), [])
   return (
@@ -58,7 +59,7 @@ export function SidePanel({ run, lesson, learn }: Props) {
       >
         <Icon name={large ? 'down' : 'up'} />
       </button>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be within the keyboard's reach. */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <section className="panel" tabIndex={0} aria-label={panel.label}>
         {guided && !isPresenting && lesson === null && <Guide run={run} close={endGuide} />}
         {hasText && lesson === null && <TextPanel run={run} />}

@@ -1,3 +1,4 @@
+/** The first-visit guide, which suggests the next thing to click. */
 import './guide.css'
 import { useEffect } from 'react'
 import type { Run } from '../../run/run.ts'
@@ -12,14 +13,14 @@ interface Props {
   close(): void
 }
 
-/** Says a newcomer the next thing to do, in a line, and has the sheet mark where it is done. */
+/** Shows a new user the next step, and sets a data attribute so that CSS highlights its control. */
 export function Guide({ run, close }: Props) {
   useRefresh(run)
   const { guide, dismiss } = useLaterWords()
   const playing = usePlayer(run, (state) => state.playing)
   const now = stepOf(run)
   const step = now?.step
-  // Who has halted the run goes on with the button that goes on.
+  // If the run is paused, highlight Play.
   const waits = step === 'spread' || step === 'wait'
   const next = waits && !playing ? 'play' : step
   useEffect(() => {

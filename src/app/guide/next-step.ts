@@ -1,16 +1,16 @@
 import type { Run } from '../../run/run.ts'
 import { isConverged, noticeOf } from '../../trace/questions/notice.ts'
 
-/** The way of a newcomer, from the first click to a death that all have noticed. */
+/** The guide's steps, from the first click to a failure that every node has detected. */
 export type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
 
-/** Where a newcomer is, and whom he has killed; null for who goes a way of his own. */
+/** Returns the current step and its node; null once the user has left the guided path. */
 export function stepOf(run: Run): { readonly step: GuideStep; readonly node: number } | null {
   const { frame } = run
   const { cursorTick, playing } = run.player.store.get()
   const [first, ...others] = run.store.get().scenario.actions
   const { selected } = run.looks.get()
-  // Whoever has chosen another protocol is no newcomer, and marks nobody stale there.
+  // The guide describes the timestamp protocol only, and a user who changed it needs no guide.
   if (run.protocol.stamp !== 'timestamp') return null
   if (first !== undefined) {
     if (others.length > 0 || first.kind !== 'kill') return null

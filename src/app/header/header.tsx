@@ -20,7 +20,7 @@ interface Props {
   openCrowd(): void
 }
 
-/** What is on the page, and what concerns the page as a whole. */
+/** Shows the title, the scenario summary and the buttons that open dialogs. */
 export function Header({
   run,
   openBreaking,

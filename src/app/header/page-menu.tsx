@@ -13,7 +13,7 @@ interface Props {
   openHelp(): void
 }
 
-/** The language, the theme and the help, behind one button. */
+/** The menu for language, theme and help. */
 export function PageMenu({ run, openHelp }: Props) {
   const { language, header } = useWords()
   const [{ theme }, prefer] = usePreferences()
@@ -22,7 +22,7 @@ export function PageMenu({ run, openHelp }: Props) {
     <>
       <RoundButton icon="more" label={header.menu} className="page-menu-button" popoverTarget={id} />
       <div id={id} popover="auto" className="menu page-menu">
-        {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none. */}
+        {/* biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields. */}
         <div className="languages" role="group" aria-label={header.language}>
           {LANGUAGES.map((each) => (
             <button

@@ -12,14 +12,14 @@ interface Props {
 }
 
 interface ToolsProps extends Props {
-  /** Whether the way to the other branches is among them. */
+  /** Whether to include the branches button. */
   readonly branches: boolean
   openBreaking(): void
 }
 
-/** What is done to the run: break something, take it back, and go over to another branch. */
+/** The buttons that change the run: inject a fault, undo, and switch branch. */
 export function RunTools({ run, branches, openBreaking }: ToolsProps) {
-  // While nothing was done, nobody needs to take it back.
+  // Undo appears after the first change.
   const acted = useRun(run, (state) => state.history.length > 0)
   return (
     <div className="run-tools">
@@ -30,7 +30,7 @@ export function RunTools({ run, branches, openBreaking }: ToolsProps) {
   )
 }
 
-/** The way to the other branches. While there is only one, nobody needs to know of branches. */
+/** The branches button, hidden while there is only one branch. */
 export function OtherBranches({ run }: Props) {
   const branched = useRun(run, (state) => state.branches.length > 1)
   return branched ? <BranchesButton run={run} /> : null

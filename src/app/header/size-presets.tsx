@@ -11,7 +11,7 @@ export function SizePresets({ run }: { readonly run: Run }) {
   const words = useWords()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none.
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
     <div className="sizes" role="group" aria-label={words.header.sizes}>
       <span aria-hidden="true">{words.header.sizes}</span>
       {SIZES.map((size) => (

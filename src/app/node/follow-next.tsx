@@ -10,7 +10,7 @@ interface Props {
   readonly up: boolean
 }
 
-/** Follows what a node will tell of itself next, from the moment at which it is made. */
+/** Follows the node's next update from the moment it is created. */
 export function FollowNext({ run, node, up }: Props) {
   const words = useLaterWords()
   const followed = useLooks(run, (looks) => looks.followed?.member === node)

@@ -1,3 +1,4 @@
+/** The fault buttons in a node's panel. */
 import './node-actions.css'
 import type { Truth } from '../../core/truth.ts'
 import { wordOf } from '../../locales/label.ts'
@@ -15,14 +16,14 @@ interface Props {
   readonly node: number
 }
 
-/** What is wanted most is offered at once; all else is one click away. */
+/** The most common faults get a button. The rest are in the menu. */
 const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
   up: ['kill', 'freeze', 'offset'],
   frozen: ['thaw', 'kill'],
   down: ['restart'],
 }
 
-/** What can be done to a node. */
+/** The fault buttons for a node. */
 export function NodeActions({ run, node }: Props) {
   const words = useLaterWords()
   const point = usePointing()
@@ -32,7 +33,7 @@ export function NodeActions({ run, node }: Props) {
     offered.includes(fault.kind),
   )
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none.
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
     <div className="actions" role="group" aria-label={words.node.actions(node)}>
       {choices.map((choice) => {
         const { kind } = choice.fault

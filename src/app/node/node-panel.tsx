@@ -23,20 +23,20 @@ interface Props {
   readonly node: number
 }
 
-/** One node: what it is, what can be done to it, and what it knows. */
+/** Shows a node's state, actions and member list. */
 export function NodePanel({ run, node }: Props) {
   useRefresh(run)
   const words = useLaterWords()
   const pair = useLooks(run, (looks) => looks.pair)
   const { frame } = run
   const up = frame.up[node] === 1
-  // A node that is down has no view of its own, and makes no stamp to follow.
+  // A node that is down has no view of the cluster and produces no stamp to follow.
   const isLookedAt =
     useLooks(run, (looks) => looks.observer === node || looks.followed?.member === node) || up
   const Panel = panelOf(run.protocol.panel)
   const section = useRef<HTMLElement>(null)
-  // Whoever has read on about one node begins anew with the next.
-  // An effect gives back nothing, and browsers have begun to answer a scroll with a promise.
+  // Scroll to the top for each node. The result is discarded because some browsers return a promise from
+  // `scrollTo`, which an effect must not return.
   useEffect(() => void section.current?.closest('.panel')?.scrollTo({ top: 0 }), [])
   return (
     <section className="node-panel" ref={section}>

@@ -22,7 +22,7 @@ interface Props {
   openBreaking(): void
 }
 
-/** What stands over the views: their tabs, the branches, and what is being followed through all of them. */
+/** The row above the views: their tabs, the run's tools, and the caption of the followed update. */
 export function StageHead({ run, openBreaking }: Props) {
   const { views } = useWords()
   const view = useLooks(run, (looks) => viewOf(looks.view).name)
@@ -33,7 +33,7 @@ export function StageHead({ run, openBreaking }: Props) {
   const present = useLooks(run, (looks) => looks.present)
   const wide = useMedia(WIDE)
   const narrow = useMedia(NARROW)
-  // On a phone the tools are in the header, unless a link has taken that away.
+  // On a phone the tools are in the header, unless a link hides it.
   const hasTools = useLooks(run, ({ hide }) => hide.includes('header')) || !narrow
   const two = wide && beside !== null
   return (
@@ -61,7 +61,7 @@ export function StageHead({ run, openBreaking }: Props) {
             </button>
           )}
         </ViewTabs>
-        {/* Two rows of tabs leave room for the branches beside the first, and for the rest beside the second. */}
+        {/* In split view, the branches go next to the first row of tabs and the other tools next to the second. */}
         {two && <OtherBranches run={run} />}
         {hasTools && !two && <RunTools run={run} openBreaking={openBreaking} branches />}
       </div>

@@ -1,3 +1,4 @@
+/** The area that holds the views. */
 import './stage.css'
 import { useCallback, useRef, useState } from 'react'
 import { showView } from '../../run/look-commands.ts'
@@ -15,7 +16,7 @@ interface Props {
 
 const NAMES = VIEWS.map(({ name }) => name)
 
-/** Where the views stand: one, two side by side where there is room, or pages in a row that one swipes between. */
+/** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
 export function Stage({ run }: Props) {
   const view = useLooks(run, (looks) => viewOf(looks.view).name)
   const beside = useLooks(run, (looks) => besideOf(looks)?.name ?? null)
@@ -48,17 +49,17 @@ export function Stage({ run }: Props) {
 interface PaneProps extends Props {
   readonly view: View
   readonly place: 'first' | 'second'
-  /** Whether it is one that the person wants to look at. */
+  /** Whether the view is selected. */
   readonly chosen: boolean
-  /** Whether it can be seen: one that is being swiped away still can. */
+  /** Whether it is visible, as it still is while being swiped away. */
   readonly visible: boolean
 }
 
-/** One view in its place. One that cannot be seen is not there, or costs nothing. */
+/** Holds one view. A hidden view is unmounted or idle. */
 function Pane({ run, view, place, chosen, visible }: PaneProps) {
   const { views } = useWords()
   const { name, Component, scrolls, stays } = view
-  // What stays is not there, nor fetched, before it was seen for the first time.
+  // A persistent view is not loaded or mounted until it is first shown.
   const [wasSeen, setWasSeen] = useState(visible)
   if (visible && !wasSeen) setWasSeen(true)
   return (
@@ -69,7 +70,7 @@ function Pane({ run, view, place, chosen, visible }: PaneProps) {
       aria-label={views.names[name]}
       inert={!chosen}
       aria-hidden={!chosen || undefined}
-      // What scrolls must be within the keyboard's reach.
+      // A scrollable region must be focusable.
       tabIndex={scrolls ? 0 : undefined}
     >
       <VisibleContext value={visible}>

@@ -3,15 +3,15 @@ import { STILL } from '../../ui/use-media.ts'
 import { watchUserScroll } from './user-scroll.ts'
 
 export interface Pages {
-  /** The pages that are seen, be it in part, while one swipes. */
+  /** The pages that are at least partly visible during a swipe. */
   readonly seen: ReadonlySet<string>
 }
 
 const NONE: ReadonlySet<string> = new Set()
 
 /**
- * Views as pages in a row: who swipes to a page turns to its view, and who turns to a view is brought to its page. The
- * pages are the children of `row`, in the order of `names`.
+ * Keeps a row of swipeable pages in step with the selected view, in both directions. The pages are the children of
+ * `row`, in the order of `names`.
  */
 export function usePages(
   row: RefObject<HTMLElement | null>,
@@ -23,7 +23,7 @@ export function usePages(
   const [seen, setSeen] = useState(NONE)
   const current = useRef(view)
   current.current = view
-  /** The page that is being turned to without a hand; those on the way there are not meant. */
+  /** The target of a programmatic scroll. Pages passed on the way are ignored. */
   const goal = useRef<number | null>(null)
 
   useEffect(() => {
@@ -39,7 +39,7 @@ export function usePages(
       if (goal.current !== null) return
       const name = names[page]
       if (name === undefined || name === current.current) return
-      // What scrolls by itself, to something that gets the focus, say, does not turn a page.
+      // A scroll that the user did not make, such as to a focused element, does not change the page.
       if (scroll.isOn()) show(name)
       else align()
     }
@@ -64,7 +64,7 @@ export function usePages(
   useEffect(() => {
     const box = row.current
     const page = names.indexOf(view)
-    // Who is swiping is already on the way there.
+    // A swipe is already heading there.
     if (!active || !box || nearestPage(box) === page) return
     goal.current = page
     turnTo(box, page, matchMedia(STILL).matches ? 'instant' : 'smooth')

@@ -1,15 +1,15 @@
-/** Whether a person scrolls something: with a finger, a wheel, or by the motion that they left it in. */
+/** Tracks whether the user is scrolling an element by touch, wheel or momentum. */
 export interface UserScroll {
   isOn(): boolean
   end(): void
 }
 
-/** What a person has set in motion is at rest when it has not scrolled for so long. */
+/** Scrolling counts as over after this long without a scroll event. */
 const REST_MS = 150
 
 const TOUCHES = ['touchstart', 'touchend', 'touchcancel'] as const
 
-/** Watches an element; `began` is told whenever a person begins to scroll it. */
+/** Watches an element, and calls `began` whenever the user starts to scroll it. */
 export function watchUserScroll(element: HTMLElement, began: () => void): UserScroll {
   let fingers = 0
   let on = false

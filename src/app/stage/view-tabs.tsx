@@ -1,3 +1,4 @@
+/** The tabs and the menu that select a view. */
 import '../../ui/menu.css'
 import './view-tabs.css'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
@@ -7,11 +8,11 @@ import { useWords } from '../../ui/words.ts'
 import { VIEWS } from '../../views/registry.ts'
 
 interface Props {
-  /** Of two views side by side, which one these tabs choose. */
+  /** Which side of the split view these tabs control. */
   readonly place: 'first' | 'second'
   readonly view: string
   choose(view: string): void
-  /** Further entries of the menu. */
+  /** Extra menu entries. */
   readonly children?: ReactNode
 }
 
@@ -27,18 +28,18 @@ const WAYS: Readonly<Record<string, (now: number) => number>> = {
   End: () => NAMES.length - 1,
 }
 
-/** What the tab of a view is called in the document. */
+/** Returns the DOM id of a view's tab. */
 function tabId(place: 'first' | 'second', view: string): string {
   return place === 'first' ? `tab-${view}` : `beside-${view}`
 }
 
-/** The ways to look at the run. */
+/** The tabs that select a view. */
 export function ViewTabs({ place, view, choose, children }: Props) {
   const { views } = useWords()
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    // On a phone not all names may be in sight; the chosen one must be.
+    // On a phone the tabs may overflow, so scroll the selected one into view.
     const box = list.current
     const tab = box?.querySelector<HTMLElement>(`#${tabId(place, view)}`)
     if (!box || !tab) return
@@ -49,7 +50,7 @@ export function ViewTabs({ place, view, choose, children }: Props) {
     const next = NAMES[WAYS[event.key]?.(NAMES.indexOf(view)) ?? -1]
     if (next === undefined) return
     event.preventDefault()
-    // The tab of a view from the menu exists only once that view is chosen.
+    // A view from the menu has a tab only once it is selected.
     flushSync(() => choose(next))
     list.current?.querySelector<HTMLElement>(`#${tabId(place, next)}`)?.focus()
   }

@@ -11,7 +11,7 @@ interface Props {
   readonly run: Run
 }
 
-/** Which branch is on the page, and the way to the others. */
+/** Shows the current branch and opens the branch tree. */
 export function BranchesButton({ run }: Props) {
   const { branches } = useLaterWords().recording
   const branch = useRun(run, (state) => state.branch)

@@ -14,11 +14,11 @@ interface Props {
   open(dialog: Spared): void
 }
 
-/** The rarer ways to move, behind one button. */
+/** The menu of less common playback controls. */
 export function MoreMenu({ run, open }: Props) {
   const { ways, recording: recordingWords } = useWords().transport
   const id = useId()
-  // Once opened they stay, for what is being recorded goes on while the menu is closed.
+  // The content stays mounted once opened, because recording continues while the menu is closed.
   const [opened, setOpened] = useState(false)
   const [recording, setRecording] = useState(false)
   const label = recording ? recordingWords : ways

@@ -1,3 +1,4 @@
+/** The lazily loaded entries of the playback controls' More menu. */
 import '../../ui/form.css'
 import '../../ui/kbd.css'
 import './more-ways.css'
@@ -11,7 +12,7 @@ import { togglePresenting } from '../commands.ts'
 import { clearPlan } from '../later-commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 
-/** The dialogs that can be opened here where the header has no room for their buttons. */
+/** The dialogs that move to this menu when the header has no room for their buttons. */
 export type Spared = 'measure' | 'crowd'
 
 interface Props {
@@ -23,12 +24,12 @@ interface Props {
 const SPARED: readonly Spared[] = ['measure', 'crowd']
 const NEWS: readonly WantedNews[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
 
-/** By message, backward, and on until something happens; and the way to keep what is seen as a video. */
+/** The menu's entries: play backward, step by message, run until an event, present, and record a video. */
 export function MoreWays({ run, open, onRecording }: Props) {
   const { more } = useLaterWords().recording
   const { dialogs } = useWords()
   const isNarrow = useMedia(NARROW)
-  // Who presents has no header.
+  // Presentation mode has no header.
   const isPresenting = useLooks(run, (looks) => looks.present)
   const clicker = useLooks(run, (looks) => looks.clicker)
   const planned = useRun(run, (state) => state.scenario.actions.length > 0)

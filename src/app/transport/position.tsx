@@ -10,12 +10,12 @@ interface Props {
   readonly run: Run
 }
 
-/** Round and virtual time, always in sight. While playing it is not read aloud: it would never end. */
+/** Shows the round and the virtual time. It is not announced during playback, which would never stop talking. */
 export function Position({ run }: Props) {
   useRefresh(run)
   const { transport } = useWords()
   const playing = usePlayer(run, (state) => state.playing)
-  // Whoever waits sees what for; a short way is over before it could be read.
+  // Show the destination only during a long seek. A short one ends before it could be read.
   const destination = usePlayer(run, (state) => (state.computing ? state.destinationTick : null))
   const starting = useRun(run, (state) => state.status === 'starting')
   const nodes = useRun(run, (state) => state.scenario.nodes)

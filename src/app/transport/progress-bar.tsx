@@ -7,7 +7,7 @@ interface Props {
   readonly run: Run
 }
 
-/** A thin bar while rounds are computed, ahead or once more, and it takes a while. */
+/** A thin progress bar, shown when computing or replaying rounds takes a while. */
 export function ProgressBar({ run }: Props) {
   const { computing: label } = useWords().transport
   const computing = usePlayer(run, (state) => state.computing)

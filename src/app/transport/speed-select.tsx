@@ -8,7 +8,7 @@ interface Props {
   readonly run: Run
 }
 
-/** How many rounds are played a second, and how many it really are where the browser cannot keep up. */
+/** Selects the rounds per second, and shows the actual rate if the browser cannot keep up. */
 export function SpeedSelect({ run }: Props) {
   const { transport } = useWords()
   const speed = usePlayer(run, (state) => state.roundsPerSecond)

@@ -14,11 +14,11 @@ import { SpeedSelect } from './speed-select.tsx'
 
 interface Props {
   readonly run: Run
-  /** Opens what a phone has no room for in the header. */
+  /** Opens a dialog whose button does not fit in a phone's header. */
   open(dialog: Spared): void
 }
 
-/** Moves the run: the buttons, the speed, and the time line. */
+/** The playback controls: buttons, speed and timeline. */
 export function Transport({ run, open }: Props) {
   const { transport } = useWords()
   const playing = usePlayer(run, (state) => state.playing)
