@@ -5,9 +5,10 @@ export const en: LessonWords = {
   questions: [
     {
       scene:
-        'These nodes run SWIM: once a second, each pings one other. A member whose ack does not arrive in time is suspected, and may later be declared dead. Now n0, n1 and n2 become slow: they pause repeatedly for a few seconds. The other 9 nodes are healthy.',
+        'These nodes run SWIM: once a second, each pings one other. A member whose ack is late is suspected, and may then be declared dead. Now n0, n1 and n2 become slow: they pause repeatedly for a few seconds. The other 9 nodes are healthy.',
       question: 'How many of the 9 healthy nodes will be declared dead?',
-      happened: '{buried} of the 9 healthy nodes were declared dead. All have since refuted it.',
+      happened:
+        '{buried} of the 9 healthy nodes were declared dead. By now, all have shown that they are alive.',
       why: 'A slow node sends a ping, pauses, and reads the ack too late. So it suspects a healthy member. Its suspicion timer then runs out before it has read the refutation, and it declares the member dead. The fault is in the slow node, but the false positives hit the healthy ones.',
       source: 'Lifeguard: Dadgar et al. 2018',
     },

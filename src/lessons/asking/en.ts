@@ -7,15 +7,15 @@ export const en: LessonWords = {
       scene:
         'A rumour is spreading among 64 nodes. In every round, each node that knows it sends it to one random node. This is called push. More than half of the nodes already know the rumour.',
       question: 'How many more rounds until all nodes know it?',
-      happened: 'With push, going from half of the nodes to all took {rounds}.',
-      why: 'With push, the last few nodes can only wait to be picked. Targets are picked at random, so most messages go to nodes that already know the rumour. In each round, about a third of the remaining nodes still receive nothing.',
+      happened: 'Push took {rounds} to get from half of the nodes to all of them.',
+      why: 'With push, the last few nodes can only wait to be contacted. Targets are picked at random, so most messages go to nodes that already know the rumour. In each round, about a third of the remaining nodes still receive nothing.',
       source: 'Demers et al. 1987',
     },
     {
       scene:
         'Now no node sends the rumour unless it is asked. In every round, each node asks one random node for updates. This is called pull.',
-      question: 'How many rounds does pull need from half of the nodes to all?',
-      happened: 'With pull, going from half of the nodes to all took {rounds}.',
+      question: 'How many rounds does pull need to get from half of the nodes to all of them?',
+      happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
       why: 'With pull, the remaining nodes fetch the rumour themselves. Near the end, almost every node knows it, so almost every request succeeds. At the start the opposite is true: few nodes know it, and most requests bring nothing. Many systems therefore combine the two, as push-pull.',
       source: 'Demers et al. 1987',
     },

@@ -5,7 +5,7 @@ export const en: LessonWords = {
   questions: [
     {
       scene:
-        'For a minute, no message could pass between n0 to n5 and the other nodes. This is called a network partition. Each half timed the other out long ago. But every node keeps contacting a few fixed addresses, its seed nodes. Now the partition heals.',
+        'For a minute, nodes n0 to n5 were cut off from the rest of the cluster. This is called a network partition. Each half gave up on the other long ago, when its timeouts expired. But every node keeps contacting a few fixed addresses, its seed nodes. Now the partition heals.',
       question: 'Do the two halves merge again?',
       choices: [
         {

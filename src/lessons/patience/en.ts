@@ -7,7 +7,7 @@ export const en: LessonWords = {
       scene:
         'All 10 nodes are healthy. Once a second, each node sends its member list to one other. The list holds the newest timestamp of every member. When a timestamp is 5 seconds old, the timeout expires and the member is marked stale.',
       question: 'On average, what percentage of the other members does a node mark stale?',
-      happened: 'On average, {share} of the entries were wrongly marked stale.',
+      happened: 'On average, each node wrongly marked {share} of the others stale.',
       why: 'A new timestamp needs several rounds to reach every node. Gossip is random, so a node sometimes gets no recent timestamp of a member for 5 rounds. It then marks a healthy member stale: a false positive. The fewer false positives a failure detector produces, the higher its accuracy.',
       source: 'van Renesse et al. 1998',
     },
@@ -15,7 +15,7 @@ export const en: LessonWords = {
       scene:
         'Now there are 40 nodes. Everything else is the same: one list per second, and a timeout of 5 seconds.',
       question: 'What percentage is wrongly marked stale now?',
-      happened: 'With {nodes}, {share} of the entries were wrongly marked stale.',
+      happened: 'With {nodes}, each wrongly marked {share} of the others stale on average.',
       why: 'In a larger cluster, a timestamp needs more rounds to reach every node. It is often more than 5 seconds old when it arrives. So the right timeout depends on more than the network. To keep the same accuracy, the timeout must grow with the cluster.',
       source: 'van Renesse et al. 1998',
     },
