@@ -1,50 +1,55 @@
-/** A challenge is a goal that the student brings about, by whatever faults or settings; the run itself says when it is reached. */
+/**
+ * A challenge is a goal that the student reaches with any faults or settings. The goal is checked against the trace.
+ */
 import { frameAt } from '../trace/derived.ts'
 import type { Frame } from '../trace/frame.ts'
 import type { Experiment, Figures, Played } from './lesson.ts'
 
 export interface Challenge extends Experiment {
   readonly name: string
-  /** With so many actions it can be done; none where the settings alone do it. */
+  /** The number of actions that suffices; 0 if changing the settings is enough. */
   readonly par: number
-  /** Where the goal is; null while nothing leads to it. */
+  /** Returns the goal's tick, or null while the run is not heading towards it. */
   goal(played: Played): Goal | null
-  /** Parameters with which the same actions must not lead to the goal; left out, nobody asks. */
+  /** Parameters of a control run, in which the same actions must not reach the goal. */
   readonly rival?: Readonly<Record<string, boolean | number | string>>
-  /** What the student sees of it on the way; the texts name these figures. */
+  /** Progress figures, for the placeholders in the challenge's text. */
   figures?(played: Played): Figures
 }
 
-/** A position at which the goal is reached, or will be when all goes on as it is. */
+/** The tick at which the goal was reached, or will be if nothing changes. */
 export interface Goal {
   readonly tick: number
   readonly isReached: boolean
 }
 
-/** A goal that is reached at a position; null for none. */
+/** Returns a goal reached at `tick`, or null if `tick` is null. */
 export function reachedAt(tick: number | null): Goal | null {
   return tick === null ? null : { tick, isReached: true }
 }
 
-/** The end of the first rounds, so many in a row, after each of which something is so; null while it is not. */
+/**
+ * Finds the first streak of `rounds` consecutive rounds at whose end `holds` is true, and returns its last tick. An
+ * unfinished streak gives the projected tick. Returns null if there is no streak.
+ */
 export function lasting(
   { trace }: Played,
   rounds: number,
-  isSo: (frame: Frame) => boolean,
+  holds: (frame: Frame) => boolean,
   fromRound = 1,
 ): Goal | null {
-  let inARow = 0
+  let streak = 0
   for (let round = fromRound; round <= trace.rounds; round++) {
     const tick = round * trace.ticksPerRound
-    inARow = isSo(frameAt(trace, tick)) ? inARow + 1 : 0
-    if (inARow >= rounds) return { tick, isReached: true }
+    streak = holds(frameAt(trace, tick)) ? streak + 1 : 0
+    if (streak >= rounds) return { tick, isReached: true }
   }
-  const left = rounds - inARow
-  return inARow === 0 ? null : { tick: (trace.rounds + left) * trace.ticksPerRound, isReached: false }
+  const remaining = rounds - streak
+  return streak === 0 ? null : { tick: (trace.rounds + remaining) * trace.ticksPerRound, isReached: false }
 }
 
-/** Whether somebody, a node of the frame, fits. */
-export function someNode({ nodes }: Frame, fits: (node: number) => boolean): boolean {
-  for (let node = 0; node < nodes; node++) if (fits(node)) return true
+/** Returns whether any node of the frame matches the predicate. */
+export function someNode({ nodes }: Frame, predicate: (node: number) => boolean): boolean {
+  for (let node = 0; node < nodes; node++) if (predicate(node)) return true
   return false
 }

@@ -1,4 +1,7 @@
-/** What lessons look for in a trace: when something happened, how long it took, and who doubts whom. */
+/**
+ * Trace queries that lessons and challenges share: when an event happened, who suspects whom, and how far a rumour
+ * has spread.
+ */
 import { isDoubt } from '../core/belief.ts'
 import { clockAt } from '../core/clock.ts'
 import { frameAt } from '../trace/derived.ts'
@@ -7,53 +10,54 @@ import type { News } from '../trace/questions/news.ts'
 import { newsOf } from '../trace/questions/news-fold.ts'
 import type { Figure, Played } from './lesson.ts'
 
-/** A moment that comes by itself: the run is looked at when it is there. */
+/** Creates a `Question.end` that returns a fixed tick once the trace has reached it. */
 export function atTick(tick: number): (played: Played) => number | null {
   return ({ trace }) => (trace.rounds * trace.ticksPerRound >= tick ? tick : null)
 }
 
-/** The position right behind the first news of a kind about a node; null while there is none. */
+/** Returns the tick just after the first event of this kind about `node`, or null if there is none yet. */
 export function newsAbout({ trace }: Played, kind: News['kind'], node: number): number | null {
   const found = newsOf(trace).find((item) => item.kind === kind && 'node' in item && item.node === node)
   return found ? found.tick + 1 : null
 }
 
-/** The position at which the cluster first converged from a tick on; null while it has not. */
+/** Returns the tick just after the cluster first converged at or after `from`, or null if it has not yet. */
 export function agreedAfter({ trace }: Played, from: number): number | null {
   const found = newsOf(trace).find(({ kind, tick }) => kind === 'agreed' && tick >= from)
   return found ? found.tick + 1 : null
 }
 
-/** How often somebody doubted a node that ran, between two positions. */
+/** Counts the false positives in the tick range [from, to). */
 export function alarmsBetween({ trace }: Played, from: number, to: number): number {
   return newsOf(trace).filter(({ kind, tick }) => kind === 'false-alarm' && tick >= from && tick < to).length
 }
 
-/** The virtual time between two positions. */
+/** Returns the virtual time between two ticks, in milliseconds. */
 export function between({ scenario }: Played, from: number, to: number): Figure {
   return { value: clockAt(to, scenario.params) - clockAt(from, scenario.params), unit: 'ms' }
 }
 
-/** How many of those that run doubt a node at a position. */
+/** Counts the running nodes that suspect `subject` at `tick`, in the sense of `isDoubt`. */
 export function doubtersOf({ trace }: Played, subject: number, tick: number): number {
   const frame = frameAt(trace, tick)
   return frame.up.reduce(
     (count, _, observer) =>
-      count + Number(observer !== subject && isRunning(frame, observer) && doubts(frame, observer, subject)),
+      count +
+      Number(observer !== subject && isRunning(frame, observer) && suspects(frame, observer, subject)),
     0,
   )
 }
 
-/** How many of the others a node doubts at a position. */
+/** Counts the members that `observer` suspects at `tick`. */
 export function doubtedBy({ trace }: Played, observer: number, tick: number): number {
   const frame = frameAt(trace, tick)
   return frame.up.reduce(
-    (count, _, subject) => count + Number(observer !== subject && doubts(frame, observer, subject)),
+    (count, _, subject) => count + Number(observer !== subject && suspects(frame, observer, subject)),
     0,
   )
 }
 
-function doubts(
+function suspects(
   { nodes, beliefs }: { readonly nodes: number; readonly beliefs: Uint8Array },
   observer: number,
   subject: number,

@@ -1,34 +1,34 @@
-/** Who knows what is followed, for the lessons about how news spreads. */
+/** Trace queries for the lessons about how a rumour spreads. */
 import { spellsOf } from '../trace/questions/infection.ts'
 import type { Played } from './lesson.ts'
 
-/** What is followed: a member's stamp. */
+/** The update being followed: a member and its stamp. */
 export interface KnownStamp {
   readonly member: number
   readonly stamp: number
 }
 
-/** The ticks at which the nodes came to know it, in their order. */
-function heardTicks({ trace }: Played, { member, stamp }: KnownStamp): readonly number[] {
+/** Returns the ticks at which nodes received the update, in ascending order. */
+function infectionTicks({ trace }: Played, { member, stamp }: KnownStamp): readonly number[] {
   const end = trace.rounds * trace.ticksPerRound
   return spellsOf(trace, member, stamp, end)
     .map(({ infection }) => infection.tick)
     .sort((a, b) => a - b)
 }
 
-/** The end of the round in which the last node came to know it; null while somebody does not. */
+/** Returns the end of the round in which the last node received the update, or null if one still lacks it. */
 export function knownByAll(played: Played, followed: KnownStamp): number | null {
   const { nodes, ticksPerRound } = played.trace
-  const last = heardTicks(played, followed)[nodes - 1]
+  const last = infectionTicks(played, followed)[nodes - 1]
   return last === undefined ? null : (Math.floor(last / ticksPerRound) + 1) * ticksPerRound
 }
 
-/** How many knew it at the start of each round up to a position, and then how many there. */
+/** Counts the informed nodes at the start of each round. The last entry is the count at `tick`. */
 export function knownByRound(played: Played, followed: KnownStamp, tick: number): readonly number[] {
   const { ticksPerRound } = played.trace
-  const heard = heardTicks(played, followed)
+  const ticks = infectionTicks(played, followed)
   return Array.from({ length: Math.ceil(tick / ticksPerRound) + 1 }, (_, round) => {
     const end = Math.min(tick, round * ticksPerRound)
-    return Math.max(1, heard.filter((at) => at < end).length)
+    return Math.max(1, ticks.filter((at) => at < end).length)
   })
 }

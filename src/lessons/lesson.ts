@@ -1,28 +1,28 @@
 /**
- * A lesson asks before it shows. Students who only watched a demonstration understood little more than those who never
- * saw it, and those who had said first what they expected clearly more (Crouch, Fagen, Callan and Mazur 2004). So a lesson
- * is a few questions, each with what is run, the form in which one answers, and where in the trace the answer is. It is
- * data and functions of a trace; what it says stands in the locales under its name.
+ * The types of a lesson. A lesson asks for a prediction before it shows a run: students who only watch a
+ * demonstration learn little more than those who never see it, while those who predict first learn clearly more
+ * (Crouch, Fagen, Callan and Mazur 2004). Each question has a scenario, an answer form, and functions that read the
+ * answer from the trace. The texts are in each lesson's folder.
  */
 import type { Scenario } from '../core/scenario.ts'
 import type { Trace } from '../trace/trace.ts'
 
 export interface Lesson {
   readonly questions: readonly Question[]
-  /** What the student changes and tries at the end. */
+  /** The closing exercise ("Your turn"), which the student runs freely. */
   readonly turn: Experiment
 }
 
-/** Something that is run, and how it is looked at. */
+/** A scenario and how to display it. */
 export interface Experiment {
-  /** The scenario as a stranger would write it: what is left out takes its default. */
+  /** An unvalidated scenario. Omitted fields take their defaults. */
   readonly scenario: object
   readonly looks: LessonLooks
-  /** How fast it is played. */
+  /** Playback speed. */
   readonly roundsPerSecond: number
 }
 
-/** The views that show it best, and what they show; what is left out is as it is at first. */
+/** The view state to open with. Omitted fields take their defaults. */
 export interface LessonLooks {
   readonly view: string
   readonly beside?: string
@@ -32,49 +32,49 @@ export interface LessonLooks {
 }
 
 export interface Question extends Experiment {
-  /** Where the run stands when it is asked. */
+  /** The tick at which the run waits for the student's guess. */
   readonly askedTick: number
-  /** Before this round it has happened, whatever the seed. */
+  /** The answer is known by this round, whatever the seed. */
   readonly lastRound: number
   readonly form: Form
-  /** The position right behind what the question is about; null as long as the trace does not hold it. */
+  /** Returns the tick just after the event in question, or null if the trace does not contain it yet. */
   end(played: Played): number | null
-  /** What has happened by a position, in the form of the question. */
+  /** Returns the actual answer as of `tick`, encoded for the question's form. */
   answer(played: Played, tick: number): Answer
-  /** Whether the answer can be told while the run is still on its way to it. */
+  /** Whether a partial answer can be shown while the run is still playing. */
   readonly grows?: boolean
-  /** The figures that the texts name. */
+  /** Returns the values for the placeholders in the text. */
   figures(played: Played, tick: number): Figures
-  /** Whom the picture marks at the end; left out, nobody. */
+  /** Returns the node to select when the answer is revealed. */
   marks?(played: Played, tick: number): number | null
-  /** What the lesson claims of any run. Laws hold it against a hundred seeds. */
+  /** What the lesson claims about any run. Tests check it against a hundred seeds. */
   readonly claim: Claim
 }
 
 export interface Claim {
-  /** In how many of a hundred seeds it holds at the least. */
+  /** The minimum number of seeds, out of a hundred, for which the claim holds. */
   readonly ofHundred: number
   holds(answer: Answer, figures: Figures): boolean
 }
 
-/** A scenario, and what came of it so far. */
+/** A scenario and its trace so far. */
 export interface Played {
   readonly scenario: Scenario
   readonly trace: Trace
 }
 
-/** What somebody expects, and what happened: numbers that mean something in the form of the question. */
+/** A guess or an actual answer. The question's form defines what the numbers mean. */
 export type Answer = readonly number[]
 
-/** How one answers. */
+/** The kind of input with which a question is answered. */
 export type Form = CurveForm | NumberForm | ChoiceForm | NodesForm | OrderForm
 
-/** Whether an answer says all that its form asks for; null says nothing, and neither does an empty one. */
+/** Returns whether an answer is complete for its form. Null and empty answers are not. */
 export function isWhole(form: Form, answer: Answer | null): answer is Answer {
   return answer !== null && answer.length > 0 && (form.kind !== 'order' || answer.length === form.events)
 }
 
-/** A curve that one draws: by round, how many nodes. */
+/** A drawn curve: the number of nodes in each round. */
 export interface CurveForm {
   readonly kind: 'curve'
   readonly rounds: number
@@ -90,7 +90,7 @@ export interface NumberForm {
   readonly step: number
 }
 
-/** One of a few answers, by its place among those of the texts. */
+/** Multiple choice. The answer is an index into the text's `choices`. */
 export interface ChoiceForm {
   readonly kind: 'choice'
   readonly choices: number
@@ -99,17 +99,16 @@ export interface ChoiceForm {
 /** One node of the graph. */
 export interface NodesForm {
   readonly kind: 'nodes'
-  /** Those that cannot be meant, such as the one that is dead. */
+  /** Nodes that cannot be picked, such as the dead one. */
   readonly except: readonly number[]
 }
 
-/** Some events in their order, each by its place among those of the texts. */
+/** Events to put in order. The answer lists indices into the text's `events`. */
 export interface OrderForm {
   readonly kind: 'order'
   readonly events: number
 }
 
-/** What a figure counts. */
 export type FigureUnit =
   | 'rounds'
   | 'ms'

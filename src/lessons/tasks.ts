@@ -1,18 +1,18 @@
 /**
- * Small tasks: a protocol's text with one mistake in it, which the student finds by what becomes of the cluster. It is
- * mended when no law falls and the cluster does what it always does, however the text is written then.
+ * Debugging tasks. Each plants one bug in a protocol's script, and the student finds it from the cluster's behaviour.
+ * Any script counts as fixed if it violates no invariant and the cluster behaves as with the original.
  */
 export interface Task {
   readonly name: string
-  /** The piece of the teaching text that is replaced. */
+  /** The fragment of the original script that `wrong` replaces. */
   readonly right: string
   readonly wrong: string
 }
 
-/** The protocol whose text they are about. */
+/** The protocol whose script the tasks modify. */
 export const TASKS_OF = 'timestamps'
 
-/** From the plainest to the one that hides best. */
+/** Ordered from the most obvious bug to the most subtle. */
 export const TASKS: readonly Task[] = [
   { name: 'mute', right: '\n  for (const id of selectRandomNode(fanout)) Call(id)', wrong: '' },
   { name: 'unstamped', right: '\n  memberList[self] = max(now(), memberList[self])', wrong: '' },
@@ -34,7 +34,7 @@ export const TASKS: readonly Task[] = [
   { name: 'punctual', right: 'age <= tFailMs', wrong: 'age < tFailMs' },
 ]
 
-/** A text with the mistake of a task in it. */
+/** Returns the script with the task's bug planted in it. */
 export function withMistake(text: string, { right, wrong }: Task): string {
   return text.replace(right, () => wrong)
 }

@@ -3,7 +3,7 @@ import type { Challenge } from '../../src/lessons/challenge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
-/** A solution: what is done, and what else is another scenario. */
+/** An attempt: the student's actions and changed parameters. */
 interface Try {
   readonly actions: readonly object[]
   readonly params?: object
@@ -11,7 +11,7 @@ interface Try {
 
 const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000, tCleanupMs: 30_000 }
 
-/** For how many rounds each is run, what solves it, and three tries that do not. */
+/** For each challenge: the rounds to run, a solution, and three attempts that fail. */
 const TRIES: Readonly<Record<string, { rounds: number; right: Try; wrong: readonly [Try, Try, Try] }>> = {
   liar: {
     rounds: 60,
@@ -82,7 +82,7 @@ const TRIES: Readonly<Record<string, { rounds: number; right: Try; wrong: readon
     wrong: [
       { actions: [{ at: 200, kind: 'latency', to: '3', minTicks: 20, maxTicks: 20 }] },
       { actions: [{ at: 200, kind: 'freeze', node: 3, forTicks: 200 }] },
-      // Nobody withstands that.
+      // The control run fails under this too.
       { actions: [{ at: 200, kind: 'partition', members: '0-5' }] },
     ],
   },
@@ -90,7 +90,7 @@ const TRIES: Readonly<Record<string, { rounds: number; right: Try; wrong: readon
     rounds: 100,
     right: { actions: [], params: { ...ONCE_A_SECOND, fanout: 3 } },
     wrong: [
-      // Too many bytes, too many alarms, too late.
+      // Too many bytes, too many false positives, too late.
       { actions: [], params: { ...ONCE_A_SECOND, fanout: 5 } },
       { actions: [], params: ONCE_A_SECOND },
       { actions: [], params: { ...ONCE_A_SECOND, fanout: 3, tFailMs: 15_000 } },
@@ -110,7 +110,7 @@ const TRIES: Readonly<Record<string, { rounds: number; right: Try; wrong: readon
   },
 }
 
-/** Where a try reaches the goal; null when it does not, or when the rival does not withstand it. */
+/** Returns where an attempt reaches the goal, or null if it does not or the control run does too. */
 function reached(challenge: Challenge, { actions, params }: Try, rounds: number): number | null {
   const start = scenarioOf(challenge.scenario)
   const tick = (more?: object): number | null => {
@@ -123,7 +123,7 @@ function reached(challenge: Challenge, { actions, params }: Try, rounds: number)
   return found !== null && challenge.rival && tick(challenge.rival) !== null ? null : found
 }
 
-test('every challenge is tried', () => {
+test('every challenge has test attempts', () => {
   expect(Object.keys(TRIES).sort()).toEqual(CHALLENGES.map(({ name }) => name).sort())
 })
 
@@ -132,7 +132,7 @@ for (const challenge of CHALLENGES) {
   describe(`the challenge "${challenge.name}"`, () => {
     test('is not won by waiting', () => expect(reached(challenge, { actions: [] }, 60)).toBeNull())
 
-    test('is won at par by what solves it', () => {
+    test('is won at par by its solution', () => {
       expect(right.actions).toHaveLength(challenge.par)
       expect(reached(challenge, right, rounds)).toBeGreaterThan(0)
     })

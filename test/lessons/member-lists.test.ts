@@ -34,7 +34,7 @@ test('with timestamps, all five survivors time out at the same moment', () => {
   expect(firstDetectors(noticing.questions[0])).toBe(5)
 })
 
-test('where a lesson speaks of one first node, there is no tie', () => {
+test('a lesson that names the first detector has no tie', () => {
   expect(firstDetectors(noticing.questions[1])).toBe(1)
   expect(firstDetectors(suspicion.questions[0])).toBe(1)
 })

@@ -1,31 +1,31 @@
-/** What a student answered, as a text to hand in. */
+/** Formats a student's answers as plain text to hand in. */
 import type { Answer, Lesson, Question } from '../../lessons/lesson.ts'
 import { type LessonWords, type QuestionWords, say } from '../../lessons/lesson-text.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { SessionState } from './session/stage.ts'
 
-/** Each question with the guess, and with what happened. */
+/** Lists each question with the student's guess and the actual result. */
 export function answersInWords(
   { questions }: Lesson,
   texts: LessonWords,
   { guesses, outcomes }: Pick<SessionState, 'guesses' | 'outcomes'>,
-  words: LaterMessages,
+  messages: LaterMessages,
 ): string {
-  const parts = questions.map((question, at) => {
-    const said = texts.questions[at] as QuestionWords
-    const guess = guesses[at] ?? null
+  const parts = questions.map((question, i) => {
+    const text = texts.questions[i] as QuestionWords
+    const guess = guesses[i] ?? null
     const expected = guess
-      ? words.lessons.youSaid(guessInWords(question, guess, said, words))
-      : words.lessons.noGuess
-    const outcome = outcomes[at]
-    const happened = outcome?.didHappen ? say(said.happened, outcome.figures, words) : ''
-    return [`${at + 1}. ${said.question}`, expected, happened].filter(Boolean).join('\n')
+      ? messages.lessons.youSaid(formatGuess(question, guess, text, messages))
+      : messages.lessons.noGuess
+    const outcome = outcomes[i]
+    const happened = outcome?.didHappen ? say(text.happened, outcome.figures, messages) : ''
+    return [`${i + 1}. ${text.question}`, expected, happened].filter(Boolean).join('\n')
   })
   return parts.join('\n\n')
 }
 
-function guessInWords(
+function formatGuess(
   { form }: Question,
   guess: Answer,
   { choices = [], events = [] }: QuestionWords,
@@ -40,9 +40,9 @@ function guessInWords(
     case 'nodes':
       return format.list(guess.map((node) => nodeName(node)))
     case 'order':
-      return guess.map((event, place) => `${place + 1}. ${events[event]}`).join('; ')
+      return guess.map((event, index) => `${index + 1}. ${events[event]}`).join('; ')
     case 'curve': {
-      // The curve as whoever cannot see it is told of it: where it ends, and where half of it is reached.
+      // Describe the curve as for a screen reader: where it reaches half of the nodes, and where it ends.
       const half = guess.findIndex((height) => height * 2 >= form.nodes)
       const last = guess.length - 1
       const points = half < 0 || half === last ? [last] : [half, last]

@@ -1,3 +1,4 @@
+/** The side panel of a challenge: its goal, the student's progress and a hint. */
 import './lesson-panel.css'
 import { useEffect } from 'react'
 import type { Challenge } from '../../lessons/challenge.ts'
@@ -15,15 +16,15 @@ import { useGoal } from './use-goal.ts'
 
 interface Props {
   readonly run: Run
-  /** One of the registry, or what a link calls so. */
+  /** The challenge's name. It may come from a link, and so be unknown. */
   readonly name: string
   close(): void
 }
 
-/** A goal that the student brings about, by whatever can be done to the run. */
+/** Opens the named challenge, or closes the panel if there is none. */
 export function ChallengePanel({ run, name, close }: Props) {
   const challenge = CHALLENGES.find((one) => one.name === name)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a name that means nothing closes the panel once.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an unknown name closes the panel only once.
   useEffect(() => {
     if (!challenge) close()
   }, [challenge])
@@ -37,23 +38,23 @@ interface OpenProps {
 }
 
 function OpenChallenge({ run, challenge, close }: OpenProps) {
-  const later = useLaterWords()
-  const { lessons, challengeWords } = later
+  const messages = useLaterWords()
+  const { lessons, challengeWords } = messages
   const { challenges: words } = lessons
-  const said = challengeWords[challenge.name]
-  const title = said?.title ?? ''
-  const given = useChallengeRun(run, challenge, { title, home: lessons.home })
-  const { played, reachedTick, withstands } = useGoal(run, challenge, given !== null)
+  const text = challengeWords[challenge.name]
+  const title = text?.title ?? ''
+  const initialActions = useChallengeRun(run, challenge, { title, home: lessons.home })
+  const { played, reachedTick, withstands } = useGoal(run, challenge, initialActions !== null)
   const isWon = reachedTick !== null && withstands === true
   useEffect(() => {
     if (isWon) noteDone(CHALLENGE + challenge.name)
   }, [challenge, isWon])
-  const standing = (): string => {
+  const statusText = (): string => {
     if (reachedTick === null) return challenge.par === 0 ? words.notYetSet : words.notYet(challenge.par)
     if (withstands === null) return words.comparing
-    if (!withstands) return said?.tooMuch ?? ''
+    if (!withstands) return text?.tooMuch ?? ''
     const round = Math.ceil(reachedTick / run.trace.ticksPerRound)
-    return words.won(round, played.scenario.actions.length - (given ?? 0))
+    return words.won(round, played.scenario.actions.length - (initialActions ?? 0))
   }
   const link = isWon ? linkOf(run) : null
   return (
@@ -61,15 +62,15 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
       <LessonHead title={words.one} leave={words.leave} close={close} />
       <div className="lesson-place">
         <h2>{title}</h2>
-        <p>{said?.goal}</p>
+        <p>{text?.goal}</p>
         <p role="status" className={isWon ? 'lesson-happened' : 'note'}>
-          {standing()}
+          {statusText()}
         </p>
-        {challenge.figures && said?.soFar && <p>{say(said.soFar, challenge.figures(played), later)}</p>}
+        {challenge.figures && text?.soFar && <p>{say(text.soFar, challenge.figures(played), messages)}</p>}
         {link?.ok && <ShareLink link={link.value} />}
         <details>
           <summary>{words.hint}</summary>
-          <p>{said?.hint}</p>
+          <p>{text?.hint}</p>
         </details>
         <button type="button" onClick={() => void run.load(challenge.scenario)}>
           {words.again}

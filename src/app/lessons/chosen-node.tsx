@@ -1,13 +1,14 @@
+/** The panel of the selected node, inside a lesson or a challenge. */
 import type { Run } from '../../run/run.ts'
 import { useLooks } from '../../views/use-run.ts'
 import { NodePanel } from '../node/node-panel.tsx'
 
-interface Props {
+interface SelectedNodeProps {
   readonly run: Run
 }
 
-/** The node that is chosen in the picture, for whoever is to do something to it. */
-export function ChosenNode({ run }: Props) {
+/** Shows the selected node's panel, so that the student can act on it without leaving the lesson. */
+export function ChosenNode({ run }: SelectedNodeProps) {
   const selected = useLooks(run, (looks) => looks.selected)
   return selected === null ? null : <NodePanel key={selected} run={run} node={selected} />
 }

@@ -1,12 +1,12 @@
+/** A row in the list of lessons, challenges or tasks. */
 interface EntryProps {
   readonly title: string | undefined
   readonly about: string | undefined
-  /** Whether it is done, or how long it takes; null when there is nothing to say. */
+  /** The completion mark or the duration; null shows neither. */
   readonly state: string | null
   open(): void
 }
 
-/** One thing to learn, which a click opens. */
 export function Entry({ title, about, state, open }: EntryProps) {
   return (
     <li>

@@ -1,41 +1,38 @@
-/** The run that was on the page when a lesson began, and the way back to it. */
+/** Saves the student's own run when a lesson starts, and restores it afterwards. */
 import type { Scenario } from '../../core/scenario.ts'
 import type { Looks } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
 
-/**
- * Looks at a run as somebody wants it. What belongs to the page stays: what is hidden, its language, and whether it is
- * presented to a room.
- */
-export function lookAt({ looks }: Run, wanted: Partial<Looks>): void {
+/** Replaces the view state, but keeps the page-level settings: hidden controls, language and presentation mode. */
+export function lookAt({ looks }: Run, changes: Partial<Looks>): void {
   const { hide, language, present, clicker } = looks.get()
-  looks.open({ ...wanted, hide, language, present, clicker })
+  looks.open({ ...changes, hide, language, present, clicker })
 }
 
-/** Puts a scenario on the page: its branch, if there is one, or a new one of this name. */
+/** Switches to the branch that has this scenario, or loads it as a new branch called `name`. */
 export async function putOn(run: Run, scenario: Scenario, name: string): Promise<void> {
   const { branches, branch } = run.store.get()
-  const known = branches.find((one) => one.id !== branch && isSame(one.scenario, scenario))
-  if (known) return run.choose(known.id)
+  const existing = branches.find((one) => one.id !== branch && isSame(one.scenario, scenario))
+  if (existing) return run.choose(existing.id)
   const loaded = await run.load(scenario)
   if (loaded.ok) run.rename(run.store.get().branch, name)
 }
 
-/** The last way home of each run, which may still be under way. */
-const waysHome = new WeakMap<Run, Promise<void>>()
+/** The latest restore of each run, which may still be pending. */
+const pendingRestores = new WeakMap<Run, Promise<void>>()
 
 /**
- * Comes when the lesson that was left last has brought the student's run back; at once when there was none. Whoever calls
- * `homeOf` before that takes the run of that lesson for the student's own.
+ * Resolves when the previous lesson has restored the student's run, or at once if there was none. Await it before
+ * `saveStudentRun`, which would otherwise mistake that lesson's run for the student's.
  */
 export async function backHome(run: Run): Promise<void> {
-  // Even when that failed, the next lesson can begin.
-  await waysHome.get(run)?.catch(() => undefined)
+  // A failed restore must not block the next lesson.
+  await pendingRestores.get(run)?.catch(() => undefined)
 }
 
 /**
- * Remembers the run that is on the page, and gives it a name meanwhile; the answer brings it back as it was. Of what came
- * since, the lesson's own runs are let go, for it can make them again, unless the student did something beside them.
+ * Saves the current run under a temporary branch name, and returns a function that restores it. That function
+ * discards the lesson's branches, which can be recreated, unless the student has added branches too.
  */
 export function homeOf(run: Run, name: string, lessons: readonly Scenario[]): () => Promise<void> {
   const isLesson = (scenario: Scenario): boolean => lessons.some((one) => isSame(one, scenario))
@@ -43,32 +40,32 @@ export function homeOf(run: Run, name: string, lessons: readonly Scenario[]): ()
   const looks = run.looks.get()
   const { roundsPerSecond } = run.player.store.get()
   const oldName = branches[branch]?.name ?? null
-  // A run that has a name is kept, even when nobody has seen any of it yet.
+  // A named branch is kept even if none of it has been played.
   if (oldName === null && !isLesson(scenario)) run.rename(branch, name)
-  const goHome = async (): Promise<void> => {
-    // When the page was loaded again in the middle of a lesson, the name says which one it is.
-    const home = run.store
+  const restore = async (): Promise<void> => {
+    // After a reload in the middle of a lesson, only the name identifies the branch.
+    const saved = run.store
       .get()
       .branches.findLast((one) => !isLesson(one.scenario) && (one.id === branch || one.name === name))
     run.player.setSpeed(roundsPerSecond)
-    if (home === undefined) {
+    if (saved === undefined) {
       await run.load({})
       return
     }
-    run.rename(home.id, home.id === branch ? oldName : null)
-    await run.choose(home.id)
+    run.rename(saved.id, saved.id === branch ? oldName : null)
+    await run.choose(saved.id)
     lookAt(run, looks)
-    const made = run.store.get().branches.slice(branches.length)
-    if (made.every((one) => isLesson(one.scenario))) run.forget(branches.length, history.length)
+    const added = run.store.get().branches.slice(branches.length)
+    if (added.every((one) => isLesson(one.scenario))) run.forget(branches.length, history.length)
   }
   return () => {
-    const way = goHome()
-    waysHome.set(run, way)
-    return way
+    const restoring = restore()
+    pendingRestores.set(run, restoring)
+    return restoring
   }
 }
 
-/** Whether two scenarios are the same run. */
+/** Returns whether two scenarios are equal. */
 export function isSame(one: Scenario, other: Scenario): boolean {
   return one === other || JSON.stringify(one) === JSON.stringify(other)
 }

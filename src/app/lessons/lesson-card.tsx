@@ -1,3 +1,4 @@
+/** The body of an open lesson: the progress bar, the current question or the closing exercise, and navigation. */
 import { useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonWords } from '../../lessons/lesson-text.ts'
@@ -18,24 +19,23 @@ interface Props {
   finish(): void
 }
 
-/** Where the student is in the lesson, and the way on and back. */
 export function LessonCard({ run, lesson, texts, session, finish }: Props) {
-  const words = useLaterWords()
-  const { lessons } = words
+  const messages = useLaterWords()
+  const { lessons } = messages
   const state = useStore(session, (now) => now)
   const { question, beat, isAway } = state
   const asked = lesson.questions[question]
-  const said = texts.questions[question]
-  const place = useRef<HTMLDivElement>(null)
-  // Whoever listens or uses the keys is taken along from beat to beat.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each beat takes the focus once.
+  const text = texts.questions[question]
+  const container = useRef<HTMLDivElement>(null)
+  // Move the focus at each phase, for screen reader and keyboard users.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the focus moves once per phase.
   useEffect(() => {
-    place.current?.focus({ preventScroll: true })
-    const why = place.current?.querySelector('.lesson-why')
+    container.current?.focus({ preventScroll: true })
+    const why = container.current?.querySelector('.lesson-why')
     if (why) why.scrollIntoView({ block: 'nearest' })
     else {
-      place.current?.closest('.panel')?.scrollTo({ top: 0 })
-      // On a phone the question stands below the picture, and now the picture is looked at.
+      container.current?.closest('.panel')?.scrollTo({ top: 0 })
+      // On a phone the question is below the graph, and the student needs to see the graph now.
       window.scrollTo({ top: 0 })
     }
   }, [question, beat])
@@ -46,7 +46,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
   }, [session, isPresented])
   const steps = lesson.questions.length
   return (
-    <div className={asked ? 'lesson-place asking' : 'lesson-place'} data-led ref={place} tabIndex={-1}>
+    <div className={asked ? 'lesson-place asking' : 'lesson-place'} data-led ref={container} tabIndex={-1}>
       <ol
         className="lesson-steps"
         aria-label={question < steps ? lessons.progress(question + 1, steps) : lessons.yourTurn}
@@ -64,12 +64,12 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
           </button>
         </div>
       )}
-      {asked && said ? (
+      {asked && text ? (
         <QuestionCard
           key={question}
           run={run}
           question={asked}
-          texts={said}
+          texts={text}
           session={session}
           state={state}
         />
@@ -81,7 +81,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
             <button type="button" className="prime" onClick={finish}>
               {lessons.finish}
             </button>
-            <CopyButton text={answersInWords(lesson, texts, state, words)} />
+            <CopyButton text={answersInWords(lesson, texts, state, messages)} />
           </div>
           <ChosenNode run={run} />
         </>
@@ -102,7 +102,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
   )
 }
 
-/** Puts what the student answered where it can be handed in from. */
+/** Copies the student's answers to the clipboard. */
 function CopyButton({ text }: { readonly text: string }) {
   const { lessons } = useLaterWords()
   const [copied, setCopied] = useState(false)
@@ -111,7 +111,7 @@ function CopyButton({ text }: { readonly text: string }) {
       await navigator.clipboard.writeText(text)
       setCopied(true)
     } catch {
-      // Where the browser does not let the page copy, the answers still stand in the lesson.
+      // The browser denied clipboard access. The answers are still visible in the lesson.
       setCopied(false)
     }
   }
@@ -122,11 +122,13 @@ function CopyButton({ text }: { readonly text: string }) {
   )
 }
 
-/** The two keys of a presenter's remote lead a class through the beats. */
+/**
+ * Steps through the lesson with a presenter's remote (PageDown and PageUp). Returns a function that stops listening.
+ */
 function listenToClicker(session: Session): () => void {
-  const hear = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'PageDown' && event.key !== 'PageUp') return
-    // At the end one tries it oneself, and the clicker leads the run.
+    // In the closing exercise, the remote steps the run instead.
     if (event.key === 'PageDown' && session.isOver()) return
     // Otherwise the panel would scroll.
     event.preventDefault()
@@ -135,6 +137,6 @@ function listenToClicker(session: Session): () => void {
     if (event.key === 'PageDown') session.next()
     else session.back()
   }
-  window.addEventListener('keydown', hear, { capture: true })
-  return () => window.removeEventListener('keydown', hear, { capture: true })
+  window.addEventListener('keydown', onKeyDown, { capture: true })
+  return () => window.removeEventListener('keydown', onKeyDown, { capture: true })
 }

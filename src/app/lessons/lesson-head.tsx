@@ -1,14 +1,15 @@
+/** Parts that the lesson, challenge and task panels share. */
 import { RoundButton } from '../../ui/round-button.tsx'
 
-interface Props {
+interface HeaderProps {
   readonly title: string
-  /** What the button says that closes it. */
+  /** The label of the close button. */
   readonly leave: string
   close(): void
 }
 
-/** The top of a lesson or a challenge: what it is, and the way out. */
-export function LessonHead({ title, leave, close }: Props) {
+/** The panel's title and close button. */
+export function LessonHead({ title, leave, close }: HeaderProps) {
   return (
     <div className="lesson-head">
       <p>{title}</p>

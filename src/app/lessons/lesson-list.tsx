@@ -1,3 +1,4 @@
+/** The "Learn" dialog: all lessons, challenges and tasks, and the form for a custom question. */
 import './lesson-list.css'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import type { Run } from '../../run/run.ts'
@@ -13,11 +14,10 @@ interface Props {
   start(name: string): void
 }
 
-/** All lessons: what each is about, and how long it takes. */
 export function LessonList({ run, start }: Props) {
   const { lessons, lessonTitles, challengeWords, ownText } = useLaterWords()
   const done = doneLessons()
-  const stateOf = (name: string): string | null => (done.has(name) ? `✓ ${lessons.done}` : null)
+  const completionMark = (name: string): string | null => (done.has(name) ? `✓ ${lessons.done}` : null)
   return (
     <div className="lesson-list">
       <p className="hint">{lessons.lead}</p>
@@ -27,7 +27,7 @@ export function LessonList({ run, start }: Props) {
             key={name}
             title={lessonTitles[name]?.title}
             about={lessonTitles[name]?.asks}
-            state={stateOf(name) ?? lessons.minutes(minutes)}
+            state={completionMark(name) ?? lessons.minutes(minutes)}
             open={() => start(name)}
           />
         ))}
@@ -40,7 +40,7 @@ export function LessonList({ run, start }: Props) {
             key={name}
             title={challengeWords[name]?.title}
             about={challengeWords[name]?.goal}
-            state={stateOf(CHALLENGE + name)}
+            state={completionMark(CHALLENGE + name)}
             open={() => start(CHALLENGE + name)}
           />
         ))}

@@ -1,3 +1,4 @@
+/** The side panel for lessons. It loads the named lesson and runs it, or delegates to the challenge or task panel. */
 import './lesson-panel.css'
 import { useEffect, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
@@ -20,21 +21,21 @@ const TaskPanel = later(async () => (await import('./task-panel.tsx')).TaskPanel
 
 interface Props {
   readonly run: Run
-  /** One of the registry, or what a link calls so. */
+  /** The name of a lesson, challenge or task. It may come from a link, and so be unknown. */
   readonly name: string
-  /** Opens another, or closes this one. */
+  /** Opens another lesson, or closes this one if `name` is null. */
   learn(name: string | null): void
 }
 
-interface Open {
+interface OpenLesson {
   readonly title: string
   readonly lesson: Lesson
-  /** In every language, or in the only one that a teacher wrote. */
+  /** A built-in lesson has every language; a custom lesson has only one. */
   readonly texts: LessonTexts | LessonWords
   readonly session: Session
 }
 
-/** What is learnt beside the views: a lesson, or a challenge. Both leave the run as they found it. */
+/** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
 export function LessonPanel({ run, name, learn }: Props) {
   const { lessons, lessonTitles } = useLaterWords()
   const [isDone, setDone] = useState(false)
@@ -47,7 +48,7 @@ export function LessonPanel({ run, name, learn }: Props) {
       noteDone(name)
       setDone(true)
     }
-    return <LessonBeside run={run} name={name} close={close} finish={finish} />
+    return <ActiveLesson run={run} name={name} close={close} finish={finish} />
   }
   return (
     <section className="lesson" aria-label={lessons.done}>
@@ -61,28 +62,28 @@ export function LessonPanel({ run, name, learn }: Props) {
   )
 }
 
-interface BesideProps extends Omit<Props, 'learn'> {
+interface ActiveLessonProps extends Omit<Props, 'learn'> {
   close(): void
   finish(): void
 }
 
-/** A lesson, which is fetched when it is opened. */
-function LessonBeside({ run, name, close, finish }: BesideProps) {
-  const words = useLaterWords()
-  const { lessons, later: sentences, language } = words
-  const [open, setOpen] = useState<Open | null>(null)
+/** Loads a lesson and runs its session while mounted. */
+function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
+  const messages = useLaterWords()
+  const { lessons, later: sentences, language } = messages
+  const [open, setOpen] = useState<OpenLesson | null>(null)
   const [failed, setFailed] = useState(false)
-  const title = words.lessonTitles[name]?.title ?? open?.title ?? ''
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a lesson that is under way goes on in another language.
+  const title = messages.lessonTitles[name]?.title ?? open?.title ?? ''
+  // biome-ignore lint/correctness/useExhaustiveDependencies: switching the language must not restart the lesson.
   useEffect(() => {
     let session: Session | null = null
-    let wanted = true
+    let isMounted = true
     const start = async (): Promise<void> => {
       const found = await findLesson(run, name)
       await backHome(run)
-      if (!wanted) return
+      if (!isMounted) return
       if (found === null) return close()
-      const heading = words.lessonTitles[name]?.title ?? found.title
+      const heading = messages.lessonTitles[name]?.title ?? found.title
       const nameOf = (question: number): string => lessons.branch(heading, question + 1)
       const at = placeIn(location.search, found.lesson)
       session = startSession(run, found.lesson, { nameOf, home: lessons.home, at })
@@ -92,7 +93,7 @@ function LessonBeside({ run, name, close, finish }: BesideProps) {
     }
     start().catch(() => setFailed(true))
     return () => {
-      wanted = false
+      isMounted = false
       void session?.leave()
       writePlace(null)
     }
@@ -114,8 +115,11 @@ function LessonBeside({ run, name, close, finish }: BesideProps) {
   )
 }
 
-/** The lesson of a name, or the one that the link itself holds; null when there is none, and then the page says why. */
-async function findLesson(run: Run, name: string): Promise<Omit<Open, 'session'> | null> {
+/**
+ * Loads a built-in lesson by name, or the custom lesson in the URL. Returns null if the name is unknown or the custom
+ * lesson is invalid; the page reports the latter.
+ */
+async function findLesson(run: Run, name: string): Promise<Omit<OpenLesson, 'session'> | null> {
   if (name === OWN) {
     const read = run.refuse(readOwnFragment(location.hash, run.registry))
     return read.ok ? read.value : null

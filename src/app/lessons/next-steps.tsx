@@ -1,3 +1,4 @@
+/** Suggests the next unfinished lesson and challenge. */
 import './next-steps.css'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import { useLaterWords } from '../../ui/words.ts'
@@ -8,13 +9,12 @@ interface Props {
   learn(name: string): void
 }
 
-/** What comes next for whoever has finished a lesson: the next one that is left, and something to bring about. */
 export function NextSteps({ learn }: Props) {
   const { lessons, lessonTitles, challengeWords } = useLaterWords()
   const done = doneLessons()
   const last = LESSONS.findIndex(({ name }) => name === newestDone.get().name)
-  const left = LESSONS.filter(({ name }) => !done.has(name))
-  const lesson = left.find((one) => LESSONS.indexOf(one) > last) ?? left[0]
+  const remaining = LESSONS.filter(({ name }) => !done.has(name))
+  const lesson = remaining.find((one) => LESSONS.indexOf(one) > last) ?? remaining[0]
   const challenge = CHALLENGES.find(({ name }) => !done.has(CHALLENGE + name))
   return (
     <div className="next-steps">

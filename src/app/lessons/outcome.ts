@@ -1,17 +1,18 @@
+/** Reads the actual answer to a question from a run. */
 import type { Answer, Figures, Played, Question } from '../../lessons/lesson.ts'
 
-/** What the run has said. */
+/** The actual answer to a question. */
 export interface QuestionOutcome {
-  /** Whether it happened at all; a teacher may have asked for what never does. */
+  /** False if the awaited event never occurred, which is possible in a custom lesson. */
   readonly didHappen: boolean
-  /** Where it happened, or where nobody waits for it any longer. */
+  /** The tick of the event, or the tick at which the lesson stopped waiting for it. */
   readonly tick: number
   readonly answer: Answer
   readonly figures: Figures
   readonly marked: number | null
 }
 
-/** What a run says to a question; null while it has neither happened nor come as far as anybody waits for it. */
+/** Returns the outcome, or null if the event has not occurred and the run has not reached `lastRound`. */
 export function outcomeOf(question: Question, played: Played): QuestionOutcome | null {
   const { rounds, ticksPerRound } = played.trace
   const tick = question.end(played)

@@ -1,3 +1,4 @@
+/** One question of a lesson in all its phases: the guess, the run, the result and the explanation. */
 import { type Answer, isWhole, type Question } from '../../lessons/lesson.ts'
 import { type QuestionWords, say } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
@@ -17,15 +18,15 @@ interface Props {
   readonly state: SessionState
 }
 
-/** One question through its beats. What is asked stays where it is; below it the guess becomes what happened, and why. */
+/** The question stays in place while the content below it changes with the phase. */
 export function QuestionCard({ run, question, texts, session, state }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
-  const { lessons } = words
+  const messages = useLaterWords()
+  const { lessons } = messages
   const { beat, inClass, isAway } = state
   const guess = state.guesses[state.question] ?? null
-  const said = state.outcomes[state.question] ?? null
-  const outcome = said?.didHappen ? said : null
+  const result = state.outcomes[state.question] ?? null
+  const outcome = result?.didHappen ? result : null
   const isOver = beat === 'reveal' || beat === 'why'
   const showsOthers = isOver && question.claim.ofHundred > 0
   const others = useOtherRuns(run, question, showsOthers)
@@ -34,9 +35,9 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
       {beat === 'ask' && <p className="lesson-scene">{texts.scene}</p>}
       <h2 className={isOver ? 'past' : undefined}>{texts.question}</h2>
       {isOver && outcome && texts.happened !== '' && (
-        <p className="lesson-happened">{say(texts.happened, outcome.figures, words)}</p>
+        <p className="lesson-happened">{say(texts.happened, outcome.figures, messages)}</p>
       )}
-      {isOver && said?.didHappen === false && (
+      {isOver && result?.didHappen === false && (
         <p className="lesson-happened">{lessons.didNotHappen(question.lastRound)}</p>
       )}
       {beat === 'why' && texts.why !== '' && (
@@ -53,7 +54,11 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
         texts={texts}
         guess={guess}
         truth={
-          beat === 'ask' || isAway ? null : isOver ? (outcome?.answer ?? null) : soFar(run, question, beat)
+          beat === 'ask' || isAway
+            ? null
+            : isOver
+              ? (outcome?.answer ?? null)
+              : partialAnswer(run, question, beat)
         }
         isOver={isOver}
         others={others}
@@ -67,8 +72,8 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
           </Tally>
         </p>
       )}
-      <Ways
-        // A press that was meant for the button of one beat must not reach that of the next.
+      <PhaseButtons
+        // Remount, so that a click meant for one phase's button cannot hit the next phase's.
         key={beat}
         session={session}
         state={state}
@@ -79,22 +84,22 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
   )
 }
 
-/** What has happened up to what is drawn, where that can be said of a part of the run. */
-function soFar(run: Run, question: Question, beat: SessionState['beat']): Answer | null {
+/** Returns the partial answer at the displayed frame, or null if the question has none. */
+function partialAnswer(run: Run, question: Question, beat: SessionState['beat']): Answer | null {
   if (!question.grows || beat === 'stopped') return null
   return question.answer({ scenario: run.store.get().scenario, trace: run.trace }, Math.floor(run.frame.tick))
 }
 
-interface WaysProps {
+interface PhaseButtonsProps {
   readonly session: Session
   readonly state: SessionState
   readonly hasGuess: boolean
-  /** A teacher may leave it to the class to find out why. */
+  /** A custom lesson may omit the explanation. */
   readonly hasWhy: boolean
 }
 
-/** The way on from each beat; there is always one, and it is always in the same place. */
-function Ways({ session, state: { beat, inClass }, hasGuess, hasWhy }: WaysProps) {
+/** The buttons that lead to the next phase. They are always in the same position. */
+function PhaseButtons({ session, state: { beat, inClass }, hasGuess, hasWhy }: PhaseButtonsProps) {
   const { lessons } = useLaterWords()
   if (beat === 'run')
     return (
@@ -105,11 +110,11 @@ function Ways({ session, state: { beat, inClass }, hasGuess, hasWhy }: WaysProps
         </button>
       </div>
     )
-  const goOn = (): void => {
+  const advance = (): void => {
     session.next()
     if (beat === 'reveal' && !hasWhy) session.next()
   }
-  const names = {
+  const labels = {
     ask: inClass && !hasGuess ? lessons.runClass : lessons.run,
     stopped: lessons.showAnswer,
     reveal: hasWhy ? lessons.askWhy : lessons.next,
@@ -122,9 +127,9 @@ function Ways({ session, state: { beat, inClass }, hasGuess, hasWhy }: WaysProps
         type="button"
         className="prime"
         disabled={beat === 'ask' && !hasGuess && !inClass}
-        onClick={goOn}
+        onClick={advance}
       >
-        {names[beat]}
+        {labels[beat]}
       </button>
       {beat === 'ask' && !hasGuess && !inClass && (
         <button type="button" className="quiet" onClick={session.next}>

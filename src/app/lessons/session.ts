@@ -1,6 +1,6 @@
 /**
- * A lesson under way. It goes from question to question, and through the beats of each; whoever runs away with the run may,
- * for the way back is one command. The run that was on the page before comes back at the end.
+ * A lesson in progress: steps through the questions and the phases of each. The student may change the run at any
+ * time, since one command returns to the lesson's. The student's own run is restored at the end.
  */
 import type { Answer, Lesson } from '../../lessons/lesson.ts'
 import type { Run } from '../../run/run.ts'
@@ -12,41 +12,41 @@ import { createWay } from './session/way.ts'
 
 export interface Session extends Watched<SessionState> {
   guess(answer: Answer): void
-  /** On to the next beat; what the run is still to show is skipped. */
+  /** Advances to the next phase, skipping the rest of the playback. */
   next(): void
-  /** One step back. */
+  /** Goes back one step. */
   back(): void
-  /** Whether there is no beat left. */
+  /** Returns whether all questions are done. */
   isOver(): boolean
-  /** Leads a class, or a single student. */
+  /** Switches between classroom mode and single-student mode. */
   lead(inClass: boolean): void
-  /** Puts back on the page what belongs to the beat. */
+  /** Reloads the run and the view state of the current phase. */
   comeBack(): void
-  /** Ends the lesson, and brings the run back that was on the page before. */
+  /** Ends the lesson and restores the student's own run. */
   leave(): Promise<void>
 }
 
 export interface SessionOptions {
-  /** What the branches of the lesson are called, by question. */
+  /** Returns the branch name for a question's run. */
   nameOf(question: number): string
-  /** What the student's own run is called meanwhile. */
+  /** The temporary branch name of the student's own run. */
   readonly home: string
-  /** Where it begins. */
+  /** The position to start at. */
   readonly at?: { readonly question: number; readonly beat: Beat }
 }
 
-/** Begins a lesson on a run. */
+/** Starts a lesson on a run. */
 export function startSession(run: Run, lesson: Lesson, options: SessionOptions): Session {
-  const stage = setStage(run, lesson, options.at ?? { question: 0, beat: 'ask' })
-  const { store, asked } = stage
-  const home = homeOf(run, options.home, stage.scenarios)
-  const way = createWay(stage, options.nameOf)
-  const go = (change: Partial<SessionState>): void => {
+  const context = setStage(run, lesson, options.at ?? { question: 0, beat: 'ask' })
+  const { store, asked } = context
+  const restore = homeOf(run, options.home, context.scenarios)
+  const nav = createWay(context, options.nameOf)
+  const goTo = (change: Partial<SessionState>): void => {
     store.set(change)
-    void way.show()
+    void nav.show()
   }
-  const stopFollowing = followRun(stage, way)
-  void way.show()
+  const stopFollowing = followRun(context, nav)
+  void nav.show()
 
   return {
     get: store.get,
@@ -58,29 +58,29 @@ export function startSession(run: Run, lesson: Lesson, options: SessionOptions):
     next() {
       const { question, beat } = store.get()
       if (asked() === null) return
-      if (beat === 'ask') go({ beat: 'run' })
-      else if (beat === 'run') void way.skip()
+      if (beat === 'ask') goTo({ beat: 'run' })
+      else if (beat === 'run') void nav.skip()
       else if (beat === 'stopped') {
         store.set({ beat: 'reveal' })
         run.looks.set({ selected: store.get().outcomes[question]?.marked ?? null })
       } else if (beat === 'reveal') store.set({ beat: 'why' })
-      else go({ question: question + 1, beat: 'ask' })
+      else goTo({ question: question + 1, beat: 'ask' })
     },
     back() {
       const { question, beat } = store.get()
       if (beat === 'why') store.set({ beat: 'reveal' })
-      else if (beat !== 'ask') go({ beat: 'ask' })
-      else if (question > 0) go({ question: question - 1, beat: 'why' })
+      else if (beat !== 'ask') goTo({ beat: 'ask' })
+      else if (question > 0) goTo({ question: question - 1, beat: 'why' })
     },
     isOver: () => asked() === null,
     lead: (inClass) => store.set({ inClass }),
-    comeBack: () => void way.show(),
+    comeBack: () => void nav.show(),
     async leave() {
-      way.end()
+      nav.end()
       stopFollowing()
       run.player.pause()
       run.player.hold(null)
-      await home()
+      await restore()
     },
   }
 }

@@ -1,3 +1,4 @@
+/** The list of debugging tasks. */
 import './lesson-list.css'
 import { TASKS } from '../../lessons/tasks.ts'
 import { useLaterWords } from '../../ui/words.ts'
@@ -8,7 +9,7 @@ interface Props {
   start(name: string): void
 }
 
-/** The tasks on the protocol's text by themselves. */
+/** The task list as a dialog of its own. */
 export function TaskList({ start }: Props) {
   return (
     <div className="lesson-list">
@@ -17,7 +18,7 @@ export function TaskList({ start }: Props) {
   )
 }
 
-/** What the tasks are about, and each of them. */
+/** The introduction and one row per task. */
 export function TaskEntries({ start }: Props) {
   const { lessons, ownText, taskWords } = useLaterWords()
   const done = doneLessons()

@@ -1,3 +1,4 @@
+/** The side panel of a debugging task, in which the student finds and fixes a bug in the protocol's script. */
 import './lesson-panel.css'
 import { useEffect, useMemo } from 'react'
 import { teachingTextOf } from '../../code/texts/registry.ts'
@@ -16,16 +17,16 @@ import { useChallengeRun } from './use-challenge-run.ts'
 
 interface Props {
   readonly run: Run
-  /** One of the registry, or what a link calls so. */
+  /** The task's name. It may come from a link, and so be unknown. */
   readonly name: string
-  /** Opens another lesson or task, or closes this one. */
+  /** Opens another lesson or task, or closes this one if `name` is null. */
   learn(name: string | null): void
 }
 
-/** A text with a mistake, which the student finds and mends. */
+/** Opens the named task, or closes the panel if there is none. */
 export function TaskPanel({ run, name, learn }: Props) {
   const task = TASKS.find((one) => one.name === name)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a name that means nothing closes the panel once.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an unknown name closes the panel only once.
   useEffect(() => {
     if (!task) learn(null)
   }, [task])
@@ -36,30 +37,30 @@ interface OpenProps extends Omit<Props, 'name'> {
   readonly task: Task
 }
 
-/** Laws and agreement are held over so many runs. A clock that is set back is none of the mistakes. */
-const ORDER = { runs: 100, hasTrueClocks: true }
+/** Invariants and agreement are checked over 100 runs. Clocks are not skewed, since no task's bug involves that. */
+const TEST_OPTIONS = { runs: 100, hasTrueClocks: true }
 
 function OpenTask({ run, task, learn }: OpenProps) {
   const { lessons, ownText, taskWords } = useLaterWords()
-  const said = taskWords[task.name]
-  const title = said?.title ?? ''
-  const experiment = useMemo(() => experimentOf(task), [task])
+  const taskText = taskWords[task.name]
+  const title = taskText?.title ?? ''
+  const experiment = useMemo(() => taskExperiment(task), [task])
   useChallengeRun(run, experiment, { title, home: lessons.home })
   const text = useRun(run, ({ scenario }) => scenario.code?.text)
-  const { verdict, complaint, example, isLost, start } = useTrying(run, ORDER)
-  const isUnderWay = verdict?.isOver === false && !isLost
-  const isMended = verdict?.isOver === true && verdict.broken.length === 0
+  const { verdict, complaint, example, isLost, start } = useTrying(run, TEST_OPTIONS)
+  const isTesting = verdict?.isOver === false && !isLost
+  const isFixed = verdict?.isOver === true && verdict.broken.length === 0
   useEffect(() => {
-    if (isMended) noteDone(TASK + task.name)
-  }, [task, isMended])
+    if (isFixed) noteDone(TASK + task.name)
+  }, [task, isFixed])
   return (
     <section className="lesson" aria-label={title}>
       <LessonHead title={ownText.task} leave={lessons.challenges.leave} close={() => learn(null)} />
       <div className="lesson-place own-text">
         <h2>{title}</h2>
-        <p>{said?.seen}</p>
+        <p>{taskText?.seen}</p>
         <p className="note">{ownText.taskLead}</p>
-        {isMended ? (
+        {isFixed ? (
           <>
             <p role="status" className="lesson-happened">
               {ownText.mended}
@@ -70,20 +71,20 @@ function OpenTask({ run, task, learn }: OpenProps) {
           <button
             type="button"
             className="prime"
-            disabled={text === undefined || isUnderWay}
+            disabled={text === undefined || isTesting}
             onClick={() => void start()}
           >
             {ownText.judge}
           </button>
         )}
-        {verdict && !isMended && <Verdicts run={run} verdict={verdict} example={example} />}
-        {verdict?.isOver && !isMended && <p>{ownText.notYet}</p>}
+        {verdict && !isFixed && <Verdicts run={run} verdict={verdict} example={example} />}
+        {verdict?.isOver && !isFixed && <p>{ownText.notYet}</p>}
         {example.law !== null && <WayBack leave={example.leave} />}
         {complaint && <CannotRun complaint={complaint} />}
         {isLost && <p>{ownText.lost}</p>}
         <details>
           <summary>{lessons.challenges.hint}</summary>
-          <p>{said?.hint}</p>
+          <p>{taskText?.hint}</p>
         </details>
         <button type="button" onClick={() => void run.load(experiment.scenario)}>
           {lessons.challenges.again}
@@ -93,12 +94,14 @@ function OpenTask({ run, task, learn }: OpenProps) {
   )
 }
 
-/** The way on to the next task that is not mended yet, or the first of those before. */
+/** Links to the next unsolved task, wrapping around to the first. */
 function NextTask({ after, learn }: { readonly after: Task; readonly learn: Props['learn'] }) {
   const { ownText, taskWords } = useLaterWords()
   const done = doneLessons()
-  const at = TASKS.indexOf(after)
-  const next = [...TASKS.slice(at + 1), ...TASKS.slice(0, at)].find(({ name }) => !done.has(TASK + name))
+  const index = TASKS.indexOf(after)
+  const next = [...TASKS.slice(index + 1), ...TASKS.slice(0, index)].find(
+    ({ name }) => !done.has(TASK + name),
+  )
   if (!next) return <p>{ownText.allMended}</p>
   return (
     <button type="button" className="prime" onClick={() => learn(TASK + next.name)}>
@@ -107,13 +110,13 @@ function NextTask({ after, learn }: { readonly after: Task; readonly learn: Prop
   )
 }
 
-/** The run that a task begins with; its place among the challenges is the task's. */
-function experimentOf(task: Task): Parameters<typeof useChallengeRun>[1] {
+/** Builds the run that a task starts with. Its name is the task's name as a challenge. */
+function taskExperiment(task: Task): Parameters<typeof useChallengeRun>[1] {
   const text = withMistake(teachingTextOf(TASKS_OF)?.text ?? '', task)
   return {
     name: `${TASK.slice(CHALLENGE.length)}${task.name}`,
     scenario: { protocol: TASKS_OF, nodes: 8, seed: 7, code: { text } },
-    // Where there is less room the lines need all of it, with their values beside them.
+    // On a narrow screen, the code and its inline values need the full width.
     looks: { view: 'code', ...(matchMedia(ROOMY).matches && { beside: 'graph' }) },
     roundsPerSecond: 2,
   }

@@ -1,3 +1,4 @@
+/** Loads the run of a challenge or a task while its panel is open. */
 import { useEffect, useState } from 'react'
 import { readScenario } from '../../core/scenario.ts'
 import type { Experiment } from '../../lessons/lesson.ts'
@@ -7,42 +8,43 @@ import { backHome, homeOf, lookAt } from './home.ts'
 import { writePlace } from './place.ts'
 
 /**
- * Puts the run of a challenge on the page, and brings back at the end what was there before; `names` is what the two are
- * called meanwhile. Answers with how many actions it was given; null until it has begun.
+ * Loads the challenge's run, and restores the student's own on unmount. `names` holds the two branch names. Returns
+ * the number of actions that the challenge starts with, or null until it has loaded.
  */
 export function useChallengeRun(
   run: Run,
   challenge: Experiment & { readonly name: string },
   names: { readonly title: string; readonly home: string },
 ): number | null {
-  const [given, setGiven] = useState<number | null>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: one that is under way goes on in another language.
+  const [initialActions, setInitialActions] = useState<number | null>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: switching the language must not restart the challenge.
   useEffect(() => {
     const start = readScenario(challenge.scenario, run.registry)
-    let home: (() => Promise<void>) | null = null
-    let wanted = true
+    let restore: (() => Promise<void>) | null = null
+    let isMounted = true
     const begin = async (): Promise<void> => {
       await backHome(run)
-      if (!wanted) return
-      home = homeOf(run, names.home, start.ok ? [start.value] : [])
-      // So that its nodes start under the view that it is about, and what belongs to the run comes with it.
+      if (!isMounted) return
+      restore = homeOf(run, names.home, start.ok ? [start.value] : [])
+      // Set the view before loading, so that the nodes start under it, and again afterwards, because loading resets
+      // the run-specific view state.
       lookAt(run, challenge.looks)
       await run.load(challenge.scenario)
-      if (!wanted) return
+      if (!isMounted) return
       run.rename(run.store.get().branch, names.title)
       lookAt(run, challenge.looks)
       run.player.setSpeed(challenge.roundsPerSecond)
-      setGiven(run.store.get().scenario.actions.length)
+      setInitialActions(run.store.get().scenario.actions.length)
     }
     void begin()
     writePlace(CHALLENGE + challenge.name)
     return () => {
-      wanted = false
+      isMounted = false
       run.player.hold(null)
       run.player.pause()
-      void home?.()
+      void restore?.()
       writePlace(null)
     }
   }, [run, challenge])
-  return given
+  return initialActions
 }

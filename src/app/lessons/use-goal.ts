@@ -5,29 +5,29 @@ import type { Run } from '../../run/run.ts'
 import { usePlayer, useRun } from '../../views/use-run.ts'
 import { useRival } from './use-rival.ts'
 
-/** How a challenge stands in the run on the page. */
+/** The progress of a challenge in the current run. */
 export interface Standing {
   readonly played: Played
-  /** The tick at which its goal was reached; null while the cursor is not there. */
+  /** The tick at which the goal was reached; null until the cursor gets there. */
   readonly reachedTick: number | null
-  /** Whether the rival withstands it, if there is one; null while that is not known. */
+  /** Whether the control run avoids the goal: true if there is no control run, null while it is pending. */
   readonly withstands: boolean | null
 }
 
-/** Marks the goal on the time line, and stops the page where it is reached. Before the challenge `began` nobody judges. */
+/** Marks the goal on the timeline and stops playback there. The goal is not checked until `began` is true. */
 export function useGoal(run: Run, challenge: Challenge, began: boolean): Standing {
   const scenario = useRun(run, (state) => state.scenario)
   const settled = usePlayer(run, (state) => state.settledRounds)
   const cursorTick = usePlayer(run, (state) => state.cursorTick)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each round that is settled may be the one.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: any newly settled round may reach the goal.
   const played = useMemo(() => ({ scenario, trace: run.trace }), [run, scenario, settled])
   const goal = useMemo(() => (began ? challenge.goal(played) : null), [challenge, played, began])
   const goalTick = goal?.tick ?? null
   const stopTick = goal?.isReached ? goal.tick : null
-  const isThere = stopTick !== null && cursorTick >= stopTick
-  const reachedTick = isThere ? stopTick : null
+  const isAtGoal = stopTick !== null && cursorTick >= stopTick
+  const reachedTick = isAtGoal ? stopTick : null
   useEffect(() => run.looks.set({ goal: goalTick }), [run, goalTick])
-  // From there on everybody may go on.
-  useEffect(() => run.player.hold(isThere ? null : stopTick), [run, stopTick, isThere])
+  // Release the hold once the cursor is at the goal.
+  useEffect(() => run.player.hold(isAtGoal ? null : stopTick), [run, stopTick, isAtGoal])
   return { played, reachedTick, withstands: useRival(run, challenge, scenario, reachedTick) }
 }

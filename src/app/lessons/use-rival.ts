@@ -5,12 +5,12 @@ import type { Played } from '../../lessons/lesson.ts'
 import { runOthers } from '../../run/other-runs.ts'
 import type { Run } from '../../run/run.ts'
 
-/** A browser may give up on a worker, but hardly so often. */
-const MOST_ATTEMPTS = 4
+/** A browser may terminate a worker, but hardly this many times in a row. */
+const MAX_ATTEMPTS = 4
 
 /**
- * Whether the rival of a challenge withstands what was done up to a tick; null while that is not known. Who has no rival is
- * never asked.
+ * Replays the student's actions up to `tick` with the challenge's control parameters. Returns whether that run avoids
+ * the goal, or null while it is pending. Returns true if the challenge has no control run.
  */
 export function useRival(run: Run, challenge: Challenge, scenario: Scenario, tick: number | null) {
   const { rival } = challenge
@@ -18,15 +18,16 @@ export function useRival(run: Run, challenge: Challenge, scenario: Scenario, tic
   useEffect(() => {
     setWithstands(null)
     if (!rival || tick === null) return
-    const other = { ...scenario, params: { ...scenario.params, ...rival } }
+    const control = { ...scenario, params: { ...scenario.params, ...rival } }
     const rounds = Math.ceil(tick / scenario.params.ticksPerRound)
-    const judge = (played: Played): void => setWithstands(challenge.goal(played)?.isReached !== true)
-    let end = (): void => undefined
-    const attempt = (left: number): void => {
-      if (left > 0) end = runOthers([other], run.registry, rounds, judge, () => attempt(left - 1))
+    const onResult = (played: Played): void => setWithstands(challenge.goal(played)?.isReached !== true)
+    let cancel = (): void => undefined
+    const attempt = (remaining: number): void => {
+      if (remaining > 0)
+        cancel = runOthers([control], run.registry, rounds, onResult, () => attempt(remaining - 1))
     }
-    attempt(MOST_ATTEMPTS)
-    return () => end()
+    attempt(MAX_ATTEMPTS)
+    return () => cancel()
   }, [run, challenge, rival, scenario, tick])
   return rival ? withstands : true
 }

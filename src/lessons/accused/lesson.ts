@@ -1,6 +1,7 @@
 /**
- * Accused and innocent. A node that is slow itself hears no answers in time, and so accuses others. Lifeguard (Dadgar,
- * Phillips and Currey 2018) lets a node doubt itself: who hears nothing waits longer, and who is accused is told first.
+ * Lesson: slow nodes and false positives. A slow node reads its acks too late and so suspects healthy members. With
+ * Lifeguard (Dadgar, Phillips and Currey 2018), a node that misses acks lengthens its own timeouts, and a suspected
+ * member is told first.
  */
 import { DEAD } from '../../core/belief.ts'
 import { newsOf } from '../../trace/questions/news-fold.ts'
@@ -13,17 +14,17 @@ import { zh } from './zh.ts'
 const SLOW = [0, 1, 2]
 const NODES = 12
 const FIRST_TICK = 401
-const TIMES = 8
+const PAUSES_PER_NODE = 8
 const TICKS_PER_ROUND = 20
 const TO_TICK = 1400
 
-/** Three nodes stand still now and then, each at moments of its own. */
-const pauses = Array.from({ length: TIMES }, (_, time) =>
+/** The three slow nodes pause repeatedly, at staggered times. */
+const pauses = Array.from({ length: PAUSES_PER_NODE }, (_, time) =>
   SLOW.map((node) => ({ at: FIRST_TICK + 20 * node + 100 * time, kind: 'freeze', node, forTicks: 90 })),
 ).flat()
 
-/** How many healthy members somebody held dead. */
-const buried = ({ trace }: Played, tick: number): number => {
+/** Counts the healthy members that any node declared dead before `tick`. */
+const countDeclaredDead = ({ trace }: Played, tick: number): number => {
   const found = new Set<number>()
   for (const item of newsOf(trace))
     if ('to' in item && item.to === DEAD && !SLOW.includes(item.node) && item.tick < tick)
@@ -31,7 +32,7 @@ const buried = ({ trace }: Played, tick: number): number => {
   return found.size
 }
 
-const slowed = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim'> => ({
+const withSlowNodes = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim'> => ({
   scenario: {
     protocol: 'swim',
     nodes: NODES,
@@ -45,19 +46,19 @@ const slowed = (params: Readonly<Record<string, unknown>>): Omit<Question, 'clai
   lastRound: TO_TICK / TICKS_PER_ROUND,
   form: { kind: 'number', unit: 'nodes', minimum: 0, maximum: NODES - SLOW.length, step: 1 },
   end: atTick(TO_TICK),
-  answer: (played, tick) => [buried(played, tick)],
+  answer: (played, tick) => [countDeclaredDead(played, tick)],
   grows: true,
-  figures: (played, tick) => ({ buried: { value: buried(played, tick), unit: 'count' } }),
+  figures: (played, tick) => ({ buried: { value: countDeclaredDead(played, tick), unit: 'count' } }),
 })
 
-const PLAIN = { awareness: false, dynamicSuspicion: false, buddy: false }
+const NO_LIFEGUARD = { awareness: false, dynamicSuspicion: false, buddy: false }
 
 export const lesson: Lesson = {
   questions: [
-    { ...slowed(PLAIN), claim: { ofHundred: 95, holds: ([count = 0]) => count >= 2 } },
-    { ...slowed({}), claim: { ofHundred: 95, holds: ([count = 9]) => count === 0 } },
+    { ...withSlowNodes(NO_LIFEGUARD), claim: { ofHundred: 95, holds: ([count = 0]) => count >= 2 } },
+    { ...withSlowNodes({}), claim: { ofHundred: 95, holds: ([count = 9]) => count === 0 } },
   ],
-  turn: slowed({ ...PLAIN, awareness: true }),
+  turn: withSlowNodes({ ...NO_LIFEGUARD, awareness: true }),
 }
 
 export const texts: LessonTexts = { en, zh }

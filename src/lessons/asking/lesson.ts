@@ -1,7 +1,7 @@
 /**
- * Telling and asking. When few know the news, who knows it should tell it: each telling hits somebody new. When nearly all
- * know it, whoever does not should ask: nearly each asking hits somebody who knows (Demers and others 1987, section 1.3:
- * the share without the news falls in push by 1/e a round, in pull to its square).
+ * Lesson: push and pull. Push is efficient while few nodes know the rumour, and pull once nearly all do. Near the
+ * end, the uninformed share shrinks by a factor of e per round with push, and is squared each round with pull (Demers
+ * et al. 1987, section 1.3).
  */
 import { knownByAll, knownByRound } from '../knowing.ts'
 import type { Experiment, Lesson, Played, Question } from '../lesson.ts'
@@ -24,8 +24,8 @@ const spreading = (exchange: 'push' | 'pull', seed: number): Experiment => ({
   roundsPerSecond: 1,
 })
 
-/** How many rounds it took from half of the nodes to all of them. */
-const fromHalf = (played: Played, tick: number): number => {
+/** Counts the rounds from half of the nodes knowing the rumour to all of them. */
+const roundsFromHalf = (played: Played, tick: number): number => {
   const known = knownByRound(played, RUMOUR, tick)
   const half = known.findIndex((count) => count >= HALF)
   return half < 0 ? 0 : known.length - 1 - half
@@ -35,8 +35,8 @@ const question = (): Omit<Question, keyof Experiment | 'askedTick' | 'claim'> =>
   lastRound: 40,
   form: { kind: 'number', unit: 'rounds', minimum: 1, maximum: 16, step: 1 },
   end: (played) => knownByAll(played, RUMOUR),
-  answer: (played, tick) => [fromHalf(played, tick)],
-  figures: (played, tick) => ({ rounds: { value: fromHalf(played, tick), unit: 'rounds' } }),
+  answer: (played, tick) => [roundsFromHalf(played, tick)],
+  figures: (played, tick) => ({ rounds: { value: roundsFromHalf(played, tick), unit: 'rounds' } }),
   grows: true,
 })
 

@@ -1,4 +1,6 @@
-/** Buried alive: all others hold a node dead that runs. One wrong clock is enough, or a network that is cut. */
+/**
+ * Challenge: make all the other nodes give up on a node that is running. One skewed clock or one partition is enough.
+ */
 import { LIVE, UNKNOWN } from '../../core/belief.ts'
 import { isRunning } from '../../trace/frame.ts'
 import { opinionsOf } from '../../trace/questions/notice.ts'
@@ -21,7 +23,7 @@ export const buried: Challenge = {
               const opinions = opinionsOf(frame, node)
               return isRunning(frame, node) && opinions[LIVE] === 0 && opinions[UNKNOWN] === 0
             }),
-          // Before that they do not know each other yet.
+          // Before round 20, the nodes have not all discovered each other.
           20,
         ),
 }

@@ -1,4 +1,4 @@
-/** The last to know: n7 hears the rumour after everybody else. */
+/** Challenge: make n7 the last node to receive the rumour. */
 import { spellsOf } from '../../trace/questions/infection.ts'
 import { type Challenge, reachedAt } from '../challenge.ts'
 
@@ -12,12 +12,12 @@ export const last: Challenge = {
   roundsPerSecond: 1,
   par: 1,
   goal({ trace }) {
-    const heard = spellsOf(trace, RUMOUR.member, RUMOUR.stamp, trace.rounds * trace.ticksPerRound)
-    if (heard.length < trace.nodes) return null
-    const ticks = heard.map(({ infection }) => infection.tick)
-    const own = heard.find(({ infection }) => infection.node === LAST)?.infection.tick ?? 0
-    return ticks.every((tick) => tick <= own) && ticks.filter((tick) => tick === own).length === 1
-      ? reachedAt(own + 1)
+    const infections = spellsOf(trace, RUMOUR.member, RUMOUR.stamp, trace.rounds * trace.ticksPerRound)
+    if (infections.length < trace.nodes) return null
+    const ticks = infections.map(({ infection }) => infection.tick)
+    const lastTick = infections.find(({ infection }) => infection.node === LAST)?.infection.tick ?? 0
+    return ticks.every((tick) => tick <= lastTick) && ticks.filter((tick) => tick === lastTick).length === 1
+      ? reachedAt(lastTick + 1)
       : null
   },
 }

@@ -1,11 +1,11 @@
-/** The watchman lies: it runs, n5 runs, and all believe that n5 is dead because the watchman says so. */
+/** Challenge: make the central monitor convince all nodes that n5 is dead while both are running. */
 import { LIVE, UNKNOWN } from '../../core/belief.ts'
 import { isRunning } from '../../trace/frame.ts'
 import { opinionsOf } from '../../trace/questions/notice.ts'
 import { type Challenge, lasting } from '../challenge.ts'
 
-const WATCHMAN = 0
-const WRONGED = 5
+const MONITOR = 0
+const VICTIM = 5
 
 export const liar: Challenge = {
   name: 'liar',
@@ -18,8 +18,8 @@ export const liar: Challenge = {
       played,
       1,
       (frame) => {
-        const opinions = opinionsOf(frame, WRONGED)
-        const both = isRunning(frame, WATCHMAN) && isRunning(frame, WRONGED)
+        const opinions = opinionsOf(frame, VICTIM)
+        const both = isRunning(frame, MONITOR) && isRunning(frame, VICTIM)
         return both && opinions[LIVE] === 0 && opinions[UNKNOWN] === 0
       },
       10,

@@ -1,10 +1,10 @@
-/** A bad line: at least a fifth of all messages gets lost, and still nobody is doubted for a hundred rounds. */
+/** Challenge: lose at least a fifth of all messages, with no false positive for a hundred rounds. */
 import { isDoubt } from '../../core/belief.ts'
 import { type Challenge, lasting } from '../challenge.ts'
 
 const ROUNDS = 100
-const LEAST_PERCENT = 20
-const MOST_PATIENCE_MS = 5000
+const MIN_LOSS_PERCENT = 20
+const MAX_TIMEOUT_MS = 5000
 
 export const lossy: Challenge = {
   name: 'lossy',
@@ -14,18 +14,18 @@ export const lossy: Challenge = {
   par: 1,
   goal(played) {
     const { actions, params } = played.scenario
-    // On every link, and for as long as it is looked at.
+    // The loss must apply to every link, for the whole observation period.
     const loss = actions.find(
       ({ kind, percent, from, to, forTicks }) =>
         kind === 'loss' &&
-        Number(percent) >= LEAST_PERCENT &&
+        Number(percent) >= MIN_LOSS_PERCENT &&
         !from &&
         !to &&
         (!forTicks || Number(forTicks) >= ROUNDS * params.ticksPerRound),
     )
     if (loss === undefined || actions.length > 1 || played.scenario.nodes < 12) return null
-    // Whoever waits for ever is never wrong.
-    if (Number(params.tFailMs) > MOST_PATIENCE_MS) return null
+    // An unlimited timeout would avoid false positives trivially.
+    if (Number(params.tFailMs) > MAX_TIMEOUT_MS) return null
     const from = Math.max(20, Math.ceil(loss.at / params.ticksPerRound))
     return lasting(played, ROUNDS, ({ beliefs }) => !beliefs.some(isDoubt), from)
   },

@@ -1,4 +1,4 @@
-/** Parted for ever: a cut that is mended, after which the two halves still do not know each other a minute later. */
+/** Challenge: cause a partition after which the two halves are still separate a minute after it has healed. */
 import { LIVE } from '../../core/belief.ts'
 import { isRunning } from '../../trace/frame.ts'
 import { type Challenge, lasting, someNode } from '../challenge.ts'
@@ -13,21 +13,21 @@ export const parted: Challenge = {
   par: 1,
   goal(played) {
     const { actions, params } = played.scenario
-    const cut = actions.find(({ kind, forTicks }) => kind === 'partition' && Number(forTicks) > 0)
-    if (cut === undefined || actions.length > 1) return null
-    const mendedRound = Math.ceil((cut.at + Number(cut.forTicks)) / params.ticksPerRound)
+    const partition = actions.find(({ kind, forTicks }) => kind === 'partition' && Number(forTicks) > 0)
+    if (partition === undefined || actions.length > 1) return null
+    const healedRound = Math.ceil((partition.at + Number(partition.forTicks)) / params.ticksPerRound)
     return lasting(
       played,
       ROUNDS,
       (frame) =>
-        // All run, and each has lost somebody.
+        // Every node is running and is missing at least one member.
         !someNode(
           frame,
           (node) =>
             !isRunning(frame, node) ||
             !someNode(frame, (other) => frame.beliefs[node * frame.nodes + other] !== LIVE),
         ),
-      mendedRound,
+      healedRound,
     )
   },
 }

@@ -1,4 +1,4 @@
-/** A quarrel: for fifty rounds two nodes that run do not agree about a third, which runs too. */
+/** Challenge: make two running nodes disagree about a third running node for fifty rounds. */
 import { isDoubt, LIVE } from '../../core/belief.ts'
 import { isRunning } from '../../trace/frame.ts'
 import { type Challenge, lasting, someNode } from '../challenge.ts'
@@ -17,15 +17,17 @@ export const quarrel: Challenge = {
       ROUNDS,
       (frame) =>
         someNode(frame, (subject) => {
-          const holds = (judges: (belief: number) => boolean): boolean =>
+          const someObserver = (matches: (belief: number) => boolean): boolean =>
             someNode(
               frame,
               (observer) =>
                 observer !== subject &&
                 isRunning(frame, observer) &&
-                judges(frame.beliefs[observer * frame.nodes + subject] as number),
+                matches(frame.beliefs[observer * frame.nodes + subject] as number),
             )
-          return isRunning(frame, subject) && holds(isDoubt) && holds((belief) => belief === LIVE)
+          return (
+            isRunning(frame, subject) && someObserver(isDoubt) && someObserver((belief) => belief === LIVE)
+          )
         }),
       20,
     ),

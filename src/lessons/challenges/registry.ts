@@ -10,7 +10,7 @@ import { reunion } from './reunion.ts'
 import { thrifty } from './thrifty.ts'
 import { undead } from './undead.ts'
 
-/** Every challenge there is, the easier first; one line adds one. */
+/** All challenges, easiest first. */
 export const CHALLENGES: readonly Challenge[] = [
   liar,
   buried,

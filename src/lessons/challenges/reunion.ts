@@ -1,14 +1,14 @@
-/** Just in time: each half holds all of the other half dead when the cut is mended, and still they come together again. */
+/** Challenge: heal a partition after each half has declared the other dead, but early enough that they still merge. */
 import { DEAD, LIVE } from '../../core/belief.ts'
 import { frameAt } from '../../trace/derived.ts'
 import type { Frame } from '../../trace/frame.ts'
 import { type Challenge, lasting, someNode } from '../challenge.ts'
 
 const NODES = 12
-const LOOK_MS = 60_000
+const OBSERVE_MS = 60_000
 
-/** Of how many others a node believes something. */
-const countOf = ({ nodes, beliefs }: Frame, observer: number, belief: number): number =>
+/** Counts the members about which `observer` holds `belief`. */
+const countBeliefs = ({ nodes, beliefs }: Frame, observer: number, belief: number): number =>
   beliefs.subarray(observer * nodes, (observer + 1) * nodes).filter((one) => one === belief).length
 
 export const reunion: Challenge = {
@@ -20,20 +20,20 @@ export const reunion: Challenge = {
   goal(played) {
     const { trace, scenario } = played
     const { actions, params, nodes } = scenario
-    const cut = actions.find(({ kind, forTicks }) => kind === 'partition' && Number(forTicks) > 0)
-    if (cut === undefined || actions.length > 1 || nodes !== NODES) return null
-    const mendedTick = cut.at + Number(cut.forTicks)
-    const mendedRound = Math.ceil(mendedTick / params.ticksPerRound)
-    if (trace.rounds < mendedRound) return null
-    const mended = frameAt(trace, mendedTick)
-    if (someNode(mended, (node) => countOf(mended, node, DEAD) < NODES / 2)) return null
+    const partition = actions.find(({ kind, forTicks }) => kind === 'partition' && Number(forTicks) > 0)
+    if (partition === undefined || actions.length > 1 || nodes !== NODES) return null
+    const healedTick = partition.at + Number(partition.forTicks)
+    const healedRound = Math.ceil(healedTick / params.ticksPerRound)
+    if (trace.rounds < healedRound) return null
+    const healed = frameAt(trace, healedTick)
+    if (someNode(healed, (node) => countBeliefs(healed, node, DEAD) < NODES / 2)) return null
     const found = lasting(
       played,
       1,
-      (frame) => !someNode(frame, (node) => countOf(frame, node, LIVE) < NODES),
-      mendedRound,
+      (frame) => !someNode(frame, (node) => countBeliefs(frame, node, LIVE) < NODES),
+      healedRound,
     )
-    return found && found.tick <= mendedTick + (LOOK_MS * params.ticksPerRound) / params.roundMs
+    return found && found.tick <= healedTick + (OBSERVE_MS * params.ticksPerRound) / params.roundMs
       ? found
       : null
   },

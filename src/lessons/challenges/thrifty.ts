@@ -1,6 +1,6 @@
 /**
- * Thrifty: of 64 nodes one dies, while a tenth of all messages gets lost. All notice it in time, nobody else is doubted until a
- * minute later, and it takes few bytes.
+ * Challenge: one of 64 nodes dies while a tenth of all messages is lost. Find settings with which all nodes detect
+ * the failure in time, on a small byte budget, and with no false positive until a minute later.
  */
 import { clockAt } from '../../core/clock.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -12,17 +12,17 @@ import type { Played } from '../lesson.ts'
 const NODES = 64
 const DEAD = 5
 const KILLED_ROUND = 40
-const IN_TIME_MS = 10_000
-const LOOK_MS = 60_000
-/** By node and second. */
-const MOST_BYTES = 1500
-/** Who cries wolf more often is not thrifty later on either: of very many alarms the oldest are forgotten. */
-const MANY_ALARMS = 1000
+const MAX_DETECTION_MS = 10_000
+const OBSERVE_MS = 60_000
+/** Per node and second. */
+const MAX_BYTES = 1500
+/** The event log drops its oldest false positives when there are very many, so a larger total must fail as well. */
+const MAX_FALSE_POSITIVES = 1000
 
 const LOST_PERCENT = 10
 
-/** Whether what was given still happens, and nothing else. */
-const isGiven = ({ actions, params, nodes }: Scenario): boolean => {
+/** Returns whether the scenario still has the challenge's actions, and no others. */
+const hasRequiredActions = ({ actions, params, nodes }: Scenario): boolean => {
   const killedTick = KILLED_ROUND * params.ticksPerRound
   const isLost = actions.some(
     ({ at, kind, percent, forTicks }) =>
@@ -32,14 +32,14 @@ const isGiven = ({ actions, params, nodes }: Scenario): boolean => {
   return isLost && isKilled && actions.length === 2 && nodes >= NODES
 }
 
-/** How many bytes a node sent in a second, on average. */
-const bytesEach = ({ trace, scenario }: Played): number => {
+/** Returns the mean number of bytes sent per node and second. */
+const bytesPerNodeSecond = ({ trace, scenario }: Played): number => {
   const rounds = historyOf(trace, trace.rounds)
   const seconds = (rounds.length * scenario.params.roundMs) / 1000
   return Math.round(rounds.reduce((sum, { bytes }) => sum + bytes, 0) / trace.nodes / Math.max(1, seconds))
 }
 
-const alarmsOf = (played: Played): number => alarmsBetween(played, 0, Number.POSITIVE_INFINITY)
+const totalFalsePositives = (played: Played): number => alarmsBetween(played, 0, Number.POSITIVE_INFINITY)
 
 export const thrifty: Challenge = {
   name: 'thrifty',
@@ -57,19 +57,19 @@ export const thrifty: Challenge = {
   goal(played) {
     const { scenario, trace } = played
     const { params } = scenario
-    if (!isGiven(scenario)) return null
-    const noticed = newsAbout(played, 'all-noticed', DEAD)
-    if (noticed === null) return null
+    if (!hasRequiredActions(scenario)) return null
+    const detected = newsAbout(played, 'all-noticed', DEAD)
+    if (detected === null) return null
     const killedTick = KILLED_ROUND * params.ticksPerRound
     const killedMs = clockAt(killedTick, params)
-    if (clockAt(noticed, params) > killedMs + IN_TIME_MS) return null
-    const tick = killedTick + Math.ceil((LOOK_MS * params.ticksPerRound) / params.roundMs)
-    if (alarmsBetween(played, 0, tick) > 0 || alarmsOf(played) > MANY_ALARMS) return null
-    if (bytesEach(played) > MOST_BYTES) return null
+    if (clockAt(detected, params) > killedMs + MAX_DETECTION_MS) return null
+    const tick = killedTick + Math.ceil((OBSERVE_MS * params.ticksPerRound) / params.roundMs)
+    if (alarmsBetween(played, 0, tick) > 0 || totalFalsePositives(played) > MAX_FALSE_POSITIVES) return null
+    if (bytesPerNodeSecond(played) > MAX_BYTES) return null
     return { tick, isReached: trace.rounds * trace.ticksPerRound >= tick }
   },
   figures: (played) => ({
-    bytes: { value: bytesEach(played), unit: 'bytes' },
-    alarms: { value: alarmsOf(played), unit: 'alarms' },
+    bytes: { value: bytesPerNodeSecond(played), unit: 'bytes' },
+    alarms: { value: totalFalsePositives(played), unit: 'alarms' },
   }),
 }

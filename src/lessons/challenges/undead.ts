@@ -1,4 +1,6 @@
-/** The undead: somebody had struck a dead node off its list, and then believes it live again, while it is still dead. */
+/**
+ * Challenge: create a zombie. A node removes a dead member and then lists it as alive again, while it is still dead.
+ */
 import { LIVE, REMOVED } from '../../core/belief.ts'
 import { readEvents } from '../../trace/reader.ts'
 import { type Challenge, reachedAt } from '../challenge.ts'
@@ -24,7 +26,7 @@ export const undead: Challenge = {
   par: 1,
   goal({ trace }) {
     const down = new Set<number>()
-    const forgotten = new Set<number>()
+    const removed = new Set<number>()
     let found: number | null = null
     for (let round = 0; round < trace.rounds && found === null; round++)
       readEvents(trace.wordsOf(round), {
@@ -35,8 +37,8 @@ export const undead: Challenge = {
         judge(tick, observer, subject, _from, to) {
           const pair = observer * trace.nodes + subject
           if (!down.has(subject)) return
-          if (to === REMOVED) forgotten.add(pair)
-          else if (to === LIVE && forgotten.has(pair)) found ??= tick + 1
+          if (to === REMOVED) removed.add(pair)
+          else if (to === LIVE && removed.has(pair)) found ??= tick + 1
         },
       })
     return reachedAt(found)

@@ -1,6 +1,7 @@
 /**
- * A wrong clock. A timestamp is read off one clock and judged by another. Who lags behind is thought dead while it lives; who
- * ran ahead is thought alive after it has died. Counters judged by one's own clock alone know neither (van Renesse 1998).
+ * Lesson: clock skew. A timestamp is written by one clock and checked against another. A node whose clock is behind
+ * is marked stale while it runs, and one whose clock was ahead looks alive after it has died. Heartbeat counters use
+ * only the local clock and have neither problem (van Renesse et al. 1998).
  */
 import { between, doubtedBy, doubtersOf, newsAbout } from '../evidence.ts'
 import type { Lesson } from '../lesson.ts'
@@ -9,13 +10,13 @@ import { en } from './en.ts'
 import { zh } from './zh.ts'
 
 const WRONG = 3
-const SET_TICK = 200
-const LOOKED_AT_TICK = 400
+const SKEW_TICK = 200
+const END_TICK = 400
 const KILLED_TICK = 240
 
 const NOBODY = 0
-const IT_DOUBTS_ALL = 1
-const ALL_DOUBT_IT = 2
+const IT_MARKS_ALL = 1
+const ALL_MARK_IT = 2
 
 export const lesson: Lesson = {
   questions: [
@@ -23,31 +24,31 @@ export const lesson: Lesson = {
       scenario: {
         nodes: 6,
         seed: 7,
-        actions: [{ at: SET_TICK, kind: 'offset', node: WRONG, aheadMs: -6000 }],
+        actions: [{ at: SKEW_TICK, kind: 'offset', node: WRONG, aheadMs: -6000 }],
       },
       looks: { view: 'graph', focus: WRONG },
       roundsPerSecond: 4,
-      askedTick: SET_TICK + 1,
-      lastRound: LOOKED_AT_TICK / 10,
+      askedTick: SKEW_TICK + 1,
+      lastRound: END_TICK / 10,
       form: { kind: 'choice', choices: 3 },
-      end: ({ trace }) => (trace.rounds * trace.ticksPerRound >= LOOKED_AT_TICK ? LOOKED_AT_TICK : null),
+      end: ({ trace }) => (trace.rounds * trace.ticksPerRound >= END_TICK ? END_TICK : null),
       answer(played, tick) {
         const others = played.trace.nodes - 1
-        if (doubtersOf(played, WRONG, tick) === others) return [ALL_DOUBT_IT]
-        return [doubtedBy(played, WRONG, tick) === others ? IT_DOUBTS_ALL : NOBODY]
+        if (doubtersOf(played, WRONG, tick) === others) return [ALL_MARK_IT]
+        return [doubtedBy(played, WRONG, tick) === others ? IT_MARKS_ALL : NOBODY]
       },
       figures: (played, tick) => ({
         doubters: { value: doubtersOf(played, WRONG, tick), unit: 'nodes' },
         doubted: { value: doubtedBy(played, WRONG, tick), unit: 'nodes' },
       }),
-      claim: { ofHundred: 100, holds: ([who]) => who === ALL_DOUBT_IT },
+      claim: { ofHundred: 100, holds: ([who]) => who === ALL_MARK_IT },
     },
     {
       scenario: {
         nodes: 6,
         seed: 7,
         actions: [
-          { at: SET_TICK, kind: 'offset', node: WRONG, aheadMs: 60_000 },
+          { at: SKEW_TICK, kind: 'offset', node: WRONG, aheadMs: 60_000 },
           { at: KILLED_TICK, kind: 'kill', node: WRONG },
         ],
       },
@@ -67,7 +68,7 @@ export const lesson: Lesson = {
       protocol: 'heartbeats',
       nodes: 6,
       seed: 7,
-      actions: [{ at: SET_TICK, kind: 'offset', node: WRONG, aheadMs: -6000 }],
+      actions: [{ at: SKEW_TICK, kind: 'offset', node: WRONG, aheadMs: -6000 }],
     },
     looks: { view: 'graph', focus: WRONG },
     roundsPerSecond: 4,

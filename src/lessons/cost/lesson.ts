@@ -1,6 +1,6 @@
 /**
- * What knowing costs. All to all, each node sends to everybody else, and so twice the nodes send four times the messages.
- * In SWIM a node sends the same however many there are (Das, Gupta and Motivala 2002).
+ * Lesson: the message cost of failure detection. With all-to-all heartbeats, twice the nodes send four times the
+ * messages. In SWIM, the load per node does not depend on the cluster size (Das, Gupta and Motivala 2002).
  */
 import { historyOf } from '../../trace/questions/history.ts'
 import { atTick } from '../evidence.ts'
@@ -12,14 +12,14 @@ import { zh } from './zh.ts'
 const FROM_ROUND = 20
 const TO_ROUND = 40
 
-/** How many messages a node sends in a round, on average. */
-const messagesEach = ({ trace }: Played, tick: number): number => {
+/** Returns the mean number of messages per node and round. */
+const messagesPerNode = ({ trace }: Played, tick: number): number => {
   const rounds = historyOf(trace, tick / trace.ticksPerRound).filter(({ round }) => round >= FROM_ROUND)
   const sent = rounds.reduce((sum, { messages }) => sum + messages, 0)
   return Math.round(sent / Math.max(1, rounds.length) / trace.nodes)
 }
 
-const quiet = (protocol: string, ticksPerRound: number, nodes: number): Omit<Question, 'claim'> => ({
+const faultFree = (protocol: string, ticksPerRound: number, nodes: number): Omit<Question, 'claim'> => ({
   scenario: { protocol, nodes, seed: 7 },
   looks: { view: 'graph' },
   roundsPerSecond: 4,
@@ -27,16 +27,16 @@ const quiet = (protocol: string, ticksPerRound: number, nodes: number): Omit<Que
   lastRound: TO_ROUND,
   form: { kind: 'number', unit: 'messages', minimum: 0, maximum: 100, step: 1 },
   end: atTick(TO_ROUND * ticksPerRound),
-  answer: (played, tick) => [messagesEach(played, tick)],
-  figures: (played, tick) => ({ messages: { value: messagesEach(played, tick), unit: 'messages' } }),
+  answer: (played, tick) => [messagesPerNode(played, tick)],
+  figures: (played, tick) => ({ messages: { value: messagesPerNode(played, tick), unit: 'messages' } }),
 })
 
 export const lesson: Lesson = {
   questions: [
-    { ...quiet('all-to-all', 10, 32), claim: { ofHundred: 100, holds: ([messages]) => messages === 31 } },
-    { ...quiet('swim', 20, 32), claim: { ofHundred: 100, holds: ([messages]) => messages === 2 } },
+    { ...faultFree('all-to-all', 10, 32), claim: { ofHundred: 100, holds: ([messages]) => messages === 31 } },
+    { ...faultFree('swim', 20, 32), claim: { ofHundred: 100, holds: ([messages]) => messages === 2 } },
   ],
-  turn: quiet('swim', 20, 64),
+  turn: faultFree('swim', 20, 64),
 }
 
 export const texts: LessonTexts = { en, zh }

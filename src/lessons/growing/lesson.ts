@@ -1,6 +1,6 @@
 /**
- * Larger, with the same patience. How soon a death is noticed depends on T_fail alone, and so not on the number of nodes. What
- * grows is the number of healthy members that are doubted, for news takes longer to come round.
+ * Lesson: timeouts and cluster size. Detection time depends only on T_fail, not on the number of nodes. But false
+ * positives increase with size, because updates take longer to spread.
  */
 import { alarmsBetween, atTick, between, newsAbout } from '../evidence.ts'
 import type { Lesson, Question } from '../lesson.ts'
@@ -21,7 +21,7 @@ const scenario = (nodes: number, actions: readonly object[] = []): object => ({
   actions,
 })
 
-const alarms = (nodes: number, maximum: number, step: number): Omit<Question, 'claim'> => ({
+const falsePositiveQuestion = (nodes: number, maximum: number, step: number): Omit<Question, 'claim'> => ({
   scenario: scenario(nodes),
   looks: { view: 'graph' },
   roundsPerSecond: 8,
@@ -51,9 +51,12 @@ export const lesson: Lesson = {
       figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
       claim: { ofHundred: 95, holds: ([ms = 0]) => ms <= 3000 },
     },
-    { ...alarms(32, 1000, 10), claim: { ofHundred: 95, holds: ([count = 0]) => count >= 100 } },
+    {
+      ...falsePositiveQuestion(32, 1000, 10),
+      claim: { ofHundred: 95, holds: ([count = 0]) => count >= 100 },
+    },
   ],
-  turn: alarms(8, 100, 1),
+  turn: falsePositiveQuestion(8, 100, 1),
 }
 
 export const texts: LessonTexts = { en, zh }

@@ -1,6 +1,6 @@
 /**
- * A cut, and its healing. Who goes on telling everybody, the doubted too, finds the other side again at once. Who has given
- * the others up for good does not call them any more, and then a healed network is still a cluster in two halves.
+ * Lesson: partitions and healing. Nodes that keep contacting their seed nodes find the other half as soon as the
+ * partition heals. Nodes that stop contacting dead members stay split, although the network works again.
  */
 import { agreedAfter, between } from '../evidence.ts'
 import type { Lesson, Question } from '../lesson.ts'
@@ -13,20 +13,20 @@ const SIDE_A = '0-5'
 const TOGETHER = 0
 const APART = 1
 
-interface Cut {
+interface Partition {
   readonly protocol: string
   readonly params: Readonly<Record<string, unknown>>
   readonly ticksPerRound: number
-  readonly cutRound: number
-  readonly cutRounds: number
-  /** For so long after it is healed one looks. */
-  readonly lookRounds: number
+  readonly startRound: number
+  readonly durationRounds: number
+  /** How many rounds to observe after the partition heals. */
+  readonly observeRounds: number
 }
 
-const cut = (one: Cut): Omit<Question, 'claim' | 'roundsPerSecond'> => {
-  const { protocol, params, ticksPerRound, cutRound, cutRounds, lookRounds } = one
-  const healedTick = (cutRound + cutRounds) * ticksPerRound
-  const lastTick = healedTick + lookRounds * ticksPerRound
+const partitionQuestion = (options: Partition): Omit<Question, 'claim' | 'roundsPerSecond'> => {
+  const { protocol, params, ticksPerRound, startRound, durationRounds, observeRounds } = options
+  const healedTick = (startRound + durationRounds) * ticksPerRound
+  const lastTick = healedTick + observeRounds * ticksPerRound
   return {
     scenario: {
       protocol,
@@ -35,10 +35,10 @@ const cut = (one: Cut): Omit<Question, 'claim' | 'roundsPerSecond'> => {
       seed: 7,
       actions: [
         {
-          at: cutRound * ticksPerRound,
+          at: startRound * ticksPerRound,
           kind: 'partition',
           members: SIDE_A,
-          forTicks: cutRounds * ticksPerRound,
+          forTicks: durationRounds * ticksPerRound,
         },
       ],
     },
@@ -53,28 +53,28 @@ const cut = (one: Cut): Omit<Question, 'claim' | 'roundsPerSecond'> => {
   }
 }
 
-const timestamps = { protocol: 'timestamps', params: {}, ticksPerRound: 10, cutRound: 20 }
+const timestamps = { protocol: 'timestamps', params: {}, ticksPerRound: 10, startRound: 20 }
 const memberlist = {
   protocol: 'swim',
   params: { dialect: 'memberlist' },
   ticksPerRound: 20,
-  cutRound: 10,
+  startRound: 10,
 }
 
 export const lesson: Lesson = {
   questions: [
     {
-      ...cut({ ...timestamps, cutRounds: 240, lookRounds: 60 }),
+      ...partitionQuestion({ ...timestamps, durationRounds: 240, observeRounds: 60 }),
       roundsPerSecond: 2,
       claim: { ofHundred: 95, holds: ([how]) => how === TOGETHER },
     },
     {
-      ...cut({ ...memberlist, cutRounds: 60, lookRounds: 60 }),
+      ...partitionQuestion({ ...memberlist, durationRounds: 60, observeRounds: 60 }),
       roundsPerSecond: 8,
       claim: { ofHundred: 95, holds: ([how]) => how === APART },
     },
   ],
-  turn: { ...cut({ ...memberlist, cutRounds: 8, lookRounds: 60 }), roundsPerSecond: 2 },
+  turn: { ...partitionQuestion({ ...memberlist, durationRounds: 8, observeRounds: 60 }), roundsPerSecond: 2 },
 }
 
 export const texts: LessonTexts = { en, zh }

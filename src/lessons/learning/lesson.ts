@@ -1,7 +1,7 @@
 /**
- * A fixed time-out, or a learnt one. The accrual detector (Hayashibara and others 2004) remembers how long it usually takes
- * until it hears of a member, and doubts it when its silence has become unlikely. So it learns what is usual in a network
- * that has become slow; a fixed time-out does not.
+ * Lesson: fixed and adaptive timeouts. The phi accrual detector (Hayashibara et al. 2004) records the intervals
+ * between a member's heartbeats and suspects it once the current silence is improbable. So it adapts when the network
+ * slows down, which a fixed timeout does not.
  */
 import { alarmsBetween, atTick } from '../evidence.ts'
 import type { Lesson, Question } from '../lesson.ts'
@@ -13,11 +13,11 @@ const TICKS_PER_ROUND = 10
 const SLOW_TICK = 30 * TICKS_PER_ROUND
 const LATE_TICK = 90 * TICKS_PER_ROUND
 const LAST_TICK = 120 * TICKS_PER_ROUND
-/** Fewer alarms than these at the end, and it has got used to it. */
-const FEW = 5
+/** The detector has adapted if the last rounds have fewer false positives than this. */
+const ADAPTED_BELOW = 5
 
-const GETS_USED = 0
-const GOES_ON = 1
+const ADAPTS = 0
+const CONTINUES = 1
 
 const detector = (protocol: string, params: object): Omit<Question, 'claim'> => ({
   scenario: {
@@ -33,7 +33,7 @@ const detector = (protocol: string, params: object): Omit<Question, 'claim'> => 
   lastRound: LAST_TICK / TICKS_PER_ROUND,
   form: { kind: 'choice', choices: 2 },
   end: atTick(LAST_TICK),
-  answer: (played, tick) => [alarmsBetween(played, LATE_TICK, tick) < FEW ? GETS_USED : GOES_ON],
+  answer: (played, tick) => [alarmsBetween(played, LATE_TICK, tick) < ADAPTED_BELOW ? ADAPTS : CONTINUES],
   figures: (played, tick) => ({
     all: { value: alarmsBetween(played, SLOW_TICK, tick), unit: 'count' },
     late: { value: alarmsBetween(played, LATE_TICK, tick), unit: 'count' },
@@ -44,10 +44,10 @@ const FIXED = { tFailMs: 900 }
 
 export const lesson: Lesson = {
   questions: [
-    { ...detector('all-to-all', FIXED), claim: { ofHundred: 100, holds: ([how]) => how === GOES_ON } },
+    { ...detector('all-to-all', FIXED), claim: { ofHundred: 100, holds: ([how]) => how === CONTINUES } },
     {
       ...detector('phi', { carrier: 'direct', pauseMs: 0 }),
-      claim: { ofHundred: 95, holds: ([how]) => how === GETS_USED },
+      claim: { ofHundred: 95, holds: ([how]) => how === ADAPTS },
     },
   ],
   turn: detector('all-to-all', { tFailMs: 2000 }),

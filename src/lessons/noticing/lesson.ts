@@ -1,6 +1,7 @@
 /**
- * Who noticed? With timestamps nobody tells of a death: each node waits by its own clock, and all give up at nearly the same
- * time. In SWIM (Das, Gupta and Motivala 2002) one node asks another each period; whoever gets no answer tells it on.
+ * Lesson: detecting a failure. With timestamps, no message announces a failure: each node times out by its own clock,
+ * all at nearly the same moment. In SWIM (Das, Gupta and Motivala 2002), each node pings one other per period, and a
+ * node that gets no ack spreads the suspicion.
  */
 import { newsOf } from '../../trace/questions/news-fold.ts'
 import { between, newsAbout } from '../evidence.ts'
@@ -12,20 +13,20 @@ import { zh } from './zh.ts'
 const DEAD = 5
 const KILLED_TICK = 200
 const SWIM_KILLED_TICK = 100
-/** In lock step, two of so few nodes often ping the dead one in the same period, and neither is the first. */
+/** Staggered, because in lock step two nodes often ping the dead one in the same period and tie for first. */
 const SWIM_PARAMS = { stagger: true, roundMs: 2000 }
 
-/** From the first who noticed to the last. */
-const spreadOf = (played: Played, tick: number) =>
+/** Returns the time from the first detection to `tick`. */
+const detectionSpread = (played: Played, tick: number) =>
   between(played, newsAbout(played, 'first-noticed', DEAD) ?? tick, tick)
 
-const firstOf = ({ trace }: Played): number => {
+const firstDetector = ({ trace }: Played): number => {
   const first = newsOf(trace).find((item) => item.kind === 'first-noticed' && item.node === DEAD)
   return first?.kind === 'first-noticed' ? first.observer : -1
 }
 
-/** The answers to how the others find out. */
-const TOLD = 0
+/** Indices of the first question's choices. */
+const ONE_TELLS_ALL = 0
 const EACH_BY_ITSELF = 1
 
 export const lesson: Lesson = {
@@ -38,7 +39,9 @@ export const lesson: Lesson = {
       lastRound: 60,
       form: { kind: 'choice', choices: 3 },
       end: (played) => newsAbout(played, 'all-noticed', DEAD),
-      answer: (played, tick) => [spreadOf(played, tick).value <= 1500 ? EACH_BY_ITSELF : TOLD],
+      answer: (played, tick) => [
+        detectionSpread(played, tick).value <= 1500 ? EACH_BY_ITSELF : ONE_TELLS_ALL,
+      ],
       figures: (played, tick) => ({ all: between(played, KILLED_TICK, tick) }),
       claim: { ofHundred: 95, holds: ([how]) => how === EACH_BY_ITSELF },
     },
@@ -56,14 +59,14 @@ export const lesson: Lesson = {
       lastRound: 60,
       form: { kind: 'nodes', except: [DEAD] },
       end: (played) => newsAbout(played, 'all-noticed', DEAD),
-      answer: (played) => [firstOf(played)],
-      marks: (played) => firstOf(played),
+      answer: (played) => [firstDetector(played)],
+      marks: (played) => firstDetector(played),
       figures: (played, tick) => ({
-        who: { value: firstOf(played), unit: 'node' },
+        who: { value: firstDetector(played), unit: 'node' },
         first: between(played, SWIM_KILLED_TICK, newsAbout(played, 'first-noticed', DEAD) ?? tick),
         all: between(played, SWIM_KILLED_TICK, tick),
       }),
-      // One finds out, and the others hear of it later.
+      // One node detects the failure, and the others learn of it later.
       claim: {
         ofHundred: 95,
         holds: ([who = DEAD], { first, all }) =>

@@ -1,6 +1,6 @@
 /**
- * Five seconds, once a second. News travels from node to node, so it is old when it arrives, and the older the more nodes
- * there are. Who waits equally long for every cluster takes healthy members of a large one for dead.
+ * Lesson: timeouts and false positives. Gossiped timestamps are already old when they arrive, and older in a larger
+ * cluster. A timeout that suits a small cluster therefore marks healthy members of a large one stale.
  */
 import { isDoubt } from '../../core/belief.ts'
 import { frameAt } from '../../trace/derived.ts'
@@ -14,17 +14,17 @@ const TICKS_PER_ROUND = 4
 const FROM_ROUND = 30
 const TO_ROUND = 80
 
-/** How often a healthy member was doubted: of all who could judge it, at the start of each round. */
-const percentDoubted = ({ trace }: Played, tick: number): number => {
+/** Returns the percentage of (observer, member) pairs that are marked stale, sampled at the start of each round. */
+const percentStale = ({ trace }: Played, tick: number): number => {
   const { nodes, ticksPerRound } = trace
-  let doubted = 0
-  let judged = 0
+  let stale = 0
+  let pairs = 0
   for (let round = FROM_ROUND; round * ticksPerRound < tick; round++) {
     const { beliefs } = frameAt(trace, round * ticksPerRound + 1)
-    doubted += beliefs.reduce((sum, belief) => sum + Number(isDoubt(belief)), 0)
-    judged += nodes * (nodes - 1)
+    stale += beliefs.reduce((sum, belief) => sum + Number(isDoubt(belief)), 0)
+    pairs += nodes * (nodes - 1)
   }
-  return Math.round((100 * doubted) / Math.max(1, judged))
+  return Math.round((100 * stale) / Math.max(1, pairs))
 }
 
 const healthy = (nodes: number): Omit<Question, 'claim'> => ({
@@ -46,9 +46,9 @@ const healthy = (nodes: number): Omit<Question, 'claim'> => ({
   lastRound: TO_ROUND,
   form: { kind: 'number', unit: 'percent', minimum: 0, maximum: 100, step: 1 },
   end: atTick(TO_ROUND * TICKS_PER_ROUND),
-  answer: (played, tick) => [percentDoubted(played, tick)],
+  answer: (played, tick) => [percentStale(played, tick)],
   figures: (played, tick) => ({
-    share: { value: percentDoubted(played, tick), unit: 'percent' },
+    share: { value: percentStale(played, tick), unit: 'percent' },
     nodes: { value: nodes, unit: 'nodes' },
   }),
 })

@@ -1,6 +1,6 @@
 /**
- * The pause. A process that stands still, say for its garbage to be collected, does not know it: when it goes on, its lists
- * are old, and by its clock it is the others who were silent.
+ * Lesson: process pauses. A process that is paused, for example by garbage collection, is not told so. When it
+ * resumes, its member list is out of date, and by its clock all the others have timed out.
  */
 import { doubtedBy, doubtersOf } from '../evidence.ts'
 import type { Lesson } from '../lesson.ts'
@@ -8,11 +8,11 @@ import type { LessonTexts } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
-const FROZEN = 5
-const FROZEN_TICK = 200
-const GOES_ON_TICK = 600
-/** It looks around when it begins its next round. */
-const LOOKS_TICK = GOES_ON_TICK + 2
+const PAUSED = 5
+const PAUSE_TICK = 200
+const RESUME_TICK = 600
+/** The node checks its timeouts at the start of its next round. */
+const CHECK_TICK = RESUME_TICK + 2
 
 const NOBODY = 0
 const A_FEW = 1
@@ -24,24 +24,24 @@ export const lesson: Lesson = {
       scenario: {
         nodes: 12,
         seed: 7,
-        actions: [{ at: FROZEN_TICK, kind: 'freeze', node: FROZEN, forTicks: GOES_ON_TICK - FROZEN_TICK }],
+        actions: [{ at: PAUSE_TICK, kind: 'freeze', node: PAUSED, forTicks: RESUME_TICK - PAUSE_TICK }],
       },
       looks: { view: 'graph' },
       roundsPerSecond: 1,
-      askedTick: GOES_ON_TICK - 15,
+      askedTick: RESUME_TICK - 15,
       lastRound: 62,
       form: { kind: 'choice', choices: 3 },
-      end: ({ trace }) => (trace.rounds * trace.ticksPerRound >= LOOKS_TICK ? LOOKS_TICK : null),
+      end: ({ trace }) => (trace.rounds * trace.ticksPerRound >= CHECK_TICK ? CHECK_TICK : null),
       answer(played, tick) {
-        const doubted = doubtedBy(played, FROZEN, tick)
+        const doubted = doubtedBy(played, PAUSED, tick)
         if (doubted === played.trace.nodes - 1) return [ALL]
         return [doubted === 0 ? NOBODY : A_FEW]
       },
       figures: (played, tick) => ({
-        doubters: { value: doubtersOf(played, FROZEN, GOES_ON_TICK), unit: 'nodes' },
-        doubted: { value: doubtedBy(played, FROZEN, tick), unit: 'nodes' },
+        doubters: { value: doubtersOf(played, PAUSED, RESUME_TICK), unit: 'nodes' },
+        doubted: { value: doubtedBy(played, PAUSED, tick), unit: 'nodes' },
       }),
-      marks: () => FROZEN,
+      marks: () => PAUSED,
       claim: { ofHundred: 100, holds: ([who]) => who === ALL },
     },
   ],
@@ -49,7 +49,7 @@ export const lesson: Lesson = {
     scenario: {
       nodes: 12,
       seed: 7,
-      actions: [{ at: FROZEN_TICK, kind: 'freeze', node: FROZEN, forTicks: 120 }],
+      actions: [{ at: PAUSE_TICK, kind: 'freeze', node: PAUSED, forTicks: 120 }],
     },
     looks: { view: 'graph' },
     roundsPerSecond: 4,

@@ -1,7 +1,7 @@
 /**
- * A rumour reaches everybody. Who knows it tells one other node a round: those who know it double, until most of those who
- * are told know it already. Pittel 1987: log₂ n + ln n rounds, and a little. So eight times the nodes take about twice the
- * time, and not eight times.
+ * Lesson: how fast gossip spreads. Each informed node pushes to one other per round, so their number doubles until
+ * most targets are already informed. That takes a little over log₂ n + ln n rounds (Pittel 1987): eight times the
+ * nodes need about twice the time.
  */
 import { knownByAll, knownByRound } from '../knowing.ts'
 import type { Experiment, Figures, Lesson, Played, Question } from '../lesson.ts'
@@ -13,7 +13,7 @@ const RUMOUR = { member: 0, stamp: 1 }
 const FEW = 8
 const MANY = 64
 
-/** Nobody loses interest, and nobody answers: all that is seen is the rumour. */
+/** No node loses interest or sends feedback, so the only messages are the rumour itself. */
 const gossip = (nodes: number, seed: number): Experiment => ({
   scenario: { protocol: 'rumour', nodes, seed, params: { exchange: 'push', feedback: false, k: 100 } },
   looks: { view: 'graph', followed: RUMOUR },

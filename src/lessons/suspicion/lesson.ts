@@ -1,6 +1,6 @@
 /**
- * From silence to death. In SWIM (Das, Gupta and Motivala 2002) one missing answer proves nothing: others ask as well, then
- * the silent member is only suspected, and all hear of it. So a member that lives can still refute the suspicion.
+ * Lesson: suspicion and refutation in SWIM (Das, Gupta and Motivala 2002). A missing ack leads to indirect probes and
+ * then only to a suspicion, which is spread to all. A member that is alive can still refute it.
  */
 import { frameAt } from '../../trace/derived.ts'
 import { readEvents } from '../../trace/reader.ts'
@@ -12,25 +12,28 @@ import { zh } from './zh.ts'
 
 const SILENT = 5
 const SILENT_TICK = 200
-const WAKES_TICK = 300
-/** SWIM's messages, by their place in what it declares. */
+const RESUME_TICK = 300
+/** Indices of SWIM's message kinds, in the order in which the protocol declares them. */
 const PING = 0
 const PING_REQ = 1
 
-/** The position behind the first message of a kind, to a node or to any, since the silence began; null while there is none. */
-const firstSent = ({ trace }: Played, wanted: number, receiver: number | null): number | null => {
+/**
+ * Returns the tick just after the first message of a kind sent since SILENT_TICK, or null if there is none yet. A
+ * null `receiver` matches any node.
+ */
+const firstSent = ({ trace }: Played, wantedKind: number, receiver: number | null): number | null => {
   let found: number | null = null
   for (let round = 0; round < trace.rounds && found === null; round++)
     readEvents(trace.wordsOf(round), {
       send(tick, _from, _seq, to, _dueTick, kind) {
-        if (tick >= SILENT_TICK && kind === wanted && (receiver ?? to) === to) found ??= tick + 1
+        if (tick >= SILENT_TICK && kind === wantedKind && (receiver ?? to) === to) found ??= tick + 1
       },
     })
   return found
 }
 
-/** When each of the events happened, in the order in which the texts name them. */
-const ticksOf = (played: Played): readonly (number | null)[] => [
+/** Returns the tick of each event, in the order of the text's `events`. */
+const eventTicks = (played: Played): readonly (number | null)[] => [
   newsAbout(played, 'declared', SILENT),
   firstSent(played, PING_REQ, null),
   newsAbout(played, 'all-noticed', SILENT),
@@ -58,7 +61,7 @@ export const lesson: Lesson = {
       form: { kind: 'order', events: IN_ORDER.length },
       end: (played) => newsAbout(played, 'declared', SILENT),
       answer: (played, tick) =>
-        ticksOf(played)
+        eventTicks(played)
           .map((at, event) => ({ at: at ?? Number.POSITIVE_INFINITY, event }))
           .filter(({ at }) => at <= tick)
           .sort((one, other) => one.at - other.at)
@@ -75,22 +78,22 @@ export const lesson: Lesson = {
         protocol: 'swim',
         nodes: 6,
         seed: 11,
-        actions: [{ at: SILENT_TICK, kind: 'freeze', node: SILENT, forTicks: WAKES_TICK - SILENT_TICK }],
+        actions: [{ at: SILENT_TICK, kind: 'freeze', node: SILENT, forTicks: RESUME_TICK - SILENT_TICK }],
       },
       looks: { view: 'graph', focus: SILENT },
       roundsPerSecond: 1,
-      askedTick: WAKES_TICK,
+      askedTick: RESUME_TICK,
       lastRound: 40,
       form: { kind: 'choice', choices: 3 },
-      end: (played) => agreedAfter(played, WAKES_TICK),
+      end: (played) => agreedAfter(played, RESUME_TICK),
       answer(played, tick) {
-        // Now and then nobody asks it in time, and there is no suspicion that could end.
+        // With some seeds no node pings it during the pause, so there is no suspicion to end.
         if (newsAbout(played, 'first-noticed', SILENT) === null) return []
         const { stamps, nodes } = frameAt(played.trace, tick)
-        // Only it can make its own number larger.
+        // Only the node itself can increase its incarnation number.
         return [(stamps[SILENT * nodes + SILENT] ?? 0) > 0 ? BY_REFUTING : BY_ITSELF]
       },
-      figures: (played, tick) => ({ after: between(played, WAKES_TICK, tick) }),
+      figures: (played, tick) => ({ after: between(played, RESUME_TICK, tick) }),
       marks: () => SILENT,
       claim: { ofHundred: 95, holds: ([how]) => how === BY_REFUTING },
     },

@@ -1,6 +1,6 @@
 /**
- * The watchman. One node watches all others, and everybody believes what it says. That is simple and quick. But nobody watches
- * the watchman.
+ * Lesson: centralised monitoring. One node monitors all the others, and they trust its list. That is simple and fast,
+ * but the monitor is a single point of failure.
  */
 import { atTick, between, doubtersOf, newsAbout } from '../evidence.ts'
 import type { Experiment, Lesson } from '../lesson.ts'
@@ -42,9 +42,9 @@ export const lesson: Lesson = {
       form: { kind: 'choice', choices: 3 },
       end: atTick(LAST_TICK),
       answer(played, tick) {
-        const doubters = [MONITOR, DEAD].map((node) => doubtersOf(played, node, tick))
-        if (doubters.every((count) => count === 0)) return [2]
-        return [doubters.every((count) => count > 0) ? 0 : 1]
+        const detectors = [MONITOR, DEAD].map((node) => doubtersOf(played, node, tick))
+        if (detectors.every((count) => count === 0)) return [2]
+        return [detectors.every((count) => count > 0) ? 0 : 1]
       },
       figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
       claim: { ofHundred: 100, holds: ([who]) => who === 2 },

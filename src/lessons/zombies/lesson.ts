@@ -1,6 +1,7 @@
 /**
- * Zombies. Who forgets a dead member at once takes the next old list that names it for news, and believes it live. The paper
- * therefore forgets at twice T_fail (van Renesse, Minsky and Hayden 1998), and who doubts a member must not tell of it.
+ * Lesson: zombies. A node that removes a dead member at once mistakes the next old entry for a new member and lists
+ * it as alive. So van Renesse, Minsky and Hayden (1998) remove it only after 2 × T_fail, and stale entries must not
+ * be gossiped.
  */
 import { LIVE } from '../../core/belief.ts'
 import { frameAt } from '../../trace/derived.ts'
@@ -15,7 +16,7 @@ const TICKS_PER_ROUND = 4
 const KILLED_TICK = 30 * TICKS_PER_ROUND
 const MINUTE_LATER_TICK = KILLED_TICK + 60 * TICKS_PER_ROUND
 
-/** How many believe the dead one live, some time in the last few rounds before a position. */
+/** Counts the nodes that listed the dead node as alive at any time in the ten rounds before `tick`. */
 const believers = ({ trace }: Played, tick: number): number => {
   const found = new Set<number>()
   for (let at = tick - 10 * TICKS_PER_ROUND; at <= tick; at++) {

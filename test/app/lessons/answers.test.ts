@@ -3,7 +3,7 @@ import { answersInWords } from '../../../src/app/lessons/answers.ts'
 import { lesson as rumour, texts } from '../../../src/lessons/rumour/lesson.ts'
 import { loadLaterMessages } from '../../../src/locales/index.ts'
 
-test('what a student answered can be handed in as a text', async () => {
+test('formats the answers of a student as plain text', async () => {
   const words = await loadLaterMessages('en')
   const figures = { rounds: { value: 5, unit: 'rounds' }, nodes: { value: 8, unit: 'nodes' } } as const
   const outcomes = [{ didHappen: true, tick: 50, answer: [5], figures, marked: null }, null]

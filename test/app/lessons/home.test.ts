@@ -3,7 +3,7 @@ import { backHome, homeOf } from '../../../src/app/lessons/home.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 
-test('whoever goes from one lesson straight to the next comes home to the own run', async () => {
+test('the original run is restored after going straight from one lesson to the next', async () => {
   const { run } = openSmallRun()
   await run.player.seek(70)
   const before = pictureOf(run)
@@ -12,7 +12,7 @@ test('whoever goes from one lesson straight to the next comes home to the own ru
     await backHome(run)
     const home = homeOf(run, 'home', [lesson])
     await run.load(lesson)
-    // The page does not wait for it when it opens the next.
+    // The page does not await this before it opens the next lesson.
     void home()
   }
   await backHome(run)

@@ -8,7 +8,7 @@ import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 
 const names = { nameOf: (question: number) => `lesson ${question}`, home: 'home' }
 
-/** A teacher waits for a death that nobody brings about. */
+/** A custom lesson that waits for a failure that never happens. */
 const neverAnswered = {
   version: 1,
   title: 'A death',
@@ -23,14 +23,14 @@ const neverAnswered = {
   ],
 }
 
-/** Lets what is under way come to its end. */
+/** Waits for pending work to finish. */
 async function settled(run: Run): Promise<void> {
   await new Promise((done) => setTimeout(done, 0))
   await run.revise([])
   await new Promise((done) => setTimeout(done, 0))
 }
 
-/** Plays on, frame by frame, until the run stands still. */
+/** Plays frame by frame until playback stops. */
 async function playOut(run: Run): Promise<void> {
   for (let frame = 0; frame < 400 && run.player.store.get().playing; frame++) {
     run.player.draw(100, true)
@@ -48,7 +48,7 @@ async function begin() {
 }
 
 describe('a lesson', () => {
-  test('lets nobody play on before something was said', async () => {
+  test('blocks playback while the question is asked', async () => {
     const { run } = await begin()
     expect(run.store.get().scenario).toMatchObject({ protocol: 'rumour', nodes: 8 })
     await run.player.step(3)
@@ -57,7 +57,7 @@ describe('a lesson', () => {
     expect(run.player.store.get()).toMatchObject({ cursorTick: 1, playing: false })
   })
 
-  test('stops at the very moment at which the run has given the answer', async () => {
+  test('stops at the exact tick of the answer', async () => {
     const { run, session } = await begin()
     session.guess([12])
     session.next()
@@ -71,7 +71,7 @@ describe('a lesson', () => {
     expect(run.player.store.get().cursorTick, 'and then lets everybody go on').toBe(60)
   })
 
-  test('shows the answer at once to whoever does not want to wait for it', async () => {
+  test('skips straight to the answer', async () => {
     const { run, session } = await begin()
     session.next()
     await settled(run)
@@ -82,7 +82,7 @@ describe('a lesson', () => {
   })
 
   test.each([0, 1, 2, 4, 8, 16])(
-    'stands still at the answer, however soon somebody did not want to wait (%i turns)',
+    'stops at the answer however early the run is skipped (%i turns)',
     async (turns) => {
       const { run, session } = await begin()
       session.next()
@@ -114,7 +114,7 @@ describe('a lesson', () => {
   })
 
   test.each([false, true])(
-    'goes on when what was asked for never happens (in class: %s)',
+    'continues when the awaited event never happens (in class: %s)',
     async (inClass) => {
       const own = readOwnLesson(neverAnswered, WORKER_REGISTRY)
       if (!own.ok) throw new Error(own.problem.code)
@@ -134,13 +134,13 @@ describe('a lesson', () => {
     },
   )
 
-  test('marks nobody for a question that was left before its answer was found', async () => {
+  test('selects no node for a question that was left before its answer was found', async () => {
     const { run } = openSmallRun()
     const [first] = rumour.questions
     if (!first) throw new Error('the lesson asks nothing')
     const lesson = { ...rumour, questions: [{ ...first, marks: () => 3 }, ...rumour.questions.slice(1)] }
     const session = startSession(run, lesson, { ...names, at: { question: 0, beat: 'why' } })
-    // It is left while the run is still on its way to the answer.
+    // Leave the question while the run is still seeking to the answer.
     const stop = run.player.store.watch(() => {
       if (run.player.store.get().settledRounds < 5 || session.get().question !== 0) return
       stop()
@@ -152,7 +152,7 @@ describe('a lesson', () => {
     expect(run.player.store.get().cursorTick).toBe(lesson.questions[1]?.askedTick)
   })
 
-  test('waits in class until the answer is asked for', async () => {
+  test('hides the answer in classroom mode until it is requested', async () => {
     const { run, session } = await begin()
     session.lead(true)
     for (const beat of ['run', 'stopped', 'reveal']) {
@@ -162,7 +162,7 @@ describe('a lesson', () => {
     }
   })
 
-  test('lets a student go astray, and brings the run back', async () => {
+  test('lets the student change the run and return to the lesson', async () => {
     const { run, session } = await begin()
     await run.strike({ kind: 'kill', node: 3 })
     expect(session.get().isAway).toBe(true)
@@ -174,7 +174,7 @@ describe('a lesson', () => {
     expect(run.store.get().scenario.actions).toEqual([])
   })
 
-  test('leaves the run as it found it, and no branch of its own', async () => {
+  test('restores the original run and removes its own branches', async () => {
     const { run, session, before } = await begin()
     session.next()
     await settled(run)
@@ -185,7 +185,7 @@ describe('a lesson', () => {
     expect(branches).toMatchObject([{ name: null, scenario: before.scenario }])
   })
 
-  test('leaves what belongs to the page, from beat to beat and on the way home', async () => {
+  test('keeps the page-level settings between phases and on leaving', async () => {
     const { run } = openSmallRun()
     const session = startSession(run, rumour, names)
     const page = { hide: ['tools'], present: true, language: 'zh' } as const
@@ -200,7 +200,7 @@ describe('a lesson', () => {
     expect(run.looks.get()).toMatchObject({ ...page, followed: null })
   })
 
-  test('keeps what the student did in it', async () => {
+  test('keeps the branches that the student made', async () => {
     const { run, session } = await begin()
     await run.strike({ kind: 'kill', node: 3 })
     await session.leave()

@@ -6,7 +6,7 @@ import { NodesGuess } from './nodes-guess.tsx'
 import { NumberGuess } from './number-guess.tsx'
 import { OrderGuess } from './order-guess.tsx'
 
-/** The guess in the form that the question asks for. */
+/** Renders the guess input for the question's form. */
 export function AnyGuess({ form, run, ...rest }: GuessProps & { readonly run: Run }) {
   switch (form.kind) {
     case 'curve':

@@ -1,4 +1,5 @@
-import './choice-guess.css'
+/** The guess input for a multiple-choice question. */
+import './guess.css'
 import { useId } from 'react'
 import type { ChoiceForm } from '../../../lessons/lesson.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -6,19 +7,19 @@ import { useLaterWords } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
 import { Tally } from './tally.tsx'
 
-/** One of a few answers. Each wrong one is what many believe, and is answered. */
+/** Each wrong choice is a common misconception, and gets its own feedback. */
 export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
   const { texts, guess, truth, isOver, others, showsOthers, change } = props
   const { lessons, format } = useLaterWords()
   const name = useId()
-  const chosen = guess?.[0]
+  const selected = guess?.[0]
   const choices = texts.choices ?? []
   if (change)
     return (
       <fieldset className="choice-guess" aria-label={texts.question}>
         {choices.map(({ answer }, i) => (
           <label key={answer} className="choice-answer">
-            <input type="radio" name={name} checked={chosen === i} onChange={() => change([i])} />
+            <input type="radio" name={name} checked={selected === i} onChange={() => change([i])} />
             <span>{answer}</span>
           </label>
         ))}
@@ -34,7 +35,7 @@ export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
           <li key={answer} className={happened === i ? 'choice-answer true' : 'choice-answer'}>
             {happened === i && <Icon name="check" />}
             <span>{answer}</span>
-            {chosen === i && <em>{lessons.you}</em>}
+            {selected === i && <em>{lessons.you}</em>}
             {happened !== undefined && showsOthers && (
               <small>
                 <Tally longest={format.percent(1)}>{others.length > 0 && format.percent(shareOf(i))}</Tally>
@@ -43,8 +44,8 @@ export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
           </li>
         ))}
       </ul>
-      {happened !== undefined && chosen !== undefined && chosen !== happened && (
-        <p>{choices[chosen]?.reply}</p>
+      {happened !== undefined && selected !== undefined && selected !== happened && (
+        <p>{choices[selected]?.reply}</p>
       )}
     </>
   )

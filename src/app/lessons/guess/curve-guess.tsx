@@ -1,4 +1,5 @@
-import './curve-guess.css'
+/** The guess input for a curve. The student draws it, and the run draws the actual curve on top. */
+import './guess.css'
 import type { Answer, CurveForm } from '../../../lessons/lesson.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import { useLaterWords } from '../../../ui/words.ts'
@@ -8,16 +9,15 @@ import type { GuessProps } from './guess.ts'
 import { usePen } from './use-pen.ts'
 
 const HEIGHT_PX = 250
-/** Beside it stands why. */
+/** The height once the run is over, which leaves room for the explanation. */
 const HEIGHT_OVER_PX = 200
 
-/** A curve that one draws with a finger, the mouse or the keys, and over which the run draws the true one. */
 export function CurveGuess({ form, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
   const { lessons, format } = useLaterWords()
   const { curve: words } = lessons
   const [ref, width] = useWidth<HTMLDivElement>()
   const { rounds, nodes } = form
-  // In a room it has large letters, and needs half as much more.
+  // Presentation mode has larger text, so the chart grows by half as much as the text does.
   const height = (isOver ? HEIGHT_OVER_PX : HEIGHT_PX) * (0.5 + letterScale() / 2)
   const field = fieldOf(width, height, 0, rounds, nodes)
   const curve = guess ?? flatCurve(rounds)
@@ -25,16 +25,16 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
 
   const pathOf = (heights: Answer): string =>
     heights.map((value, at) => `${at === 0 ? 'M' : 'L'}${field.x(at)},${field.y(value)}`).join('')
-  const said =
+  const description =
     truth && isOver ? words.happened(roundsToRead(truth).map((at) => words.at(at, truth[at] ?? 0))) : ''
   const chart = (
-    <Chart field={field} label={said || words.label} xLabel={words.rounds} number={format.number}>
+    <Chart field={field} label={description || words.label} xLabel={words.rounds} number={format.number}>
       {others.map((other, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: they only ever grow, and are what their place says.
-        <path key={i} className="other-run" d={pathOf(upTo(other, rounds))} />
+        // biome-ignore lint/suspicious/noArrayIndexKey: the list is append-only.
+        <path key={i} className="other-run" d={pathOf(clipCurve(other, rounds))} />
       ))}
       {(guess || change) && <path className={guess ? 'guess' : 'guess none'} d={pathOf(curve)} />}
-      {truth && <path className="measured" d={pathOf(upTo(truth, rounds))} />}
+      {truth && <path className="measured" d={pathOf(clipCurve(truth, rounds))} />}
       {truth && (
         <circle
           className="measured-point"
@@ -48,7 +48,7 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
         <text className="draw-here" x={field.x(rounds * 0.08)} y={field.y(1) - 14}>{`↗ ${words.hint}`}</text>
       )}
       {guess && !change && (
-        <Sign field={field} at={rounds * 0.98} height={guess.at(-1) ?? 1} text={lessons.you} />
+        <LineLabel field={field} at={rounds * 0.98} height={guess.at(-1) ?? 1} text={lessons.you} />
       )}
     </Chart>
   )
@@ -78,15 +78,15 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
   )
 }
 
-interface SignProps {
+interface LineLabelProps {
   readonly field: Field
   readonly at: number
   readonly height: number
   readonly text: string
 }
 
-/** Says whose a line is, beside its end. */
-function Sign({ field, at, height, text }: SignProps) {
+/** Labels a line near its end. */
+function LineLabel({ field, at, height, text }: LineLabelProps) {
   const y = field.y(height)
   return (
     <text className="line-sign" x={field.x(at)} y={y < field.top + 20 ? y + 18 : y - 8}>
@@ -95,12 +95,12 @@ function Sign({ field, at, height, text }: SignProps) {
   )
 }
 
-/** A curve that goes on beyond the picture ends at its rim. */
-function upTo(curve: Answer, rounds: number): Answer {
+/** Clips a curve to the chart's last round. */
+function clipCurve(curve: Answer, rounds: number): Answer {
   return curve.slice(0, rounds + 1)
 }
 
-/** The rounds that are read aloud: a few from the start to the end. */
+/** Picks a few evenly spaced rounds for the screen reader's description. */
 function roundsToRead(curve: Answer): readonly number[] {
   const last = curve.length - 1
   return [...new Set([0, Math.round(last / 3), Math.round((last * 2) / 3), last])]

@@ -1,12 +1,12 @@
-/** A curve that somebody draws, as heights by round. It never falls: what is known stays known. */
+/** A drawn curve, as one height per round. It never decreases, because informed nodes stay informed. */
 import type { Answer } from '../../../lessons/lesson.ts'
 
-/** Only one knows it, and that stays so. */
+/** Returns the initial curve: one informed node in every round. */
 export function flatCurve(rounds: number): Answer {
   return Array.from({ length: rounds + 1 }, () => 1)
 }
 
-/** The curve after the pen went from one point to another, each a round and a height; the rest gives way to it. */
+/** Returns the curve after a stroke between two points. The rest is clamped so that the curve never decreases. */
 export function drawn(
   curve: Answer,
   from: readonly [round: number, height: number],

@@ -1,20 +1,20 @@
 import type { Answer, Form } from '../../../lessons/lesson.ts'
 import type { QuestionWords } from '../../../lessons/lesson-text.ts'
 
-/** What every form of a guess shows: first what somebody expects, then what happens beside it. */
-export interface GuessProps<One extends Form = Form> {
-  readonly form: One
+/** The props of every guess input. An input first takes the student's guess, then shows the result beside it. */
+export interface GuessProps<F extends Form = Form> {
+  readonly form: F
   readonly texts: QuestionWords
-  /** What is expected; null while nothing was said. */
+  /** The student's guess; null if there is none. */
   readonly guess: Answer | null
-  /** What has happened so far; null before the run goes on. */
+  /** The actual answer so far; null before the run plays. */
   readonly truth: Answer | null
-  /** Whether that is the whole answer. */
+  /** Whether `truth` is final. */
   readonly isOver: boolean
-  /** What happened in runs with other dice. */
+  /** The answers from runs with other seeds. */
   readonly others: readonly Answer[]
-  /** Whether such runs are shown, though none may have come in yet. */
+  /** Whether those runs are shown, even if none has finished yet. */
   readonly showsOthers: boolean
-  /** Takes another guess; null when it is too late for one. */
+  /** Sets the guess; null once guessing is over. */
   readonly change: ((guess: Answer) => void) | null
 }

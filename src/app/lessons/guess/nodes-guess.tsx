@@ -1,4 +1,5 @@
-import './nodes-guess.css'
+/** The guess input for a question whose answer is a node. */
+import './guess.css'
 import { useEffect } from 'react'
 import type { NodesForm } from '../../../lessons/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
@@ -8,7 +9,10 @@ import { useLooks, useRun } from '../../../views/use-run.ts'
 import type { GuessProps } from './guess.ts'
 import { Tally } from './tally.tsx'
 
-/** One node, chosen in the picture or here; then who it was, and how often it was each of them with other dice. */
+/**
+ * The student picks a node here or in the graph. Afterwards it shows the actual node, and each node's share of the
+ * runs with other seeds.
+ */
 export function NodesGuess({
   form: { except },
   texts,
@@ -23,18 +27,18 @@ export function NodesGuess({
   const { lessons, format } = useLaterWords()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const selected = useLooks(run, (looks) => looks.selected)
-  const chosen = guess?.[0]
-  // Who is chosen in the picture is meant.
+  const guessed = guess?.[0]
+  // Selecting a node in the graph counts as a guess.
   useEffect(() => {
-    if (change && selected !== null && selected !== chosen && !except.includes(selected)) change([selected])
-  }, [change, selected, chosen, except])
+    if (change && selected !== null && selected !== guessed && !except.includes(selected)) change([selected])
+  }, [change, selected, guessed, except])
   const shareOf = (node: number): number => others.filter(([other]) => other === node).length / others.length
   const largest = Math.max(...Array.from({ length: nodes }, (_, node) => shareOf(node)))
   return (
     <fieldset className="nodes-guess" aria-label={texts.question}>
       {Array.from({ length: nodes }, (_, node) => {
         const marks = [
-          chosen === node ? lessons.you : '',
+          guessed === node ? lessons.you : '',
           isOver && truth?.includes(node) ? lessons.thisRun : '',
         ].filter(Boolean)
         return (
@@ -42,7 +46,7 @@ export function NodesGuess({
             key={nodeName(node)}
             type="button"
             disabled={!change || except.includes(node)}
-            aria-pressed={chosen === node}
+            aria-pressed={guessed === node}
             className={isOver && truth?.includes(node) ? 'true' : undefined}
             onClick={() => run.looks.set({ selected: node })}
           >

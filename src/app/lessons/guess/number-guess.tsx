@@ -1,33 +1,34 @@
-import './number-guess.css'
+/** The guess input for a number. */
+import './guess.css'
 import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
 
-/** So high is the tallest pile of grains, and at the most a grain. */
-const PILE_PX = 96
-const GRAIN_PX = 5
+/** The maximum heights of a stack of dots and of one dot. */
+const STACK_PX = 96
+const DOT_PX = 5
 
-/** One number on a slider; then, on the same scale, what happened here and with other dice. */
+/** A slider. Afterwards the same scale shows this run's answer and those of the runs with other seeds. */
 export function NumberGuess({ form, guess, truth, others, change }: GuessProps<NumberForm>) {
   const words = useLaterWords()
   const { lessons } = words
   const { minimum, maximum, step, unit } = form
   const [value] = guess ?? []
-  const said = (number: string): string => (change ? number : lessons.youSaid(number))
+  const label = (number: string): string => (change ? number : lessons.youSaid(number))
   const shareOf = (number: number): number =>
     (Math.min(Math.max(number, minimum), maximum) - minimum) / (maximum - minimum)
-  const placeOf = (number: number): string => `${100 * shareOf(number)}%`
-  /** A name at the rim does not stand over it. */
-  const leaning = (number: number) => ({ transform: `translateX(-${placeOf(number)})` })
+  const toPercent = (number: number): string => `${100 * shareOf(number)}%`
+  /** Shifts a label so that it does not overflow either end of the scale. */
+  const labelShift = (number: number) => ({ transform: `translateX(-${toPercent(number)})` })
   const middle = minimum + Math.round((maximum - minimum) / 2 / step) * step
   const happened = truth?.[0]
-  const grains = grainsOf(others)
-  const grainPx = Math.min(GRAIN_PX, PILE_PX / Math.max(1, ...grains.map(({ below }) => below + 1)))
+  const dots = stackDots(others)
+  const dotPx = Math.min(DOT_PX, STACK_PX / Math.max(1, ...dots.map(({ below }) => below + 1)))
   return (
     <div className="number-guess">
       {(change || value !== undefined) && (
         <output className={value === undefined ? 'number-said none' : 'number-said'}>
-          {value === undefined ? lessons.unset : said(lessons.units[unit](value))}
+          {value === undefined ? lessons.unset : label(lessons.units[unit](value))}
         </output>
       )}
       {change ? (
@@ -41,26 +42,26 @@ export function NumberGuess({ form, guess, truth, others, change }: GuessProps<N
           step={step}
           value={value ?? middle}
           onChange={(event) => change([Number(event.target.value)])}
-          // Who means the middle need not move it away and back.
+          // Lets the student pick the initial value without moving the slider away and back.
           onPointerUp={(event) => change([Number(event.currentTarget.value)])}
         />
       ) : (
         <div className="number-scale" aria-hidden="true">
           {happened !== undefined && (
-            <b className="truth-mark" style={{ left: placeOf(happened) }}>
-              <span style={leaning(happened)}>{lessons.thisRun}</span>
+            <b className="truth-mark" style={{ left: toPercent(happened) }}>
+              <span style={labelShift(happened)}>{lessons.thisRun}</span>
             </b>
           )}
-          {grains.map(({ value: other, below }) => (
+          {dots.map(({ value: other, below }) => (
             <i
               key={`${other} ${below}`}
               className="other"
-              style={{ left: placeOf(other), bottom: `${below * grainPx}px`, height: `${grainPx - 1}px` }}
+              style={{ left: toPercent(other), bottom: `${below * dotPx}px`, height: `${dotPx - 1}px` }}
             />
           ))}
           {value !== undefined && (
-            <b className="guess-mark" style={{ left: placeOf(value) }}>
-              <span style={leaning(value)}>{lessons.you}</span>
+            <b className="guess-mark" style={{ left: toPercent(value) }}>
+              <span style={labelShift(value)}>{lessons.you}</span>
             </b>
           )}
         </div>
@@ -73,14 +74,14 @@ export function NumberGuess({ form, guess, truth, others, change }: GuessProps<N
   )
 }
 
-interface Grain {
+interface Dot {
   readonly value: number
-  /** How many others said the same before it. */
+  /** The number of earlier runs with the same value. */
   readonly below: number
 }
 
-/** One grain for each other run, piled up over what it said. */
-function grainsOf(others: readonly Answer[]): readonly Grain[] {
+/** Returns one dot per run, stacked by value. */
+function stackDots(others: readonly Answer[]): readonly Dot[] {
   const heights = new Map<number, number>()
   return others.map(([value = 0]) => {
     const below = heights.get(value) ?? 0

@@ -1,14 +1,15 @@
-import './tally.css'
+/** What the guess inputs share: their props, and a label for live counts. */
+import './guess.css'
 
-interface Props {
-  /** The longest that it will say. */
+interface LiveCountProps {
+  /** The longest text that it will show. */
   readonly longest: string
-  /** What it says now; false before anything is counted. */
+  /** The current text; false before the first result. */
   readonly children: string | false
 }
 
-/** Words that change while runs are counted. They have their room from the start, so that no button moves under a finger. */
-export function Tally({ longest, children }: Props) {
+/** A label that updates as runs finish. It reserves its full size, so that no button moves under a finger. */
+export function Tally({ longest, children }: LiveCountProps) {
   return (
     <span className="tally" data-longest={longest}>
       <span>{children}</span>

@@ -4,16 +4,16 @@ import type { Field } from '../../../views/spread/chart.tsx'
 import { drawn } from './draw-curve.ts'
 import type { GuessProps } from './guess.ts'
 
-/** So many steps of the keyboard lead from the bottom to the top. */
+/** The number of key presses from the bottom of the chart to the top. */
 const KEY_STEPS = 16
 
 type Point = readonly [round: number, height: number]
 
 interface CurvePen {
-  /** Where the pen stands, and how high the curve is there. */
+  /** The pen's round. `known` is the curve's height there. */
   readonly round: number
   readonly known: number
-  /** For the element that is drawn on. */
+  /** Event handlers for the drawing surface. */
   readonly handlers: {
     onKeyDown(event: KeyboardEvent): void
     onPointerDown(event: PointerEvent): void
@@ -21,7 +21,7 @@ interface CurvePen {
   }
 }
 
-/** The pen that draws a curve, led by a finger, the mouse or the keys. */
+/** Handles drawing a curve by touch, mouse or keyboard. */
 export function usePen(
   { rounds, nodes }: CurveForm,
   field: Field,
@@ -32,18 +32,18 @@ export function usePen(
   const [round, setRound] = useState(0)
   const known = curve[round] ?? 1
 
-  const pointOf = (event: PointerEvent): Point => {
+  const eventToPoint = (event: PointerEvent): Point => {
     const box = event.currentTarget.getBoundingClientRect()
     const share = (event.clientX - box.left - field.left) / (field.right - field.left)
     const up = (field.bottom - (event.clientY - box.top)) / (field.bottom - field.top)
-    return [within(Math.round(share * rounds), 0, rounds), within(Math.round(up * nodes), 1, nodes)]
+    return [clamp(Math.round(share * rounds), 0, rounds), clamp(Math.round(up * nodes), 1, nodes)]
   }
   const draw = (to: Point): void => {
     change?.(drawn(curve, pen.current ?? to, to))
     pen.current = to
     setRound(to[0])
   }
-  const hear = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const step = Math.max(1, Math.round(nodes / KEY_STEPS))
     const moves: Readonly<Record<string, Point>> = {
       ArrowLeft: [-1, 0],
@@ -54,7 +54,7 @@ export function usePen(
     const move = moves[event.key]
     if (!move) return
     event.preventDefault()
-    const to = [within(round + move[0], 0, rounds), within(known + move[1], 1, nodes)] as const
+    const to = [clamp(round + move[0], 0, rounds), clamp(known + move[1], 1, nodes)] as const
     setRound(to[0])
     if (move[1] !== 0) change?.(drawn(curve, to, to))
   }
@@ -62,19 +62,19 @@ export function usePen(
     round,
     known,
     handlers: {
-      onKeyDown: hear,
+      onKeyDown,
       onPointerDown(event) {
         event.currentTarget.setPointerCapture(event.pointerId)
         pen.current = null
-        draw(pointOf(event))
+        draw(eventToPoint(event))
       },
       onPointerMove(event) {
-        if (event.currentTarget.hasPointerCapture(event.pointerId)) draw(pointOf(event))
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) draw(eventToPoint(event))
       },
     },
   }
 }
 
-function within(value: number, least: number, most: number): number {
-  return Math.min(Math.max(value, least), most)
+function clamp(value: number, min: number, max: number): number {
+  return Math.min(Math.max(value, min), max)
 }

@@ -1,24 +1,25 @@
+/** The draft behind the form for a custom question, and its conversion to a lesson file. */
 import { leanScenario } from '../../../core/scenario.ts'
 import type { Run } from '../../../run/run.ts'
 import type { WrittenForm, WrittenLesson } from './read-own.ts'
 
-/** How a question can be answered. */
+/** The answer forms that the editor offers. */
 export const ANSWER_KINDS = ['choice', 'number', 'nodes'] as const
 
-/** A question while it is being made. */
+/** A question being edited. */
 export interface DraftQuestion {
   readonly question: string
   readonly why: string
   readonly kind: (typeof ANSWER_KINDS)[number]
-  /** What can be chosen; what was left empty is none. */
+  /** The choices. Empty ones are dropped. */
   readonly answers: readonly string[]
-  /** The place of the right answer, or the right number, or the right node. */
+  /** The index of the correct choice, the correct number, or the correct node. */
   readonly right: number
-  /** How many rounds before the moment in question it is asked. */
+  /** How many rounds before the answer the question is asked. */
   readonly before: number
 }
 
-const MOST_ANSWERS = 4
+const MAX_CHOICES = 4
 
 export const NEW_QUESTION: DraftQuestion = {
   question: '',
@@ -26,10 +27,10 @@ export const NEW_QUESTION: DraftQuestion = {
   kind: 'choice',
   right: 0,
   before: 10,
-  answers: Array.from({ length: MOST_ANSWERS }, () => ''),
+  answers: Array.from({ length: MAX_CHOICES }, () => ''),
 }
 
-/** The lesson with this one question about the run on the page, which is answered at a tick. */
+/** Builds a one-question lesson about the current run, answered at `tick`. */
 export function lessonOf(draft: DraftQuestion, run: Run, tick: number): WrittenLesson {
   const { scenario } = run.store.get()
   const question = draft.question.trim()
@@ -43,16 +44,16 @@ export function lessonOf(draft: DraftQuestion, run: Run, tick: number): WrittenL
         answered: tick,
         view: run.looks.get().view,
         question,
-        form: formOf(draft),
+        form: draftToForm(draft),
         why: draft.why.trim(),
       },
     ],
   }
 }
 
-function formOf({ kind, answers, right }: DraftQuestion): WrittenForm {
+function draftToForm({ kind, answers, right }: DraftQuestion): WrittenForm {
   if (kind === 'nodes') return { kind, right }
   if (kind === 'number') return { kind, minimum: 0, maximum: Math.max(10, right * 3), right }
-  const given = answers.map((answer) => answer.trim()).filter(Boolean)
-  return { kind, answers: given, right: given.indexOf((answers[right] ?? '').trim()) }
+  const choices = answers.map((answer) => answer.trim()).filter(Boolean)
+  return { kind, answers: choices, right: choices.indexOf((answers[right] ?? '').trim()) }
 }

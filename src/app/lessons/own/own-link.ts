@@ -1,15 +1,15 @@
-/** A teacher's lesson as a link: the whole lesson is in it, and nothing is sent anywhere. */
+/** A custom lesson as a link. The fragment holds the whole lesson, so nothing is sent anywhere. */
 import { bad, type Result } from '../../../core/problem.ts'
 import type { Registry } from '../../../core/scenario.ts'
 import { fromBase64Url, MAXIMUM_CHARACTERS, parseJson, toBase64Url } from '../../../run/share/link.ts'
 import { pageAddress } from '../../page-address.ts'
 import { type OwnLesson, readOwnLesson, type WrittenLesson } from './read-own.ts'
 
-/** What the address calls a lesson that is in the link itself. */
+/** The value of `?lesson=` for a lesson that is in the link itself. */
 export const OWN = 'own'
-const PREFIX = '#ask='
+const FRAGMENT_PREFIX = '#ask='
 
-/** The address that opens a lesson, where others find this page. */
+/** Returns the public URL that opens the lesson. */
 export function ownLessonLink(lesson: WrittenLesson): string {
   const url = pageAddress()
   url.search = `?lesson=${OWN}`
@@ -17,14 +17,14 @@ export function ownLessonLink(lesson: WrittenLesson): string {
   return url.href
 }
 
-/** What the address holds of a lesson. */
+/** Encodes a lesson as a URL fragment. The whole lesson is in the link, so nothing is sent to a server. */
 export function ownFragment(lesson: object): string {
-  return PREFIX + toBase64Url(JSON.stringify(lesson))
+  return FRAGMENT_PREFIX + toBase64Url(JSON.stringify(lesson))
 }
 
-/** Reads the lesson out of a fragment; never throws. */
+/** Parses a lesson from a URL fragment. Never throws. */
 export function readOwnFragment(fragment: string, registry: Registry): Result<OwnLesson> {
   if (fragment.length > MAXIMUM_CHARACTERS) return bad('too-long', { maximum: MAXIMUM_CHARACTERS })
-  if (!fragment.startsWith(PREFIX)) return bad('not-a-lesson', { name: 'lesson' })
-  return readOwnLesson(parseJson(fromBase64Url(fragment.slice(PREFIX.length))), registry)
+  if (!fragment.startsWith(FRAGMENT_PREFIX)) return bad('not-a-lesson', { name: 'lesson' })
+  return readOwnLesson(parseJson(fromBase64Url(fragment.slice(FRAGMENT_PREFIX.length))), registry)
 }

@@ -1,3 +1,4 @@
+/** The form in which a teacher turns the current moment of a run into a question. */
 import './question-maker.css'
 import { useId, useState } from 'react'
 import type { Run } from '../../../run/run.ts'
@@ -13,7 +14,7 @@ interface Props {
   readonly run: Run
 }
 
-/** Makes a question of the run on the page: it stops where the cursor is, and out comes a link for the class. */
+/** Edits a question that is answered at the cursor, and produces a link and a file to share. */
 export function QuestionMaker({ run }: Props) {
   const { make } = useLaterWords().lessons
   const id = useId()

@@ -2,16 +2,16 @@ import { nodeName } from '../../../locales/node-name.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import type { DraftQuestion } from './draft-question.ts'
 
-interface Props {
-  /** Before the ids of all fields. */
+interface CorrectAnswerProps {
+  /** The prefix of the fields' ids. */
   readonly id: string
   readonly draft: DraftQuestion
   readonly nodes: number
   change(part: Partial<DraftQuestion>): void
 }
 
-/** The fields that say which answer is right: a choice of some, a number, or a node. */
-export function RightAnswer({ id, draft, nodes, change }: Props) {
+/** The fields for the correct answer: a choice, a number or a node. */
+export function RightAnswer({ id, draft, nodes, change }: CorrectAnswerProps) {
   const { make } = useLaterWords().lessons
   const { kind, right } = draft
   if (kind === 'choice') return <Choices id={id} draft={draft} change={change} />
@@ -47,13 +47,13 @@ export function RightAnswer({ id, draft, nodes, change }: Props) {
   )
 }
 
-function Choices({ id, draft: { answers, right }, change }: Omit<Props, 'nodes'>) {
+function Choices({ id, draft: { answers, right }, change }: Omit<CorrectAnswerProps, 'nodes'>) {
   const { make } = useLaterWords().lessons
   return (
     <fieldset>
       <legend>{make.answers}</legend>
       {answers.map((answer, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: an answer is known by its place.
+        // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index.
         <div key={i} className="maker-answer">
           <input
             type="radio"

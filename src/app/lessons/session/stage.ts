@@ -1,4 +1,4 @@
-/** Where a lesson stands on a run: what all of its parts read and write. */
+/** The state of a lesson in progress, shared by the session and its navigator. */
 import { readScenario, type Scenario } from '../../../core/scenario.ts'
 import type { Answer, Experiment, Lesson, Question } from '../../../lessons/lesson.ts'
 import type { Run } from '../../../run/run.ts'
@@ -7,42 +7,42 @@ import { isSame } from '../home.ts'
 import type { QuestionOutcome } from '../outcome.ts'
 
 /**
- * The beats of a question: it is asked, the run shows what happens, and says it; then comes why. In class the run stops
- * before it is said, so that all can say what they saw.
+ * The phases of a question: ask for a guess, play the run, reveal the answer, explain it. Classroom mode adds
+ * `stopped` before the reveal, so that the class can say what it saw.
  */
 export type Beat = 'ask' | 'run' | 'stopped' | 'reveal' | 'why'
 
 export interface SessionState {
-  /** The question that is on; one more than there are is what the student tries at the end. */
+  /** The index of the current question. The index after the last question is the closing exercise. */
   readonly question: number
   readonly beat: Beat
-  /** By question: what the student expects; null while nothing was said. */
+  /** The student's guess for each question; null if there is none. */
   readonly guesses: readonly (Answer | null)[]
-  /** By question: what happened; null while that is not known. */
+  /** The outcome of each question; null while it is unknown. */
   readonly outcomes: readonly (QuestionOutcome | null)[]
-  /** Whether something else is on the page than what the lesson put there. */
+  /** Whether the page shows a run other than the lesson's. */
   readonly isAway: boolean
-  /** Whether somebody leads a class through it: then nobody's guess is waited for. */
+  /** Classroom mode: the lesson advances without a guess. */
   readonly inClass: boolean
 }
 
 export interface LessonStage {
   readonly run: Run
   readonly store: Store<SessionState>
-  /** By question, and last what the student tries at the end. */
+  /** The scenario of each question, followed by that of the closing exercise. */
   readonly scenarios: readonly Scenario[]
-  /** What the page shows for the question that is on. */
+  /** Returns the current question, or the closing exercise. */
   experiment(): Experiment
-  /** The question that is on; null at the end. */
+  /** Returns the current question, or null in the closing exercise. */
   asked(): Question | null
-  /** Whether the run on the page is the one of the question that is on. */
+  /** Returns whether the page shows the current question's run. */
   isMine(): boolean
 }
 
-/** `at` says where the lesson begins. */
+/** Creates the lesson's state, starting at position `at`. */
 export function setStage(run: Run, lesson: Lesson, at: Pick<SessionState, 'question' | 'beat'>): LessonStage {
   const { questions, turn } = lesson
-  const scenarios = [...questions, turn].map((one) => scenarioOf(one, run))
+  const scenarios = [...questions, turn].map((one) => parseScenario(one, run))
   const store = createStore<SessionState>({
     ...at,
     guesses: questions.map(() => null),
@@ -60,8 +60,8 @@ export function setStage(run: Run, lesson: Lesson, at: Pick<SessionState, 'quest
   }
 }
 
-function scenarioOf({ scenario }: Experiment, run: Run): Scenario {
+function parseScenario({ scenario }: Experiment, run: Run): Scenario {
   const read = readScenario(scenario, run.registry)
-  if (!read.ok) throw new Error(`the lesson's scenario is none: ${read.problem.code}`)
+  if (!read.ok) throw new Error(`invalid lesson scenario: ${read.problem.code}`)
   return read.value
 }

@@ -1,4 +1,6 @@
-/** How a lesson brings the page to where it is, and learns what the run says to the question that is on. */
+/**
+ * Moves the page's run, view state and cursor to the lesson's current position, and records each question's outcome.
+ */
 import type { Scenario } from '../../../core/scenario.ts'
 import type { Question } from '../../../lessons/lesson.ts'
 import { lookAt, putOn } from '../home.ts'
@@ -6,30 +8,30 @@ import { outcomeOf } from '../outcome.ts'
 import type { LessonStage } from './stage.ts'
 
 export interface Way {
-  /** Whether the page is still on its way. */
+  /** Returns whether a run is still being loaded. */
   isUnderWay(): boolean
-  /** Brings the page to where the lesson is. */
+  /** Moves the page to the current question and phase. */
   show(): Promise<void>
-  /** Goes to the answer at once, wherever the run is on its way to it, and plays no more. */
+  /** Stops playback and seeks straight to the answer. */
   skip(): Promise<void>
-  /** Notes what happened as soon as the run knows, which is before anybody can see it. */
+  /** Records the outcome as soon as the trace contains it, which is before the cursor gets there. */
   note(): void
-  /** Whatever is still under way goes no further. */
+  /** Cancels any pending navigation. */
   end(): void
 }
 
-/** `nameOf` says what the branch of a question is called. */
-export function createWay(stage: LessonStage, nameOf: (question: number) => string): Way {
-  const { run, store, scenarios } = stage
+/** `nameOf` returns the branch name for a question's run. */
+export function createWay(context: LessonStage, nameOf: (question: number) => string): Way {
+  const { run, store, scenarios } = context
   const { player, looks } = run
-  /** Whoever is quicker than the run goes on from where he wants to be, and not from where the run is. */
-  let wish = 0
-  let isMoving = false
-  /** How many rounds there were when it was last looked whether it has happened. */
+  /** Each navigation takes the next number, and stops once a newer one has started. */
+  let latestRequest = 0
+  let isLoading = false
+  /** The trace's length in rounds at the last check for the outcome. */
   let roundsRead = -1
 
   const note = (): void => {
-    const question = stage.asked()
+    const question = context.asked()
     const { question: at, outcomes } = store.get()
     if (question === null || outcomes[at] || run.trace.rounds === roundsRead) return
     roundsRead = run.trace.rounds
@@ -37,66 +39,66 @@ export function createWay(stage: LessonStage, nameOf: (question: number) => stri
     if (outcome) store.set({ outcomes: outcomes.with(at, outcome) })
   }
 
-  /** Puts the run of the question on the page, unless somebody wishes for another one meanwhile. */
-  const putRunOn = async (mine: number): Promise<void> => {
+  /** Loads the current question's run, unless a newer navigation supersedes this one. */
+  const loadRun = async (request: number): Promise<void> => {
     const { question: at, beat } = store.get()
-    const { looks: wanted, roundsPerSecond } = stage.experiment()
-    isMoving = true
+    const { looks: lessonView, roundsPerSecond } = context.experiment()
+    isLoading = true
     player.pause()
-    const wasMine = stage.isMine()
-    if (!wasMine) await putOn(run, scenarios[at] as Scenario, nameOf(at))
-    if (mine !== wish) return
-    isMoving = false
+    const wasLoaded = context.isMine()
+    if (!wasLoaded) await putOn(run, scenarios[at] as Scenario, nameOf(at))
+    if (request !== latestRequest) return
+    isLoading = false
     roundsRead = -1
-    // Who has chosen another view to watch the run in keeps it.
-    if (!wasMine || beat !== 'run') lookAt(run, wanted)
+    // Keep a view that the student has switched to for watching the run.
+    if (!wasLoaded || beat !== 'run') lookAt(run, lessonView)
     player.setSpeed(roundsPerSecond)
   }
 
-  /** Stands where the question is asked, and plays from there once it was. */
-  const showStart = async ({ askedTick: start = 0 }: Question, mine: number): Promise<void> => {
+  /** Seeks to the tick at which the question is asked, and plays from there in the `run` phase. */
+  const showStart = async ({ askedTick: start = 0 }: Question, request: number): Promise<void> => {
     const { question: at, beat } = store.get()
     player.hold(start)
     await player.seek(start)
-    if (mine !== wish || beat === 'ask') return
+    if (request !== latestRequest || beat === 'ask') return
     player.hold(store.get().outcomes[at]?.tick ?? null)
     player.play()
   }
 
-  /** Stands where the answer is, which a link may want before the run was ever played. */
-  const showEnd = async (question: Question, mine: number): Promise<void> => {
+  /** Seeks to the answer. A link may ask for it before the run has been played. */
+  const showEnd = async (question: Question, request: number): Promise<void> => {
     player.hold(null)
     const at = store.get().question
     if (!store.get().outcomes[at]) await player.seek(question.lastRound * run.trace.ticksPerRound)
-    if (mine !== wish) return
+    if (request !== latestRequest) return
     note()
     const outcome = store.get().outcomes[at]
     if (!outcome) return
     await player.seek(outcome.tick)
-    if (mine === wish) looks.set({ selected: outcome.marked })
+    if (request === latestRequest) looks.set({ selected: outcome.marked })
   }
 
   return {
-    isUnderWay: () => isMoving,
+    isUnderWay: () => isLoading,
     note,
     async show() {
-      const mine = ++wish
-      const question = stage.asked()
+      const request = ++latestRequest
+      const question = context.asked()
       const { beat } = store.get()
-      await putRunOn(mine)
-      if (mine !== wish) return
+      await loadRun(request)
+      if (request !== latestRequest) return
       if (question === null) player.hold(null)
-      else await (beat === 'ask' || beat === 'run' ? showStart : showEnd)(question, mine)
+      else await (beat === 'ask' || beat === 'run' ? showStart : showEnd)(question, request)
     },
     async skip() {
-      const mine = ++wish
-      const question = stage.asked()
-      await putRunOn(mine)
-      if (mine !== wish || question === null) return
+      const request = ++latestRequest
+      const question = context.asked()
+      await loadRun(request)
+      if (request !== latestRequest || question === null) return
       player.hold(store.get().outcomes[store.get().question]?.tick ?? null)
-      // It is held at the very moment, which is before that round.
+      // The hold stops the seek at the answer's tick, which comes before `lastRound`.
       await player.seek(question.lastRound * run.trace.ticksPerRound)
     },
-    end: () => void wish++,
+    end: () => void latestRequest++,
   }
 }

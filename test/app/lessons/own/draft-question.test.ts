@@ -11,18 +11,18 @@ test.each<Partial<DraftQuestion>>([
   { kind: 'choice', answers: ['', 'one', 'another', ''], right: 2 },
   { kind: 'number', right: 7 },
   { kind: 'nodes', right: 3 },
-])('a question that is answered by $kind is a lesson that can be read', (part) => {
+])('a draft of kind $kind becomes a valid lesson', (part) => {
   const lesson = lessonOf({ ...draft, ...part }, run, 250)
   expect(readOwnLesson(lesson, run.registry)).toMatchObject({ ok: true })
   expect(lesson.questions[0]).toMatchObject({ question: 'Who is next?', asked: 150, answered: 250 })
 })
 
-test('of the answers to choose from those left empty are none, and the right one is still the right one', () => {
+test('empty choices are dropped, and the correct index is adjusted', () => {
   const { questions } = lessonOf({ ...draft, answers: ['', 'one', ' another ', ''], right: 2 }, run, 250)
   expect(questions[0]?.form).toEqual({ kind: 'choice', answers: ['one', 'another'], right: 1 })
 })
 
-test('a question without its text, or without a right answer, is none yet', () => {
+test('a draft without a question or a correct answer is invalid', () => {
   const answers = ['one', 'another', '', '']
   expect(readOwnLesson(lessonOf({ ...draft, answers, question: ' ' }, run, 250), run.registry).ok).toBe(false)
   expect(readOwnLesson(lessonOf({ ...draft, answers, right: 3 }, run, 250), run.registry).ok).toBe(false)

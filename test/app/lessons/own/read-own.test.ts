@@ -37,8 +37,8 @@ const written: WrittenLesson = {
 
 const read = (raw: unknown) => readOwnLesson(raw, PAGE_REGISTRY)
 
-describe('a lesson that a teacher wrote', () => {
-  test('asks, and has its answer when the run has it', () => {
+describe('a custom lesson', () => {
+  test('has its answer once the run reaches the end condition', () => {
     const lesson = read(written)
     if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem))
     const [first, second, third] = lesson.value.lesson.questions
@@ -56,7 +56,7 @@ describe('a lesson that a teacher wrote', () => {
     ['without a title', { ...written, title: ' ' }, 'title'],
     ['without a question', { ...written, questions: [] }, 'questions'],
     ['that is answered before it is asked', changed({ answered: 5 }), 'answered'],
-    ['whose answer is none of the answers', changed({ form: { kind: 'nodes', right: 4 } }), 'form'],
+    ['whose correct answer is out of range', changed({ form: { kind: 'nodes', right: 4 } }), 'form'],
     [
       'that names an event twice',
       changed({ form: { kind: 'order', events: ['a', 'b', 'c'], right: [0, 1, 1] } }),
@@ -64,12 +64,12 @@ describe('a lesson that a teacher wrote', () => {
     ],
     ['that is too long', changed({ question: 'x'.repeat(1001) }), 'question'],
     ['of another version', { ...written, version: 2 }, undefined],
-    ['that runs what nobody can', changed({ scenario: { nodes: 100_000 } }), 'nodes'],
-  ])('%s is refused', (_, raw, name) => {
+    ['with an invalid scenario', changed({ scenario: { nodes: 100_000 } }), 'nodes'],
+  ])('%s is rejected', (_, raw, name) => {
     expect(read(raw)).toMatchObject({ ok: false, problem: name === undefined ? {} : { values: { name } } })
   })
 
-  test('is refused with a sentence however it was forged', { timeout: PATIENCE_MS }, async () => {
+  test('is rejected with a message however it is corrupted', { timeout: PATIENCE_MS }, async () => {
     const { problems } = await loadLaterMessages('en')
     const dice = openDice(1, 0, 0, 'lesson')
     let refused = 0
@@ -83,7 +83,7 @@ describe('a lesson that a teacher wrote', () => {
   })
 })
 
-/** The lesson with another first question. */
+/** Returns the lesson with its first question changed. */
 function changed(change: object): unknown {
   const [first, ...rest] = written.questions
   return { ...written, questions: [{ ...first, ...change }, ...rest] }
@@ -104,7 +104,7 @@ const VALUES = [
   [[[]]],
 ]
 
-/** A copy in which something, anywhere, is something else or is not there. */
+/** Returns a copy in which one value, at any depth, is replaced or removed. */
 function forge(dice: Dice, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || dice.below(8) === 0)
     return VALUES[dice.below(VALUES.length)]
