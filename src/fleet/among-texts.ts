@@ -1,31 +1,32 @@
 import { packComplaint, unpackComplaint } from '../core/complaint.ts'
 import type { Protocol } from '../core/protocol.ts'
 
-/** Where no text is to blame that the node itself lives by. */
-const NOWHERE = { line: 0, column: 0, length: 0, piece: '', values: {} }
+/** The source location of an error that does not come from the node's own script. */
+const NO_LOCATION = { line: 0, column: 0, length: 0, piece: '', values: {} }
 
-// biome-ignore lint/suspicious/noExplicitAny: it hands a protocol back the state that the protocol made.
+// biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
 type AnyProtocol = Protocol<any>
 
 /**
- * A protocol among nodes that live by a text, which may say anything. What makes no sense to it ends its node as a mistake in
- * a text would: with a sentence, at the same place on every engine, and the others go on.
+ * Wraps a built-in protocol for a cluster in which other nodes run a script and may send anything. A message
+ * that makes it throw crashes the node as a script error would: with a diagnostic, at the same point on every
+ * engine, while the other nodes continue.
  */
 export function amongTexts(protocol: AnyProtocol): AnyProtocol {
-  const saying = <Given extends readonly unknown[], Answer>(act: (...given: Given) => Answer) => {
-    return (...given: Given): Answer => {
+  const guard = <Given extends readonly unknown[], Answer>(handler: (...args: Given) => Answer) => {
+    return (...args: Given): Answer => {
       try {
-        return act(...given)
+        return handler(...args)
       } catch (error) {
         if (unpackComplaint(String(error)) !== null) throw error
-        throw new Error(packComplaint({ code: 'no-sense', ...NOWHERE }))
+        throw new Error(packComplaint({ code: 'no-sense', ...NO_LOCATION }))
       }
     }
   }
   return {
     ...protocol,
-    onTick: saying(protocol.onTick),
-    onMessage: saying(protocol.onMessage),
-    members: saying(protocol.members),
+    onTick: guard(protocol.onTick),
+    onMessage: guard(protocol.onMessage),
+    members: guard(protocol.members),
   }
 }

@@ -1,4 +1,7 @@
-/** What nodes do: as a rule what their protocol does, but some may live by a text that the scenario carries. */
+/**
+ * Selects the protocol that a node runs: the scenario's built-in protocol, or a script that the scenario
+ * carries.
+ */
 import { textOf } from '../core/code.ts'
 import { declarationIn } from '../core/own-protocol.ts'
 import { findProtocol, type Protocol } from '../core/protocol.ts'
@@ -7,14 +10,14 @@ import { amongTexts } from './among-texts.ts'
 import type { FleetRegistry } from './registry.ts'
 
 /**
- * What a node lives by.
- * @throws when that is a text, and no program; `unpackComplaint` reads of the message why.
+ * Returns the protocol that a node runs.
+ * @throws if the node's script does not compile; the message is a packed diagnostic.
  */
 export function behaviourOf(
   scenario: Scenario,
   node: number,
   registry: Pick<FleetRegistry, 'protocols' | 'tell'>,
-  // biome-ignore lint/suspicious/noExplicitAny: each protocol has a state of its own, and nobody else looks inside.
+  // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own opaque state.
 ): Protocol<any> {
   const text = textOf(scenario, node)
   if (text === undefined) {
@@ -25,7 +28,7 @@ export function behaviourOf(
   return registry.tell(text, declarationIn(scenario, registry))
 }
 
-/** Whether handling a message can itself send one; nobody can know what a text will do. */
+/** Whether handling a message can send one. Always true with a script, whose behaviour is unknown. */
 export function answersIn(scenario: Scenario, registry: Pick<FleetRegistry, 'protocols'>): boolean {
   return scenario.code !== undefined || findProtocol(scenario, registry).answers(scenario.params)
 }

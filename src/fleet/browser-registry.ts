@@ -1,19 +1,20 @@
+/** The protocols, faults and node limit available in the browser. */
 import type { Registry } from '../core/scenario.ts'
 import { FAULTS } from '../faults/registry.ts'
 import { DECLARATIONS, PROTOCOLS } from '../protocols/registry.ts'
 import type { FleetRegistry } from './registry.ts'
 
-/** A worker a node has its price, so the number of nodes is bounded. */
+/** Workers are expensive, so the node count is limited. */
 const MAXIMUM_WORKERS = 256
 
-/** What the page may speak of. */
+/** Declarations only, for validating scenarios on the page. */
 export const PAGE_REGISTRY: Registry = {
   protocols: DECLARATIONS,
   faults: FAULTS,
   maximumNodes: MAXIMUM_WORKERS,
 }
 
-/** What its workers run. The language of texts is not among it: see `withLanguage`. */
+/** The implementations that workers run. The script compiler is loaded separately by `withScriptCompiler`. */
 export const WORKER_REGISTRY: FleetRegistry = {
   protocols: PROTOCOLS,
   faults: FAULTS,

@@ -1,54 +1,57 @@
+/** Snapshots of the whole engine, from which past rounds can be replayed. */
 import type { NodeState } from '../core/protocol.ts'
 import type { ConductorSnapshot } from './conductor/conductor.ts'
 import type { HostSnapshot } from './node/host.ts'
 
-/** A whole fleet between two rounds, as plain data. */
+/** The engine's state between two rounds, as plain data. */
 export interface Checkpoint {
   readonly conductor: ConductorSnapshot
   /** By node; null where the node is down. */
   readonly hosts: readonly (HostSnapshot | null)[]
-  /** By node: what its last process left behind, never to be changed; null when there was none. */
+  /** By node: the final state of its previous process, or null. Never mutated. */
   readonly memories: readonly (NodeState | null)[]
 }
 
 /**
- * How many rounds lie between two checkpoints. Each stops the cluster for a moment, and the rounds behind one are
- * quickly computed again on one thread.
+ * Rounds between checkpoints. Each checkpoint briefly stalls the cluster, and the rounds after one are quick
+ * to replay on one thread.
  */
 export const CHECKPOINT_ROUNDS = 64
 
 const BUDGET_BYTES = 64 * 1024 * 1024
-/** What a checkpoint weighs in a browser's heap, about: lists by pairs, the rest by nodes. */
+/** Approximate heap size of a checkpoint: member lists grow with pairs, the rest with nodes. */
 const BYTES_PER_PAIR = 40
 const BYTES_PER_NODE = 2000
 
-/** Those that are up, by node. */
+/** Returns the snapshots of the nodes that are up, by node. */
 export function hostsOf({ hosts }: Pick<Checkpoint, 'hosts'>): ReadonlyMap<number, HostSnapshot> {
   return new Map(hosts.flatMap((snapshot, node) => (snapshot === null ? [] : [[node, snapshot]])))
 }
 
-/** The checkpoints of a run, in the order of their ticks. */
+/** The checkpoints of a run, ordered by tick. */
 export interface Checkpoints {
   add(checkpoint: Checkpoint): void
   /** The latest one at or before a tick. */
   nearest(tick: number): Checkpoint | undefined
-  /** Forgets those after a tick. */
+  /** Discards the checkpoints after a tick. */
   cut(tick: number): void
 }
 
-/** No checkpoints yet; of many, the older ones are thinned out, so that a long run stays within its budget. */
+/** Creates a checkpoint store that thins out older entries to stay within its memory budget. */
 export function createCheckpoints(nodes: number): Checkpoints {
-  const most = Math.max(8, Math.floor(BUDGET_BYTES / (nodes * (nodes * BYTES_PER_PAIR + BYTES_PER_NODE))))
-  let kept: Checkpoint[] = []
+  const capacity = Math.max(8, Math.floor(BUDGET_BYTES / (nodes * (nodes * BYTES_PER_PAIR + BYTES_PER_NODE))))
+  let stored: Checkpoint[] = []
   return {
     add(checkpoint) {
-      kept.push(checkpoint)
-      // Every second one of the older half goes; the first stays, for it is the way back to any round.
-      if (kept.length > most) kept = kept.filter((_, i) => i === 0 || i > kept.length / 2 || i % 2 === 0)
+      stored.push(checkpoint)
+      // Drop every second checkpoint of the older half. The first stays so that every round remains
+      // reachable.
+      if (stored.length > capacity)
+        stored = stored.filter((_, i) => i === 0 || i > stored.length / 2 || i % 2 === 0)
     },
-    nearest: (tick) => kept.findLast((checkpoint) => checkpoint.conductor.now <= tick),
+    nearest: (tick) => stored.findLast((checkpoint) => checkpoint.conductor.now <= tick),
     cut(tick) {
-      kept = kept.filter((checkpoint) => checkpoint.conductor.now <= tick)
+      stored = stored.filter((checkpoint) => checkpoint.conductor.now <= tick)
     },
   }
 }

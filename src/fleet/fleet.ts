@@ -1,39 +1,43 @@
+/** The interface through which a session drives the traced engine. */
 import type { RoundDetails } from '../core/inspection.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from './conductor/ledger.ts'
 
-/** Whoever runs the nodes of one run: in workers or on one thread, with the same trace. */
+/** Runs the nodes of one scenario. The trace is the same in workers and on one thread. */
 export interface Fleet {
   /**
-   * Settles all rounds before `round` that are not settled yet, and answers with them. Calmly, it takes longer and leaves
-   * the page's thread room to draw, for when nobody waits for them.
+   * Settles the remaining rounds before `round` and returns them. `calmly` runs slower and leaves the page's
+   * thread time to draw, for rounds that nobody is waiting for.
    */
   advance(round: number, calmly?: boolean): Promise<readonly Chunk[]>
   /**
-   * Goes on under another scenario that agrees with the old one before `tick`, and answers with the first round that
-   * is settled anew. What was settled from there on is void.
+   * Switches to a scenario that agrees with the old one before `tick`. Returns the first round to be
+   * recomputed; earlier results from that round on are invalid.
    */
   fork(scenario: Scenario, tick: number): Promise<number>
-  /** Computes settled rounds again, from `from` up to, and not including, `to`. The run itself is not disturbed. */
+  /** Replays the settled rounds in [from, to) without disturbing the run. */
   recall(from: number, to: number): Promise<readonly Chunk[]>
-  /** Replays a round for the details that the trace leaves out. The run itself is not disturbed. */
+  /** Replays a round for the details that the trace leaves out, without disturbing the run. */
   inspect(round: number): Promise<RoundDetails>
   dispose(): void
 }
 
-/** Nodes that went down together, which nobody had planned: one by its exception, or all that were in a lost worker. */
+/** An unscheduled crash: one node that threw, or all nodes of a lost worker. */
 export interface Crash {
   readonly nodes: readonly number[]
   readonly tick: number
   readonly message: string
-  /** It happens each time that the scenario is run, because the text that a node lives by ends it. */
+  /** True if a script caused it, so that it happens on every run of the scenario. */
   readonly recurs?: boolean
 }
 
-/** What a fleet tells its owner unasked. */
+/** Events that the engine reports to its owner. */
 export interface FleetListener {
-  /** The run goes on as if the scenario had said so; its owner writes the crash into it, if it does not recur anyway. */
+  /**
+   * The run continues as if the crash had been scheduled. The owner adds it to the scenario unless it
+   * `recurs`.
+   */
   crashed(crash: Crash): void
-  /** The fleet itself is lost, and why. What it is still asked, or was, it answers with nothing. */
+  /** The engine itself has failed. Pending and later calls resolve to empty results. */
   failed(message: string): void
 }

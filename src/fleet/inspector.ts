@@ -1,4 +1,7 @@
-/** Replays a round on one thread to collect the details that the trace leaves out. */
+/**
+ * Replays past rounds from a checkpoint on one thread: to recover evicted rounds, to fork, and to collect the
+ * details that the trace leaves out.
+ */
 import { textOf } from '../core/code.ts'
 import {
   type MessageEntry,

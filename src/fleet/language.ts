@@ -1,10 +1,13 @@
+/** Loads the script compiler on demand. */
 import type { Scenario } from '../core/scenario.ts'
 import type { FleetRegistry } from './registry.ts'
 
 /**
- * The same registry, and the language in which texts are written if the scenario carries one: few do, and it weighs more
- * than all else that a worker loads.
+ * Returns the registry, with the compiler added if the scenario carries a script. Few scenarios do, and the
+ * compiler is larger than everything else that a worker loads.
  */
 export async function withLanguage(scenario: Scenario, registry: FleetRegistry): Promise<FleetRegistry> {
-  return scenario.code ? { ...registry, ...(await import('../code/told.ts')) } : registry
+  if (!scenario.code) return registry
+  const { tell } = await import('../code/told.ts')
+  return { ...registry, tell }
 }

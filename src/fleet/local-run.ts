@@ -1,4 +1,4 @@
-/** The fleet on one thread, behind the interface that the page's workers have. */
+/** Wraps the single-threaded engine in the same asynchronous interface as the worker engine. */
 import type { Scenario } from '../core/scenario.ts'
 import { CHECKPOINT_ROUNDS, createCheckpoints } from './checkpoint.ts'
 import type { Chunk } from './conductor/ledger.ts'
@@ -8,7 +8,6 @@ import { createLocalFleet } from './local.ts'
 import { recallRounds } from './recall.ts'
 import type { FleetRegistry } from './registry.ts'
 
-/** Begins a run with no round in it yet. */
 export function createLocalRun(scenario: Scenario, registry: FleetRegistry): Fleet {
   const ticksPerRound = scenario.params.ticksPerRound
   const checkpoints = createCheckpoints(scenario.nodes)
@@ -39,7 +38,7 @@ export function createLocalRun(scenario: Scenario, registry: FleetRegistry): Fle
       recallRounds(current, registry, checkpoints.nearest(from * ticksPerRound), from, to),
     inspect: async (round) => inspect(current, round),
     dispose() {
-      // One thread holds nothing that would have to be given back.
+      // There is nothing to release.
     },
   }
 }

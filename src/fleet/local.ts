@@ -1,4 +1,4 @@
-/** The whole fleet on one thread: for tests, the terminal and engines without workers. */
+/** The traced engine on one thread: for tests, the command line and runtimes without workers. */
 import { unpackComplaint } from '../core/complaint.ts'
 import type { NodeState } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
@@ -13,40 +13,39 @@ import type { FleetRegistry } from './registry.ts'
 import { createShard, type ShardOptions } from './shard/shard.ts'
 
 export interface LocalFleet {
-  /** Settles all ticks before `tick`, and answers with the rounds that became whole. */
+  /** Settles all ticks before `tick` and returns the completed rounds. */
   run(tick: number): Chunk[]
   /** The hosts by node; null where the node is down. */
   readonly hosts: readonly (Host | null)[]
-  /** By node: what its last process left behind; null when there was none. */
+  /** By node: the final state of its previous process, or null. */
   readonly memories: readonly (NodeState | null)[]
-  /** Those that a text ended, in the order in which they did. */
+  /** The crashes caused by scripts, in order. */
   readonly crashes: readonly Crash[]
-  /** What messages carry that nobody has read yet. */
+  /** The bodies of all unread messages. */
   bodies(): Iterable<unknown>
   checkpoint(): Checkpoint
-  /** Goes on under a scenario that agrees with the old one up to now, between two rounds. */
+  /** Switches to a scenario that agrees with the old one up to now. Call it only between rounds. */
   follow(scenario: Scenario): void
 }
 
 export interface LocalOptions extends Pick<ShardOptions, 'overhear'> {
   readonly scenario: Scenario
   readonly registry: FleetRegistry
-  /** Left out, events are recorded. */
+  /** Whether to record events. Defaults to true. */
   readonly records?: boolean
-  /** Who wants to know of what a node does instead. */
+  /** Returns a custom recorder for a node's events. */
   recordOf?(node: number): NodeRecord
   readonly from?: Checkpoint
 }
 
-/** A fleet that is run by calling it. */
+/** Creates a synchronous engine. */
 export function createLocalFleet(options: LocalOptions): LocalFleet {
   const { scenario, registry, records = true, recordOf, overhear, from } = options
   const answers = answersIn(scenario, registry)
-  const conduct = (next: Scenario, snapshot?: ConductorSnapshot): Conductor =>
+  const coordinate = (next: Scenario, snapshot?: ConductorSnapshot): Conductor =>
     createConductor({ scenario: next, faults: registry.faults, answers, from: snapshot })
-  let conductor = conduct(scenario, from?.conductor)
+  let conductor = coordinate(scenario, from?.conductor)
   const shard = createShard({ scenario, registry, records, recordOf, overhear })
-  /** By node: what its last process left behind. */
   const memories = [...(from?.memories ?? shard.hosts.map(() => null))]
   const end = (node: number): void => {
     memories[node] = shard.end(node) ?? memories[node] ?? null
@@ -54,12 +53,15 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
   if (from) shard.restore(hostsOf(from))
 
   const crashes: Crash[] = []
-  /** Lets a node act. A text may end it, its own or another's, and then it leaves behind what it knew before, as if its worker were lost. */
-  const act = <T>(node: number, does: () => T): T | null => {
-    if (scenario.code === undefined) return does()
+  /**
+   * Runs a node's code. If a script, its own or a peer's, makes it throw, the node crashes and keeps its
+   * earlier state, as if its worker had been lost.
+   */
+  const guarded = <T>(node: number, action: () => T): T | null => {
+    if (scenario.code === undefined) return action()
     const memory = structuredClone(shard.hosts[node]?.memory() ?? memories[node] ?? null)
     try {
-      return does()
+      return action()
     } catch (error) {
       const message = String(error)
       if (unpackComplaint(message) === null) throw error
@@ -71,18 +73,18 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
     }
   }
 
-  /** Of the window that is under way: nobody has been given their messages yet. */
+  /** The current window's reports, whose messages have not been delivered yet. */
   let reports: Report[] = []
   const settleWindow = (limit: number): boolean => {
     const window = conductor.plan(limit)
     if (window === null) return false
     for (const { node } of window.downs) end(node)
-    const wasLost = crashes.length
+    const crashCount = crashes.length
     for (const start of window.starts)
-      act(start.node, () => shard.start(start, start.memory ? (memories[start.node] ?? null) : null))
-    const lost = new Set(crashes.slice(wasLost).flatMap(({ nodes }) => nodes))
+      guarded(start.node, () => shard.start(start, start.memory ? (memories[start.node] ?? null) : null))
+    const lost = new Set(crashes.slice(crashCount).flatMap(({ nodes }) => nodes))
     for (const opening of window.opens) {
-      const report = lost.has(opening.node) ? null : act(opening.node, () => shard.open(window, opening))
+      const report = lost.has(opening.node) ? null : guarded(opening.node, () => shard.open(window, opening))
       if (report) reports.push(report)
     }
     for (const { node, leaves } of window.opens) if (leaves) end(node)
@@ -98,7 +100,7 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
     crashes,
     run(tick) {
       while (settleWindow(tick)) {
-        // Each window is settled by the test itself.
+        // The loop condition does the work.
       }
       for (const host of shard.hosts) host?.elapse(conductor.lastTick(host.node))
       return conductor.takeChunks()
@@ -114,7 +116,7 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
     }),
     follow(next) {
       shard.follow(next)
-      conductor = conduct(next, conductor.now > 0 ? conductor.snapshot() : undefined)
+      conductor = coordinate(next, conductor.now > 0 ? conductor.snapshot() : undefined)
     },
   }
 }

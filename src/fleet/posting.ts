@@ -1,7 +1,6 @@
 /**
- * A message as its sender reports it to the conductor: one word, with the receiver (14 bits), why it gets lost on the
- * way, if it does (13 bits, one more than the reason), whether it is a copy of the message before it, and whether it is a
- * stream.
+ * A posting is a sent message as reported to the coordinator, in one word: the receiver (14 bits), the drop
+ * reason plus one (13 bits), a flag for a duplicate of the previous message, and a flag for a stream.
  */
 const RECEIVER = 0x3fff
 const LOST_SHIFT = 14
@@ -9,7 +8,7 @@ const LOST = 0x1fff
 const COPY = 0x8000000
 const STREAM = 0x10000000
 
-/** Packs a posting; `lost` is a reason, or −1. */
+/** Packs a posting. `lost` is the drop reason, or −1. */
 export function packPosting(to: number, lost: number, isCopy: boolean, isStream = false): number {
   return to | ((lost + 1) << LOST_SHIFT) | (isCopy ? COPY : 0) | (isStream ? STREAM : 0)
 }

@@ -6,8 +6,8 @@ import { createLocalFleet } from './local.ts'
 import type { FleetRegistry } from './registry.ts'
 
 /**
- * Computes where a run stood between two rounds, from the nearest checkpoint, on one thread: that is many times
- * quicker than to let the nodes run through it once more.
+ * Computes the engine's state at a round boundary from the nearest checkpoint. One thread is many times
+ * faster than running the workers through it again.
  */
 export function recallCheckpoint(
   scenario: Scenario,
@@ -20,10 +20,7 @@ export function recallCheckpoint(
   return fleet.checkpoint()
 }
 
-/**
- * Computes rounds again that had been settled once, from the nearest checkpoint, on one thread: whoever asks wants to
- * look back, and the nodes that run on should not be disturbed.
- */
+/** Recomputes the rounds in [from, to) from the nearest checkpoint without disturbing the running nodes. */
 export function recallRounds(
   scenario: Scenario,
   registry: FleetRegistry,
@@ -37,8 +34,8 @@ export function recallRounds(
 }
 
 /**
- * Computes, by node, what the processes left behind that ended before `until` and could not be asked any more. The same
- * scenario must remember the same wherever it is run.
+ * Recomputes, by node, the final state of processes that crashed before `until` and could not report it. A
+ * restart must see the same state on every engine.
  */
 export function recallMemories(
   scenario: Scenario,

@@ -1,17 +1,21 @@
+/** The protocols, faults and script compiler available to a single-threaded engine. */
 import { tell } from '../code/told.ts'
 import { MAXIMUM_MEMBERS } from '../core/event.ts'
 import type { Registry } from '../core/scenario.ts'
 import { FAULTS } from '../faults/registry.ts'
 import { PROTOCOLS } from '../protocols/registry.ts'
 
-/** What a fleet can run. */
+/** What an engine can run. */
 export interface FleetRegistry extends Registry {
   readonly protocols: typeof PROTOCOLS
-  /** Makes a protocol of a text and of the one that it tells or changes; left out, no text can be run. */
+  /**
+   * Compiles a script into a protocol, on top of the protocol that it implements or modifies. Without it,
+   * scripts cannot run.
+   */
   readonly tell?: typeof tell
 }
 
-/** What one thread runs. */
+/** The registry for the traced engine on one thread. */
 export const LOCAL_REGISTRY: FleetRegistry = {
   protocols: PROTOCOLS,
   faults: FAULTS,
@@ -19,5 +23,5 @@ export const LOCAL_REGISTRY: FleetRegistry = {
   tell,
 }
 
-/** The same for crowds, in which there may be as many nodes as an event can name. */
+/** The registry for large clusters, with as many nodes as a trace event can address. */
 export const CROWD_REGISTRY: FleetRegistry = { ...LOCAL_REGISTRY, maximumNodes: MAXIMUM_MEMBERS }

@@ -1,10 +1,10 @@
-/** What the conductor asks for and what it is told, as plain data. */
+/** The plain data that the coordinator and the nodes exchange: windows and reports. */
 import type { Guise } from '../core/fault.ts'
 
-/** One window: what to do with the nodes, in this order. */
+/** One window. `downs`, `starts` and `opens` are carried out in that order. */
 export interface TickWindow {
   readonly from: number
-  /** Exclusive; equal to `from` when somebody only leaves, or does what an operator says. */
+  /** Exclusive. Equal to `from` when a node only leaves or runs an operator command. */
   readonly until: number
   readonly downs: readonly Down[]
   readonly starts: readonly Start[]
@@ -20,31 +20,31 @@ export interface Start {
   readonly node: number
   readonly tick: number
   readonly firstSeq: number
-  /** Whether it goes on from what the last process left behind. */
+  /** Whether it resumes from the previous process's state. */
   readonly memory?: boolean
-  /** The one member that it knows; left out, it knows its seeds. */
+  /** The only member that it knows. Defaults to its seeds. */
   readonly through?: number
-  /** What it says wrongly of itself. */
+  /** The wrong name or address that it uses. */
   readonly guise?: Guise
 }
 
-/** A node that is to run the window's ticks. */
+/** Instructs a node to run the window's ticks. */
 export interface Opening {
   readonly node: number
-  /** It goes on after a pause, and first looks at its timers. */
+  /** The node resumes from a pause and runs its timers first. */
   readonly thawed?: boolean
-  /** It runs nothing, but what is done to messages under way to it must be known. */
+  /** The node is paused and only applies `edits`. */
   readonly frozen?: boolean
-  /** It says good-bye and ends; it runs nothing else. */
+  /** The node announces that it leaves and ends, without running anything else. */
   readonly leaves?: boolean
-  /** An operator tells it to join through this member, and it runs nothing else in this window. */
+  /** Operator command: join through this member. Nothing else runs in this window. */
   readonly joins?: number
-  /** An operator tells it that this member is gone for good; the same holds. */
+  /** Operator command: remove this member permanently. Nothing else runs in this window. */
   readonly removes?: number
   readonly edits?: readonly InboxEdit[]
 }
 
-/** What is done to a message that has been posted and not yet read; it is named by its sender and number. */
+/** A change to an unread message, identified by sender and sequence number. */
 export type InboxEdit = { readonly from: number; readonly seq: number } & InboxChange
 
 export type InboxChange =
@@ -53,14 +53,14 @@ export type InboxChange =
   | { readonly does: 'copy'; readonly dueTick: number }
   | { readonly does: 'flip'; readonly subject: number; readonly bit: number }
 
-/** What the conductor needs of a host's report; the messages themselves it never sees. */
+/** The part of a host's report that the coordinator needs. It contains no message bodies. */
 export interface Account {
   readonly node: number
-  /** For each message and each copy in their order: receiver and fate, see `posting.ts`, and due tick. */
+  /** A (`packPosting` word, due tick) pair for each message and duplicate, in order. */
   readonly posted: ArrayLike<number>
   readonly wakeTick: number
   readonly sendTick: number
-  /** When the process ends of its own accord; NEVER if it does not. */
+  /** When the process quits by itself, or NEVER. */
   readonly quitTick: number
   readonly words: Uint32Array
 }

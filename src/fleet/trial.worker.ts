@@ -1,4 +1,4 @@
-/** Runs whole scenarios on this one thread, one after the other, for whoever wants to see many of them. */
+/** Worker entry point that runs whole scenarios on one thread, one after another. */
 import './thread/bare-thread.ts'
 import { WORKER_REGISTRY } from './browser-registry.ts'
 import { withLanguage } from './language.ts'
@@ -16,6 +16,6 @@ self.onmessage = ({ data: { scenario, rounds } }: MessageEvent<Trial>) =>
           chunks,
           chunks.map(({ words }) => words.buffer),
         ),
-      // A rejection raises no event outside, and whoever asked would wait for ever.
+      // A rejection raises no event outside the worker, and the caller would wait forever.
       () => self.postMessage([]),
     )

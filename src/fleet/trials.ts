@@ -1,16 +1,15 @@
-/** Runs beside the one on the page: each is whole at once, and neither the page nor its cluster waits for it. */
+/** Runs additional scenarios to completion in a worker, without blocking the page or its cluster. */
 import type { Chunk } from './conductor/ledger.ts'
 import { startWorker } from './thread/script-url.ts'
 import type { Trial } from './thread/wire.ts'
 import trialScript from './trial.worker.ts?worker&url'
 
 export interface Trials {
-  /** The rounds of one run; none when the worker is lost. One is asked for at a time. */
+  /** Returns the rounds of one run, or none if the worker is lost. Calls must not overlap. */
   run(trial: Trial): Promise<readonly Chunk[]>
   dispose(): void
 }
 
-/** Starts a worker that runs nothing yet. */
 export function startTrials(): Trials {
   const worker = startWorker(trialScript, 'trials')
   return {

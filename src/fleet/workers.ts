@@ -1,4 +1,7 @@
-/** The fleet in workers, as the page sees it. The page's thread only passes calls on; the conductor does the work. */
+/**
+ * The page's client for the traced engine in workers. It only forwards calls; the coordinator's worker does
+ * the work.
+ */
 import { NO_DETAILS } from '../core/inspection.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from './conductor/ledger.ts'
@@ -9,31 +12,31 @@ import { portable, startWorker } from './thread/script-url.ts'
 import { createWatchdog } from './thread/watchdog.ts'
 import type { ConductorAnswer, FromConductor, ToConductor } from './thread/wire.ts'
 
-/** A conductor that has said nothing for so long, not even that it is there, has not started or is lost. */
-const PATIENCE_MS = 30_000
+/** A coordinator that sends no heartbeat for this long has failed to start or is lost. */
+const HEARTBEAT_TIMEOUT_MS = 30_000
 
 /**
- * Starts a conductor for a scenario that was checked; the workers start with the first round. In how many of them the
- * nodes run changes nothing of what happens; left out, it is the usual number.
+ * Starts a coordinator for a validated scenario. The node workers start with the first round. `shards`
+ * overrides their default number and does not affect the result.
  */
 export function createWorkerFleet(scenario: Scenario, listener: FleetListener, shards?: number): Fleet {
   const worker = startWorker(conductorScript, 'conductor')
-  /** Those that are not answered yet; null answers that the fleet is lost. */
-  const calls = new Map<number, (answer: ConductorAnswer | null) => void>()
+  /** Pending calls by id. They receive null if the engine is lost. */
+  const calls = new Map<number, (response: ConductorAnswer | null) => void>()
   let nextCall = 0
   let lost = false
 
-  const tell = (message: ToConductor): void => worker.postMessage(message)
-  /** The answer is of the kind of `nothing`, which a lost fleet answers. */
-  const ask = <T extends ConductorAnswer>(make: (call: number) => ToConductor, nothing: T): Promise<T> =>
+  const post = (message: ToConductor): void => worker.postMessage(message)
+  /** Sends a request. Resolves to `fallback` if the engine is lost. */
+  const request = <T extends ConductorAnswer>(make: (call: number) => ToConductor, fallback: T): Promise<T> =>
     new Promise((resolve) => {
       if (lost) {
-        resolve(nothing)
+        resolve(fallback)
         return
       }
       const call = nextCall++
-      calls.set(call, (answer) => resolve((answer as T | null) ?? nothing))
-      tell(make(call))
+      calls.set(call, (response) => resolve((response as T | null) ?? fallback))
+      post(make(call))
     })
   const end = (): void => {
     watchdog.rest()
@@ -44,13 +47,13 @@ export function createWorkerFleet(scenario: Scenario, listener: FleetListener, s
     end()
     lost = true
     listener.failed(message)
-    for (const answer of calls.values()) answer(null)
+    for (const response of calls.values()) response(null)
     calls.clear()
   }
 
-  const watchdog = createWatchdog(PATIENCE_MS, () => fail('no answer'))
+  const watchdog = createWatchdog(HEARTBEAT_TIMEOUT_MS, () => fail('no answer'))
   watchdog.feed()
-  // A page that was left may be kept with all that runs in it, and only so many workers may run at a time.
+  // The back/forward cache can keep a page's workers alive, and browsers limit their number.
   addEventListener('pagehide', end)
   worker.onmessage = ({ data }: MessageEvent<FromConductor>) => {
     watchdog.feed()
@@ -62,13 +65,14 @@ export function createWorkerFleet(scenario: Scenario, listener: FleetListener, s
     }
   }
   worker.onerror = (event) => fail(event.message)
-  tell({ type: 'begin', scenario, shards, script: portable(shardScriptOf(scenario)) })
+  post({ type: 'begin', scenario, shards, script: portable(shardScriptOf(scenario)) })
 
   return {
-    advance: (round, calmly = false) => ask((call) => ({ type: 'advance', call, round, calmly }), NO_CHUNKS),
-    recall: (from, to) => ask((call) => ({ type: 'recall', call, from, to }), NO_CHUNKS),
-    inspect: (round) => ask((call) => ({ type: 'inspect', call, round }), NO_DETAILS),
-    fork: (next, tick) => ask<number>((call) => ({ type: 'fork', call, scenario: next, tick }), 0),
+    advance: (round, calmly = false) =>
+      request((call) => ({ type: 'advance', call, round, calmly }), NO_CHUNKS),
+    recall: (from, to) => request((call) => ({ type: 'recall', call, from, to }), NO_CHUNKS),
+    inspect: (round) => request((call) => ({ type: 'inspect', call, round }), NO_DETAILS),
+    fork: (next, tick) => request<number>((call) => ({ type: 'fork', call, scenario: next, tick }), 0),
     dispose: end,
   }
 }

@@ -1,3 +1,4 @@
+/** Counts the messages that were sent, delivered and dropped in each window. */
 import { DROP, GONE, headWord, LINK_COPY } from '../../core/event.ts'
 import { isCopy, isStream, lostOf, receiverOf } from '../posting.ts'
 import type { Account, TickWindow } from '../tick-window.ts'
@@ -7,18 +8,17 @@ import type { NodeAccount } from './node-account.ts'
 import type { Roster } from './roster.ts'
 import { NO_LIFE, type Traffic } from './traffic.ts'
 
-/** Counts what was posted, read and lost. */
 export interface Booking {
-  /** Enters what a node posted, and when it has something to do next. */
+  /** Records a node's sent messages and its next wake tick. */
   book(account: Account): void
-  /** Enters what became of the messages that were due in a window: read, lost, or still waiting. */
+  /** Resolves the messages that were due in a window: read, dropped or still waiting. */
   closeWindow(window: TickWindow): void
 }
 
-/** A message that gets lost on the way is posted to a life from here down. */
+/** `life` values from here downwards mark a message that the network drops. */
 const LOST_LIFE = NO_LIFE - 1
 
-/** A message that nobody has read. */
+/** A dropped message. */
 interface Lost {
   readonly from: number
   readonly seq: number
@@ -27,7 +27,6 @@ interface Lost {
   readonly reason: number
 }
 
-/** For the nodes of a roster. */
 export function createBooking(
   roster: Roster,
   traffic: Traffic,
@@ -52,7 +51,7 @@ export function createBooking(
     },
 
     closeWindow({ from: now, until, opens }) {
-      // Who goes on after a pause reads all that is there at once, even when it is slow and uses no tick so soon.
+      // A resumed node reads its whole backlog at once, even if it is slow and its next active tick is later.
       const thawed = new Set(opens.flatMap((open) => (open.thawed ? [open.node] : [])))
       const isRead = (node: number, dueTick: number): boolean =>
         firstActive(node, dueTick, now) < until || (dueTick <= now && thawed.has(node))

@@ -1,3 +1,7 @@
+/**
+ * Applies the events that end a window: injected faults, operator commands, clock changes, the ends of pauses
+ * and nodes that quit.
+ */
 import { NEVER } from '../../core/clock.ts'
 import { reasonOf } from '../../core/event.ts'
 import { clockTurnsOf, incidentsOf } from '../../core/incident.ts'
@@ -10,15 +14,18 @@ import type { Roster } from './roster.ts'
 import { createTouching } from './touching.ts'
 import type { Traffic } from './traffic.ts'
 
-/** What no window reaches across: an incident of the plan, the turn of a clock, the end of a pause, a node that quits. */
+/** The events that no window may span. */
 export interface Breaks {
-  /** The tick of the next one; NEVER when there is none. */
+  /** The tick of the next event, or NEVER. */
   nextTick(): number
-  /** Sees to all that comes at this tick; stops early at a node that has to be opened to speak by itself. */
+  /**
+   * Applies the events due at `now`. Stops early and returns the opening of a node that must leave or run an
+   * operator command.
+   */
   seeTo(now: number): Opening | null
 }
 
-/** The breaks from a tick on. */
+/** Queues the events from `firstTick` on. */
 export function createBreaks(
   plan: Plan,
   roster: Roster,
@@ -27,26 +34,27 @@ export function createBreaks(
   firstTick: number,
 ): Breaks {
   const { nodes, pauses } = roster
-  const touchMessage = createTouching(roster, traffic, ledger)
+  const injectMessageFault = createTouching(roster, traffic, ledger)
   const incidents = createComing(incidentsOf(plan), firstTick)
-  const turns = createComing(clockTurnsOf(plan), firstTick)
+  const clockChanges = createComing(clockTurnsOf(plan), firstTick)
   return {
     nextTick() {
       const nextQuit = nodes.reduce(
         (first, { up, quitTick }) => (up ? Math.min(first, quitTick) : first),
         NEVER,
       )
-      return Math.min(incidents.nextTick, turns.nextTick, pauses.nextEnd(), nextQuit)
+      return Math.min(incidents.nextTick, clockChanges.nextTick, pauses.nextEnd(), nextQuit)
     },
     seeTo(now) {
       pauses.endDue(now)
       roster.quitDue(now)
-      for (let turn = turns.take(now); turn !== null; turn = turns.take(now)) roster.wake(turn.node, now)
+      for (let turn = clockChanges.take(now); turn !== null; turn = clockChanges.take(now))
+        roster.wake(turn.node, now)
       for (let incident = incidents.take(now); incident !== null; incident = incidents.take(now)) {
         const { change, touch, kind } = incident
-        if (touch) touchMessage(touch, reasonOf(kind), now)
-        const speaker = change ? changeProcess(roster, change, now) : null
-        if (speaker !== null) return speaker
+        if (touch) injectMessageFault(touch, reasonOf(kind), now)
+        const opening = change ? changeProcess(roster, change, now) : null
+        if (opening !== null) return opening
       }
       return null
     },

@@ -1,14 +1,14 @@
+/** A read-once queue of events sorted by tick. */
 import { NEVER } from '../../core/clock.ts'
 
-/** What comes in the order of its ticks, and is taken when its tick has come. */
 export interface Coming<Item> {
-  /** When the next of it comes; NEVER when there is no more. */
+  /** The tick of the next event, or NEVER. */
   readonly nextTick: number
-  /** The next of it, if it has come by a tick. */
+  /** Removes and returns the next event if it is due by `tick`. */
   take(tick: number): Item | null
 }
 
-/** Of these, in the order of their ticks, those that do not come before `now`. */
+/** Creates a queue of the items at or after `now`. `items` must be sorted by tick. */
 export function createComing<Item extends { readonly at: number }>(
   items: readonly Item[],
   now: number,

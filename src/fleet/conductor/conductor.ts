@@ -1,8 +1,8 @@
 /**
- * The conductor keeps lock step. It plans a window of ticks that no message can still reach from inside it, names the
- * nodes that have something to do there, and, when all have reported, merges what they did into the trace in its one
- * fixed order. It counts messages and never carries one. It knows no thread and no clock: a worker and a plain loop drive
- * it alike.
+ * The coordinator advances the nodes in lock step. It plans a window of ticks so short that no message sent
+ * in it can arrive in it, selects the nodes that have work there, and merges their reports into the trace in
+ * a fixed order. It counts messages but never carries one. It uses no threads or clocks, so a worker and a
+ * plain loop can both drive it.
  */
 import { NEVER } from '../../core/clock.ts'
 import type { Digest } from '../../core/digest.ts'
@@ -27,22 +27,24 @@ export interface Conductor {
   /** The first tick that is not settled yet. */
   readonly now: number
   isUp(node: number): boolean
-  /** The last tick that a node has had, whether it did anything in it or not. */
+  /** The last tick that has elapsed for a node, whether or not it was active. */
   lastTick(node: number): number
   /** The next window before `limit`; null when all ticks before `limit` are settled. */
   plan(limit: number): TickWindow | null
-  /** These have ended by themselves: at the start of the window that is run now, or is run next. */
+  /** Marks nodes as crashed at the start of the current window, or of the next if none is running. */
   lose(nodes: readonly number[]): void
-  /** Takes the accounts of all opened nodes. A node that gave none has crashed at the window's start, like one that was lost. */
+  /**
+   * Settles a window with the reports of its nodes. A node without a report crashed at the window's start.
+   */
   settle(window: TickWindow, accounts: readonly Account[]): void
-  /** Merges what was settled into the trace. Unless the conductor `writesLater`, `settle` has done so already. */
+  /** Writes the settled windows to the trace. `settle` does this itself unless `defersWrite` is set. */
   write(): void
-  /** The rounds that were settled since the last call. */
+  /** Returns the rounds completed since the last call. */
   takeChunks(): Chunk[]
   snapshot(): ConductorSnapshot
 }
 
-/** Plain data: the conductor at one moment. */
+/** The coordinator's state as plain data. */
 export interface ConductorSnapshot {
   readonly now: number
   readonly digest: Digest
@@ -55,12 +57,15 @@ export interface ConductorOptions {
   readonly faults: readonly Fault[]
   /** Whether handling a message can itself send one. */
   readonly answers: boolean
-  /** Whether the words of accounts hold after their window, so that the next need not wait until they are in the trace. */
+  /**
+   * Set if the reports' words stay valid after their window, so that the next window can start before they
+   * are written.
+   */
   readonly writesLater?: boolean
   readonly from?: ConductorSnapshot
 }
 
-/** A conductor at the start of a scenario, or where a snapshot was taken. */
+/** Creates a coordinator at the start of a scenario, or from a snapshot. */
 export function createConductor({
   scenario,
   faults,
@@ -70,25 +75,25 @@ export function createConductor({
 }: ConductorOptions): Conductor {
   const plan = planOf(scenario, faults)
   const { ticksPerRound } = plan.pace
-  const ledger = createLedger(ticksPerRound, from)
+  const writer = createLedger(ticksPerRound, from)
   const traffic = createTraffic(from?.traffic)
-  const roster = createRoster(scenario.nodes, ledger, traffic, from?.nodes)
+  const roster = createRoster(scenario.nodes, writer, traffic, from?.nodes)
   const { nodes, orders, pauses } = roster
   const lookahead = createLookahead(plan, answers, roster, traffic)
-  const booking = createBooking(roster, traffic, ledger, lookahead)
+  const accounting = createBooking(roster, traffic, writer, lookahead)
   let now = from?.now ?? 0
-  const breaks = createBreaks(plan, roster, traffic, ledger, now)
+  const breaks = createBreaks(plan, roster, traffic, writer, now)
   if (from) pauses.renew((node) => thawTick(plan, node, from.now))
-  let began = now > 0
+  let started = now > 0
   let lost: readonly number[] = []
-  /** Whether a process may have ended in the last window, whose streams are still under way. */
+  /** Whether a process may have ended in the last window with streams still in flight. */
   let hasEnded = true
 
   const begin = (): void => {
-    began = true
+    started = true
     for (let node = 0; node < nodes.length; node++) if (!plan.absent.has(node)) roster.revive(node, 0)
   }
-  const hangUp = (): void => {
+  const dropStreams = (): void => {
     hasEnded = false
     nodes.forEach(({ up }, node) => {
       if (!up) roster.hangUp(node, now)
@@ -104,13 +109,14 @@ export function createConductor({
 
     plan(limit) {
       if (now >= limit) return null
-      if (!began) begin()
-      if (hasEnded) hangUp()
-      const speaker = breaks.seeTo(now)
-      // Who leaves, or does what an operator says, does so before all else at this tick: in a window of no length.
-      if (speaker !== null) return { from: now, until: now, ...orders.takeProcesses(), opens: [speaker] }
+      if (!started) begin()
+      if (hasEnded) dropStreams()
+      const commanded = breaks.seeTo(now)
+      // Leaving and operator commands come first in their tick, in a window of length zero.
+      if (commanded !== null) return { from: now, until: now, ...orders.takeProcesses(), opens: [commanded] }
       const { active, sends } = lookahead.horizon(now)
-      // A node that a text ends has ended at its window's start, which must be the same whoever runs it, and how far.
+      // A script error crashes its node at the window's start, which must not depend on the engine or on
+      // `limit`.
       const roundEnd = scenario.code ? (Math.floor(now / ticksPerRound) + 1) * ticksPerRound : NEVER
       const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + plan.latency.least)
       const opens = active < until || orders.isSummoning() ? lookahead.busyNodes(until, now) : []
@@ -123,29 +129,32 @@ export function createConductor({
 
     settle(window, accounts) {
       const { from: start, until, opens } = window
-      // Those that were lost come first, in the order in which the scenario now names them.
-      const silent = new Set([...lost.filter((node) => nodes[node]?.up), ...opens.map(({ node }) => node)])
+      // Lost nodes come first, in the order in which their crashes were added to the scenario.
+      const unreported = new Set([
+        ...lost.filter((node) => nodes[node]?.up),
+        ...opens.map(({ node }) => node),
+      ])
       lost = []
       for (const account of accounts) {
-        booking.book(account)
-        silent.delete(account.node)
+        accounting.book(account)
+        unreported.delete(account.node)
       }
-      for (const node of silent) roster.bringDown(node, CRASHED, start)
-      for (const { node, leaves } of opens) if (leaves && !silent.has(node)) roster.seeOff(node, start)
-      hasEnded ||= silent.size > 0 || opens.some(({ leaves }) => leaves)
+      for (const node of unreported) roster.bringDown(node, CRASHED, start)
+      for (const { node, leaves } of opens) if (leaves && !unreported.has(node)) roster.seeOff(node, start)
+      hasEnded ||= unreported.size > 0 || opens.some(({ leaves }) => leaves)
       if (until > start) orders.calm()
-      booking.closeWindow(window)
+      accounting.closeWindow(window)
       now = until
-      ledger.enter(accounts, now)
-      if (!writesLater) ledger.write()
+      writer.enter(accounts, now)
+      if (!writesLater) writer.write()
     },
 
-    write: ledger.write,
-    takeChunks: () => ledger.takeChunks(),
+    write: writer.write,
+    takeChunks: () => writer.takeChunks(),
 
     snapshot() {
       if (now % ticksPerRound !== 0) throw new Error('a checkpoint is taken between two rounds')
-      return structuredClone({ now, digest: ledger.digest, nodes, traffic: traffic.snapshot() })
+      return structuredClone({ now, digest: writer.digest, nodes, traffic: traffic.snapshot() })
     },
   }
 }

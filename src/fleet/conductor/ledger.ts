@@ -1,4 +1,6 @@
-/** The trace as it is written: what the conductor and the nodes did, in its one fixed order, cut into rounds. */
+/**
+ * Merges the events of the coordinator and the nodes into the trace, in a fixed order, one chunk per round.
+ */
 import { type Digest, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
 import { createEventWriter, headWord, TICK } from '../../core/event.ts'
 import type { Account } from '../tick-window.ts'
@@ -13,25 +15,28 @@ export interface Chunk {
 }
 
 export interface Ledger {
-  /** Of the rounds that are whole. */
+  /** The digest of the completed rounds. */
   readonly digest: Digest
-  /** Notes down what the conductor itself did. */
+  /** Records an event of the coordinator itself. */
   note(tick: number, ...words: number[]): void
-  /** Takes what was noted and reported; all before `until` is settled then. The accounts must hold until they are written. */
+  /**
+   * Queues a window's events and settles all ticks before `until`. The reports must stay valid until they are
+   * written.
+   */
   enter(accounts: readonly Account[], until: number): void
-  /** Writes down what was entered, as happens by itself before anything is read. */
+  /** Writes the queued windows. Every read does this first. */
   write(): void
   takeChunks(): Chunk[]
 }
 
-/** A window that is settled and not yet written down. */
+/** A settled window that has not been written yet. */
 interface Entry {
   readonly noted: readonly Segment[]
   readonly accounts: readonly Account[]
   readonly until: number
 }
 
-/** A ledger that goes on from between two rounds. */
+/** Creates a trace writer, optionally resuming at a round boundary. */
 export function createLedger(
   ticksPerRound: number,
   from?: { readonly now: number; readonly digest: Digest },
@@ -40,11 +45,11 @@ export function createLedger(
   let digest = from?.digest ?? EMPTY_DIGEST
   let chunks: Chunk[] = []
   let round = Math.floor((from?.now ?? 0) / ticksPerRound)
-  let own: Segment[] = []
+  let ownSegments: Segment[] = []
   let writtenTick = -1
-  const entered: Entry[] = []
+  const queued: Entry[] = []
 
-  /** Closes the rounds that are settled whole; a quiet round has a chunk too, if an empty one. */
+  /** Emits a chunk for each completed round, even an empty one. */
   const closeRounds = (until: number): void => {
     while ((round + 1) * ticksPerRound <= until) {
       const words = writer.take()
@@ -59,14 +64,14 @@ export function createLedger(
       for (const segment of segmentsOf(node, words)) segments.push(segment)
     for (const { tick, words, start, end } of segments.sort(byTickAndNode)) {
       closeRounds(tick)
-      // A tick in which somebody took leave is written in two parts.
+      // A tick in which a node left is written in two parts.
       if (tick !== writtenTick) writer.write2(headWord(TICK, 0, 0), tick)
       writtenTick = tick
       writer.append(words, start, end)
     }
     closeRounds(until)
   }
-  const write = (): void => entered.splice(0).forEach(writeEntry)
+  const write = (): void => queued.splice(0).forEach(writeEntry)
 
   return {
     get digest() {
@@ -74,10 +79,10 @@ export function createLedger(
       return digest
     },
     note: (tick, ...words) =>
-      own.push({ tick, node: -1, words: Uint32Array.from(words), start: 0, end: words.length }),
+      ownSegments.push({ tick, node: -1, words: Uint32Array.from(words), start: 0, end: words.length }),
     enter(accounts, until) {
-      entered.push({ noted: own, accounts, until })
-      own = []
+      queued.push({ noted: ownSegments, accounts, until })
+      ownSegments = []
     },
     write,
     takeChunks() {

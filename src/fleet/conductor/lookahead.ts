@@ -1,21 +1,22 @@
+/** Computes how far the next window may extend and which nodes have work in it. */
 import { NEVER } from '../../core/clock.ts'
 import type { Plan } from '../../core/plan.ts'
 import type { Opening } from '../tick-window.ts'
 import type { Roster } from './roster.ts'
 import type { Traffic } from './traffic.ts'
 
-/** How far the conductor may look ahead, and who has something to do until then. `now` is what is settled. */
+/** In all methods, `now` is the first unsettled tick. */
 export interface Lookahead {
   /** The first tick from `tick` on at which a node can act; NEVER while it is frozen. */
   firstActive(node: number, tick: number, now: number): number
   /** The first tick at which anything can happen, and the first at which a message can be sent. */
   horizon(now: number): { readonly active: number; readonly sends: number }
-  /** The nodes that have something to do before a tick, or must be told something, each with how to open it. */
+  /** Returns an opening for each node that has work before `until` or has pending orders. */
   busyNodes(until: number, now: number): readonly Opening[]
 }
 
-/** `answers` says whether handling a message can itself send one. */
-export function createLookahead(plan: Plan, answers: boolean, roster: Roster, traffic: Traffic): Lookahead {
+/** `canReply` is true if handling a message can send one. */
+export function createLookahead(plan: Plan, canReply: boolean, roster: Roster, traffic: Traffic): Lookahead {
   const { nodes, orders, pauses } = roster
   const strides = nodes.map((_, node) => plan.strideOf(node))
 
@@ -39,12 +40,12 @@ export function createLookahead(plan: Plan, answers: boolean, roster: Roster, tr
       })
       for (const dueTick of traffic.dueTicks()) {
         active = Math.min(active, dueTick)
-        if (answers) sends = Math.min(sends, dueTick)
+        if (canReply) sends = Math.min(sends, dueTick)
       }
       for (const node of traffic.waiters()) {
         const tick = firstActive(node, now, now)
         active = Math.min(active, tick)
-        if (answers) sends = Math.min(sends, tick)
+        if (canReply) sends = Math.min(sends, tick)
       }
       return { active, sends: Math.max(sends, active) }
     },

@@ -1,27 +1,27 @@
 import { NEVER } from '../../core/clock.ts'
 import type { Guise } from '../../core/fault.ts'
 
-/** What the conductor knows of a node; plain data, changed in place. */
+/** The coordinator's record of one node. Plain data, mutated in place. */
 export interface NodeAccount {
   up: boolean
-  /** How many processes it has had. */
+  /** How many processes the node has started. */
   life: number
-  /** The number of its next message. */
+  /** The sequence number of its next message. */
   nextSeq: number
-  /** When it has something to do next, if no message comes, and when it may send next. */
+  /** Its next timer, and the earliest tick at which it may send, if no message arrives. */
   wakeTick: number
   sendTick: number
-  /** When its process ends of its own accord; NEVER if it does not. */
+  /** When its process quits by itself, or NEVER. */
   quitTick: number
-  /** What its configuration says wrongly; null as a rule. */
+  /** The wrong name or address in its configuration; usually null. */
   guise: Guise | null
-  /** When it goes on by itself; NEVER until it is told to, and 0 when it is not frozen. */
+  /** When it resumes: NEVER if paused indefinitely, 0 if not paused. */
   frozenUntil: number
-  /** When it was frozen, if it is. */
+  /** When the current pause began. */
   frozenFrom: number
 }
 
-/** So many nodes, none of which was ever up. */
+/** Creates the records of `count` nodes that have never been up. */
 export function firstAccounts(count: number): NodeAccount[] {
   return Array.from({ length: count }, () => ({
     up: false,

@@ -1,33 +1,32 @@
+/** Collects the instructions that the coordinator sends to the nodes with the next window. */
 import type { Down, InboxEdit, Opening, Start } from '../tick-window.ts'
 
-/** What the nodes are to be told with the next window. */
 export interface Orders {
-  /** A process has to end. One that was only about to start never runs; answers whether it did. */
+  /** Orders a process to end and returns whether it ever ran. A pending start is cancelled instead. */
   end(node: number, crash: boolean): boolean
   start(start: Start): void
-  /** Whether the node must be opened, even if it has nothing to do there. */
+  /** Whether the node must be opened even if it has no work in the window. */
   isSummoned(node: number): boolean
   isSummoning(): boolean
-  /** Whether the node goes on after a pause. */
+  /** Whether the node resumes from a pause. */
   isThawed(node: number): boolean
   thaw(node: number): void
-  /** The node is stopped before it has gone on. */
+  /** Cancels a pending resume because the node was paused again. */
   unthaw(node: number): void
-  /** What was done to a message under way to the node. */
+  /** Queues an edit of an in-flight message to the node. */
   edit(node: number, edit: InboxEdit): void
-  /** The node has gone: what it was to be told is void. */
+  /** Discards the orders for a node that went down. */
   forget(node: number): void
-  /** How to open a node, which is frozen or not. */
+  /** Builds the node's opening from its pending orders. */
   opening(node: number, frozen: boolean): Opening
-  /** Which processes have to end and which to start, since it was last asked. */
+  /** Returns the processes to end and to start since the last call. */
   takeProcesses(): { readonly downs: readonly Down[]; readonly starts: readonly Start[] }
-  /** Every node that had to be opened has been. */
+  /** Clears the orders once their nodes have been opened. */
   calm(): void
 }
 
-/** No orders yet. */
 export function createOrders(): Orders {
-  const summoned = new Set<number>()
+  const mustOpen = new Set<number>()
   const thawed = new Set<number>()
   const edits = new Map<number, InboxEdit[]>()
   let downs: Down[] = []
@@ -42,27 +41,27 @@ export function createOrders(): Orders {
     },
     start(start) {
       starts.push(start)
-      summoned.add(start.node)
+      mustOpen.add(start.node)
     },
-    isSummoned: (node) => summoned.size > 0 && summoned.has(node),
-    isSummoning: () => summoned.size > 0,
+    isSummoned: (node) => mustOpen.size > 0 && mustOpen.has(node),
+    isSummoning: () => mustOpen.size > 0,
     isThawed: (node) => thawed.size > 0 && thawed.has(node),
     thaw(node) {
       thawed.add(node)
-      summoned.add(node)
+      mustOpen.add(node)
     },
     unthaw: (node) => thawed.delete(node),
     edit(node, edit) {
       edits.set(node, [...(edits.get(node) ?? []), edit])
-      summoned.add(node)
+      mustOpen.add(node)
     },
     forget(node) {
       thawed.delete(node)
-      summoned.delete(node)
+      mustOpen.delete(node)
       edits.delete(node)
     },
     opening(node, frozen) {
-      // Nearly always there is nothing more to say, and it is said very often.
+      // Fast path: this is called very often and there are rarely any orders.
       if (!frozen && thawed.size + edits.size === 0) return { node }
       return {
         node,
@@ -78,7 +77,7 @@ export function createOrders(): Orders {
       return taken
     },
     calm() {
-      summoned.clear()
+      mustOpen.clear()
       thawed.clear()
       edits.clear()
     },

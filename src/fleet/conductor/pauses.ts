@@ -4,30 +4,30 @@ import type { Ledger } from './ledger.ts'
 import type { NodeAccount } from './node-account.ts'
 import type { Orders } from './orders.ts'
 
-/** The nodes that are frozen, and when they go on. */
+/** Tracks the paused nodes and when they resume. */
 export interface Pauses {
   isFrozen(node: number): boolean
-  /** Freezes a node that is up until a tick; one that is frozen already goes on then, and no sooner. */
+  /** Pauses a running node until a tick. For a node that is already paused, this replaces the end. */
   freeze(node: number, until: number, tick: number): void
-  /** Lets a frozen node go on at a tick. */
+  /** Resumes a paused node. */
   goOn(node: number, tick: number): void
-  /** The node has gone, and its pause with it. */
+  /** Discards the pause of a node that went down. */
   forget(node: number): void
-  /** Asks for each node that is frozen when its pause ends: the scenario may say otherwise than it did. */
+  /** Recomputes the end of each pause, since the scenario may have changed. */
   renew(thawTick: (node: number) => number): void
-  /** Lets those go on whose pause is over at a tick. */
+  /** Resumes the nodes whose pause ends by `tick`. */
   endDue(tick: number): void
-  /** The next tick at which a pause ends by itself; NEVER when none does. */
+  /** The next tick at which a pause ends, or NEVER. */
   nextEnd(): number
 }
 
-/** The pauses that the accounts tell of. */
+/** Creates the tracker from the pauses in the nodes' records. */
 export function createPauses(nodes: readonly NodeAccount[], orders: Orders, ledger: Ledger): Pauses {
   const frozen = new Set(nodes.flatMap(({ frozenUntil }, node) => (frozenUntil > 0 ? [node] : [])))
-  const accountOf = (node: number): NodeAccount => nodes[node] as NodeAccount
+  const statusOf = (node: number): NodeAccount => nodes[node] as NodeAccount
 
   const forget = (node: number): void => {
-    accountOf(node).frozenUntil = 0
+    statusOf(node).frozenUntil = 0
     frozen.delete(node)
   }
   const goOn = (node: number, tick: number): void => {
@@ -37,28 +37,28 @@ export function createPauses(nodes: readonly NodeAccount[], orders: Orders, ledg
   }
 
   return {
-    isFrozen: (node) => accountOf(node).frozenUntil > 0,
+    isFrozen: (node) => statusOf(node).frozenUntil > 0,
     freeze(node, until, tick) {
       if (!frozen.has(node)) {
         ledger.note(tick, headWord(PAUSE, node, FROZE))
-        accountOf(node).frozenFrom = tick
+        statusOf(node).frozenFrom = tick
       }
-      accountOf(node).frozenUntil = until
+      statusOf(node).frozenUntil = until
       frozen.add(node)
       orders.unthaw(node)
     },
     goOn,
     forget,
     renew(thawTick) {
-      for (const node of frozen) accountOf(node).frozenUntil = thawTick(node)
+      for (const node of frozen) statusOf(node).frozenUntil = thawTick(node)
     },
     endDue(tick) {
       if (frozen.size === 0) return
-      for (const node of [...frozen]) if (accountOf(node).frozenUntil <= tick) goOn(node, tick)
+      for (const node of [...frozen]) if (statusOf(node).frozenUntil <= tick) goOn(node, tick)
     },
     nextEnd() {
       let next = NEVER
-      for (const node of frozen) next = Math.min(next, accountOf(node).frozenUntil)
+      for (const node of frozen) next = Math.min(next, statusOf(node).frozenUntil)
       return next
     },
   }

@@ -1,4 +1,3 @@
-/** What befalls processes by the scenario: they end, start, pause, and do what an operator says. */
 import { NEVER } from '../../core/clock.ts'
 import { CRASHED, KILLED } from '../../core/event.ts'
 import type { ProcessChange } from '../../core/fault.ts'
@@ -6,7 +5,9 @@ import type { Opening } from '../tick-window.ts'
 import type { NodeAccount } from './node-account.ts'
 import type { Roster } from './roster.ts'
 
-/** Carries a change out; answers with the node that has to be opened to take its leave, or to obey. */
+/**
+ * Applies a process change. Returns an opening if the node must run in order to leave or execute a command.
+ */
 export function changeProcess(roster: Roster, change: ProcessChange, tick: number): Opening | null {
   const { pauses, end, revive } = roster
   const { node } = change
@@ -29,7 +30,7 @@ export function changeProcess(roster: Roster, change: ProcessChange, tick: numbe
       break
     case 'join':
       if (!up) revive(node, tick, { through: change.through })
-      // What was done to messages on their way to it waits for the window in which it reads.
+      // Pending inbox edits wait for the window in which the node reads.
       else if (!isFrozen) return { node, joins: change.through }
       break
     case 'remove':
@@ -42,7 +43,7 @@ export function changeProcess(roster: Roster, change: ProcessChange, tick: numbe
       if (up && isFrozen) pauses.goOn(node, tick)
       break
     case 'leave':
-      // A process that does not run cannot say good-bye.
+      // A paused or stopped process cannot announce that it leaves.
       if (up && !isFrozen) return { ...roster.opening(node), leaves: true }
   }
   return null

@@ -1,4 +1,4 @@
-/** The nodes as the conductor knows them, and how their processes start, pause and end. */
+/** The coordinator's record of every node, and how processes start, pause and end. */
 import { NEVER } from '../../core/clock.ts'
 import { CRASHED, DOWN, DROP, GONE, headWord, QUIT, UP } from '../../core/event.ts'
 import type { Opening, Start } from '../tick-window.ts'
@@ -10,28 +10,28 @@ import type { Traffic } from './traffic.ts'
 
 export interface Roster {
   readonly nodes: readonly NodeAccount[]
-  /** What the nodes are to be told with the next window. */
+  /** Instructions for the next window. */
   readonly orders: Orders
   readonly pauses: Pauses
-  /** Whether the process runs that a message was posted to. */
+  /** Whether the process that a message was addressed to is still running. */
   isAlive(node: number, life: number): boolean
   /** Starts the node's next process. */
   revive(node: number, tick: number, how?: Pick<Start, 'memory' | 'through'>): void
-  /** Sees to it that those end who do so of their own accord at a tick. */
+  /** Ends the processes that quit by themselves by `tick`. */
   quitDue(tick: number): void
   bringDown(node: number, reason: number, tick: number): void
-  /** Brings a process down that was to run, with the streams that it had opened. */
+  /** Ends a process and drops its in-flight streams. */
   end(node: number, reason: number, tick: number): void
-  /** Breaks the streams under way that were sent by a process which has ended. */
+  /** Drops the in-flight streams of a process that has ended. */
   hangUp(node: number, tick: number): void
-  /** Counts a node as down that has reported itself that it left. */
+  /** Marks a node as down without writing an event; a node that leaves reports that itself. */
   seeOff(node: number, tick: number): void
-  /** Sees to it that a node looks at its timers at a tick. */
+  /** Makes a node check its timers at a tick. */
   wake(node: number, tick: number): void
   opening(node: number): Opening
 }
 
-/** The nodes of a snapshot; without one, `count` nodes of which none is up. */
+/** Creates a roster from a snapshot, or with `count` nodes that are all down. */
 export function createRoster(
   count: number,
   ledger: Ledger,
@@ -41,13 +41,13 @@ export function createRoster(
   const nodes: NodeAccount[] = from ? structuredClone([...from]) : firstAccounts(count)
   const orders = createOrders()
   const pauses = createPauses(nodes, orders, ledger)
-  const accountOf = (node: number): NodeAccount => nodes[node] as NodeAccount
+  const statusOf = (node: number): NodeAccount => nodes[node] as NodeAccount
 
   const seeOff = (node: number, tick: number): void => {
-    accountOf(node).up = false
+    statusOf(node).up = false
     pauses.forget(node)
     orders.forget(node)
-    // What waited to be read dies with whoever should have read it.
+    // Unread messages are lost with their receiver.
     for (const { from: sender, seq } of traffic.takeWaiting(node))
       ledger.note(tick, headWord(DROP, node, GONE), sender, seq)
   }
@@ -56,8 +56,8 @@ export function createRoster(
     seeOff(node, tick)
   }
   const isAlive = (node: number, life: number): boolean => {
-    const account = accountOf(node)
-    return account.up && account.life === life
+    const status = statusOf(node)
+    return status.up && status.life === life
   }
   const hangUp = (node: number, tick: number): void => {
     for (const { seq, to, life } of traffic.takeStreams(node)) {
@@ -66,16 +66,17 @@ export function createRoster(
     }
   }
   const end = (node: number, reason: number, tick: number): void => {
-    // What ends in the very tick in which it would have begun never runs, but it has a life, if one of no length.
+    // A process that ends in the tick it would start in never runs, but the trace still shows it going up and
+    // down.
     if (!orders.end(node, reason === CRASHED)) ledger.note(tick, headWord(UP, node, 0))
     bringDown(node, reason, tick)
     hangUp(node, tick)
   }
   const revive: Roster['revive'] = (node, tick, how = {}) => {
-    const account = accountOf(node)
-    const { life, nextSeq, guise } = account
+    const status = statusOf(node)
+    const { life, nextSeq, guise } = status
     const fresh = { up: true, wakeTick: tick, sendTick: tick, quitTick: NEVER }
-    Object.assign(account, fresh, { life: life + 1 })
+    Object.assign(status, fresh, { life: life + 1 })
     orders.start({ node, tick, firstSeq: nextSeq, ...(guise ? { guise } : {}), ...how })
   }
   const opening = (node: number): Opening => orders.opening(node, pauses.isFrozen(node))
@@ -96,8 +97,8 @@ export function createRoster(
     hangUp,
     seeOff,
     wake(node, tick) {
-      const account = accountOf(node)
-      if (account.up) Object.assign(account, { wakeTick: tick, sendTick: tick })
+      const status = statusOf(node)
+      if (status.up) Object.assign(status, { wakeTick: tick, sendTick: tick })
     },
     opening,
   }

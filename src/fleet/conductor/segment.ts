@@ -1,6 +1,6 @@
 import { EVENT_WORDS, kindOf, TICK } from '../../core/event.ts'
 
-/** What one node did at one tick: a part of the words that it reported. −1 stands for the conductor. */
+/** The events of one node at one tick, as a range of its reported words. Node −1 is the coordinator. */
 export interface Segment {
   readonly tick: number
   readonly node: number
@@ -10,7 +10,7 @@ export interface Segment {
   readonly end: number
 }
 
-/** Cuts a report's words at its tick events. */
+/** Splits a report's words at its tick events. */
 export function segmentsOf(node: number, words: Uint32Array): Segment[] {
   const segments: Segment[] = []
   let at = 0
@@ -25,7 +25,7 @@ export function segmentsOf(node: number, words: Uint32Array): Segment[] {
   return segments
 }
 
-/** The trace's one fixed order: by tick, then the conductor, then the nodes by index. */
+/** The trace's order: by tick, then the coordinator, then the nodes by index. */
 export function byTickAndNode(a: Segment, b: Segment): number {
   return a.tick - b.tick || a.node - b.node
 }

@@ -1,19 +1,27 @@
 /**
- * The messages under way, as the conductor counts them: rows of numbers by due tick, and no message itself. A message
+ * The coordinator's table of in-flight messages: rows of numbers by due tick, without the bodies. A due
+ * message waits while its receiver is paused or slow.
+ */
+
+/**
+ * The messages under way, as the coordinator counts them: rows of numbers by due tick, and no message itself. A message
  * whose receiver cannot read it when it is due, because it is frozen or slow, waits.
  */
-/** A message that is not yet read. */
+/** A message that has not been read yet. */
 export interface Unread {
   readonly from: number
   readonly seq: number
   readonly to: number
-  /** The receiver's life that it was posted to; −1 when there was none, −2 − reason when a fault lets it get lost. */
+  /**
+   * The receiver's `life` when the message was sent; −1 if it was down, −2 − reason if a fault drops the
+   * message.
+   */
   readonly life: number
   /** 1 for a stream, 0 for a datagram. */
   readonly isStream: number
 }
 
-/** Plain data. */
+/** The table as plain data. */
 export interface TrafficSnapshot {
   readonly pending: readonly (readonly [dueTick: number, rows: readonly number[]])[]
   readonly waiting: readonly (readonly [node: number, rows: readonly number[]])[]
@@ -22,41 +30,41 @@ export interface TrafficSnapshot {
 export interface Traffic {
   post(dueTick: number, row: Unread): void
   dueTicks(): IterableIterator<number>
-  /** Every message due before a tick. */
-  eachBefore(until: number, see: (row: Unread, dueTick: number) => void): void
-  /** Forgets what is due before a tick. */
+  /** Visits every message due before a tick. */
+  eachBefore(until: number, visit: (row: Unread, dueTick: number) => void): void
+  /** Removes the messages due before a tick. */
   forgetBefore(until: number): void
   has(from: number, seq: number): boolean
-  /** Takes out one message that is not due yet; null when there is none of that name. */
+  /** Removes and returns a message that is not due yet, or null if there is none. */
   take(from: number, seq: number): { readonly dueTick: number; readonly row: Unread } | null
-  /** Takes out all streams under way that a node sent, but for those that get lost anyway. */
+  /** Removes and returns a node's in-flight streams, except those that the network drops anyway. */
   takeStreams(from: number): readonly Unread[]
   wait(row: Unread, dueTick: number): void
-  /** The nodes at which something waits. */
+  /** The nodes that have waiting messages. */
   waiters(): readonly number[]
-  /** Forgets what waits at a node for which `isRead` says so. */
+  /** Removes a node's waiting messages for which `isRead` is true. */
   read(node: number, isRead: (dueTick: number) => boolean): void
-  /** Takes out all that waits at a node, in the order of sender and number. */
+  /** Removes and returns a node's waiting messages, sorted by sender and sequence number. */
   takeWaiting(node: number): { readonly from: number; readonly seq: number }[]
   snapshot(): TrafficSnapshot
 }
 
-/** The life of a message that was posted to none. */
+/** The `life` of a message whose receiver was down. */
 export const NO_LIFE = -1
 
 const WIDTH = 5
 const WAITING_WIDTH = 3
-const NOBODY: readonly number[] = []
+const NO_NODES: readonly number[] = []
 
-/** The traffic of a snapshot; without one, none. */
+/** Creates an empty table, or restores a snapshot. */
 export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
   const pending = new Map<number, number[]>(snapshot?.pending.map(([due, rows]) => [due, rows.slice()]) ?? [])
   const waiting = new Map<number, number[]>(
     snapshot?.waiting.map(([node, rows]) => [node, rows.slice()]) ?? [],
   )
 
-  // One object for all, since there are very many rows and each is only looked at.
-  const seen = { from: 0, seq: 0, to: 0, life: 0, isStream: 0 }
+  // One reused object avoids an allocation per visited row.
+  const cursor = { from: 0, seq: 0, to: 0, life: 0, isStream: 0 }
 
   const find = (from: number, seq: number): { dueTick: number; rows: number[]; at: number } | null => {
     for (const [dueTick, rows] of pending)
@@ -69,7 +77,7 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
     const found = find(from, seq)
     if (found === null) return null
     const { dueTick, rows, at } = found
-    const row = readRow(rows, at, { ...seen })
+    const row = readRow(rows, at, { ...cursor })
     rows.splice(at, WIDTH)
     if (rows.length === 0) pending.delete(dueTick)
     return { dueTick, row }
@@ -82,10 +90,10 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
       else pending.set(dueTick, [from, seq, to, life, isStream])
     },
     dueTicks: () => pending.keys(),
-    eachBefore(until, see) {
+    eachBefore(until, visit) {
       for (const [dueTick, rows] of pending)
         if (dueTick < until)
-          for (let at = 0; at < rows.length; at += WIDTH) see(readRow(rows, at, seen), dueTick)
+          for (let at = 0; at < rows.length; at += WIDTH) visit(readRow(rows, at, cursor), dueTick)
     },
     forgetBefore(until) {
       for (const dueTick of pending.keys()) if (dueTick < until) pending.delete(dueTick)
@@ -97,7 +105,7 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
       for (const rows of pending.values())
         for (let at = 0; at < rows.length; at += WIDTH)
           if (rows[at] === sender && rows[at + 4] === 1 && (rows[at + 3] as number) >= NO_LIFE)
-            taken.push(readRow(rows, at, { ...seen }))
+            taken.push(readRow(rows, at, { ...cursor }))
       for (const { from, seq } of taken) take(from, seq)
       return taken.sort((a, b) => a.seq - b.seq)
     },
@@ -106,7 +114,7 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
       if (rows) rows.push(from, seq, dueTick)
       else waiting.set(to, [from, seq, dueTick])
     },
-    waiters: () => (waiting.size === 0 ? NOBODY : [...waiting.keys()]),
+    waiters: () => (waiting.size === 0 ? NO_NODES : [...waiting.keys()]),
     read(node, isRead) {
       if (waiting.size === 0) return
       const rows = waiting.get(node) ?? []

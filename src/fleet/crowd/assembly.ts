@@ -1,6 +1,6 @@
 import { type ListMemory, type ListWork, PAGE } from '../../protocols/compact/lists.ts'
 
-/** WebAssembly, as far as lists need it. Browsers and Node have it alike, and Node's types do not know it. */
+/** The part of the WebAssembly API used here. Node has it too, but its type declarations lack it. */
 interface Assembly {
   readonly Memory: new (size: { readonly initial: number }) => ListMemory
   readonly Module: new (bytes: Uint8Array) => object
@@ -13,8 +13,8 @@ interface Assembly {
 declare const WebAssembly: Assembly
 
 /**
- * So many pages of zeros. A browser that is locked down has no WebAssembly, and gets an ordinary buffer.
- * @throws RangeError when there is no memory for them.
+ * Allocates zeroed pages, in an ordinary buffer if the browser has WebAssembly disabled.
+ * @throws RangeError if there is not enough memory.
  */
 export function createListMemory(pages: number): ListMemory {
   if (typeof WebAssembly !== 'undefined') return new WebAssembly.Memory({ initial: pages })
@@ -31,8 +31,8 @@ export function createListMemory(pages: number): ListMemory {
 }
 
 /**
- * The functions of a module that works in a memory.
- * @throws where there is no WebAssembly, or where it may not be compiled.
+ * Instantiates a module on `memory` and returns its exports.
+ * @throws if WebAssembly is missing or may not be compiled.
  */
 export function instantiate(bytes: Uint8Array, memory: ListMemory): ListWork {
   return new WebAssembly.Instance(new WebAssembly.Module(bytes), { room: { memory } }).exports

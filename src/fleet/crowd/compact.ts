@@ -1,4 +1,3 @@
-/** What thousands of nodes run instead of a protocol whose lists would not fit. */
 import { clockAt } from '../../core/clock.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { NodeRange } from '../../core/shards.ts'
@@ -10,20 +9,21 @@ import { createListMemory } from './assembly.ts'
 import { createListWork } from './list-work.ts'
 import { createShipping, type Shipping } from './shipping.ts'
 
-/** The protocol of a crowd, with its nodes' lists in it, and how these get to other shards. */
+/** The compact timestamps protocol, and the means to transfer its lists to other shards. */
 export interface CompactTimestamps {
   readonly protocol: ReturnType<typeof createCompactTimestamps>
-  /** Left out where all nodes run together. */
+  /** Absent when all nodes run in one shard. */
   readonly shipping?: Shipping
 }
 
 /**
- * For all nodes, or for those of a shard. `underWay` tells what messages carry that are not read yet.
- * @throws RangeError when there is no memory for the lists.
+ * Creates the protocol for all nodes, or for one shard's range. `inFlight` yields the bodies of unread
+ * messages.
+ * @throws RangeError if the lists do not fit in memory.
  */
 export function compactTimestamps(
   scenario: Scenario,
-  underWay: () => Iterable<unknown>,
+  inFlight: () => Iterable<unknown>,
   range?: NodeRange,
 ): CompactTimestamps {
   const { nodes } = scenario
@@ -31,28 +31,28 @@ export function compactTimestamps(
   const held = new Set<number>()
   const used = function* (): Generator<number> {
     yield* held
-    for (const body of underWay()) if (typeof body === 'number') yield body
+    for (const body of inFlight()) if (typeof body === 'number') yield body
   }
   const lists = createLists(nodes, memory, createListWork(memory), used, range)
-  const numbering = createNumbering(nodes, usualOf(scenario), lists.shift)
+  const numbering = createNumbering(nodes, expectedStampsOf(scenario), lists.shift)
   const shipping = range && createShipping({ nodes, range, lists, numbering, held })
   return { protocol: createCompactTimestamps(lists, shipping?.numbering ?? numbering, held), shipping }
 }
 
-/** For how many nodes there is memory, when there is none for these. */
+/** Returns a smaller node count whose lists do fit in memory, or 0. */
 export function mostThatFit(nodes: number): number {
   for (let fewer = Math.floor(nodes * 0.9); fewer > 0; fewer = Math.floor(fewer * 0.9))
     try {
       createListMemory(pagesFor(fewer))
       return fewer
     } catch {
-      // Fewer, then.
+      // Try fewer nodes.
     }
   return 0
 }
 
-/** A node stamps itself when it starts, and then in each of its rounds. */
-function usualOf(scenario: Scenario): (node: number) => Usual {
+/** Predicts each node's timestamps: one when it starts, then one per round. */
+function expectedStampsOf(scenario: Scenario): (node: number) => Usual {
   const pace = scenario.params
   const byPhase = new Map<number, Usual>()
   return (node) => {
@@ -60,7 +60,7 @@ function usualOf(scenario: Scenario): (node: number) => Usual {
     const first = phase === 0 ? pace.ticksPerRound : phase
     const usual =
       byPhase.get(phase) ??
-      usualTimes((place) => (place === 0 ? 0 : clockAt(first + (place - 1) * pace.ticksPerRound, pace)))
+      usualTimes((index) => (index === 0 ? 0 : clockAt(first + (index - 1) * pace.ticksPerRound, pace)))
     byPhase.set(phase, usual)
     return usual
   }

@@ -1,3 +1,4 @@
+/** Sets up an engine for thousands of nodes, using protocol variants with compact member lists. */
 import type { Scenario } from '../../core/scenario.ts'
 import type { NodeRange } from '../../core/shards.ts'
 import { createCompactSwim } from '../../protocols/compact/swim.ts'
@@ -8,31 +9,34 @@ import { createLocalFleet } from '../local.ts'
 import type { FleetRegistry } from '../registry.ts'
 import { compactTimestamps } from './compact.ts'
 
-/** Whether there are lists for thousands of nodes of a protocol. */
+/** Whether the protocol has a compact variant for thousands of nodes. */
 export function fitsCrowd(protocol: string): boolean {
   return protocol === timestamps.name || protocol === swim.name
 }
 
-/** The fleet on one thread, without a trace, and with lists that fit where there are very many. */
+/** Creates a single-threaded engine without a trace, with compact lists where the protocol has them. */
 export function createCrowdFleet(
   scenario: Scenario,
   registry: FleetRegistry,
-  overhear?: LeanOptions['overhear'],
+  onSend?: LeanOptions['overhear'],
 ): LeanFleet {
   let fleet: LeanFleet | null = null
   const compact = compactOf(scenario, () => fleet?.bodies() ?? [])
   const protocols = compact ? [compact.protocol] : registry.protocols
-  const options = { scenario, registry: { ...registry, protocols }, overhear }
+  const options = { scenario, registry: { ...registry, protocols }, overhear: onSend }
   fleet = isLean(scenario, registry)
     ? createLeanFleet(options)
     : createLocalFleet({ ...options, records: false })
   return fleet
 }
 
-/** The scenario's protocol with small lists; null where there is none, or where a text would have to read them. */
-export function compactOf(scenario: Scenario, underWay: () => Iterable<unknown>, range?: NodeRange) {
+/**
+ * Returns the compact variant of the scenario's protocol; null if there is none or a script would have to
+ * read its lists.
+ */
+export function compactOf(scenario: Scenario, inFlight: () => Iterable<unknown>, range?: NodeRange) {
   if (scenario.code !== undefined) return null
-  if (scenario.protocol === timestamps.name) return compactTimestamps(scenario, underWay, range)
+  if (scenario.protocol === timestamps.name) return compactTimestamps(scenario, inFlight, range)
   return scenario.protocol === swim.name
     ? { protocol: createCompactSwim(scenario.nodes, range), shipping: undefined }
     : null

@@ -1,32 +1,32 @@
-/** The channels between the shards of a crowd: one for each pair. */
+/** The message channels between the shards of a large cluster, one per pair. */
 import { rowOf } from '../shard/block.ts'
 import type { Handover, Neighbours } from './crowd-shard.ts'
 
-/** By shard, the end of the channel to it; null in the place of the one that has them. */
+/** By shard: the port to it, or null at the owner's own index. */
 export type Ports = readonly (MessagePort | null)[]
 
-/** The ports of each of so many shards. */
+/** Connects every pair of shards and returns each shard's ports. */
 export function connect(shards: number): readonly Ports[] {
   const all = Array.from({ length: shards }, (): (MessagePort | null)[] => [])
   for (const [shard, ports] of all.entries()) {
     ports.push(null)
-    for (const later of all.slice(shard + 1)) {
+    for (const peerPorts of all.slice(shard + 1)) {
       const { port1, port2 } = new MessageChannel()
       ports.push(port1)
-      later.push(port2)
+      peerPorts.push(port2)
     }
   }
   return all
 }
 
-/** The other shards, as seen through these ports. */
+/** Wraps a shard's ports in functions that exchange handovers. */
 export function neighboursBehind(ports: Ports): Neighbours {
   const swaps = ports.map((port) => port && swapThrough(port))
   return { shard: ports.indexOf(null), swaps }
 }
 
 function swapThrough(port: MessagePort): (mine: Handover) => Promise<Handover> {
-  // A quicker shard is one handover ahead at most, and that one waits in the promise.
+  // A faster shard is at most one handover ahead, and the promise buffers that one.
   const listen = (): Promise<Handover> =>
     new Promise((resolve, reject) => {
       port.onmessage = ({ data }: MessageEvent<Handover>) => resolve(data)

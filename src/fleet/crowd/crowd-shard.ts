@@ -1,6 +1,6 @@
 /**
- * One of the shards of a crowd. Nobody conducts them: after each tick at which something happened, each hands every other
- * what was sent to its nodes, and says when it has something to do next. So all come to the same next tick by themselves.
+ * One shard of a large cluster. There is no coordinator: after each active tick, every pair of shards
+ * exchanges its messages and next event ticks, so all of them arrive at the same next tick.
  */
 import type { Message } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -11,34 +11,37 @@ import { type Block, packBlock, unpackBlock } from '../shard/block.ts'
 import { compactOf } from './crowd-fleet.ts'
 import type { Cargo } from './shipping.ts'
 
-/** What one shard tells another between two ticks. */
+/** What one shard sends another between two ticks. */
 export interface Handover {
   readonly block: Block
   readonly cargo: Cargo | undefined
-  /** When the sender has something to do, or one of its messages is due. */
+  /** The sender's next event, or the due tick of one of its messages if that is earlier. */
   readonly nextTick: number
-  /** Which of its nodes end by themselves then. */
+  /** The sender's nodes that quit at that tick. */
   readonly quitters: readonly number[]
 }
 
-/** A shard among the others. */
+/** A shard's index and its links to the other shards. */
 export interface Neighbours {
   readonly shard: number
-  /** By shard: gives it a handover, and answers with that one's. Null in this shard's own place. */
+  /** By shard: sends it a handover and resolves to its own. Null at this shard's index. */
   readonly swaps: readonly (((mine: Handover) => Promise<Handover>) | null)[]
 }
 
 export interface CrowdShard extends Pick<LeanFleet, 'hosts' | 'follow'> {
-  /** Settles all ticks before `tick`; all shards must be asked for the same. */
+  /** Settles all ticks before `tick`. Every shard must be called with the same tick. */
   run(tick: number): Promise<void>
 }
 
-/** All that the scenario schedules must be `isLean`, and garble no timestamp. Nodes of other shards look as if they were down. */
+/**
+ * The scenario must pass `supportsFastEngine` and must not corrupt timestamps. Nodes of other shards appear
+ * to be down.
+ */
 export function createCrowdShard(
   scenario: Scenario,
   registry: FleetRegistry,
   { shard, swaps }: Neighbours,
-  overhear?: LeanOptions['overhear'],
+  onSend?: LeanOptions['overhear'],
 ): CrowdShard {
   const shards = swaps.length
   const range = rangeOf(shard, scenario.nodes, shards)
@@ -53,20 +56,22 @@ export function createCrowdShard(
     scenario,
     registry: { ...registry, protocols },
     part: { ...range, forward },
-    overhear,
+    overhear: onSend,
   })
   bodies = () => [...fleet.bodies(), ...outgoing.flat().map(({ body }) => body)]
 
-  /** Swaps with all others, and answers with the next tick of all and with who ends elsewhere then. */
-  const meet = async (): Promise<Pick<Handover, 'nextTick' | 'quitters'>> => {
+  /**
+   * Exchanges handovers with all shards. Returns the common next tick and the remote nodes that quit then.
+   */
+  const exchange = async (): Promise<Pick<Handover, 'nextTick' | 'quitters'>> => {
     const sent = outgoing.map((messages) => messages.splice(0))
     const mine = sent.flat().reduce((tick, { dueTick }) => Math.min(tick, dueTick), fleet.nextTick())
     const cargoes = shipping?.load(sent)
-    const told = { nextTick: mine, quitters: fleet.quitters(mine) }
+    const status = { nextTick: mine, quitters: fleet.quitters(mine) }
     const theirs = await Promise.all(
       sent.flatMap(
         (messages, other) =>
-          swaps[other]?.({ ...told, block: packBlock(0, messages, newRow), cargo: cargoes?.[other] }) ?? [],
+          swaps[other]?.({ ...status, block: packBlock(0, messages, newRow), cargo: cargoes?.[other] }) ?? [],
       ),
     )
     for (const { block, cargo } of theirs)
@@ -83,7 +88,7 @@ export function createCrowdShard(
     hosts: fleet.hosts,
     follow: fleet.follow,
     async run(until) {
-      for (let next = await meet(); next.nextTick < until; next = await meet()) {
+      for (let next = await exchange(); next.nextTick < until; next = await exchange()) {
         for (const node of next.quitters) fleet.hangUp(node)
         fleet.settle(next.nextTick)
       }

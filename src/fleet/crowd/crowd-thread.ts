@@ -1,6 +1,6 @@
 /**
- * A thread beside the page that runs a crowd, or a shard of one. Nothing is recorded, and after each order it tells what
- * its nodes believe of one member.
+ * The worker side of a large cluster, or of one of its shards. It records no trace and responds to each
+ * request with a round sample.
  */
 import type { Scenario } from '../../core/scenario.ts'
 import { type Manner, type SpreadTheory, spreadTheory } from '../../core/theory.ts'
@@ -15,43 +15,46 @@ import { neighboursBehind, type Ports } from './crowd-mesh.ts'
 import { type CrowdShard, createCrowdShard, type Neighbours } from './crowd-shard.ts'
 import { createListLimit, MOST_ENTRIES } from './list-limit.ts'
 
-/** To run to the end of so many rounds; a crowd never goes back. */
+/** A request to run until `rounds` rounds are complete. A large cluster never runs backwards. */
 export interface CrowdOrder {
-  /** It agrees with that of the last order up to where the crowd is. */
+  /** Must agree with the previous request's scenario up to the current round. */
   readonly scenario: Scenario
   readonly rounds: number
-  /** Of whom to tell. */
+  /** The focus member. */
   readonly member: number
-  /** Who is seen up close; null when nobody is. */
+  /** The selected node, or null. */
   readonly close: number | null
-  /** Which block of all pairs is seen up close; null when nobody looks at these. */
+  /** The selected block of the belief matrix, or null to skip the matrix. */
   readonly block: BlockPlace | null
 }
 
-/** To reckon how news should spread; for thousands that takes seconds, and so a thread of its own. */
+/**
+ * A request for the theoretical spread curve. It takes seconds for thousands of nodes, so it gets its own
+ * thread.
+ */
 export interface TheoryOrder {
   readonly nodes: number
   readonly manner: Manner
 }
 
-/** There is no memory for so many nodes, but for these. */
+/** The requested nodes do not fit in memory; `fits` is a count that does. */
 export interface MemoryRefusal {
   readonly fits: number
 }
 
-/** A thread that is given ports first is a shard. */
+/** A thread that first receives ports runs as a shard. */
 export type ToCrowd = CrowdOrder | TheoryOrder | { readonly ports: Ports }
 
-/** After what it has thrown, the thread is of no use any more. */
+/** After `thrown`, the thread is unusable. */
 export type CrowdAnswer = Column | SpreadTheory | MemoryRefusal | { readonly thrown: string }
 
-/** Begins to listen to the page. */
+/** Starts handling requests from the page. */
 export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {
   let fleet: LeanFleet | CrowdShard | null = null
   let neighbours: Neighbours | null = null
-  let known = 0
+  let actionCount = 0
   let reached = 0
-  let heard: Overheard = { calls: [], lost: [] }
+  let sends: Overheard = { calls: [], lost: [] }
   const begin = (scenario: Scenario): LeanFleet | CrowdShard => {
     const limit = createListLimit(
       scenario.params.ticksPerRound,
@@ -59,8 +62,8 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {
     )
     const overhear: LeanOptions['overhear'] = (message, isLost) => {
       limit(message)
-      heard.calls.push(message.from, message.to)
-      heard.lost.push(isLost ? 1 : 0)
+      sends.calls.push(message.from, message.to)
+      sends.lost.push(isLost ? 1 : 0)
     }
     return neighbours
       ? createCrowdShard(scenario, WORKER_REGISTRY, neighbours, overhear)
@@ -68,27 +71,27 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {
   }
   const run = async ({ scenario, rounds, member, close, block }: CrowdOrder): Promise<Column> => {
     fleet ??= begin(scenario)
-    if (scenario.actions.length > known) fleet.follow(scenario)
-    known = scenario.actions.length
+    if (scenario.actions.length > actionCount) fleet.follow(scenario)
+    actionCount = scenario.actions.length
     const { ticksPerRound } = scenario.params
     if (rounds > reached) {
-      // Of the rounds on the way there, nobody asked.
+      // Only the last round's messages are reported.
       await fleet.run((rounds - 1) * ticksPerRound)
-      heard = { calls: [], lost: [] }
+      sends = { calls: [], lost: [] }
       await fleet.run(rounds * ticksPerRound)
       reached = rounds
     }
-    const column = readColumn(fleet, member, rounds, close, heard)
-    return block ? { ...column, blocks: readBlocks(fleet, block) } : column
+    const sample = readColumn(fleet, member, rounds, close, sends)
+    return block ? { ...sample, blocks: readBlocks(fleet, block) } : sample
   }
-  const answer = async (order: CrowdOrder): Promise<void> => {
+  const respond = async (request: CrowdOrder): Promise<void> => {
     try {
-      const column = await run(order)
-      thread.postMessage(column, buffersOf(column))
+      const sample = await run(request)
+      thread.postMessage(sample, buffersOf(sample))
     } catch (error) {
-      const isRefused = error instanceof RangeError && fleet === null
+      const isOutOfMemory = error instanceof RangeError && fleet === null
       thread.postMessage(
-        isRefused ? { fits: mostThatFit(order.scenario.nodes) } : { thrown: String(error) },
+        isOutOfMemory ? { fits: mostThatFit(request.scenario.nodes) } : { thrown: String(error) },
         [],
       )
     }
@@ -97,7 +100,7 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdAnswer>): void {
     if ('ports' in data) neighbours = neighboursBehind(data.ports)
     else if ('manner' in data)
       thread.postMessage(spreadTheory(data.nodes, data.manner.exchange, data.manner.fanout), [])
-    else void answer(data)
+    else void respond(data)
   }
 }
 

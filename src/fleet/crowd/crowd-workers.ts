@@ -1,3 +1,7 @@
+/**
+ * The page's client for the workers of a large cluster: sends each request to every shard and joins the
+ * responses.
+ */
 import type { Manner, SpreadTheory } from '../../core/theory.ts'
 import type { Thread } from '../thread/wire.ts'
 import type { Column } from './column.ts'
@@ -5,47 +9,50 @@ import { connect } from './crowd-mesh.ts'
 import type { CrowdAnswer, CrowdOrder, MemoryRefusal, TheoryOrder, ToCrowd } from './crowd-thread.ts'
 import { joinColumns } from './whole-column.ts'
 
-/** One of so many workers has ended unasked, as it does when memory does not suffice. */
+/** A shard's worker ended unexpectedly, as happens when memory runs out. */
 export interface LostShard {
   readonly shard: number
   readonly shards: number
-  /** What it said, if anything. */
+  /** The error message, if any. */
   readonly thrown?: string
 }
 
-/** The workers of a crowd, asked as one. One order is given at a time. */
+/** Only one request may be pending at a time. */
 export interface CrowdWorkers {
-  /** When one of them is lost or refuses, all are ended, and that is the answer from then on. */
-  run(order: CrowdOrder): Promise<Column | MemoryRefusal | LostShard>
-  /** How news should spread among so many, or null if the worker is lost; one that reckons runs nobody. */
+  /** If a worker is lost or out of memory, all are terminated and every later call returns that failure. */
+  run(request: CrowdOrder): Promise<Column | MemoryRefusal | LostShard>
+  /**
+   * Computes the theoretical spread curve, or null if the worker is lost. Use separate workers from those
+   * that `run`.
+   */
   reckon(nodes: number, manner: Manner): Promise<SpreadTheory | null>
   dispose(): void
 }
 
-/** A thread in which `runCrowd` listens. */
+/** A thread that runs `runCrowd`. */
 export interface CrowdWorker extends Thread<CrowdAnswer, ToCrowd> {
   onerror: ((event: ErrorEvent) => void) | null
   terminate(): void
 }
 
-/** Launches and connects them. More than one can run only what `isLean`. */
+/** Launches and connects the workers. More than one shard requires `supportsFastEngine`. */
 export function createCrowdWorkers(shards: number, launch: (shard: number) => CrowdWorker): CrowdWorkers {
-  let end: MemoryRefusal | LostShard | null = null
-  let tellEnd = (_: MemoryRefusal | LostShard): void => undefined
+  let failure: MemoryRefusal | LostShard | null = null
+  let onFailure = (_: MemoryRefusal | LostShard): void => undefined
   const dispose = (): void => {
     for (const worker of workers) worker.terminate()
   }
-  /** The others would wait for that one for ever, and keep their memory. */
-  const giveUp = (reason: MemoryRefusal | LostShard): void => {
-    end ??= reason
+  /** Terminates all workers, which would otherwise wait for the failed one forever and hold their memory. */
+  const abort = (reason: MemoryRefusal | LostShard): void => {
+    failure ??= reason
     dispose()
-    tellEnd(end)
+    onFailure(failure)
   }
   const workers = connect(shards).map((ports, shard) => {
     const worker = launch(shard)
     worker.onerror = (event) => {
       event.preventDefault()
-      giveUp({ shard, shards, thrown: event.message })
+      abort({ shard, shards, thrown: event.message })
     }
     if (shards > 1)
       worker.postMessage(
@@ -54,31 +61,31 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
       )
     return worker
   })
-  const ask = <Answer extends Column | SpreadTheory>(order: CrowdOrder | TheoryOrder) =>
+  const broadcast = <Answer extends Column | SpreadTheory>(request: CrowdOrder | TheoryOrder) =>
     new Promise<Answer[] | MemoryRefusal | LostShard>((resolve) => {
-      if (end) return resolve(end)
-      tellEnd = resolve
-      const answers: Answer[] = []
-      let silent = shards
+      if (failure) return resolve(failure)
+      onFailure = resolve
+      const responses: Answer[] = []
+      let remaining = shards
       for (const [shard, worker] of workers.entries()) {
         worker.onmessage = ({ data }) => {
-          if ('fits' in data) return giveUp(data)
-          if ('thrown' in data) return giveUp({ shard, shards, ...data })
-          answers[shard] = data as Answer
-          if (--silent === 0) resolve(answers)
+          if ('fits' in data) return abort(data)
+          if ('thrown' in data) return abort({ shard, shards, ...data })
+          responses[shard] = data as Answer
+          if (--remaining === 0) resolve(responses)
         }
-        worker.postMessage(order)
+        worker.postMessage(request)
       }
     })
   return {
     dispose,
-    async run(order) {
-      const told = await ask<Column>(order)
-      return Array.isArray(told) ? joinColumns(told) : told
+    async run(request) {
+      const result = await broadcast<Column>(request)
+      return Array.isArray(result) ? joinColumns(result) : result
     },
     async reckon(nodes, manner) {
-      const told = await ask<SpreadTheory>({ nodes, manner })
-      return (Array.isArray(told) && told[0]) || null
+      const result = await broadcast<SpreadTheory>({ nodes, manner })
+      return (Array.isArray(result) && result[0]) || null
     },
   }
 }

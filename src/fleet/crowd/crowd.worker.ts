@@ -1,4 +1,4 @@
-/** Runs a crowd, or a shard of one. */
+/** Worker entry point for a large cluster, or one of its shards. */
 import '../thread/bare-thread.ts'
 import { runCrowd } from './crowd-thread.ts'
 

@@ -1,4 +1,4 @@
-/** `test/fleet/crowd/list-work.wat` as a machine reads it; the test beside that makes it anew and says when it differs. */
+/** The test folder's `list-work.wat`, compiled and in base64. A test recompiles it and compares. */
 export const LIST_CODE =
   'AGFzbQEAAAABFgNgBH9/f38AYAR/f39/AX9gAn9/AX8CEAEEcm9vbQZtZW1vcnkCAAEDBAMAAQIHFgMFbWVyZ2UAAARjb3B5AAED' +
   'bnRoAAIKpwIDSAIBfwF7A0AgASAEav0ABAAhBSAAIARqIAAgBGr9AAQAIAUgBSACIARq/QAEAP02/U79mQH9CwQAIARBEGohBCAE' +

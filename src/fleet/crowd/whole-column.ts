@@ -1,26 +1,28 @@
-/** What the shards of a crowd tell of a round, put together. To each of them, the nodes of the others look as if they were down. */
 import { rangeOf } from '../../core/shards.ts'
 import { type Blocks, KINDS, SILENT } from './blocks.ts'
 import type { Column } from './column.ts'
 
-/** The column that one thread would have read, from those of all shards in their order. */
+/**
+ * Combines the samples of all shards, in shard order, into the one that a single thread would have read. Each
+ * shard reports the other shards' nodes as down.
+ */
 export function joinColumns(parts: readonly Column[]): Column {
-  const any = parts[0] as Column
-  if (parts.length === 1) return any
-  const nodes = any.up.length
+  const head = parts[0] as Column
+  if (parts.length === 1) return head
+  const nodes = head.up.length
   const stamps = [...new Set(parts.flatMap((part) => part.stamps))].sort((a, b) => a - b)
-  const places = new Map(stamps.map((stamp, place) => [stamp, place]))
+  const stampIndexes = new Map(stamps.map((stamp, index) => [stamp, index]))
   const [up, beliefs, has] = [new Uint8Array(nodes), new Uint8Array(nodes), new Uint16Array(nodes)]
   const lost = new Uint8Array(parts.reduce((count, part) => count + part.lost.length, 0))
   const calls = new Uint16Array(2 * lost.length)
   let called = 0
   for (const [shard, part] of parts.entries()) {
     const { first, end } = rangeOf(shard, nodes, parts.length)
-    const renumbered = part.stamps.map((stamp) => places.get(stamp))
+    const renumbered = part.stamps.map((stamp) => stampIndexes.get(stamp))
     up.set(part.up.subarray(first, end), first)
     beliefs.set(part.beliefs.subarray(first, end), first)
     has.set(
-      part.has.subarray(first, end).map((place) => renumbered[place] as number),
+      part.has.subarray(first, end).map((index) => renumbered[index] as number),
       first,
     )
     calls.set(part.calls, 2 * called)
@@ -28,15 +30,15 @@ export function joinColumns(parts: readonly Column[]): Column {
     called += part.lost.length
   }
   const list = parts.find((part) => part.list !== null)?.list ?? null
-  // Whole numbers add up to the same however they are divided, and shares do not.
+  // Sum integers: a sum of fractions would depend on how the nodes are split.
   const pairs = nodes * nodes
   const live = parts.reduce((sum, part) => sum + Math.round(part.live * pairs), 0) / pairs
-  const whole = { ...any, up, beliefs, has, stamps, calls, lost, list, live }
+  const whole = { ...head, up, beliefs, has, stamps, calls, lost, list, live }
   const blocks = parts.flatMap((part) => part.blocks ?? [])
   return blocks.length === 0 ? whole : { ...whole, blocks: blocks.reduce(joinBlocks) }
 }
 
-/** An observer is silent only if it is so in both. */
+/** An observer is down only if both shards report it as down. */
 function joinBlocks(one: Blocks, other: Blocks): Blocks {
   return {
     ...one,

@@ -4,36 +4,37 @@ import type { Scenario } from '../../core/scenario.ts'
 import type { FleetRegistry } from '../registry.ts'
 import { type CallName, createReplay } from './replay.ts'
 
-/** The calls of a run whose nodes do what a text says. */
+/** Steps through the handler calls of a scripted run. */
 export interface FollowedRun {
-  /** Follows a call; null when none of the text ran then. */
+  /** Returns the lines that ran in a call, or null if no script code ran. */
   follow(call: CallName): FollowedInvocation | null
-  /** The next call after one in which a line runs, numbered from 1; null when it does not soon. */
+  /**
+   * Returns the next call in which a line (1-based) runs, or null if there is none within the search limit.
+   */
   find(after: CallName, line: number): CallName | null
 }
 
-/** How far a line is looked for. */
-const FURTHEST_ROUNDS = 100
+const MAX_SEARCH_ROUNDS = 100
 
 /**
- * Runs a scenario by a text, which it may carry or not, to follow its calls. It goes on from where it was, so that the next call is
- * found at once.
+ * Runs a scenario with a script, whether or not the scenario carries it. The replay keeps its position, so
+ * stepping to the next call is fast.
  */
-export function followRun(scenario: Scenario, text: string, registry: FleetRegistry): FollowedRun {
+export function followRun(scenario: Scenario, script: string, registry: FleetRegistry): FollowedRun {
   const base = declarationIn(scenario, registry)
-  const coded = { ...scenario, code: { members: '', ...scenario.code, text } }
+  const coded = { ...scenario, code: { members: '', ...scenario.code, text: script } }
   const replay = createReplay(coded, registry)
   return {
     follow(name) {
       let followed: FollowedInvocation | null = null
       replay.meet(name, (call, state, env) => {
-        if (!followed?.complaint) followed = followCall(text, base, call, structuredClone(state), env)
+        if (!followed?.complaint) followed = followCall(script, base, call, structuredClone(state), env)
       })
       return followed
     },
     find(after, line) {
-      const runs = watchLine(text, base, line)
-      const beforeTick = after.tick + FURTHEST_ROUNDS * scenario.params.ticksPerRound
+      const runs = watchLine(script, base, line)
+      const beforeTick = after.tick + MAX_SEARCH_ROUNDS * scenario.params.ticksPerRound
       return replay.find(after, beforeTick, (call, state, env) => runs(call, structuredClone(state), env))
     },
   }

@@ -1,4 +1,7 @@
-/** Follows calls line by line in a thread of its own, so that neither the page nor its cluster waits for it. */
+/**
+ * The worker side of line-by-line stepping. It has its own thread so that it blocks neither the page nor the
+ * cluster.
+ */
 import type { FollowedInvocation } from '../../code/follow.ts'
 import { tell } from '../../code/told.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -7,28 +10,28 @@ import type { Thread } from '../thread/wire.ts'
 import { type FollowedRun, followRun } from './follow-calls.ts'
 import type { CallName } from './replay.ts'
 
-/** A call in a scenario whose nodes do what a text says, which the scenario may carry or not. */
+/** A request to step through one call of a script, which the scenario need not carry. */
 export interface FollowOrder {
   readonly scenario: Scenario
   readonly text: string
   readonly call: CallName
-  /** When it is given, the next call after that is meant in which this line runs. */
+  /** If set, the target is the next call after `call` in which this line runs. */
   readonly line?: number
 }
 
-/** What ran in a call, and which it was. */
+/** A call and the lines that ran in it. */
 export interface FollowedCall extends FollowedInvocation {
   readonly call: CallName
 }
 
-/** Answers each order in its turn; with null when none of the text ran in the call, or there is no such call. */
+/** Handles requests in order. Responds with null if the call does not exist or ran no script code. */
 export function runFollower(thread: Thread<FollowOrder, FollowedCall | null>): void {
-  let known: { readonly name: string; readonly run: FollowedRun } | null = null
+  let cached: { readonly name: string; readonly run: FollowedRun } | null = null
   thread.onmessage = ({ data: { scenario, text, call, line } }) => {
     const name = JSON.stringify([scenario, text])
-    if (known?.name !== name) known = { name, run: followRun(scenario, text, { ...WORKER_REGISTRY, tell }) }
-    const meant = line === undefined ? call : known.run.find(call, line)
-    const followed = meant && known.run.follow(meant)
-    thread.postMessage(meant && followed && { ...followed, call: meant }, [])
+    if (cached?.name !== name) cached = { name, run: followRun(scenario, text, { ...WORKER_REGISTRY, tell }) }
+    const target = line === undefined ? call : cached.run.find(call, line)
+    const followed = target && cached.run.follow(target)
+    thread.postMessage(target && followed && { ...followed, call: target }, [])
   }
 }

@@ -1,4 +1,4 @@
-/** Runs a scenario on this one thread, up to the calls that somebody wants to follow. */
+/** Worker entry point for stepping through a script line by line. */
 import '../thread/bare-thread.ts'
 import { runFollower } from './follow-thread.ts'
 

@@ -1,40 +1,38 @@
-/** Whoever follows calls on the page asks here; the work is done in a worker. */
-
+/** The page's client for the worker that steps through scripts. */
 import { startWorker } from '../thread/script-url.ts'
 import followScript from './follow.worker.ts?worker&url'
 import type { FollowedCall, FollowOrder } from './follow-thread.ts'
 
 export interface Follower {
   /**
-   * Follows a call, or the next in which a line runs. Of calls only the last that was asked for is answered, and of lines too:
-   * with null when none of the text ran then, or when the worker was lost.
+   * Steps through a call, or the next call in which a line runs. Only the latest request of each kind
+   * resolves; to null if no script code ran or the worker was lost.
    */
   follow(order: FollowOrder): Promise<FollowedCall | null>
   dispose(): void
 }
 
-interface Asked {
+interface PendingRequest {
   readonly order: FollowOrder
   readonly answer: (followed: FollowedCall | null) => void
 }
 
-/** What an order is about: the call that is on the page, or a line that somebody looks for. */
-const aimOf = ({ line }: FollowOrder): 'call' | 'line' => (line === undefined ? 'call' : 'line')
+/** Whether a request is for the displayed call or searches for a line. */
+const kindOf = ({ line }: FollowOrder): 'call' | 'line' => (line === undefined ? 'call' : 'line')
 
-/** Starts a worker that has followed nothing yet. */
 export function startFollower(): Follower {
   const worker = startWorker(followScript, 'follower')
-  let underWay: Asked | null = null
-  const waiting = new Map<ReturnType<typeof aimOf>, Asked>()
+  let running: PendingRequest | null = null
+  const waiting = new Map<ReturnType<typeof kindOf>, PendingRequest>()
   const begin = (): void => {
-    // To find a line may take long.
-    underWay = waiting.get('call') ?? waiting.get('line') ?? null
-    if (underWay === null) return
-    waiting.delete(aimOf(underWay.order))
-    worker.postMessage(underWay.order)
+    // Calls go first, since searching for a line can be slow.
+    running = waiting.get('call') ?? waiting.get('line') ?? null
+    if (running === null) return
+    waiting.delete(kindOf(running.order))
+    worker.postMessage(running.order)
   }
   const end = (followed: FollowedCall | null): void => {
-    if (underWay !== null && !waiting.has(aimOf(underWay.order))) underWay.answer(followed)
+    if (running !== null && !waiting.has(kindOf(running.order))) running.answer(followed)
     begin()
   }
   worker.onmessage = ({ data }: MessageEvent<FollowedCall | null>) => end(data)
@@ -42,8 +40,8 @@ export function startFollower(): Follower {
   return {
     follow: (order) =>
       new Promise((answer) => {
-        waiting.set(aimOf(order), { order, answer })
-        if (underWay === null) begin()
+        waiting.set(kindOf(order), { order, answer })
+        if (running === null) begin()
       }),
     dispose: () => worker.terminate(),
   }

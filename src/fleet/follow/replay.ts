@@ -1,6 +1,6 @@
 /**
- * A run once more, on one thread and beside the page, up to one call of one node. Nothing was recorded for it: the cluster
- * is brought to the moment before the call, and whoever asked looks at the node as it is then.
+ * Replays a run on one thread up to a single handler call of one node, so that its script can be stepped line
+ * by line. Nothing is recorded in advance: the node's state is read just before the call.
  */
 import type { Invocation } from '../../code/follow.ts'
 import { type Listener, overhear } from '../../code/overhear.ts'
@@ -10,45 +10,52 @@ import { type Checkpoint, createCheckpoints } from '../checkpoint.ts'
 import { createLocalFleet, type LocalFleet } from '../local.ts'
 import type { FleetRegistry } from '../registry.ts'
 
-/** A call as the trace knows it; the one that ended a node by `down`, with the tick at which the trace says so. */
+/**
+ * Identifies a handler call by its trace event. `down` is the call that crashed the node, with the tick of
+ * the down event.
+ */
 export interface CallName {
   readonly kind: 'up' | 'wake' | 'deliver' | 'down'
   readonly node: number
   readonly tick: number
-  /** Which message it reads; −1 where it reads none. */
+  /** The message being read, or −1. */
   readonly from: number
   readonly seq: number
 }
 
 export interface Replay {
   /**
-   * Shows a call right before it happens; false when the scenario never comes to it. Which call ends a node is known by what
-   * comes of it: all that come into question are shown, and it is the last.
+   * Calls `inspect` just before the call happens; returns false if it never does. The call that crashes a
+   * node is only known afterwards, so for `down` every candidate is reported and the last is the right one.
    */
-  meet(name: CallName, look: Listener): boolean
+  meet(name: CallName, inspect: Listener): boolean
   /**
-   * Shows the calls after one, until `isIt` says so of one of them or a tick comes, and answers with that one's name. Those of
-   * one tick come in the order in which this thread carries them out, which is not the trace's.
+   * Returns the first call between `after` and `beforeTick` that satisfies `predicate`. Calls within a tick
+   * are visited in execution order, which differs from trace order.
    */
-  find(after: CallName, beforeTick: number, isIt: (...call: Parameters<Listener>) => boolean): CallName | null
+  find(
+    after: CallName,
+    beforeTick: number,
+    predicate: (...call: Parameters<Listener>) => boolean,
+  ): CallName | null
 }
 
-/** So few rounds lie between two checkpoints that a step back is quick. */
+/** Checkpoints are frequent so that stepping back is fast. */
 const CHECKPOINT_ROUNDS = 16
 
-/** A scenario at its start, which carries the text whose calls are met. */
+/** Creates a replay at tick 0. The scenario must carry the script. */
 export function createReplay(scenario: Scenario, { tell, ...registry }: FleetRegistry): Replay {
   const { ticksPerRound } = scenario.params
   const stride = CHECKPOINT_ROUNDS * ticksPerRound
   const checkpoints = createCheckpoints(scenario.nodes)
   let listener: Listener | null = null
-  const hear: Listener = (call, state, env) => listener?.(call, state, env)
-  const heard: FleetRegistry = {
+  const notify: Listener = (call, state, env) => listener?.(call, state, env)
+  const observed: FleetRegistry = {
     ...registry,
-    ...(tell && { tell: (text, told) => overhear(tell(text, told), hear) }),
+    ...(tell && { tell: (text, told) => overhear(tell(text, told), notify) }),
   }
   const open = (from?: Checkpoint): LocalFleet =>
-    createLocalFleet({ scenario, registry: heard, records: false, from })
+    createLocalFleet({ scenario, registry: observed, records: false, from })
 
   let fleet = open()
   /** All before this tick has happened. */
@@ -61,7 +68,7 @@ export function createReplay(scenario: Scenario, { tell, ...registry }: FleetReg
       now = next
     }
   }
-  const comeTo = (tick: number): void => {
+  const seek = (tick: number): void => {
     if (tick < now) {
       const near = checkpoints.nearest(tick)
       fleet = open(near)
@@ -72,29 +79,29 @@ export function createReplay(scenario: Scenario, { tell, ...registry }: FleetReg
   }
 
   return {
-    meet(name, look) {
-      comeTo(name.tick)
-      let isMet = false
+    meet(name, inspect) {
+      seek(name.tick)
+      let wasFound = false
       listener = (call, state, env) => {
-        if ((isMet && name.kind !== 'down') || !isMeant(name, call, env)) return
-        isMet = true
-        look(call, state, env)
+        if ((wasFound && name.kind !== 'down') || !matches(name, call, env)) return
+        wasFound = true
+        inspect(call, state, env)
       }
-      // Who is ended is counted as down from the start of some ticks, which all lie in one round.
+      // A crash is dated to the start of its window, which lies within one round.
       runTo(name.kind === 'down' ? name.tick + ticksPerRound - (name.tick % ticksPerRound) : name.tick + 1)
       listener = null
-      return isMet
+      return wasFound
     },
-    find(after, beforeTick, isIt) {
-      comeTo(after.tick)
+    find(after, beforeTick, predicate) {
+      seek(after.tick)
       let isAfter = false
       let found: CallName | null = null
       listener = (call, state, env) => {
         if (found !== null) return
-        if (!isAfter && env.tick === after.tick) isAfter = isMeant(after, call, env)
-        else if (isIt(call, state, env)) found = nameOf(call, env)
+        if (!isAfter && env.tick === after.tick) isAfter = matches(after, call, env)
+        else if (predicate(call, state, env)) found = callIdOf(call, env)
       }
-      // Between two messages a node may run ahead of the others, if it is let.
+      // Advance one tick at a time, or a node could run ahead of the others between messages.
       while (found === null && now < beforeTick) runTo(now + 1)
       listener = null
       return found
@@ -102,8 +109,8 @@ export function createReplay(scenario: Scenario, { tell, ...registry }: FleetReg
   }
 }
 
-/** What the trace calls it. */
-function nameOf(call: Invocation, { self: node, tick }: Env): CallName {
+/** Returns the call's identity in the trace. */
+function callIdOf(call: Invocation, { self: node, tick }: Env): CallName {
   if (call.does === 'message') {
     const { from, seq } = call.message
     return { kind: 'deliver', node, tick, from, seq }
@@ -112,8 +119,8 @@ function nameOf(call: Invocation, { self: node, tick }: Env): CallName {
   return { kind: isStart ? 'up' : 'wake', node, tick, from: -1, seq: -1 }
 }
 
-function isMeant(name: CallName, call: Invocation, env: Env): boolean {
-  const { kind, node, tick, from, seq } = nameOf(call, env)
+function matches(name: CallName, call: Invocation, env: Env): boolean {
+  const { kind, node, tick, from, seq } = callIdOf(call, env)
   if (name.kind === 'down') return name.node === node
   const isThen = name.node === node && name.tick === tick
   return isThen && name.kind === kind && name.from === from && name.seq === seq

@@ -1,16 +1,16 @@
 import type { Message } from '../../core/protocol.ts'
 
 /**
- * Messages that are due at one tick. In a crowd there are tens of thousands: so each is a line of numbers and not an object,
- * which would have to be kept, moved and found again.
+ * The messages due at one tick. A large cluster has tens of thousands, so they are stored as rows of numbers,
+ * which spares the garbage collector.
  */
 export interface Batch {
   put(message: Message): void
-  /** Brings them into their order: one receiver after another, and for each by sender and number. */
+  /** Sorts by receiver, then sender, then sequence number. */
   sort(): void
-  /** By place in that order; nobody behind the last. */
-  receiverOf(place: number): number
-  at(place: number): Message
+  /** The receiver at a position in sorted order, or −1 past the end. */
+  receiverOf(position: number): number
+  at(position: number): Message
   bodies(): Iterable<unknown>
   drop(isLost: (message: Message) => boolean): void
   clear(): void
@@ -18,23 +18,22 @@ export interface Batch {
 
 const [FROM, TO, SEQ, KIND, BYTES, STREAM, SENT, DUE] = [0, 1, 2, 3, 4, 5, 6, 7]
 const WIDTH = 8
-const LEAST_ROOM = 16
-const NOBODY = -1
+const MIN_CAPACITY = 16
+const NO_RECEIVER = -1
 
-/** No message, among so many nodes. */
 export function createBatch(nodes: number): Batch {
-  let lines = new Uint32Array(LEAST_ROOM * WIDTH)
-  /** By message: what it carries. */
-  let carried: unknown[] = []
-  /** By place: which message stands there. */
-  let order = new Uint32Array(LEAST_ROOM)
-  const places = new Uint32Array(nodes + 1)
-  const read = (message: number, field: number): number => lines[message * WIDTH + field] as number
+  let rows = new Uint32Array(MIN_CAPACITY * WIDTH)
+  /** By message: its body. */
+  let bodies: unknown[] = []
+  /** Message indices in sorted order. */
+  let order = new Uint32Array(MIN_CAPACITY)
+  const offsets = new Uint32Array(nodes + 1)
+  const read = (message: number, field: number): number => rows[message * WIDTH + field] as number
 
-  const makeRoom = (): void => {
-    const more = new Uint32Array(2 * lines.length)
-    more.set(lines)
-    lines = more
+  const grow = (): void => {
+    const more = new Uint32Array(2 * rows.length)
+    more.set(rows)
+    rows = more
     order = new Uint32Array(2 * order.length)
   }
   const messageOf = (message: number): Message => ({
@@ -42,36 +41,36 @@ export function createBatch(nodes: number): Batch {
     to: read(message, TO),
     seq: read(message, SEQ),
     kind: read(message, KIND),
-    body: carried[message],
+    body: bodies[message],
     bytes: read(message, BYTES),
     transport: read(message, STREAM) === 1 ? 'stream' : 'datagram',
     sentTick: read(message, SENT),
     dueTick: read(message, DUE),
   })
-  /** Sorts by the number of a node, and leaves those of each in their order. */
+  /** Stable counting sort by a node field. */
   const sortBy = (field: number): void => {
-    places.fill(0)
-    for (const message of order.subarray(0, carried.length)) {
+    offsets.fill(0)
+    for (const message of order.subarray(0, bodies.length)) {
       const node = read(message, field)
-      places[node + 1] = (places[node + 1] as number) + 1
+      offsets[node + 1] = (offsets[node + 1] as number) + 1
     }
-    for (let node = 1; node < places.length; node++)
-      places[node] = (places[node] as number) + (places[node - 1] as number)
-    for (const message of order.slice(0, carried.length)) {
+    for (let node = 1; node < offsets.length; node++)
+      offsets[node] = (offsets[node] as number) + (offsets[node - 1] as number)
+    for (const message of order.slice(0, bodies.length)) {
       const node = read(message, field)
-      const place = places[node] as number
-      order[place] = message
-      places[node] = place + 1
+      const position = offsets[node] as number
+      order[position] = message
+      offsets[node] = position + 1
     }
   }
-  /** What one node sent to another stands together now, as a rule in its order already. */
+  /** Insertion sort: the messages between two nodes are now adjacent and usually in order. */
   const sortBySeq = (): void => {
-    for (let last = 1; last < carried.length; last++) {
+    for (let last = 1; last < bodies.length; last++) {
       const message = order[last] as number
-      let place = last
-      for (; place > 0 && isBefore(message, order[place - 1] as number); place--)
-        order[place] = order[place - 1] as number
-      order[place] = message
+      let position = last
+      for (; position > 0 && isBefore(message, order[position - 1] as number); position--)
+        order[position] = order[position - 1] as number
+      order[position] = message
     }
   }
   const isBefore = (one: number, other: number): boolean =>
@@ -80,37 +79,37 @@ export function createBatch(nodes: number): Batch {
     read(one, SEQ) < read(other, SEQ)
 
   const put = ({ from, to, seq, kind, body, bytes, transport, sentTick, dueTick }: Message): void => {
-    const message = carried.length
-    if (message === order.length) makeRoom()
-    carried.push(body)
-    const line = message * WIDTH
-    lines[line + FROM] = from
-    lines[line + TO] = to
-    lines[line + SEQ] = seq
-    lines[line + KIND] = kind
-    lines[line + BYTES] = bytes
-    lines[line + STREAM] = transport === 'stream' ? 1 : 0
-    lines[line + SENT] = sentTick
-    lines[line + DUE] = dueTick
+    const message = bodies.length
+    if (message === order.length) grow()
+    bodies.push(body)
+    const row = message * WIDTH
+    rows[row + FROM] = from
+    rows[row + TO] = to
+    rows[row + SEQ] = seq
+    rows[row + KIND] = kind
+    rows[row + BYTES] = bytes
+    rows[row + STREAM] = transport === 'stream' ? 1 : 0
+    rows[row + SENT] = sentTick
+    rows[row + DUE] = dueTick
   }
   return {
     put,
     sort() {
-      for (let message = 0; message < carried.length; message++) order[message] = message
+      for (let message = 0; message < bodies.length; message++) order[message] = message
       sortBy(FROM)
       sortBy(TO)
       sortBySeq()
     },
-    receiverOf: (place) => (place < carried.length ? read(order[place] as number, TO) : NOBODY),
-    at: (place) => messageOf(order[place] as number),
-    bodies: () => carried,
+    receiverOf: (position) => (position < bodies.length ? read(order[position] as number, TO) : NO_RECEIVER),
+    at: (position) => messageOf(order[position] as number),
+    bodies: () => bodies,
     drop(isLost) {
-      const kept = carried.map((_, message) => messageOf(message)).filter((message) => !isLost(message))
-      carried = []
+      const kept = bodies.map((_, message) => messageOf(message)).filter((message) => !isLost(message))
+      bodies = []
       for (const message of kept) put(message)
     },
     clear() {
-      carried = []
+      bodies = []
     },
   }
 }

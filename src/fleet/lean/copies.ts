@@ -1,22 +1,22 @@
 /**
- * So many numbers are asked for at a time; a list alone costs several times what it takes to fill it, and more of them than
- * this would not stay near the processor.
+ * Numbers allocated at a time. Allocating a single list costs several times as much as filling it, and a
+ * larger pool would not stay in the CPU cache.
  */
-const ROOM = 2048
+const POOL_LENGTH = 2048
 
 /**
- * Copies lists into common room. For one thread only: whoever sends such a copy to another thread, or clones it, takes the whole
- * room along.
+ * Returns a function that copies lists into a shared pool. For one thread only: posting or cloning a copy
+ * takes the whole pool along.
  */
 export function createCopies(): (list: Float64Array) => Float64Array {
-  let room = new Float64Array(0)
+  let pool = new Float64Array(0)
   let used = 0
   return (list) => {
-    if (used + list.length > room.length) {
-      room = new Float64Array(Math.max(ROOM, list.length))
+    if (used + list.length > pool.length) {
+      pool = new Float64Array(Math.max(POOL_LENGTH, list.length))
       used = 0
     }
-    const copy = room.subarray(used, used + list.length)
+    const copy = pool.subarray(used, used + list.length)
     used += list.length
     copy.set(list)
     return copy

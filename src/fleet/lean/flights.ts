@@ -1,26 +1,27 @@
+/** The fast engine's in-flight messages, batched by due tick. */
 import { NEVER } from '../../core/clock.ts'
 import type { Message } from '../../core/protocol.ts'
 import { type Batch, createBatch } from './batch.ts'
 
-/** Messages under way, by the tick at which they are due. */
+/** In-flight messages by due tick. */
 export interface Flights {
-  /** When the next of them is due; NEVER when there is none. */
+  /** The next due tick, or NEVER. */
   nextTick(): number
   put(message: Message): void
-  /** Hands out those that are due at a tick, from now on, and forgets what was not taken of those before. */
+  /** Selects the messages due at `tick` for `takeFor`, and discards what is left of the previous tick. */
   open(tick: number): void
-  /** Takes out the next of these for a node, in the order in which it reads them. Nodes are asked for in their order. */
+  /** Removes and returns a node's next message in delivery order. Nodes must be asked in ascending order. */
   takeFor(node: number): Message | null
-  /** What all carry that are under way, and those that are handed out. */
+  /** The bodies of all in-flight messages, including those of the current tick. */
   bodies(): Iterable<unknown>
-  /** The process of a node has ended: what it sent by streams breaks off, and what was sent to it is lost. */
+  /** Drops the messages to a node whose process ended, and the streams from it. */
   hangUp(node: number): void
 }
 
-/** Some messages under way among so many nodes. */
+/** Creates a queue that holds `messages`. */
 export function createFlights(nodes: number, messages: readonly Message[] = []): Flights {
   const byTick = new Map<number, Batch>()
-  /** Room that is used again. */
+  /** Empty batches for reuse. */
   const free: Batch[] = []
   let due = createBatch(nodes)
   let next = 0

@@ -1,3 +1,4 @@
+/** Runs the protocol's handlers for all processes of the fast engine. */
 import type { Members } from '../../core/belief.ts'
 import type { Guise } from '../../core/fault.ts'
 import { nodePlanOf, seedsOf } from '../../core/node-plan.ts'
@@ -10,62 +11,61 @@ import type { NodeRecord } from '../node/node-record.ts'
 import { createWorld } from '../node/world.ts'
 import { createCopies } from './copies.ts'
 
-/** A process of the lean fleet: all that is its own. */
+/** The state that belongs to one process. */
 export interface LeanProcess {
   readonly node: number
   readonly state: NodeState
   readonly seeds: readonly number[]
-  /** Whom it takes itself for, if that is not who it is. */
+  /** The wrong name or address that it uses, if any. */
   readonly guise: Guise | null
-  /** Who wants to know what it does. */
+  /** Receives its events, if anyone listens. */
   readonly record: NodeRecord | null
-  /** The number of its next message. */
+  /** The sequence number of its next message. */
   nextSeq: number
-  /** When it last did something. */
+  /** The last tick in which it ran. */
   tick: number
-  /** Whether it has read something since it last looked at its clock. */
+  /** Whether it has read a message since it last checked its clock. */
   hasRead: boolean
 }
 
 /**
- * What runs the processes of a lean fleet. Only one is at work at a time, so that they share the world and all that moves
- * it: of thousands, the little that is left then fits where a processor finds it soon.
+ * Only one process runs at a time, so all share one environment. That keeps the per-process state of
+ * thousands small enough for the CPU cache.
  */
 export interface LeanHost {
-  /** A node starts, or goes on from a snapshot, which is taken over. */
+  /** Starts a node, or resumes it from a snapshot, of which it takes ownership. */
   start(node: number, from?: HostSnapshot, beginning?: Beginning): LeanProcess
   read(process: LeanProcess, message: Message, tick: number): void
   wake(process: LeanProcess, tick: number): void
-  /** It has done nothing else up to the end of a tick. */
+  /** Lets idle time pass up to the end of a tick. */
   elapse(process: LeanProcess, tick: number): void
-  /** Its own member list, to be read and not kept. */
+  /** Returns its member list. The caller must not retain it. */
   members(process: LeanProcess): Members
-  /** What one member is to it. */
+  /** Returns its entry for one member. */
   glance(process: LeanProcess, member: number): Glance
-  /** All go on under a plan that agrees with the old one up to now. */
+  /** Switches to a schedule that agrees with the old one up to now. */
   follow(plan: Plan): void
 }
 
-/** A process that begins in the course of a run. */
+/** How a process starts during a run. */
 export interface Beginning {
   readonly tick: number
   readonly nextSeq: number
-  /** What the last one left behind, if it goes on from that; it is taken over, and nobody else may have it. */
+  /** The previous process's state to resume from, or null. The host takes ownership of it. */
   readonly memory: NodeState | null
 }
 
 export interface LeanHostOptions {
   readonly plan: Plan
-  // biome-ignore lint/suspicious/noExplicitAny: the host hands a protocol back the state that the protocol made.
+  // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
   readonly protocol: Protocol<any>
   recordOf?(node: number): NodeRecord
   post(message: Message): void
   overhear?(message: Message, isLost: boolean): void
 }
 
-const FIRST: Beginning = { tick: 0, nextSeq: 0, memory: null }
+const INITIAL_START: Beginning = { tick: 0, nextSeq: 0, memory: null }
 
-/** A host of nobody yet. */
 export function createLeanHost({
   protocol,
   recordOf,
@@ -75,10 +75,10 @@ export function createLeanHost({
 }: LeanHostOptions): LeanHost {
   let { plan } = options
   const { scenario } = plan
-  // Their clocks are right, and one network judges their messages: what is in store for one of them is so for all.
+  // All clocks are correct and the network is shared, so node 0's schedule serves for every node.
   const world = createWorld(scenario, 0, nodePlanOf(plan, 0))
   const env = Object.assign(world.env, { copyOf: createCopies() })
-  /** Who is at work. */
+  /** The recorder of the running process. */
   let record: NodeRecord | null = null
   const dispatch = createDispatch({
     protocol,
@@ -91,7 +91,7 @@ export function createLeanHost({
     },
   })
 
-  const turnTo = (process: LeanProcess, tick: number): void => {
+  const switchTo = (process: LeanProcess, tick: number): void => {
     world.moveTo(process.node)
     world.setSeeds(process.seeds)
     if (process.guise) world.pose(process.guise)
@@ -104,13 +104,13 @@ export function createLeanHost({
   }
   const elapse = (process: LeanProcess, tick: number): void => {
     if (!protocol.elapse || tick < process.tick || (tick === process.tick && !process.hasRead)) return
-    turnTo(process, tick)
+    switchTo(process, tick)
     process.hasRead = false
     protocol.elapse(process.state, env)
   }
   return {
     elapse,
-    start(node, from, { tick, nextSeq, memory } = FIRST) {
+    start(node, from, { tick, nextSeq, memory } = INITIAL_START) {
       const seeds = from?.seeds ?? seedsOf(plan, node)
       world.moveTo(node)
       world.setSeeds(seeds)
@@ -135,14 +135,14 @@ export function createLeanHost({
     },
     read(process, message, tick) {
       elapse(process, tick - 1)
-      turnTo(process, tick)
+      switchTo(process, tick)
       process.hasRead = true
       const outgoing = protocol.onMessage(process.state, message, env)
       record?.read(tick, message, protocol.members(process.state, env))
       send(process, outgoing, tick)
     },
     wake(process, tick) {
-      turnTo(process, tick)
+      switchTo(process, tick)
       process.hasRead = false
       const outgoing = protocol.onTick(process.state, env)
       record?.woke(tick, protocol.members(process.state, env))
@@ -151,11 +151,11 @@ export function createLeanHost({
         throw new Error(`node ${process.node} does not let tick ${tick} end`)
     },
     members(process) {
-      turnTo(process, process.tick)
+      switchTo(process, process.tick)
       return protocol.members(process.state, env)
     },
     glance(process, member) {
-      turnTo(process, process.tick)
+      switchTo(process, process.tick)
       return glanceAt(protocol, process.state, member, env)
     },
     follow(next) {

@@ -1,4 +1,4 @@
-/** The nodes of a lean fleet: which have a process, which are paused, and when each has something to do. */
+/** The fast engine's nodes: which are up or paused, and when each next has work. */
 import { NEVER } from '../../core/clock.ts'
 import type { ProcessChange } from '../../core/fault.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
@@ -11,37 +11,37 @@ export type LeanReader = Pick<Host, 'members' | 'memory' | 'glance'>
 export interface LeanRoster {
   /** By node; null where it is down. */
   readonly hosts: readonly (LeanReader | null)[]
-  /** When the first has something to do of its own accord, goes on after a pause, or ends by itself. */
+  /** The next tick at which a node wakes, resumes or quits. */
   nextTick(): number
-  /** Who ends by itself by a tick. */
+  /** The nodes that quit by `tick`. */
   quitters(tick: number): readonly number[]
-  /** Ends those that end by themselves by a tick. */
+  /** Ends the nodes that quit by `tick`. */
   endDue(tick: number): void
-  /** Ends, pauses or starts a node. */
+  /** Kills, pauses or restarts a node. */
   strike(change: ProcessChange, tick: number): void
-  /** Lets those go on whose pause is over. */
+  /** Resumes the nodes whose pause is over. */
   goOnDue(tick: number): void
   read(message: Message, tick: number): void
-  /** Lets a node do what it planned for a tick. */
+  /** Runs a node's timers if they are due. */
   wakeDue(node: number, tick: number): void
-  /** Nobody has done anything else up to the end of a tick. */
+  /** Lets idle time pass for all nodes up to the end of a tick. */
   elapse(tick: number): void
-  /** What has come in during pauses. */
+  /** The messages waiting at paused nodes. */
   held(): Iterable<Message>
 }
 
-/** Those that have these processes; `hangUp` hears of each whose process ends. */
+/** Creates a roster of `processes`. `onEnd` is called whenever a process ends. */
 export function createLeanRoster(
   host: LeanHost,
   processes: (LeanProcess | null)[],
-  hangUp: (node: number) => void,
+  onEnd: (node: number) => void,
 ): LeanRoster {
   const hosts = processes.map((process) => process && readerOf(process, host))
-  /** By node: what its last process left behind. */
-  const left: ({ readonly memory: NodeState; readonly nextSeq: number } | undefined)[] = []
-  /** By node: when it has something to do of its own accord, or goes on after a pause; NEVER when it is down. */
+  /** By node: the final state of its previous process. */
+  const previous: ({ readonly memory: NodeState; readonly nextSeq: number } | undefined)[] = []
+  /** By node: when it next wakes or resumes; NEVER if it is down. */
   const nextTicks = Float64Array.from(processes, (process) => process?.state.wakeTick ?? NEVER)
-  /** By node: what has come in during its pause; null when it has none. */
+  /** By node: the messages received during its pause; null if it is not paused. */
   const held: (Message[] | null)[] = processes.map(() => null)
   const quits = createQuits(processes)
 
@@ -61,8 +61,8 @@ export function createLeanRoster(
     nextTicks[node] = process.state.wakeTick
     quits.hear(process)
   }
-  /** Who goes on after a pause first looks at its timers, and then reads what has come in. */
-  const goOn = (node: number, tick: number): void => {
+  /** A resumed node runs its timers first and then reads its backlog. */
+  const resume = (node: number, tick: number): void => {
     const messages = held[node] ?? []
     held[node] = null
     wake(node, tick)
@@ -70,14 +70,14 @@ export function createLeanRoster(
   }
   const end = (node: number, tick: number): void => {
     const process = processes[node]
-    // Whoever ends at tick 0 has not lived, and leaves nothing behind.
-    if (process && tick > 0) left[node] = { memory: process.state, nextSeq: process.nextSeq }
+    // A process that ends at tick 0 never ran and leaves no state.
+    if (process && tick > 0) previous[node] = { memory: process.state, nextSeq: process.nextSeq }
     processes[node] = null
     hosts[node] = null
     held[node] = null
     nextTicks[node] = NEVER
     quits.forget(node)
-    hangUp(node)
+    onEnd(node)
   }
   const pause = (process: LeanProcess, forTicks: number, tick: number): void => {
     const { node } = process
@@ -85,9 +85,9 @@ export function createLeanRoster(
     held[node] ??= []
     nextTicks[node] = forTicks === 0 ? NEVER : tick + forTicks
   }
-  const start = (node: number, remembers: boolean, tick: number): void => {
-    const { memory = null, nextSeq = 0 } = left[node] ?? {}
-    const fresh = host.start(node, undefined, { tick, nextSeq, memory: remembers ? memory : null })
+  const start = (node: number, keepsState: boolean, tick: number): void => {
+    const { memory = null, nextSeq = 0 } = previous[node] ?? {}
+    const fresh = host.start(node, undefined, { tick, nextSeq, memory: keepsState ? memory : null })
     processes[node] = fresh
     hosts[node] = readerOf(fresh, host)
     nextTicks[node] = fresh.state.wakeTick
@@ -112,7 +112,7 @@ export function createLeanRoster(
     },
     goOnDue(tick) {
       for (let node = 0; node < held.length; node++)
-        if (held[node] && (nextTicks[node] as number) <= tick) goOn(node, tick)
+        if (held[node] && (nextTicks[node] as number) <= tick) resume(node, tick)
     },
     read,
     wakeDue(node, tick) {
@@ -127,7 +127,7 @@ export function createLeanRoster(
   }
 }
 
-/** What others may ask of a process. */
+/** Returns a read-only view of a process. */
 function readerOf(process: LeanProcess, host: LeanHost): LeanReader {
   return {
     members: () => host.members(process),

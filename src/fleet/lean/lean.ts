@@ -1,6 +1,6 @@
 /**
- * The fleet for whoever asks what becomes of a cluster, and not how: it writes no trace and waits for no thread, so it goes
- * from one tick at which something happens straight to the next. What it comes to is what the other fleets come to.
+ * The fast engine. It writes no trace and waits for no threads, so it can jump from one active tick to the
+ * next. It reaches the same states as the traced engine.
  */
 import type { ProcessChange } from '../../core/fault.ts'
 import { type Incident, incidentsOf } from '../../core/incident.ts'
@@ -22,88 +22,88 @@ export interface LeanFleet {
   run(tick: number): void
   /** By node; null where it is down. */
   readonly hosts: readonly (LeanReader | null)[]
-  /** What messages carry that nobody has read yet. */
+  /** The bodies of all unread messages. */
   bodies(): Iterable<unknown>
-  /** Goes on under a scenario that agrees with the old one up to now, and of which all is lean. */
+  /** Switches to a scenario that agrees with the old one up to now and passes `supportsFastEngine`. */
   follow(scenario: Scenario): void
 }
 
-/** The same tick by tick, for one that has only some of the nodes and keeps step with those that have the others. */
+/** Tick-by-tick control, for a shard that runs some of the nodes in step with the other shards. */
 export interface LeanShard extends LeanFleet {
-  /** When something happens here next, if no message comes. */
+  /** The next local event, if no message arrives. */
   nextTick(): number
   settle(tick: number): void
-  /** Takes what a node elsewhere has sent in the tick that was settled last. */
+  /** Accepts a message that a remote node sent in the last settled tick. */
   receive(message: Message): void
-  /** Who ends by itself when a tick begins. No plan tells that to those elsewhere. */
+  /** The nodes that quit at the start of a tick. Other shards cannot see this in the schedule. */
   quitters(tick: number): readonly number[]
-  /** A process elsewhere has ended, and so its streams break off. */
+  /** Drops the streams of a remote process that has ended. */
   hangUp(node: number): void
 }
 
 export interface LeanOptions {
-  /** Which nodes run here, and who takes their messages to the others; left out, all run here. */
+  /** The local node range, and where messages to other nodes go. Defaults to all nodes. */
   readonly part?: NodeRange & { forward(message: Message): void }
-  /** Of what is scheduled, all must be `isLean`. */
+  /** Must pass `supportsFastEngine`. */
   readonly scenario: Scenario
   readonly registry: FleetRegistry
   /** None of its nodes may be paused. */
   readonly from?: Checkpoint
-  /** Who wants to know what a node does; left out, nobody. */
+  /** Returns a recorder for a node's events. By default nothing is recorded. */
   recordOf?(node: number): NodeRecord
-  /** Who wants to know only of what is sent, and whether it is lost on the way. */
+  /** Called for every sent message, with whether the network drops it. */
   overhear?(message: Message, isLost: boolean): void
 }
 
 /**
- * Whether the lean fleet knows all that is scheduled: what befalls links, and that processes end, start again or pause. A
- * text by which nodes live may fail, and needs the whole fleet.
+ * Whether the fast engine can run a scenario. It supports link faults, kills, restarts and pauses. Scripts
+ * can fail and need the traced engine.
  */
 export function isLean(scenario: Scenario, { faults }: Pick<FleetRegistry, 'faults'>): boolean {
   return scenario.code === undefined && planOf(scenario, faults).spans.every(isKnown)
 }
 
-/** The same of one thing that is scheduled. */
+/** Whether the fast engine supports one scheduled fault. */
 export function isKnown({ fault, action }: Span): boolean {
   if (fault.question === 'life') return ['kill', 'freeze', 'restart'].includes(fault.change(action).does)
   return !['pace', 'clock', 'flight'].includes(fault.question)
 }
 
-/** A fleet that is run by calling it. */
+/** Creates a synchronous fast engine. */
 export function createLeanFleet(options: LeanOptions): LeanShard {
   const { scenario, registry, from, part, recordOf, overhear } = options
   const { nodes } = scenario
   const { first, end } = part ?? { first: 0, end: nodes }
-  const isHere = (node: number): boolean => node >= first && node < end
+  const isLocal = (node: number): boolean => node >= first && node < end
   const plan = planOf(scenario, registry.faults)
   const snapshots = structuredClone(from?.hosts)
   const held = snapshots?.flatMap((host) => host?.inbox ?? [])
-  const flights = createFlights(nodes, held)
-  /** What is sent to a node that is down is lost, even if it comes up meanwhile. */
+  const queue = createFlights(nodes, held)
+  /** A message to a node that is down is lost, even if the node restarts before it is due. */
   const post = (message: Message): void => {
-    if (processes[message.to]) flights.put(message)
-    else if (!isHere(message.to)) part?.forward(message)
+    if (processes[message.to]) queue.put(message)
+    else if (!isLocal(message.to)) part?.forward(message)
   }
   const host = createLeanHost({ plan, protocol: findProtocol(scenario, registry), recordOf, post, overhear })
   const processes = Array.from({ length: nodes }, (_, node) => {
     const snapshot = snapshots?.[node]
-    return snapshot === null || !isHere(node) ? null : host.start(node, snapshot)
+    return snapshot === null || !isLocal(node) ? null : host.start(node, snapshot)
   })
-  const roster = createLeanRoster(host, processes, flights.hangUp)
+  const roster = createLeanRoster(host, processes, queue.hangUp)
   let settled = from?.conductor.now ?? 0
   let incidents = createComing(incidentsOf(plan), settled)
 
-  const nextTick = (): number => Math.min(incidents.nextTick, flights.nextTick(), roster.nextTick())
+  const nextTick = (): number => Math.min(incidents.nextTick, queue.nextTick(), roster.nextTick())
   const settle = (tick: number): void => {
     roster.endDue(tick)
     for (const change of changesAt(incidents, tick))
-      if (isHere(change.node)) roster.strike(change, tick)
-      else if (change.does !== 'freeze') flights.hangUp(change.node)
+      if (isLocal(change.node)) roster.strike(change, tick)
+      else if (change.does !== 'freeze') queue.hangUp(change.node)
     roster.goOnDue(tick)
-    flights.open(tick)
-    // Nobody hears of another within a tick. So each does all that it has to do at once, in the order in which they lie in memory.
+    queue.open(tick)
+    // No message arrives in the tick it was sent in, so each node does all its work at once, in memory order.
     for (let node = first; node < end; node++) {
-      for (let message = flights.takeFor(node); message; message = flights.takeFor(node))
+      for (let message = queue.takeFor(node); message; message = queue.takeFor(node))
         roster.read(message, tick)
       roster.wakeDue(node, tick)
     }
@@ -115,14 +115,14 @@ export function createLeanFleet(options: LeanOptions): LeanShard {
     settle,
     receive: post,
     quitters: roster.quitters,
-    hangUp: flights.hangUp,
+    hangUp: queue.hangUp,
     run(until) {
       for (let tick = nextTick(); tick < until; tick = nextTick()) settle(tick)
       settled = until
       roster.elapse(until - 1)
     },
     *bodies() {
-      yield* flights.bodies()
+      yield* queue.bodies()
       for (const { body } of roster.held()) yield body
     },
     follow(next) {
@@ -133,19 +133,19 @@ export function createLeanFleet(options: LeanOptions): LeanShard {
   }
 }
 
-/** What happens to processes at a tick. */
+/** Takes the process changes due at a tick. */
 function changesAt(incidents: Coming<Incident>, tick: number): readonly ProcessChange[] {
   const changes: ProcessChange[] = []
   for (let incident = incidents.take(tick); incident !== null; incident = incidents.take(tick))
     if (incident.change) changes.push(incident.change)
-  // Whoever would end at the tick at which it starts does not live, and so leaves nothing behind.
+  // A process that would end in the tick it starts in never runs and leaves no state.
   return changes.map((change, i) =>
-    change.does === 'restart' && changes.slice(i + 1).some((later) => endsWho(change, later))
+    change.does === 'restart' && changes.slice(i + 1).some((later) => endsSameNode(change, later))
       ? { ...change, does: 'kill' }
       : change,
   )
 }
 
-function endsWho({ node }: ProcessChange, later: ProcessChange): boolean {
+function endsSameNode({ node }: ProcessChange, later: ProcessChange): boolean {
   return later.node === node && later.does !== 'freeze'
 }

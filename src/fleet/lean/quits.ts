@@ -1,17 +1,16 @@
 import { NEVER } from '../../core/clock.ts'
 import type { LeanProcess } from './lean-host.ts'
 
-/** Processes that end of their own accord, and when. */
+/** Tracks the processes that have decided to quit. */
 export interface Quits {
-  /** Looks whether a process has made up its mind. */
+  /** Records the process's quit tick, if it has set one. */
   hear(process: LeanProcess): void
   forget(node: number): void
-  /** When the first of them ends; NEVER when none does. */
+  /** The earliest quit tick, or NEVER. */
   nextTick(): number
   dueAt(tick: number): readonly number[]
 }
 
-/** Those of these processes that have made up their minds. */
 export function createQuits(processes: readonly (LeanProcess | null)[]): Quits {
   const ticks = new Map<number, number>()
   let next = NEVER

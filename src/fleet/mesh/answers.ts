@@ -2,22 +2,27 @@ import type { HostSnapshot } from '../node/host.ts'
 import { type CalledShard, unpackReports } from '../shard/parcel.ts'
 import type { Account } from '../tick-window.ts'
 
-/** What the shards answer in a window, whoever is quicker, and how many blocks of messages they have posted to one another. */
+/**
+ * Collects the shards' responses in a window, in any order, and counts the message blocks that they sent to
+ * each other.
+ */
 export interface Answers {
-  /** Takes a shard's report, and answers with those that it dialled, in the order of the ports that came along. */
+  /**
+   * Stores a shard's report. Returns the shards to which it opened a channel, in the order of the attached
+   * ports.
+   */
   report(parcel: Uint32Array): readonly CalledShard[]
-  /** Takes copies of nodes. */
+  /** Stores node snapshots. */
   copy(hosts: ReadonlyMap<number, HostSnapshot>): void
-  /** How many blocks were posted to a shard in the windows that are over, since its worker began or was put back. */
+  /** The blocks sent to a shard in completed windows since its worker started or was restored. */
   posted(shard: number): number
-  /** Nothing was posted yet to a shard whose worker begins, or is put back. */
+  /** Resets the block count of a shard whose worker starts or is restored. */
   begin(shard: number): void
-  /** The window is over, and these are the accounts of its nodes. */
+  /** Ends the window and returns its nodes' reports. */
   takeAccounts(): readonly Account[]
   takeCopies(): ReadonlyMap<number, HostSnapshot>
 }
 
-/** For so many shards, none of which has answered yet. */
 export function createAnswers(shards: number): Answers {
   const posted: number[] = Array.from({ length: shards }, () => 0)
   let accounts: Account[] = []

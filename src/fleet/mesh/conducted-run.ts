@@ -1,4 +1,4 @@
-/** One run whose nodes live in workers: it goes on, goes back, and copes with what was lost on the way. */
+/** A run whose nodes live in workers: advances it, forks it and recovers from lost workers. */
 import { unpackComplaint } from '../../core/complaint.ts'
 import { type Scenario, withAction } from '../../core/scenario.ts'
 import { answersIn } from '../behaviour.ts'
@@ -19,26 +19,26 @@ export interface ConductedRunOptions extends Omit<MeshOptions, 'crashed'> {
   crashed(crash: Crash): void
 }
 
-/** A run at its beginning, without a single worker. Only one thing may be asked of it at a time. */
+/** Creates a run at tick 0; workers start on demand. Only one call may be pending at a time. */
 export function createConductedRun({ registry, crashed, ...options }: ConductedRunOptions): ConductedRun {
   let { scenario } = options
   const { ticksPerRound } = scenario.params
-  const conduct = (next: Scenario, from?: ConductorSnapshot): Conductor => {
+  const coordinate = (next: Scenario, from?: ConductorSnapshot): Conductor => {
     const answers = answersIn(next, registry)
     return createConductor({ scenario: next, faults: registry.faults, answers, writesLater: true, from })
   }
-  let conductor = conduct(scenario)
-  /** How far the nodes were told to run last. */
+  let conductor = coordinate(scenario)
+  /** The end of the last window sent to the nodes. */
   let windowEnd = 0
   const checkpoints = createCheckpoints(scenario.nodes)
   const inspect = createInspector(registry, checkpoints)
-  const mesh = createMesh({ ...options, crashed: noteCrashes })
+  const mesh = createMesh({ ...options, crashed: recordCrashes })
 
-  /** What nobody had planned has happened all the same: from now on it belongs to the scenario. */
-  function noteCrashes(lost: readonly NodeLoss[]): void {
+  /** Adds unscheduled crashes to the scenario. */
+  function recordCrashes(lost: readonly NodeLoss[]): void {
     const tick = conductor.now
     const crashes = lost.map((loss) => crashOf(loss, tick))
-    // All of it, before anything is computed again: whoever threw an exception would throw it once more.
+    // Add all of them before replaying, or a node that threw would throw again.
     scenario = crashes.reduce(withCrash, scenario)
     const until = Math.max(windowEnd, tick + 1)
     const memories = recallMemories(scenario, registry, checkpoints.nearest(tick), until)
@@ -55,14 +55,14 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
     return { conductor: snapshot, hosts, memories: [...mesh.memories] }
   }
 
-  /** Settles all ticks before one, in as many windows as it takes. */
+  /** Settles all ticks before `tick`, window by window. */
   async function settle(tick: number, calmly: boolean): Promise<void> {
     for (let window = conductor.plan(tick); window !== null; window = conductor.plan(tick)) {
       windowEnd = window.until
-      const accounts = mesh.settle(window, calmly)
-      // The last window is written down while the nodes run this one.
+      const reports = mesh.settle(window, calmly)
+      // Write the previous window while the nodes run this one.
       conductor.write()
-      conductor.settle(window, await accounts)
+      conductor.settle(window, await reports)
     }
   }
 
@@ -98,18 +98,18 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
       }
       mesh.follow(next)
       scenario = next
-      conductor = conduct(next, from)
+      conductor = coordinate(next, from)
       return round
     },
   }
 }
 
-/** A text ends its node each time that it is run, and needs no scenario to say so. */
+/** A crash caused by a script recurs on every run and needs no scheduled action. */
 function crashOf(loss: NodeLoss, tick: number): Crash {
   return unpackComplaint(loss.message) === null ? { ...loss, tick } : { ...loss, tick, recurs: true }
 }
 
-/** The scenario as it has turned out to be. */
+/** Returns the scenario with the crash scheduled. */
 function withCrash(scenario: Scenario, { nodes, tick, recurs }: Crash): Scenario {
   if (recurs) return scenario
   return nodes.reduce((next, node) => withAction(next, { at: tick, kind: 'crash', node }), scenario)

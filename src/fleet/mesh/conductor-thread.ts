@@ -1,4 +1,4 @@
-/** The conductor in a thread of its own: it carries out the page's calls. */
+/** The worker side of the coordinator: executes the page's requests and launches the shard workers. */
 import { workersFor } from '../../core/shards.ts'
 import { WORKER_REGISTRY } from '../browser-registry.ts'
 import type { Chunk } from '../conductor/ledger.ts'
@@ -8,48 +8,48 @@ import type { FromConductor, Thread, ToConductor } from '../thread/wire.ts'
 import { type ConductedRun, createConductedRun } from './conducted-run.ts'
 import { launcherOf } from './launch.ts'
 
-/** Begins to listen to the page. */
+/** Starts handling requests from the page. */
 export function runConductor(thread: Thread<ToConductor, FromConductor>): void {
   let run: ConductedRun
-  /** Calls are carried out one after the other, in the order in which they came. */
+  /** Requests run one at a time, in order of arrival. */
   let last: Promise<unknown> = Promise.resolve()
 
-  const tell = (message: FromConductor, transfer: Transferable[] = []): void =>
+  const post = (message: FromConductor, transfer: Transferable[] = []): void =>
     thread.postMessage(message, transfer)
-  const handOver = (call: number, chunks: readonly Chunk[]): void =>
-    tell(
+  const postChunks = (call: number, chunks: readonly Chunk[]): void =>
+    post(
       { type: 'answer', call, answer: chunks },
       chunks.map(({ words }) => words.buffer),
     )
 
-  const obey = async (command: ToConductor): Promise<void> => {
+  const handle = async (command: ToConductor): Promise<void> => {
     switch (command.type) {
       case 'begin': {
         const { scenario, script, shards = workersFor(scenario.nodes) } = command
         const registry = await withLanguage(scenario, WORKER_REGISTRY)
-        const crashed = (crash: Crash): void => tell({ type: 'crashed', crash })
+        const crashed = (crash: Crash): void => post({ type: 'crashed', crash })
         run = createConductedRun({ scenario, registry, shards, launch: launcherOf(script), crashed })
         break
       }
       case 'advance':
-        handOver(command.call, await run.advance(command.round, command.calmly))
+        postChunks(command.call, await run.advance(command.round, command.calmly))
         break
       case 'recall':
-        handOver(command.call, await run.recall(command.from, command.to))
+        postChunks(command.call, await run.recall(command.from, command.to))
         break
       case 'inspect':
-        tell({ type: 'answer', call: command.call, answer: await run.inspect(command.round) })
+        post({ type: 'answer', call: command.call, answer: await run.inspect(command.round) })
         break
       case 'fork': {
         const answer = await run.fork(command.scenario, command.tick)
-        tell({ type: 'answer', call: command.call, answer })
+        post({ type: 'answer', call: command.call, answer })
       }
     }
   }
 
   thread.onmessage = ({ data }) => {
     last = last
-      .then(() => obey(data))
-      .catch((error: unknown) => tell({ type: 'failed', message: String(error) }))
+      .then(() => handle(data))
+      .catch((error: unknown) => post({ type: 'failed', message: String(error) }))
   }
 }

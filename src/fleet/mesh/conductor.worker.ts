@@ -1,4 +1,4 @@
-/** The conductor in a worker of its own, so that the page's thread only draws. */
+/** Worker entry point for the coordinator, which leaves the page's thread free to draw. */
 import '../thread/bare-thread.ts'
 import { keepBeating } from '../thread/watchdog.ts'
 import type { FromConductor } from '../thread/wire.ts'

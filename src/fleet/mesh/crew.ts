@@ -1,4 +1,7 @@
-/** The workers of a mesh: how they are asked, what is heard from them, and what becomes of those that fall silent. */
+/**
+ * Supervises the shard workers: sends them requests, collects their responses, ends processes and handles
+ * workers that fail or time out.
+ */
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { shardName } from '../../core/shards.ts'
@@ -14,79 +17,80 @@ export interface Crew {
   readonly workers: ShardWorkers
   readonly answers: Answers
   readonly lifecycle: Lifecycle
-  /** Asks shards, as many at a time as the pace allows, and waits until each has answered or is lost. */
-  ask(shards: Iterable<number>, say: (shard: number) => void): Promise<void>
+  /**
+   * Sends a request to each shard, with limited concurrency, and waits until each has responded or is lost.
+   */
+  ask(shards: Iterable<number>, send: (shard: number) => void): Promise<void>
   setPace(calmly: boolean): void
 }
 
 export interface CrewOptions {
   readonly scenario: Scenario
-  /** In how many workers the nodes run: as many as there are nodes, or fewer. */
+  /** The number of workers, at most one per node. */
   readonly shards: number
   /** Starts a worker that runs `runShard`. */
   launch(name: string): ShardWorker
   readonly placement: Placement
-  /** Hears what a process left behind. */
+  /** Called with the final state of a process. */
   remember(node: number, memory: NodeState | null): void
-  /** Hears of all that were lost in one window, in the order of the nodes. */
+  /** Called with all losses of one window, in node order. */
   crashed(lost: readonly NodeLoss[]): void
 }
 
-const PATIENCE_MS = 15_000
-/** Calmly, so few shards are asked at a time that the page's thread need not wait for its turn among them. */
-const AT_ONCE_CALMLY = 2
+const RESPONSE_TIMEOUT_MS = 15_000
+/** In the background, few shards run at a time so that they do not starve the page's thread. */
+const BACKGROUND_CONCURRENCY = 2
 
-/** Nobody has a worker yet. */
 export function createCrew({ scenario, shards, launch, placement, remember, crashed }: CrewOptions): Crew {
   const answers = createAnswers(shards)
   const losses = createLosses(crashed)
   const nameOf = (shard: number): string => shardName(shard, scenario.nodes, shards)
-  let atOnce = Number.POSITIVE_INFINITY
+  let concurrency = Number.POSITIVE_INFINITY
 
-  const hear = (shard: number, event: MessageEvent<FromShard>): void => {
+  const onMessage = (shard: number, event: MessageEvent<FromShard>): void => {
     const { data } = event
     if (data instanceof Uint32Array)
       answers.report(data).forEach((call, i) => {
-        // A browser makes the list of ports when it is asked for it, and most reports bring none.
+        // Browsers create `event.ports` on first access, and most reports have none.
         workers.connect(shard, call.shard, event.ports[i] as MessagePort)
       })
     else if (data.type === 'rejected') lifecycle.lose(shard, data.message)
     else if (data.type === 'snapshots') answers.copy(data.hosts)
     else if (data.type === 'memories') for (const [node, memory] of data.memories) remember(node, memory)
     else if (data.type === 'threw') {
-      // The others in its shard still have to report.
+      // The other nodes of the shard still have to report.
       lifecycle.loseOne(shard, data.node, data.message)
       return
     }
-    errands.settle(shard)
+    requests.settle(shard)
   }
-  /** A worker that never began is none that has crashed: there is no cluster to go on without it. */
-  const giveUp = (shard: number): void => errands.fail(new Error(`${nameOf(shard)} did not start`))
+  /** A worker that never started is a failure of the run, not a node crash. */
+  const failToStart = (shard: number): void => requests.fail(new Error(`${nameOf(shard)} did not start`))
   const workers = createShardWorkers({
     shards,
     launch: (shard) => launch(nameOf(shard)),
-    heard: hear,
-    threw: (shard, message) => (message === undefined ? giveUp(shard) : lifecycle.lose(shard, message)),
+    heard: onMessage,
+    threw: (shard, message) => (message === undefined ? failToStart(shard) : lifecycle.lose(shard, message)),
   })
-  const errands = createErrands({
-    patienceMs: PATIENCE_MS,
+  const requests = createErrands({
+    patienceMs: RESPONSE_TIMEOUT_MS,
     isThere: workers.isThere,
     silent(silent) {
       const absent = silent.find((shard) => !workers.hasAnswered(shard))
-      if (absent !== undefined) giveUp(absent)
+      if (absent !== undefined) failToStart(absent)
       else for (const shard of silent) lifecycle.lose(shard, 'no answer')
     },
     over: losses.tell,
   })
-  const ask: Crew['ask'] = (asked, say) => errands.ask([...asked], atOnce, say)
-  const lifecycle = createLifecycle({ placement, workers, errands, losses, ask })
+  const ask: Crew['ask'] = (asked, send) => requests.ask([...asked], concurrency, send)
+  const lifecycle = createLifecycle({ placement, workers, errands: requests, losses, ask })
   return {
     workers,
     answers,
     lifecycle,
     ask,
     setPace(calmly) {
-      atOnce = calmly ? AT_ONCE_CALMLY : Number.POSITIVE_INFINITY
+      concurrency = calmly ? BACKGROUND_CONCURRENCY : Number.POSITIVE_INFINITY
     },
   }
 }

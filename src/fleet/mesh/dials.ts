@@ -2,18 +2,18 @@ import { withCallers } from '../shard/work-order.ts'
 import type { ToShard } from '../thread/wire.ts'
 
 /**
- * The ends of new channels, on their way to the shards that were called. In the first rounds all dial one another: so an end
- * travels with the next order to go on, and no worker is woken for it alone.
+ * Buffers the ports of new channels. In the first rounds every shard connects to every other, so a port
+ * travels with the next work order instead of waking the worker on its own.
  */
 export interface Dials {
   add(from: number, to: number, end: MessagePort): void
-  /** Says something to a shard, which has all its ends by then. */
+  /** Posts a message to a shard, with or after its buffered ports. */
   tell(shard: number, message: ToShard): void
-  /** Hands over all ends at once. */
+  /** Delivers all buffered ports. */
   flush(): void
 }
 
-/** Nobody has dialled; `post` says something to a shard's worker. */
+/** `post` sends a message to a shard's worker. */
 export function createDials(post: (shard: number, message: ToShard, ends?: MessagePort[]) => void): Dials {
   const waiting = new Map<number, { readonly callers: number[]; readonly ends: MessagePort[] }>()
   const flush = (): void => {
@@ -29,7 +29,7 @@ export function createDials(post: (shard: number, message: ToShard, ends?: Messa
     tell(shard, message) {
       const dialled = waiting.get(shard)
       if ('type' in message) {
-        // Whoever is to end asks its peers first, and they need their ends to answer.
+        // A process that ends drains its channels first, and its peers need their ports to acknowledge.
         flush()
         post(shard, message)
       } else if (dialled) {

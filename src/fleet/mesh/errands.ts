@@ -1,76 +1,75 @@
+/** Sends a request to many shards with limited concurrency, and waits until each has responded or is lost. */
 import { createWatchdog } from '../thread/watchdog.ts'
 
-/** Asks shards something, a few at a time, and waits until each has answered or is lost. */
 export interface Errands {
-  /** Whether anybody is waited for. */
+  /** Whether any response is outstanding. */
   isUnderWay(): boolean
-  /** Asks those that have a worker, so many at a time; one errand is over before the next begins. */
-  ask(shards: readonly number[], atOnce: number, say: (shard: number) => void): Promise<void>
-  /** This shard has answered, or is lost. */
+  /** Sends to the shards that have a worker, `concurrency` at a time. Calls must not overlap. */
+  ask(shards: readonly number[], concurrency: number, send: (shard: number) => void): Promise<void>
+  /** Marks a shard as having responded or being lost. */
   settle(shard: number): void
-  /** Rejects the promise of what is under way. */
+  /** Rejects the pending promise. */
   fail(error: Error): void
 }
 
-interface Errand {
-  /** Who has not answered yet. */
+interface RequestBatch {
+  /** The shards that have not responded yet. */
   readonly asked: Set<number>
-  /** Asks as many others as may be waited for. */
+  /** Sends to further shards, up to the concurrency limit. */
   askMore(): void
   done(): void
   fail(error: Error): void
 }
 
 export interface ErrandsOptions {
-  /** Nobody answers for so long. */
+  /** How long to wait without any response. */
   readonly patienceMs: number
   isThere(shard: number): boolean
-  /** These did not answer in time, and are to be settled, unless all fails. */
+  /** Called with the shards that timed out. It must settle them or fail the batch. */
   silent(shards: readonly number[]): void
-  /** An errand is over, and whoever waits for it does not know yet. */
+  /** Called when a batch completes, before its promise resolves. */
   over(): void
 }
 
-/** No errand yet. */
-export function createErrands({ patienceMs, isThere, silent, over }: ErrandsOptions): Errands {
-  let errand: Errand | null = null
-  const watchdog = createWatchdog(patienceMs, () => silent([...(errand?.asked ?? [])]))
+export function createErrands({ patienceMs: timeoutMs, isThere, silent, over }: ErrandsOptions): Errands {
+  let batch: RequestBatch | null = null
+  const watchdog = createWatchdog(timeoutMs, () => silent([...(batch?.asked ?? [])]))
   return {
-    isUnderWay: () => errand !== null,
-    ask(shards, atOnce, say) {
-      const others = shards.filter(isThere).reverse()
-      if (others.length === 0) return Promise.resolve()
+    isUnderWay: () => batch !== null,
+    ask(shards, concurrency, send) {
+      const queued = shards.filter(isThere).reverse()
+      if (queued.length === 0) return Promise.resolve()
       return new Promise((done, fail) => {
         const asked = new Set<number>()
         const askMore = (): void => {
-          while (asked.size < atOnce) {
-            const shard = others.pop()
+          while (asked.size < concurrency) {
+            const shard = queued.pop()
             if (shard === undefined) return
             if (!isThere(shard)) continue
             asked.add(shard)
-            say(shard)
+            send(shard)
           }
         }
-        errand = { asked, askMore, done, fail }
+        batch = { asked, askMore, done, fail }
         watchdog.feed()
         askMore()
       })
     },
     settle(shard) {
-      if (!errand?.asked.delete(shard)) return
+      if (!batch?.asked.delete(shard)) return
       watchdog.feed()
-      errand.askMore()
-      if (errand.asked.size > 0) return
+      batch.askMore()
+      if (batch.asked.size > 0) return
       watchdog.rest()
-      const { done } = errand
-      errand = null
+      const { done } = batch
+      batch = null
       over()
       done()
     },
     fail(error) {
       watchdog.rest()
-      errand?.fail(error)
-      errand = null
+      batch?.fail(error)
+      batch = null
     },
   }
 }

@@ -1,14 +1,14 @@
 import { startWorker, type WorkerScript } from '../thread/script-url.ts'
 import type { ShardWorker } from './shard-workers.ts'
 
-/** Starts the workers of shards in a browser, each under the name that its tools show. */
+/** Returns a function that starts a shard worker under the name shown in the browser's developer tools. */
 export function launcherOf(script: WorkerScript): (name: string) => ShardWorker {
   return (name) => {
     const worker = startWorker(script, name)
-    const whenThrown: ShardWorker['whenThrown'] = (hear) => {
+    const whenThrown: ShardWorker['whenThrown'] = (listener) => {
       worker.onerror = (event) => {
         event.preventDefault()
-        hear(event.message)
+        listener(event.message)
       }
     }
     return Object.assign(worker, { whenThrown })

@@ -4,13 +4,13 @@ import type { Losses } from './losses.ts'
 import type { Placement } from './placement.ts'
 import type { ShardWorkers } from './shard-workers.ts'
 
-/** How processes end, as planned or not, and their workers with the last one in each. */
+/** Ends processes, scheduled or not. A worker ends with its last process. */
 export interface Lifecycle {
-  /** Ends processes when they have said what they leave behind. */
+  /** Ends processes after they have reported their final state. */
   end(downs: readonly Down[]): Promise<void>
-  /** A worker has ended, and with it all processes that still were in it. */
+  /** Handles the loss of a worker and all its processes. */
   lose(shard: number, message: string): void
-  /** A node has ended, and its worker with it if it was the last one there. */
+  /** Handles the loss of one node, and ends its worker if it was the last one there. */
   loseOne(shard: number, node: number, message: string): void
 }
 
@@ -19,19 +19,24 @@ export interface LifecycleParts {
   readonly workers: ShardWorkers
   readonly errands: Errands
   readonly losses: Losses
-  /** Asks shards, as many at a time as the window allows. */
-  ask(shards: Iterable<number>, say: (shard: number) => void): Promise<void>
+  /** Sends a request to each shard, with the current window's concurrency. */
+  ask(shards: Iterable<number>, send: (shard: number) => void): Promise<void>
 }
 
-/** For the processes that a placement knows. */
-export function createLifecycle({ placement, workers, errands, losses, ask }: LifecycleParts): Lifecycle {
+export function createLifecycle({
+  placement,
+  workers,
+  errands: requests,
+  losses,
+  ask,
+}: LifecycleParts): Lifecycle {
   const lose = (shard: number, message: string): void => {
     const nodes = [...placement.nodesIn(shard)]
     nodes.forEach(placement.remove)
     workers.terminate([shard])
     if (nodes.length > 0) losses.add({ nodes, message })
-    errands.settle(shard)
-    if (!errands.isUnderWay()) losses.tell()
+    requests.settle(shard)
+    if (!requests.isUnderWay()) losses.tell()
   }
   return {
     lose,

@@ -1,16 +1,16 @@
-/** Nodes that ended together: one by an exception nobody had planned, or all whose worker was lost. */
+/** An unscheduled loss: one node that threw, or all nodes of a lost worker. */
 export interface NodeLoss {
   readonly nodes: readonly number[]
   readonly message: string
 }
 
-/** Those of whom nobody was told yet: which thread is quicker must not decide in which order they ended. */
+/** Buffers losses so that thread timing cannot affect the order in which they are reported. */
 export interface Losses {
   add(loss: NodeLoss): void
   tell(): void
 }
 
-/** Nobody is lost; `crashed` hears of all at once, in the order of the nodes. */
+/** On `flush`, `crashed` receives all buffered losses in node order. */
 export function createLosses(crashed: (lost: readonly NodeLoss[]) => void): Losses {
   let lost: NodeLoss[] = []
   return {

@@ -1,4 +1,4 @@
-/** The shards of one run, as the conductor sees them: they carry out its windows, and some are lost on the way. */
+/** The coordinator's view of all shards: runs windows on them, takes snapshots and restores checkpoints. */
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { type Checkpoint, hostsOf } from '../checkpoint.ts'
@@ -10,25 +10,25 @@ import { createPlacement } from './placement.ts'
 
 export interface Mesh {
   /**
-   * Carries out a window, calmly or not; nodes without an account in the answer have crashed.
-   * @throws as all of these do, when a worker does not start.
+   * Runs a window. Nodes missing from the returned reports have crashed.
+   * @throws if a worker does not start, as do the other methods.
    */
   settle(window: TickWindow, calmly: boolean): Promise<readonly Account[]>
-  /** Copies of all nodes that are up, between two windows. */
+  /** Takes a snapshot of every running node. Call it between windows. */
   snapshots(): Promise<ReadonlyMap<number, HostSnapshot>>
-  /** Puts every node where the checkpoint says. */
+  /** Restores every node from a checkpoint. */
   restore(checkpoint: Pick<Checkpoint, 'hosts' | 'memories'>): Promise<void>
-  /** Goes on under a scenario that agrees with the old one up to now. */
+  /** Switches to a scenario that agrees with the old one up to now. */
   follow(scenario: Scenario): void
-  /** By node: what its last process left behind. */
+  /** By node: the final state of its previous process. */
   readonly memories: readonly (NodeState | null)[]
-  /** Says what a process left behind that could not be asked any more. */
+  /** Sets the final state of a process that could not report it. */
   remember(node: number, memory: NodeState | null): void
 }
 
 export type MeshOptions = Omit<CrewOptions, 'placement' | 'remember'>
 
-/** A mesh without a single worker. That of a shard lives as long as any process in it. */
+/** Creates a mesh without workers. A shard's worker lives as long as it has a process. */
 export function createMesh(options: MeshOptions): Mesh {
   const { scenario: first, shards } = options
   const placement = createPlacement(first.nodes, shards)
@@ -44,8 +44,8 @@ export function createMesh(options: MeshOptions): Mesh {
     start,
     memory: start.memory ? (memories[start.node] ?? null) : null,
   })
-  /** Sees to it that these nodes find a worker. */
-  const house = (nodes: Iterable<number>): void => {
+  /** Starts the workers that these nodes need. */
+  const ensureWorkers = (nodes: Iterable<number>): void => {
     for (const node of nodes) {
       const shard = placement.shardOf(node)
       if (!workers.isThere(shard)) {
@@ -68,7 +68,7 @@ export function createMesh(options: MeshOptions): Mesh {
     async settle({ from, until, downs, starts, opens }, calmly) {
       setPace(calmly)
       if (downs.length > 0) await lifecycle.end(downs)
-      house(starts.map(({ node }) => node))
+      ensureWorkers(starts.map(({ node }) => node))
       window++
       const starting = placement.sort(starts, ({ node }) => node)
       const opening = placement.sort(opens, ({ node }) => node)
@@ -99,13 +99,13 @@ export function createMesh(options: MeshOptions): Mesh {
 
     async restore(checkpoint) {
       window++
-      // Whoever goes back waits for it.
+      // The user waits for a rewind, so run at full speed.
       setPace(false)
       memories = checkpoint.memories
       const hosts = placement.sort(hostsOf(checkpoint), ([node]) => node)
       workers.terminate(workers.there().filter((shard) => !hosts.has(shard)))
       for (let node = 0; node < first.nodes; node++) placement.remove(node)
-      house(hostsOf(checkpoint).keys())
+      ensureWorkers(hostsOf(checkpoint).keys())
       for (let shard = 0; shard < shards; shard++) answers.begin(shard)
       await ask(hosts.keys(), (shard) =>
         workers.tell(shard, { type: 'restore', window, hosts: new Map(hosts.get(shard)) }),

@@ -1,20 +1,19 @@
+/** Tracks which nodes run in which shard. */
 import { shardOf } from '../../core/shards.ts'
 
-/** Which nodes run in which shard. */
 export interface Placement {
-  /** Where a node runs whenever it does. */
+  /** The shard that a node is assigned to. */
   shardOf(node: number): number
   /** The nodes that have a process in a shard. */
   nodesIn(shard: number): ReadonlySet<number>
-  /** The process of a node begins, if it has none. */
+  /** Records that a node has a process. */
   add(node: number): void
-  /** It ends; false when there was none. */
+  /** Records that a node's process ended. Returns false if it had none. */
   remove(node: number): boolean
-  /** What concerns some nodes, shard by shard. */
+  /** Groups items by the shard of their node. */
   sort<Item>(items: Iterable<Item>, nodeOf: (item: Item) => number): ReadonlyMap<number, readonly Item[]>
 }
 
-/** So many nodes in so many shards, and none has a process. */
 export function createPlacement(nodes: number, shards: number): Placement {
   const processes = Array.from({ length: shards }, () => new Set<number>())
   const homeOf = (node: number): number => shardOf(node, nodes, shards)

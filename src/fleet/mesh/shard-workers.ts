@@ -1,49 +1,53 @@
+/** Starts and terminates the shard workers, and relays the ports of new channels between them. */
 import type { Scenario } from '../../core/scenario.ts'
 import type { FromShard, Thread, ToShard } from '../thread/wire.ts'
 import { createDials } from './dials.ts'
 
-/** What the conductor needs of a worker, be it a browser's or a terminal's. */
+/** The part of a browser or Node worker that the coordinator uses. */
 export interface ShardWorker extends Thread<FromShard, ToShard> {
-  /** Hears of an exception that ended it; without a message, its script could not be had. */
-  whenThrown(hear: (message: string | undefined) => void): void
+  /** Registers a listener for a fatal exception. No message means that the script failed to load. */
+  whenThrown(listener: (message: string | undefined) => void): void
   terminate(): void
 }
 
-/** The workers in which the shards run, and the channels between them. */
 export interface ShardWorkers {
   isThere(shard: number): boolean
   /** All shards that have a worker. */
   there(): number[]
-  /** Whether a shard's worker has ever said anything: one that has not may never have begun. */
+  /** Whether the worker has ever responded. If not, it may never have started. */
   hasAnswered(shard: number): boolean
-  /** Says something to a shard; to one that has no worker, nothing. */
+  /** Posts a message to a shard. Does nothing if it has no worker. */
   tell(shard: number, message: ToShard): void
   tellAll(message: ToShard): void
   /** Starts the worker of a shard that has none. */
   spawn(shard: number, scenario: Scenario): void
-  /** Ends workers, and only then tells those that are left, which may be nobody. */
+  /** Terminates workers, and only then notifies the remaining ones. */
   terminate(shards: readonly number[]): void
-  /** Hands one shard's end of a channel to the shard that it called, with what that is told next. */
+  /** Forwards the port of a new channel to its target shard, with that shard's next message. */
   connect(from: number, to: number, end: MessagePort): void
 }
 
 export interface ShardWorkersOptions {
-  /** How many there can be. */
+  /** The number of shards. */
   readonly shards: number
   /** Starts the worker of a shard. */
   launch(shard: number): ShardWorker
-  /** A shard has said something. */
+  /** Called for each message from a shard. */
   heard(shard: number, event: MessageEvent<FromShard>): void
-  /** A worker has thrown an exception, which ended it; without a message, its script could not be had. */
+  /** Called for a fatal exception. No message means that the script failed to load. */
   threw(shard: number, message: string | undefined): void
 }
 
-/** No worker yet. */
-export function createShardWorkers({ shards, launch, heard, threw }: ShardWorkersOptions): ShardWorkers {
+export function createShardWorkers({
+  shards,
+  launch,
+  heard: onMessage,
+  threw: onError,
+}: ShardWorkersOptions): ShardWorkers {
   const workers: (ShardWorker | null)[] = Array.from({ length: shards }, () => null)
   const answered = new Set<number>()
-  /** By shard that is not there: who called it meanwhile, and holds a channel that leads nowhere. */
-  const inVain = new Map<number, number[]>()
+  /** By shard without a worker: the peers that connected to it meanwhile and hold a dead channel. */
+  const deadChannels = new Map<number, number[]>()
 
   const dials = createDials((shard, message, ends) =>
     ends ? workers[shard]?.postMessage(message, ends) : workers[shard]?.postMessage(message),
@@ -61,22 +65,22 @@ export function createShardWorkers({ shards, launch, heard, threw }: ShardWorker
     spawn(shard, scenario) {
       const worker = launch(shard)
       workers[shard] = worker
-      // What a worker that has ended said before may come in later, when another has its place.
+      // Messages from a terminated worker can still arrive after it has been replaced.
       const isThere = (): boolean => workers[shard] === worker
       worker.onmessage = (event: MessageEvent<FromShard>) => {
         if (!isThere()) return
         answered.add(shard)
-        heard(shard, event)
+        onMessage(shard, event)
       }
       worker.whenThrown((message) => {
-        if (isThere()) threw(shard, message)
+        if (isThere()) onError(shard, message)
       })
       tell(shard, { type: 'begin', scenario, shards })
-      for (const peer of inVain.get(shard) ?? []) tell(peer, { type: 'hangup', peer: shard })
-      inVain.delete(shard)
+      for (const peer of deadChannels.get(shard) ?? []) tell(peer, { type: 'hangup', peer: shard })
+      deadChannels.delete(shard)
     },
     terminate(ending) {
-      // Channels that were dialled reach their peers while both workers still run.
+      // Deliver buffered ports while both workers still run.
       dials.flush()
       const ended = ending.filter((shard) => workers[shard])
       for (const shard of ended) {
@@ -88,11 +92,11 @@ export function createShardWorkers({ shards, launch, heard, threw }: ShardWorker
         for (const shard of ended) tell(peer, { type: 'hangup', peer: shard })
     },
     connect(from, to, end) {
-      // Nobody answers where no worker is; what is posted there is lost, as the conductor has counted it.
+      // Without a worker, messages on the channel are lost, which matches the coordinator's count.
       if (workers[to]) dials.add(from, to, end)
       else {
         end.close()
-        inVain.set(to, [...(inVain.get(to) ?? []), from])
+        deadChannels.set(to, [...(deadChannels.get(to) ?? []), from])
       }
     },
   }

@@ -1,34 +1,38 @@
+/**
+ * Passes a node's outgoing messages through the simulated network, which may delay, drop, duplicate or
+ * corrupt them.
+ */
 import { LINK_COPY } from '../../core/event.ts'
 import type { Message, Outgoing, Protocol } from '../../core/protocol.ts'
 import { garbleAny } from './garble.ts'
 import type { World } from './world.ts'
 
 /**
- * Lets the network judge what becomes of what a node sends, as its message of a number.
- * @throws when the protocol names a receiver that cannot be.
+ * Sends one message with sequence number `seq` through the network.
+ * @throws if the receiver is invalid.
  */
 export type Dispatch = (from: number, seq: number, outgoing: Outgoing, sentTick: number) => void
 
 export interface DispatchOptions {
   readonly protocol: Pick<Protocol<never>, 'garble'>
   readonly nodes: number
-  /** Its plan has the network as it is now. */
+  /** Its schedule holds the current network. */
   readonly world: Pick<World, 'plan'>
-  /** Is given each message and each copy; `lost` says why it gets lost on the way, or is −1. */
+  /** Called for each message and duplicate. `lost` is the drop reason, or −1. */
   put(message: Message, lost: number, isGarbled: boolean): void
 }
 
-/** For all nodes of a fleet, or for one. */
+/** Creates a dispatcher, which one node or all nodes may use. */
 export function createDispatch({ protocol, nodes, world, put }: DispatchOptions): Dispatch {
-  return (from, seq, { to, kind, body: said, bytes, transport = 'datagram' }, sentTick) => {
+  return (from, seq, { to, kind, body: original, bytes, transport = 'datagram' }, sentTick) => {
     if (!(to >= 0 && to < nodes) || to === from) throw new Error(`a message to node ${to} cannot be`)
     const { network } = world.plan
     const { ticks, lost, copyTicks, garbling } = network.judge(from, to, seq, kind, sentTick, transport)
-    const body = garbling === null ? said : garbleAny(protocol, said, nodes, garbling)
+    const body = garbling === null ? original : garbleAny(protocol, original, nodes, garbling)
     const dueTick = sentTick + ticks
     const message = { from, to, seq, kind, body, bytes, transport, sentTick, dueTick }
-    put(message, lost, body !== said)
+    put(message, lost, body !== original)
     if (copyTicks < 0) return
-    put({ ...message, seq: seq + LINK_COPY, dueTick: sentTick + copyTicks }, -1, body !== said)
+    put({ ...message, seq: seq + LINK_COPY, dueTick: sentTick + copyTicks }, -1, body !== original)
   }
 }

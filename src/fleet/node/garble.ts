@@ -4,10 +4,13 @@ import type { Protocol } from '../../core/protocol.ts'
 
 type Garbling = Pick<Protocol<never>, 'garble'>
 
-/** The bits that chance turns over: a minute, and now and then 139 years. */
+/** How many low bits a random flip can hit. The error is about a minute, and occasionally 139 years. */
 const BITS = 42
 
-/** Turns over one bit of one member's stamp in a copy of a body; a body that has no such stamp is left as it is. */
+/**
+ * Returns a copy of a body with one bit of a member's timestamp flipped, or the same body if it has no such
+ * timestamp.
+ */
 export function garbleStamp(protocol: Garbling, body: unknown, subject: number, bit: number): unknown {
   if (protocol.garble) return protocol.garble(body, subject, bit)
   if (!(body instanceof Float64Array || Array.isArray(body)) || !Number.isFinite(body[subject])) return body
@@ -16,7 +19,7 @@ export function garbleStamp(protocol: Garbling, body: unknown, subject: number, 
   return copy
 }
 
-/** Turns over any bit of anybody's stamp that a body carries. */
+/** Flips a random bit of a random timestamp in a body. */
 export function garbleAny(protocol: Garbling, body: unknown, nodes: number, dice: Dice): unknown {
   const first = dice.below(nodes)
   const bit = dice.below(BITS)

@@ -1,6 +1,6 @@
 /**
- * The host runs one node: it holds the messages that have come in, opens ticks when the conductor says so, and answers
- * with what the node learned, judged and sent. It knows no thread: in a worker and on a single thread it is the same.
+ * The host runs one node: it buffers incoming messages, runs the windows that the coordinator opens, and
+ * reports what the node learned, decided and sent. It is the same in a worker and on a single thread.
  */
 import type { Members } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
@@ -20,32 +20,32 @@ import { createWorld } from './world.ts'
 export interface Host {
   readonly node: number
   receive(message: Message): void
-  /** Brings the node up at a tick; `memory` is what its last process left behind, if it goes on from that. */
+  /** Starts the node at a tick. `memory` is the previous process's state to resume from, or null. */
   start(start: Omit<Start, 'node' | 'memory'>, memory: NodeState | null): void
   /** Runs the window's ticks. All messages due in it must have been received. */
   open(window: Pick<TickWindow, 'from' | 'until'>, opening?: Omit<Opening, 'node'>): Report
-  /** The node has done nothing up to the end of a tick. */
+  /** Lets idle time pass up to the end of a tick. */
   elapse(tick: number): void
-  /** Goes on under a scenario that agrees with the old one up to now. */
+  /** Switches to a scenario that agrees with the old one up to now. */
   follow(scenario: Scenario): void
-  /** The node's own member list, to be read and not kept. */
+  /** Returns the node's member list. The caller must not retain it. */
   members(): Members
-  /** What one member is to it. */
+  /** Returns the node's entry for one member. */
   glance(member: number): Glance
-  /** What messages carry that it has not read yet, or that nobody has fetched from it. */
+  /** The bodies of the messages in its inbox and outbox. */
   bodies(): readonly unknown[]
-  /** What the process would leave behind if it ended now; not a copy. */
+  /** The process's current state, not copied. */
   memory(): NodeState | null
-  /** All that the node is, for a checkpoint; to be copied or posted before the node goes on. */
+  /** Returns the node's state for a checkpoint. Copy or post it before the node runs again. */
   snapshot(): HostSnapshot
   restore(snapshot: HostSnapshot): void
 }
 
-/** What a host did between two openings: what the conductor needs of it, and the messages that travel. */
+/** The result of one window: the coordinator's report, plus the messages to deliver. */
 export interface Report extends Account {
   readonly messages: readonly Message[]
   readonly posted: readonly number[]
-  /** The events, in the order of their ticks, each opened by a tick event; they hold until the node is opened again. */
+  /** The events in tick order, each tick starting with a tick event. Valid until the node is opened again. */
   readonly words: Uint32Array<ArrayBuffer>
 }
 
@@ -62,16 +62,16 @@ export interface HostSnapshot {
 export interface HostOptions extends Pick<OutboxOptions, 'overhear'> {
   readonly scenario: Scenario
   readonly faults: readonly Fault[]
-  // biome-ignore lint/suspicious/noExplicitAny: the host hands a protocol back the state that the protocol made.
+  // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
   readonly protocol: Protocol<any>
   readonly node: number
-  /** Whether events are recorded; the lab measures large clusters without. */
+  /** Whether to record events. Experiments on large clusters do not. */
   readonly records: boolean
-  /** Who wants to know of them instead. */
+  /** A custom recorder to use instead. */
   readonly record?: NodeRecord
 }
 
-/** A host with no node in it yet. */
+/** Creates a host without a process. Call `start` or `restore` next. */
 export function createHost(options: HostOptions): Host {
   const { scenario, faults, protocol, node, records, overhear } = options
   const { nodes } = scenario
@@ -82,7 +82,7 @@ export function createHost(options: HostOptions): Host {
   let inbox = createInbox()
   let process: Process | null = null
 
-  /** Puts a process into the world as it stands. */
+  /** Creates the process at the environment's current tick. */
   const host = (state: NodeState): Process => {
     process = createProcess({ protocol, node, world, inbox, outbox, record }, state)
     return process

@@ -1,22 +1,22 @@
+/** A node's inbox and outbox. */
 import { HAND_COPY } from '../../core/event.ts'
 import type { Message } from '../../core/protocol.ts'
 import type { InboxEdit } from '../tick-window.ts'
 
-/** The messages that have come in and are not yet read, whenever they are due. */
+/** Received messages that have not been read, whether due or not. */
 export interface Inbox {
-  /** When the first of them is due; infinity when there is none. Only in order after `sort`. */
+  /** The first message's due tick, or infinity. Valid only after `sort`. */
   readonly dueTick: number
   put(message: Message): void
-  /** Brings them into the one fixed order in which a node reads. */
+  /** Sorts the messages into delivery order. */
   sort(): void
-  /** Takes out the first that is due by a tick; undefined when none is. */
+  /** Removes and returns the first message due by `tick`, if any. */
   takeDue(tick: number): Message | undefined
-  /** Does to a message what was done to it on its way; false when it is not there. */
+  /** Applies a message fault. Returns false if the message is not in the inbox. */
   edit(change: InboxEdit, flip: (body: unknown) => unknown): boolean
   all(): readonly Message[]
 }
 
-/** An inbox that holds some messages. */
 export function createInbox(messages: readonly Message[] = []): Inbox {
   let held = [...messages]
   let isSorted = false
@@ -56,7 +56,7 @@ export function createInbox(messages: readonly Message[] = []): Inbox {
   }
 }
 
-/** The one fixed order in which a node reads its messages: by due tick, then sender, then sequence. */
+/** Delivery order: by due tick, then sender, then sequence number. */
 export function byDueTick(a: Message, b: Message): number {
   return a.dueTick - b.dueTick || a.from - b.from || a.seq - b.seq
 }

@@ -1,18 +1,18 @@
-/** What a protocol may leave to whoever hosts it. */
+/** Default implementations of a protocol's optional methods. */
 import { type Env, type Glance, glanceIn, type NodeState, type Protocol } from '../../core/protocol.ts'
 
-// biome-ignore lint/suspicious/noExplicitAny: a host hands a protocol back the state that the protocol made.
+// biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
 type Any = Protocol<any>
 
-/** A process that goes on from what the last one left behind, which it takes for its own. */
+/** Resumes a process from its predecessor's state, of which it takes ownership. */
 export function resumeFrom(protocol: Any, memory: NodeState, env: Env): NodeState {
   if (protocol.resume) return protocol.resume(memory, env)
-  // The timers of one that goes on from all that it remembers may be overdue.
+  // The restored timers may be overdue.
   memory.wakeTick = env.tick
   return memory
 }
 
-/** What one member is to a node. */
+/** Returns a node's entry for one member. */
 export function glanceAt(protocol: Any, state: NodeState, member: number, env: Env): Glance {
   return protocol.glance?.(state, member, env) ?? glanceIn(protocol.members(state, env), member)
 }

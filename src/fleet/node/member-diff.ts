@@ -2,13 +2,13 @@ import { ABSENT, type Members, UNKNOWN } from '../../core/belief.ts'
 import { DETAIL_BIT, JUDGE, LEARN, NODE_BIT, NOTE } from '../../core/event.ts'
 
 /**
- * What has changed in a node's member list since it was last compared, for then the trace knows it. Comparing it after
- * each step gives the learn, judge and note events, so that no protocol has to report them itself.
+ * Diffs a node's member list after each step. This yields the learn, judge and note events, so protocols do
+ * not have to report them.
  */
 export interface MemberDiff {
-  /** How many words the events of one comparison can take. */
+  /** The maximum number of words that one comparison writes. */
   mostWords(members: Members): number
-  /** Writes the events from `at` on, and answers with where they end. */
+  /** Writes the events starting at `at` and returns the end offset. */
   compare(members: Members, words: Uint32Array, at: number): number
 }
 
@@ -16,7 +16,7 @@ const LEARN_AND_JUDGE_WORDS = 4
 const NOTE_WORDS = 2
 const TWO_32 = 4294967296
 
-/** Begins with a node that knows nobody. */
+/** Starts from an empty member list. */
 export function createMemberDiff(nodes: number): MemberDiff {
   const stamps = new Float64Array(nodes).fill(ABSENT)
   const beliefs = new Uint8Array(nodes).fill(UNKNOWN)
@@ -38,8 +38,8 @@ export function createMemberDiff(nodes: number): MemberDiff {
 }
 
 /**
- * Each worker has to translate and optimise this loop for itself, and it is run after each step of each node: hence no
- * function is called for an event. What a word gets is cut to its 32 bits.
+ * This loop runs after every step of every node, and each worker has to compile and optimise it separately,
+ * so it makes no function call per event. Stores into `words` truncate to 32 bits.
  */
 function compareLists(
   stamps: Float64Array,

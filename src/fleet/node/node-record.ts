@@ -1,4 +1,4 @@
-/** What a node did and what came of it, as events: its part of the trace. */
+/** Records what one node does as trace events. */
 import type { Members } from '../../core/belief.ts'
 import {
   BY_STREAM,
@@ -18,25 +18,26 @@ import type { Message } from '../../core/protocol.ts'
 import { createMemberDiff } from './member-diff.ts'
 
 export interface NodeRecord {
-  /** It came up. */
+  /** The node started. */
   began(tick: number, members: Members): void
-  /** It read a message. */
+  /** The node read a message. */
   read(tick: number, message: Message, members: Members): void
-  /** It looked at its timers. */
+  /** The node ran its timers. */
   woke(tick: number, members: Members): void
-  /** It said good-bye at the tick of what was written last. */
+  /** The node left, at the tick of the last event. */
   left(): void
-  /** It posted a message, whatever becomes of it. */
+  /** The node sent a message, whether or not it will arrive. */
   sent(message: Message, isGarbled: boolean): void
-  /** All since it was last asked, in the order of the ticks, each tick opened by a tick event; holds until more comes. */
+  /**
+   * Returns the events since the last call, each tick starting with a tick event. Valid until the next write.
+   */
   take(): Uint32Array<ArrayBuffer>
-  /** Forgets what was not taken; `members` is what the trace knows already. */
+  /** Discards pending events. `members` is the list that the trace already knows. */
   restart(members: Members): void
 }
 
 const TICK_HEAD = headWord(TICK, 0, 0)
 
-/** The record of one node, of whom nothing is known. */
 export function createNodeRecord(node: number, nodes: number): NodeRecord {
   const writer = createEventWriter()
   let diff = createMemberDiff(nodes)
@@ -80,7 +81,7 @@ export function createNodeRecord(node: number, nodes: number): NodeRecord {
     restart(members) {
       writtenTick = -1
       diff = createMemberDiff(nodes)
-      // What the trace knows already is no event.
+      // Prime the diff and discard its events, which the trace already has.
       compare(members)
       writer.lend()
     },

@@ -4,28 +4,27 @@ import { packPosting } from '../posting.ts'
 import { createDispatch, type DispatchOptions } from './dispatch.ts'
 import type { NodeRecord } from './node-record.ts'
 
-/** What a node posts: numbered, judged by the network, and kept until its window is over. */
+/** Numbers outgoing messages, passes them through the network and holds them until the window ends. */
 export interface Outbox {
-  /** The number of the next message. */
+  /** The next sequence number. */
   readonly nextSeq: number
   post(outgoing: Outgoing, tick: number): void
-  /** The messages that travel and were not taken yet. */
+  /** The messages to deliver that have not been taken yet. */
   readonly messages: readonly Message[]
-  /** The messages that travel, and all that was posted as `posting.ts` packs it, each with its due tick. */
+  /** Returns the messages to deliver, and a (`packPosting` word, due tick) pair for every message sent. */
   take(): { readonly messages: readonly Message[]; readonly posted: readonly number[] }
-  /** Forgets what was not taken, and goes on with this number. */
+  /** Clears the outbox and continues at this sequence number. */
   restart(nextSeq: number): void
 }
 
 export interface OutboxOptions extends Omit<DispatchOptions, 'put'> {
   readonly node: number
-  /** Where it is written down; null where nobody wants to know. */
+  /** Null if nothing is recorded. */
   readonly record: NodeRecord | null
-  /** Who wants to know only of what is sent, and whether it is lost on the way. */
+  /** Called for every sent message, with whether the network drops it. */
   overhear?(message: Message, isLost: boolean): void
 }
 
-/** An outbox from which nothing was posted. */
 export function createOutbox({ node, record, overhear, ...options }: OutboxOptions): Outbox {
   let messages: Message[] = []
   let posted: number[] = []

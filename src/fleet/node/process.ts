@@ -1,3 +1,4 @@
+/** Runs a protocol's handlers through the ticks of a window, for one process of a node. */
 import type { NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
 import type { InboxEdit, Opening, TickWindow } from '../tick-window.ts'
 import { garbleStamp } from './garble.ts'
@@ -6,19 +7,18 @@ import type { NodeRecord } from './node-record.ts'
 import type { Outbox } from './outbox.ts'
 import type { World } from './world.ts'
 
-/** A process of a node: a protocol's state, and how it goes through its ticks. */
 export interface Process {
   readonly state: NodeState
-  /** Tells of its beginning. */
+  /** Records the start of the process. */
   begin(): void
   /** Runs the window's ticks: all messages due in it must be in the inbox. */
   run(window: Pick<TickWindow, 'from' | 'until'>, how: Omit<Opening, 'node'>): void
-  /** It has done nothing up to the end of a tick. */
+  /** Lets idle time pass up to the end of a tick. */
   elapse(tick: number): void
 }
 
 export interface ProcessParts {
-  // biome-ignore lint/suspicious/noExplicitAny: a process hands a protocol back the state that the protocol made.
+  // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
   readonly protocol: Protocol<any, any>
   readonly node: number
   readonly world: World
@@ -27,21 +27,21 @@ export interface ProcessParts {
   readonly record: NodeRecord | null
 }
 
-/** A process that stands at the world's tick. */
+/** Creates a process at the environment's current tick. */
 export function createProcess(parts: ProcessParts, state: NodeState): Process {
   const { protocol, node, world, inbox, outbox, record } = parts
   const { env, setTick } = world
-  /** Ticks before this one are over: whoever reports of them now reports too late. */
+  /** Ticks before this one are settled and cannot be run again. */
   let openTick = env.tick
-  /** The last tick in which an operator said something. */
-  let toldTick = -1
-  /** When something next begins or ceases to be wrong with its clock. */
-  let turnTick = 0
+  /** The tick of the last operator command. */
+  let commandTick = -1
+  /** When a clock fault next begins or ends. */
+  let clockChangeTick = 0
 
   const post = (outgoing: readonly Outgoing[]): void => {
     for (let i = 0; i < outgoing.length; i++) outbox.post(outgoing[i] as Outgoing, env.tick)
   }
-  /** Reads what is due; `late` says that it may have been due before, because the node could not read it then. */
+  /** Reads the due messages. `late` allows overdue ones, which the node could not read in time. */
   const readDue = (tick: number, late: boolean): void => {
     for (let message = inbox.takeDue(tick); message !== undefined; message = inbox.takeDue(tick)) {
       if (message.dueTick < tick && !late)
@@ -51,7 +51,7 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
       post(outgoing)
     }
   }
-  /** Writes down and posts what the node has done without a message. */
+  /** Records and sends the result of a step that no message triggered. */
   const report = (tick: number, outgoing: readonly Outgoing[]): void => {
     record?.woke(tick, protocol.members(state, env))
     post(outgoing)
@@ -65,18 +65,18 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     report(tick, protocol.onLeave?.(state, env) ?? [])
     record?.left()
   }
-  /** Does what an operator says. */
-  const obey = (tick: number, command: () => readonly Outgoing[]): void => {
+  /** Runs an operator command. */
+  const runCommand = (tick: number, command: () => readonly Outgoing[]): void => {
     setTick(tick, tick + 1)
     report(tick, command())
-    // The tick itself is still to come, with all that is due in it; and the command may have given the node something to say.
+    // The tick itself has yet to run, and the command may have given the node something to send.
     state.wakeTick = tick
     state.sendTick = tick
-    toldTick = tick
+    commandTick = tick
   }
   const nextTick = (): number => {
     const { stride } = world.plan
-    const tick = Math.min(state.wakeTick, inbox.dueTick, turnTick)
+    const tick = Math.min(state.wakeTick, inbox.dueTick, clockChangeTick)
     return stride === null ? tick : stride(tick)
   }
   const elapse = (tick: number): void => {
@@ -88,20 +88,20 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     setTick(last, last + 1)
     protocol.elapse(state, env)
   }
-  const runTick = (tick: number, goesOn: boolean): void => {
+  const runTick = (tick: number, resumes: boolean): void => {
     if (tick < openTick) throw new Error(`node ${node} is at tick ${openTick} and cannot go back to ${tick}`)
     const { clock, stride } = world.plan
-    const turns = turnTick <= tick
-    if (turns) turnTick = clock.nextTurn(tick)
-    if (!goesOn) elapse(tick - 1)
+    const clockChanges = clockChangeTick <= tick
+    if (clockChanges) clockChangeTick = clock.nextTurn(tick)
+    if (!resumes) elapse(tick - 1)
     setTick(tick, tick + 1)
-    // Who goes on after a pause has overdue timers, and they come before what has waited in the port.
-    const first = goesOn && (state.wakeTick <= tick || turns)
+    // A resumed node runs its overdue timers before it reads its backlog.
+    const first = resumes && (state.wakeTick <= tick || clockChanges)
     if (first) wake(tick)
-    else if (goesOn) protocol.elapse?.(state, env)
-    readDue(tick, goesOn || stride !== null)
-    // A message may have set the node's time to wake anew, which is no answer to what the operator said.
-    if (state.wakeTick <= tick || ((turns || toldTick === tick) && !first)) wake(tick)
+    else if (resumes) protocol.elapse?.(state, env)
+    readDue(tick, resumes || stride !== null)
+    // A message may have postponed `wakeTick`, but the node still has to act on the operator's command.
+    if (state.wakeTick <= tick || ((clockChanges || commandTick === tick) && !first)) wake(tick)
     else protocol.elapse?.(state, env)
   }
 
@@ -110,12 +110,12 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     elapse,
     begin: () => record?.began(env.tick, protocol.members(state, env)),
     run({ from, until }, { thawed, frozen, leaves, joins, removes, edits }) {
-      turnTick = world.plan.clock.nextTurn(env.tick)
+      clockChangeTick = world.plan.clock.nextTurn(env.tick)
       if (edits) editInbox(parts, edits)
       inbox.sort()
       if (leaves) leave(from)
-      else if (joins !== undefined) obey(from, () => join(parts, state, joins))
-      else if (removes !== undefined) obey(from, () => protocol.onRemove?.(state, removes, env) ?? [])
+      else if (joins !== undefined) runCommand(from, () => join(parts, state, joins))
+      else if (removes !== undefined) runCommand(from, () => protocol.onRemove?.(state, removes, env) ?? [])
       else if (!frozen) {
         if (thawed) runTick(from, true)
         for (let tick = nextTick(); tick < until; tick = nextTick()) runTick(tick, false)
@@ -125,13 +125,13 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
   }
 }
 
-/** Asks a member for its list; to a protocol that does not know how, the member becomes a seed. */
+/** Joins through a member. If the protocol has no join handler, the member becomes its seed. */
 function join({ protocol, world }: ProcessParts, state: NodeState, through: number): readonly Outgoing[] {
   if (!protocol.onJoin) world.setSeeds([through])
   return protocol.onJoin?.(state, through, world.env) ?? []
 }
 
-/** Does to the messages that have come in what was done to them on their way. */
+/** Applies message faults to the inbox. */
 function editInbox({ protocol, node, inbox }: ProcessParts, edits: readonly InboxEdit[]): void {
   for (const change of edits) {
     const flip = (body: unknown): unknown =>

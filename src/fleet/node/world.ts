@@ -1,24 +1,25 @@
+/** Builds the `Env` that a protocol sees (identity, clocks and RNG) and lets the host advance it. */
 import { openDice } from '../../core/dice.ts'
 import type { Guise } from '../../core/fault.ts'
 import type { NodePlan } from '../../core/node-plan.ts'
 import type { Env } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 
-/** The world of one node at a time, and how its host moves it. */
+/** The environment of one node at a time. */
 export interface World {
   readonly env: Env
-  /** What is in store for the node; another scenario replaces it. */
+  /** The node's schedule. Replaced when the scenario changes. */
   plan: NodePlan
-  /** Brings the world to a tick; the next round of the node begins no earlier than `earliestRoundTick`. */
+  /** Advances to a tick. The node's next round begins no earlier than `earliestRoundTick`. */
   setTick(tick: number, earliestRoundTick: number): void
   setSeeds(seeds: readonly number[]): void
-  /** Becomes the world of another node, whose clocks and messages fare as this one's do. */
+  /** Switches to another node with the same clocks and network. */
   moveTo(node: number): void
-  /** Lets the process say of itself what is another's. */
+  /** Makes the process use another node's name or address. */
   pose(guise: Guise): void
 }
 
-/** The world of a node at tick 0. */
+/** Creates a node's environment at tick 0. */
 export function createWorld(scenario: Scenario, node: number, plan: NodePlan): World {
   const { params, nodes, seed } = scenario
   const ticksPerRound = params.ticksPerRound
@@ -66,7 +67,7 @@ export function createWorld(scenario: Scenario, node: number, plan: NodePlan): W
   return world
 }
 
-/** At which tick of a round the node begins its own. */
+/** Returns the tick within a round at which the node's own round begins. */
 export function phaseOf({ params, seed }: Scenario, node: number): number {
   return params.stagger ? openDice(seed, node, 0, 'phase').below(params.ticksPerRound) : 0
 }

@@ -1,14 +1,22 @@
 /**
+ * Holds a shard back until all message blocks sent in earlier windows have arrived. A peer's block from the
+ * current window can overtake an older block on another port, so blocks are counted by the window in which
+ * they were sent.
+ */
+
+/**
  * The gate of a shard in a worker: it lets the shard run a window once all blocks of messages have come in that were
  * posted in the windows before it. Peers that run the same window already may be quicker than an old block on another
  * port, so what counts is not how many blocks came but when they were posted.
  */
 export interface Gate<Block> {
-  /** A block has come in that was posted in this window. Windows are numbered in their order. */
+  /** Adds a block that was sent in `window`. */
   arrive(window: number, block: Block): void
-  /** Hands over all that was posted before this window, as soon as so many such blocks have come since the beginning. */
+  /**
+   * Calls `run` with the new blocks from before `window`, once `expect` such blocks have arrived in total.
+   */
   whenHolding(expect: number, window: number, run: (blocks: readonly Block[]) => void): void
-  /** Begins anew, and knows nothing of what was posted before this window. */
+  /** Resets the count and ignores blocks sent before `window` from now on. */
   reset(window: number): void
 }
 
@@ -17,11 +25,10 @@ interface Arrived<Block> {
   readonly block: Block
 }
 
-/** A gate before any block. */
 export function createGate<Block>(): Gate<Block> {
   let first = 0
   let arrived: Arrived<Block>[] = []
-  /** How many blocks were handed over. */
+  /** The number of blocks passed on so far. */
   let handed = 0
   let waiting: {
     readonly expect: number

@@ -1,35 +1,35 @@
+/** A shard's channels to the other shards. Messages go directly from port to port. */
 import type { FromPeer } from '../thread/wire.ts'
 import { type Block, windowOf } from './block.ts'
 import { ALL_CAME, createLastWords } from './last-words.ts'
 
-/** The channels of a shard to its peers, through which messages go straight from port to port. */
 export interface Peers {
-  /** A peer has dialled, and this is its end of the channel. */
+  /** Accepts the port of a channel that a peer opened. */
   accept(peer: number, port: MessagePort): void
-  /** Posts a block, and answers with the peer's end of a new channel if there was none. */
+  /** Posts a block. If that opens a new channel, returns the port for the peer. */
   post(peer: number, block: Block): MessagePort | null
-  /** A peer's worker has ended: nothing more is posted there. */
+  /** Stops posting to a peer whose worker has ended. */
   hangUp(peer: number): void
-  /** Goes on when all that was ever posted has come in at these peers. */
-  whenHeard(peers: readonly number[], goOn: () => void): void
+  /** Calls `done` once these peers have received everything posted to them. */
+  whenHeard(peers: readonly number[], done: () => void): void
 }
 
-/** Nobody has dialled yet; `arrived` is given each block that comes in, with the window in which it was posted. */
-export function createPeers(arrived: (window: number, block: Block) => void): Peers {
+/** `onBlock` is called with each incoming block and the window in which it was sent. */
+export function createPeers(onBlock: (window: number, block: Block) => void): Peers {
   const ports = new Map<number, MessagePort>()
-  const lastWords = createLastWords()
+  const drain = createLastWords()
 
   const listen = (peer: number, port: MessagePort): void => {
     port.onmessage = ({ data }: MessageEvent<FromPeer>) => {
       if (data === ALL_CAME.question) port.postMessage(ALL_CAME.answer)
-      else if (data === ALL_CAME.answer) lastWords.settle(peer)
-      else arrived(windowOf(data), data)
+      else if (data === ALL_CAME.answer) drain.settle(peer)
+      else onBlock(windowOf(data), data)
     }
   }
 
   return {
     accept(peer, port) {
-      // When both dialled at once, each speaks through its own channel and hears both.
+      // If both sides connected at once, each sends on its own channel and listens on both.
       listen(peer, port)
       if (!ports.has(peer)) ports.set(peer, port)
     },
@@ -46,15 +46,15 @@ export function createPeers(arrived: (window: number, block: Block) => void): Pe
       return port2
     },
     hangUp(peer) {
-      // The port is not closed: blocks of the ended worker may still be in it.
+      // Leave the port open: blocks from the ended worker may still be queued in it.
       ports.delete(peer)
-      lastWords.settle(peer)
+      drain.settle(peer)
     },
-    whenHeard(peers, goOn) {
-      lastWords.ask(
+    whenHeard(peers, done) {
+      drain.ask(
         peers.filter((peer) => ports.has(peer)),
         (peer) => ports.get(peer)?.postMessage(ALL_CAME.question),
-        goOn,
+        done,
       )
     },
   }

@@ -1,9 +1,9 @@
-/** Answers with a row of so many numbers, which may hold anything and is good until the next is asked for. */
+/** Returns an array of the given length with arbitrary contents, valid until the next call. */
 export type Room<Row> = (length: number) => Row
 
 /**
- * Room for what a thread posts again and again. Posting copies a row, so that the next one of its length can be written over
- * it: a browser takes longer to make a short row than to copy it.
+ * Creates a reusable buffer for repeated posts. Posting copies the array, so it can be overwritten
+ * afterwards, and browsers take longer to allocate a short array than to copy one.
  */
 export function createRoom<Row extends ArrayLike<number>>(Kind: new (length: number) => Row): Room<Row> {
   let row = new Kind(0)

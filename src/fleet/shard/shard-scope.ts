@@ -1,4 +1,4 @@
-/** A worker that is one shard: a single node, or many. */
+/** The start-up code shared by all shard worker entry points in the browser. */
 import '../thread/bare-thread.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -7,20 +7,20 @@ import type { FromShard, Thread, ToShard } from '../thread/wire.ts'
 import type { ShardRegistry } from './shard.ts'
 import { runShard } from './shard-thread.ts'
 
-/** Makes this worker a shard, which runs what this registry holds for its scenario. */
+/** Runs this worker as a shard, with the registry that `registryFor` returns for the scenario. */
 export function hostShard(
   thread: Thread<ToShard, FromShard>,
   registryFor: (scenario: Scenario) => ShardRegistry | Promise<ShardRegistry>,
 ): void {
   runShard(thread, registryFor)
-  // A rejection in a worker raises no event outside of it, so the shard reports its own.
+  // An unhandled rejection raises no event outside the worker, so report it explicitly.
   addEventListener('unhandledrejection', (event) => {
     thread.postMessage({ type: 'rejected', message: String(event.reason) }, [])
   })
 }
 
-/** What there is to run where all nodes live by one protocol. */
-// biome-ignore lint/suspicious/noExplicitAny: each protocol has a state of its own, and nobody else looks inside.
+/** Returns a registry provider for a single protocol. */
+// biome-ignore lint/suspicious/noExplicitAny: each protocol has its own opaque state.
 export function knowing(protocol: Protocol<any>): () => ShardRegistry {
   return () => ({ protocols: [protocol], faults: FAULTS })
 }

@@ -1,6 +1,6 @@
 /**
- * What the workers of nodes run. Browsers share no code between workers, so that each has to read and translate it anew: one
- * with a single protocol in it is there a fifth sooner.
+ * Selects the worker script for a scenario. Browsers compile a script anew for each worker, so one that
+ * contains a single protocol starts 20% sooner.
  */
 import type { Scenario } from '../../core/scenario.ts'
 import type { WorkerScript } from '../thread/script-url.ts'
@@ -15,7 +15,7 @@ import swim from './scripts/swim.worker.ts?worker&url'
 import timestamps from './scripts/timestamps.worker.ts?worker&url'
 import anyProtocol from './shard.worker.ts?worker&url'
 
-/** By protocol; one that is missing is run by the script that has them all. */
+/** By protocol. Any other protocol uses the script that contains them all. */
 const OWN: Readonly<Record<string, WorkerScript>> = {
   'all-to-all': allToAll,
   central,
@@ -28,7 +28,7 @@ const OWN: Readonly<Record<string, WorkerScript>> = {
   timestamps,
 }
 
-/** The script for the nodes of a scenario. One that carries a text may need any protocol, and the language of texts. */
+/** Returns the worker script for a scenario. One with user code may need any protocol and the compiler. */
 export function shardScriptOf({ protocol, code }: Scenario): WorkerScript {
   return (code === undefined && OWN[protocol]) || anyProtocol
 }

@@ -1,4 +1,7 @@
-/** One shard in one thread: its nodes, and the ports through which it talks straight to its peers. */
+/**
+ * The worker side of a shard: runs its nodes on the coordinator's orders and sends their messages directly to
+ * the other shards.
+ */
 import type { Scenario } from '../../core/scenario.ts'
 import { shardOf } from '../../core/shards.ts'
 import type { FromShard, Thread, ToShard } from '../thread/wire.ts'
@@ -10,7 +13,7 @@ import { createShard, type Shard, type ShardRegistry } from './shard.ts'
 import { workInShard } from './shard-work.ts'
 import { callersIn, type Holding, unpackWork, type Work } from './work-order.ts'
 
-/** Begins to listen to the conductor; what the nodes live by may have to be fetched first. */
+/** Starts handling the coordinator's messages. `registryFor` may load code asynchronously. */
 export function runShard(
   thread: Thread<ToShard, FromShard>,
   registryFor: (scenario: Scenario) => ShardRegistry | Promise<ShardRegistry>,
@@ -24,21 +27,24 @@ export function runShard(
 
   const tell = (message: FromShard, transfer?: Transferable[]): void =>
     transfer ? thread.postMessage(message, transfer) : thread.postMessage(message)
-  /** Goes on when all that was posted before a window has come, and is with those that still run. */
-  const whenHolding = <Order extends Holding>(order: Order, goOn: (order: Order) => void): void =>
+  /**
+   * Waits for all blocks sent before the order's window, delivers them to the running nodes and then
+   * proceeds.
+   */
+  const afterDelivery = <Order extends Holding>(order: Order, proceed: (order: Order) => void): void =>
     gate.whenHolding(order.expect, order.window, (blocks) => {
       for (let i = 0; i < blocks.length; i++) unpackBlock(blocks[i] as Block).forEach(shard.receive)
-      goOn(order)
+      proceed(order)
     })
-  /** What the conductor says meanwhile waits. */
-  const beginLater = (scenario: Scenario, coming: Promise<ShardRegistry>): void => {
+  /** Queues the coordinator's messages until the registry has loaded. */
+  const beginWhenLoaded = (scenario: Scenario, loading: Promise<ShardRegistry>): void => {
     const waiting: MessageEvent<ToShard>[] = []
     thread.onmessage = (event) => waiting.push(event)
-    coming
+    loading
       .then((registry) => {
         shard = createShard({ scenario, registry, records: true })
-        thread.onmessage = obey
-        waiting.forEach(obey)
+        thread.onmessage = handle
+        waiting.forEach(handle)
       })
       .catch((error: unknown) => tell({ type: 'rejected', message: String(error) }))
   }
@@ -48,11 +54,11 @@ export function runShard(
   }
   const work = (what: Work): void => workInShard({ shard, peers, blockRoom, parcelRoom, homeOf, tell }, what)
 
-  const obey = (event: MessageEvent<ToShard>): void => {
+  const handle = (event: MessageEvent<ToShard>): void => {
     const { data } = event
     if (!('type' in data)) {
       accept(callersIn(data), event)
-      whenHolding(unpackWork(data), work)
+      afterDelivery(unpackWork(data), work)
       return
     }
     switch (data.type) {
@@ -60,12 +66,12 @@ export function runShard(
         const { scenario, shards } = data
         homeOf = (node) => shardOf(node, scenario.nodes, shards)
         const registry = registryFor(scenario)
-        if (registry instanceof Promise) beginLater(scenario, registry)
+        if (registry instanceof Promise) beginWhenLoaded(scenario, registry)
         else shard = createShard({ scenario, registry, records: true })
         break
       }
       case 'open':
-        whenHolding(data, work)
+        afterDelivery(data, work)
         break
       case 'dialled':
         accept(data.callers, event)
@@ -74,7 +80,7 @@ export function runShard(
         peers.hangUp(data.peer)
         break
       case 'snapshot':
-        whenHolding(data, () => tell({ type: 'snapshots', hosts: shard.snapshots() }))
+        afterDelivery(data, () => tell({ type: 'snapshots', hosts: shard.snapshots() }))
         break
       case 'end': {
         const memories = new Map(data.nodes.map((node) => [node, shard.end(node)]))
@@ -93,5 +99,5 @@ export function runShard(
         throw new Error('this worker was made to crash')
     }
   }
-  thread.onmessage = obey
+  thread.onmessage = handle
 }

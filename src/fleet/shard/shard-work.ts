@@ -14,16 +14,17 @@ export interface ShardWorkOptions {
   readonly peers: Peers
   readonly blockRoom: Room<Float64Array>
   readonly parcelRoom: Room<Uint32Array>
-  /** The shard in which a node lives. */
+  /** Returns a node's shard. */
   homeOf(node: number): number
   tell(message: FromShard, transfer?: Transferable[]): void
 }
 
 /**
- * Runs a window in a shard, posts what its nodes send to the peers, and reports what they did to the conductor.
+ * Runs a window, posts the nodes' messages to the peers and reports to the coordinator.
  *
- * A node with a worker of its own comes here once a round, which is too seldom for a browser to optimise it. Hence the loops
- * count, here and in what packs and unpacks: until code is optimised, an iterator costs more than its one or two items.
+ * A node with its own worker gets here once per round, too rarely for the browser to optimise the code. Hence
+ * the indexed loops, here and in the packing code: in unoptimised code an iterator costs more than its one or
+ * two items.
  */
 export function workInShard(options: ShardWorkOptions, work: Work): void {
   const { shard, peers, blockRoom, parcelRoom, homeOf, tell } = options
@@ -57,13 +58,13 @@ function startNodes(options: ShardWorkOptions, { starts }: Work): void {
     }
 }
 
-/** An exception ends the node in which it was thrown, and no other. */
+/** An exception ends only the node that threw it. */
 function endNode({ shard, tell }: ShardWorkOptions, node: number, error: unknown): void {
   shard.end(node)
   tell({ type: 'threw', node, message: String(error) })
 }
 
-/** Hands over what stays in this shard, and answers with the rest by the shard of the receivers. */
+/** Delivers local messages and returns the others grouped by the receiver's shard. */
 function sortMessages(
   reports: readonly Report[],
   shard: Shard,

@@ -1,3 +1,7 @@
+/**
+ * A shard is the set of nodes that share a thread: all of them, some, or one. This file itself uses no
+ * threads.
+ */
 import { textOf } from '../../core/code.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -7,33 +11,32 @@ import type { NodeRecord } from '../node/node-record.ts'
 import type { FleetRegistry } from '../registry.ts'
 import type { Opening, Start, TickWindow } from '../tick-window.ts'
 
-/** The nodes that live in one thread: all of them, a part, or a single one. It knows no thread. */
 export interface Shard {
-  /** By node; null where no process of it runs here. */
+  /** By node; null if it is down or in another shard. */
   readonly hosts: readonly (Host | null)[]
-  /** Hands a message to its receiver, if that still runs. */
+  /** Delivers a message if its receiver is still running. */
   receive(message: Message): void
   /**
-   * Starts a process; `memory` is what the last one left behind, if it goes on from that.
-   * @throws when the node lives by a text that is no program, and whatever its protocol throws.
+   * Starts a process. `memory` is the previous process's state to resume from, or null.
+   * @throws if the node's script does not compile or its protocol throws.
    */
   start(start: Start, memory: NodeState | null): void
-  /** Ends a process, and answers with what it leaves behind. */
+  /** Ends a process and returns its final state. */
   end(node: number): NodeState | null
   /**
-   * Runs the window's ticks in a node.
-   * @throws when it has no process, and whatever its protocol throws.
+   * Runs a window on one node.
+   * @throws if the node has no process or its protocol throws.
    */
   open(window: Pick<TickWindow, 'from' | 'until'>, opening: Opening): Report
-  /** Goes on under a scenario that agrees with the old one up to now. */
+  /** Switches to a scenario that agrees with the old one up to now. */
   follow(scenario: Scenario): void
-  /** All that run here, by node; to be posted before they go on. */
+  /** Returns the running nodes' snapshots. Post them before the nodes run again. */
   snapshots(): ReadonlyMap<number, HostSnapshot>
-  /** Puts these nodes where their snapshots say; no other runs. */
+  /** Restores these nodes and stops all others. */
   restore(snapshots: ReadonlyMap<number, HostSnapshot>): void
 }
 
-/** What nodes live by, and what can happen to them. */
+/** The protocols, faults and compiler that a shard needs. */
 export type ShardRegistry = Pick<FleetRegistry, 'protocols' | 'faults' | 'tell'>
 
 export interface ShardOptions extends Pick<HostOptions, 'overhear'> {
@@ -41,13 +44,12 @@ export interface ShardOptions extends Pick<HostOptions, 'overhear'> {
   readonly registry: ShardRegistry
   /** Whether events are recorded. */
   readonly records: boolean
-  /** Who wants to know of what a node does instead. */
+  /** Returns a custom recorder for a node's events. */
   recordOf?(node: number): NodeRecord
 }
 
-/** A shard in which nobody runs yet. */
 export function createShard({ scenario: first, registry, records, recordOf, overhear }: ShardOptions): Shard {
-  /** By the text that a node lives by, if it does. Those that live by one share it, for only one of them runs at a time. */
+  /** Protocols by script. Nodes can share one because only one node runs at a time. */
   const protocols = new Map<string | undefined, ReturnType<typeof behaviourOf>>()
   const hosts: (Host | null)[] = Array.from({ length: first.nodes }, () => null)
   let scenario = first

@@ -1,4 +1,4 @@
-/** One shard of nodes that may live by any protocol, or by a text. */
+/** Shard worker entry point with every protocol and, on demand, the script compiler. */
 import { WORKER_REGISTRY } from '../browser-registry.ts'
 import { withLanguage } from '../language.ts'
 import { hostShard } from './shard-scope.ts'

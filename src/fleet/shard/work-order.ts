@@ -1,10 +1,13 @@
 import type { NodeState } from '../../core/protocol.ts'
 import type { Opening, Start, TickWindow } from '../tick-window.ts'
 
-/** Windows are numbered in their order, whatever ticks they are of, so that nothing is taken for what was said in another. */
+/**
+ * Windows are numbered consecutively, regardless of their ticks, so that messages from different windows are
+ * never confused.
+ */
 export interface Holding {
   readonly window: number
-  /** So many blocks were posted to the shard before this window, since its worker began or was put back. */
+  /** The blocks sent to the shard before this window, since its worker started or was restored. */
   readonly expect: number
 }
 
@@ -14,8 +17,8 @@ export interface Work extends Holding, Pick<TickWindow, 'from' | 'until' | 'open
 }
 
 /**
- * How a shard is told what to do in a window. As a rule its nodes just go on, and there is one such order for every shard
- * and round: then it is a row of numbers, which a thread posts and reads sooner than an object.
+ * A shard's work for one window. One is sent per shard and round, and usually the nodes just continue, so
+ * that case is packed as an array of numbers.
  */
 export type WorkOrder = PlainOrder | ({ readonly type: 'open' } & Work)
 
@@ -28,33 +31,33 @@ type PlainOrder = readonly [
   ...nodesAndCallers: readonly number[],
 ]
 
-const HEAD = 5
+const ORDER_HEAD = 5
 
-/** Packs what there is to do. */
+/** Packs the work as an array of numbers if possible. */
 export function packWork(work: Work): WorkOrder {
   const { window, expect, from, until, starts, opens } = work
   if (starts.length > 0 || !opens.every(isPlain)) return { type: 'open', ...work }
   return [window, expect, from, until, opens.length, ...opens.map(({ node }) => node)]
 }
 
-/** Reads a row of numbers. */
+/** Unpacks an array made by `packWork`. */
 export function unpackWork(order: PlainOrder): Work {
   const opens: Opening[] = []
-  for (let at = HEAD; at < HEAD + order[4]; at++) opens.push({ node: order[at] as number })
+  for (let at = ORDER_HEAD; at < ORDER_HEAD + order[4]; at++) opens.push({ node: order[at] as number })
   return { window: order[0], expect: order[1], from: order[2], until: order[3], starts: [], opens }
 }
 
-/** The same order, with the shards whose new channels come along. */
+/** Appends the shards whose ports are attached to the order. */
 export function withCallers(order: PlainOrder, callers: readonly number[]): PlainOrder {
   return [...order, ...callers]
 }
 
-/** The shards whose new channels come along with an order, in the order of the ports. */
+/** Returns the shards whose ports are attached to the order, in port order. */
 export function callersIn(order: PlainOrder): readonly number[] {
-  return order.slice(HEAD + order[4])
+  return order.slice(ORDER_HEAD + order[4])
 }
 
-/** Whether there is nothing to say of an opening but who is opened. */
+/** Whether an opening holds only the node. */
 function isPlain(opening: Opening): boolean {
   return Object.keys(opening).length === 1
 }

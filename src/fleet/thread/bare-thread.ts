@@ -1,8 +1,13 @@
 /**
+ * Removes network access and dynamic code evaluation from a worker. The server's content security policy
+ * forbids both, but a policy in a meta tag does not apply to workers, and some hosts send no headers.
+ */
+
+/**
  * Takes from a worker what no node needs: a way to the network, and to run a text as a script. The server's policy forbids
  * both, but a policy that stands in the page does not bind workers, and some hosts send no headers.
  */
-const NEEDLESS = [
+const BLOCKED_GLOBALS = [
   'fetch',
   'XMLHttpRequest',
   'WebSocket',
@@ -18,11 +23,11 @@ const NEEDLESS = [
   'FontFace',
 ]
 
-// Most of them stand in the prototypes of the global object, where they could still be reached.
+// Most are defined on the global object's prototypes, where they would stay reachable.
 for (let scope: object | null = globalThis; scope !== null; scope = Object.getPrototypeOf(scope))
-  for (const name of NEEDLESS)
-    if (!Reflect.deleteProperty(scope, name)) throw new Error(`a worker keeps its ${name}`)
+  for (const name of BLOCKED_GLOBALS)
+    if (!Reflect.deleteProperty(scope, name)) throw new Error(`cannot remove ${name} from the worker`)
 
-// Every function knows the constructor of its kind, which makes functions out of texts.
-for (const one of [() => 0, async () => 0, function* () {}, async function* () {}])
-  Object.defineProperty(Object.getPrototypeOf(one), 'constructor', { value: undefined })
+// Each kind of function exposes a constructor that compiles strings into code.
+for (const sample of [() => 0, async () => 0, function* () {}, async function* () {}])
+  Object.defineProperty(Object.getPrototypeOf(sample), 'constructor', { value: undefined })

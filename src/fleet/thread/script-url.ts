@@ -1,4 +1,9 @@
 /**
+ * Starts workers under Trusted Types. With `require-trusted-types-for 'script'`, a worker's URL must come
+ * from a policy; this one accepts only scripts of the page's own origin.
+ */
+
+/**
  * Where a worker's script comes from. Under `require-trusted-types-for 'script'` a worker starts only from a URL that
  * a policy has vouched for; this one vouches for scripts of the page's own origin and nothing else.
  */
@@ -9,33 +14,33 @@ interface TrustedTypes {
   ): { createScriptURL(url: string): unknown }
 }
 
-/** The script's address, or in the page that is one file the script itself. */
+/** The script's URL or, in the single-file build, the script itself. */
 export type WorkerScript = string | Blob
 
 const trustedTypes = (globalThis as { trustedTypes?: TrustedTypes }).trustedTypes
-const policy = trustedTypes?.createPolicy('gossip-playground', { createScriptURL: ownScript })
+const policy = trustedTypes?.createPolicy('gossip-playground', { createScriptURL: requireSameOrigin })
 
-/** Starts a worker, under the name that the browser's tools show. */
+/** Starts a worker under the name shown in the browser's developer tools. */
 export function startWorker(script: WorkerScript, name: string): Worker {
   if (typeof script === 'string') return new Worker(trustedUrl(script) as string, { type: 'module', name })
-  // It gets its address here, in the thread that starts the worker: that of another thread would be refused where the
-  // page has no origin. It imports nothing, and so runs where modules may not.
+  // Create the blob URL in the thread that starts the worker: on a page without an origin, another thread's
+  // URL is refused. The script has no imports, so it also runs where module workers are not allowed.
   return new Worker(trustedUrl(URL.createObjectURL(script)) as string, { name })
 }
 
-/** A script as another thread can use it, which stands at another address. */
+/** Makes a script's URL absolute, for use in a thread with a different base URL. */
 export function portable(script: WorkerScript): WorkerScript {
   return typeof script === 'string' ? new URL(script, globalThis.location.href).href : script
 }
 
-/** The address of a script as the browser wants it. */
+/** Returns a script URL that satisfies Trusted Types. */
 export function trustedUrl(url: string): unknown {
-  return policy ? policy.createScriptURL(url) : ownScript(url)
+  return policy ? policy.createScriptURL(url) : requireSameOrigin(url)
 }
 
-function ownScript(url: string): string {
+function requireSameOrigin(url: string): string {
   const { origin, protocol, href } = new URL(url, globalThis.location.href)
-  // A page that is a file has no origin, and neither has an address that is a script.
+  // A file: page and a data: URL both have a null origin, so reject data: explicitly.
   if (origin !== globalThis.origin || protocol === 'data:')
     throw new Error('a worker runs only scripts of its own page')
   return href

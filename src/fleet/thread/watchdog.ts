@@ -1,36 +1,43 @@
 /**
- * The watchdog is the one place of the fleet that knows real time, and it never changes a run that is well: a port
+ * Detects unresponsive workers, since a port has no close event and a hung worker raises none. This is the
+ * engine's only use of real time, and it never affects a healthy run.
+ */
+
+/**
+ * The watchdog is the one place of the engine that knows real time, and it never changes a run that is well: a port
  * has no close event and a worker that hangs raises none, so somebody has to notice that nothing comes any more.
  */
 export interface Watchdog {
-  /** Something came, so the time starts anew. This is called for every answer, and sets a timer only after a rest. */
+  /** Restarts the timeout. It is called for every response, so it sets a timer only if none is running. */
   feed(): void
   rest(): void
 }
 
-/** A machine that slept wakes with its timers overdue; so much later the messages in the queue have come in. */
+/** After the machine sleeps, timers are overdue. The grace period lets queued messages arrive first. */
 const GRACE_MS = 1000
 
-/** Calls `bite` when it was fed and then, for one to two times `patienceMs`, neither fed again nor sent to rest. */
-export function createWatchdog(patienceMs: number, bite: () => void): Watchdog {
+/**
+ * Calls `onTimeout` if, after a `feed`, neither `feed` nor `stop` is called for one to two times `timeoutMs`.
+ */
+export function createWatchdog(timeoutMs: number, onTimeout: () => void): Watchdog {
   let timer: ReturnType<typeof setTimeout> | undefined
   let fed = false
-  const lookAfter = (waitMs: number, warned: boolean): void => {
-    timer = setTimeout(() => look(warned), waitMs)
+  const checkAfter = (waitMs: number, warned: boolean): void => {
+    timer = setTimeout(() => check(warned), waitMs)
   }
-  const look = (warned: boolean): void => {
+  const check = (warned: boolean): void => {
     timer = undefined
     if (!fed && warned) {
-      bite()
+      onTimeout()
       return
     }
-    lookAfter(fed ? patienceMs : GRACE_MS, !fed)
+    checkAfter(fed ? timeoutMs : GRACE_MS, !fed)
     fed = false
   }
   return {
     feed() {
       fed = true
-      if (timer === undefined) lookAfter(patienceMs, false)
+      if (timer === undefined) checkAfter(timeoutMs, false)
     },
     rest() {
       clearTimeout(timer)
@@ -41,8 +48,8 @@ export function createWatchdog(patienceMs: number, bite: () => void): Watchdog {
 
 const BEAT_MS = 5000
 
-/** Says at once, and from now on, that somebody is there, for a watchdog in another thread. */
-export function keepBeating(say: () => void): void {
-  say()
-  setTimeout(() => keepBeating(say), BEAT_MS)
+/** Sends a heartbeat now and periodically, for a watchdog in another thread. */
+export function keepBeating(send: () => void): void {
+  send()
+  setTimeout(() => keepBeating(send), BEAT_MS)
 }

@@ -1,3 +1,4 @@
+/** Shard worker entry point with only the all-to-all protocol. */
 import { allToAll } from '../../../protocols/all-to-all.ts'
 import { hostShard, knowing } from '../shard-scope.ts'
 

@@ -1,3 +1,4 @@
+/** Shard worker entry point with only the central monitor protocol. */
 import { central } from '../../../protocols/central.ts'
 import { hostShard, knowing } from '../shard-scope.ts'
 

@@ -1,3 +1,4 @@
+/** Shard worker entry point with only the heartbeats protocol. */
 import { heartbeats } from '../../../protocols/heartbeats.ts'
 import { hostShard, knowing } from '../shard-scope.ts'
 

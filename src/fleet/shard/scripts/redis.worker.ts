@@ -1,3 +1,4 @@
+/** Shard worker entry point with only the Redis Cluster protocol. */
 import { redis } from '../../../protocols/redis.ts'
 import { hostShard, knowing } from '../shard-scope.ts'
 

@@ -1,3 +1,4 @@
+/** Shard worker entry point with only the ring protocol. */
 import { ring } from '../../../protocols/ring.ts'
 import { hostShard, knowing } from '../shard-scope.ts'
 

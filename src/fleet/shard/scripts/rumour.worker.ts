@@ -1,3 +1,4 @@
+/** Shard worker entry point with only the rumour protocol. */
 import { rumour } from '../../../protocols/rumour.ts'
 import { hostShard, knowing } from '../shard-scope.ts'
 

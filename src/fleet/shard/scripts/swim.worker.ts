@@ -1,3 +1,4 @@
+/** Shard worker entry point with only the SWIM protocol. */
 import { swim } from '../../../protocols/swim.ts'
 import { hostShard, knowing } from '../shard-scope.ts'
 

@@ -1,3 +1,4 @@
+/** Shard worker entry point with only the timestamps protocol. */
 import { timestamps } from '../../../protocols/timestamps.ts'
 import { hostShard, knowing } from '../shard-scope.ts'
 
