@@ -1,6 +1,6 @@
 import type { Digest } from '../core/digest.ts'
 
-/** One round of the trace, as a fleet hands it over. */
+/** One round of the trace, as the engine delivers it. */
 export interface TraceChunk {
   readonly round: number
   readonly words: Uint32Array
@@ -8,7 +8,7 @@ export interface TraceChunk {
   readonly digest: Digest
 }
 
-/** Rounds from `from` up to, and not including, `to`. */
+/** The rounds in [from, to). */
 export interface RoundSpan {
   readonly from: number
   readonly to: number

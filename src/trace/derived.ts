@@ -1,30 +1,32 @@
 /**
- * The one place that keeps what is derived from a trace, so that whoever asks is a function of the trace and holds
- * nothing. What is kept hears of the trace by itself; see TraceListener.
+ * Caches for data derived from a trace. They subscribe to the trace (see `TraceListener`), so queries can be
+ * plain functions of the trace and hold no state of their own.
  */
 import type { Frame } from './frame.ts'
 import type { Trace } from './trace.ts'
 
-/** It is told what happens to its trace until it is closed. */
+/** Derived data that follows its trace until it is closed. */
 export interface Derived {
   close(): void
 }
 
-/** What is derived from a trace once, when it is first asked for, and kept as long as the trace is. */
+/** Memoises `make` per trace. The value is created on first use and lives as long as the trace. */
 export function perTrace<Kept extends Derived>(make: (trace: Trace) => Kept): (trace: Trace) => Kept {
   const known = new WeakMap<Trace, Kept>()
   return (trace) => {
-    const old = known.get(trace)
-    if (old) return old
-    const made = make(trace)
-    known.set(trace, made)
-    return made
+    const cached = known.get(trace)
+    if (cached) return cached
+    const created = make(trace)
+    known.set(trace, created)
+    return created
   }
 }
 
-/** The same for each of some values. Of one trace at most `most` are kept; the one that was made first goes first. */
+/**
+ * Memoises `make` per trace and numeric key. Holds at most `capacity` values per trace, evicting the oldest.
+ */
 export function perKey<Values extends readonly number[], Kept extends Derived>(
-  most: number,
+  capacity: number,
   make: (trace: Trace, ...values: Values) => Kept,
 ): (trace: Trace, ...values: Values) => Kept {
   const known = new WeakMap<Trace, Map<string, Kept>>()
@@ -32,32 +34,34 @@ export function perKey<Values extends readonly number[], Kept extends Derived>(
     const kept = known.get(trace) ?? new Map<string, Kept>()
     known.set(trace, kept)
     const key = values.join(' ')
-    const old = kept.get(key)
-    if (old) return old
-    const made = make(trace, ...values)
-    kept.set(key, made)
-    dropFirst(kept, most, (first) => first.close())
-    return made
+    const cached = kept.get(key)
+    if (cached) return cached
+    const created = make(trace, ...values)
+    kept.set(key, created)
+    dropFirst(kept, capacity, (first) => first.close())
+    return created
   }
 }
 
-/** Keeps a map within a bound: what was put there first goes first. */
+/** Evicts a map's oldest entries until it fits `capacity`. */
 export function dropFirst<Key, Kept>(
   kept: Map<Key, Kept>,
-  most: number,
-  gone: (first: Kept) => void = () => {},
+  capacity: number,
+  onEvict: (first: Kept) => void = () => {},
 ): void {
   for (const [key, first] of kept) {
-    if (kept.size <= most) return
+    if (kept.size <= capacity) return
     kept.delete(key)
-    gone(first)
+    onEvict(first)
   }
 }
 
-/** Returns the frame at any position that is at hand. The frame is reused by the next call: read it, do not keep it. */
+/**
+ * Returns the frame at any position that is in memory. The next call reuses the frame, so do not retain it.
+ */
 export type FrameReader = (trace: Trace, position: number) => Frame
 
-/** A reader with a frame of its own for each trace, so that two readers can stand at different positions. */
+/** Creates a reader with its own frame per trace, so that two readers can be at different positions. */
 export function createFrameReader(): FrameReader {
   const frames = perTrace((trace) => {
     const frame = trace.firstFrame()

@@ -1,14 +1,12 @@
-/** What the frame at one position says: looked up once, and known as long as nothing before the position changes. */
 import { type Derived, frameAt } from './derived.ts'
 import type { Frame } from './frame.ts'
 import type { Trace } from './trace.ts'
 
 export interface Fact<Value> extends Derived {
-  /** Null while that is not at hand and was not looked up before. */
+  /** Null if the position is not in memory and the value is not cached. */
   value(): Value | null
 }
 
-/** A fact that nobody has looked up yet. */
 export function createFact<Value>(
   trace: Trace,
   position: number,

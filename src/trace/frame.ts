@@ -1,6 +1,6 @@
 /**
- * A frame is the fold of the trace up to the cursor: what every node is, and what every node believes. The cursor
- * stands between ticks; at tick t all that happened before tick t is in the frame, and nothing of tick t.
+ * A frame is the cluster's state at the cursor: each node's actual state and its beliefs. The cursor lies
+ * between ticks, so the frame at tick t includes everything before t and nothing of t.
  */
 import { ABSENT, REMOVED, UNKNOWN } from '../core/belief.ts'
 import { NOT_YET } from '../core/event.ts'
@@ -10,7 +10,7 @@ import { type EventListener, readEvents } from './reader.ts'
 
 export interface Frame {
   readonly nodes: number
-  /** The position of the cursor; a whole tick, or between two messages of one. */
+  /** The cursor's position: a whole tick, or a fraction between two of its steps. */
   tick: number
   /** By node: 1 up, 0 down. */
   readonly up: Uint8Array
@@ -18,21 +18,21 @@ export interface Frame {
   readonly sinceTick: Int32Array
   /** By node: why it is down, an index into REASONS. */
   readonly reason: Uint16Array
-  /** By node: 1 while it is frozen. Such a node is up, and does nothing. */
+  /** By node: 1 while it is paused. A paused node is up but does nothing. */
   readonly frozen: Uint8Array
-  /** By node: the tick at which it was last frozen. */
+  /** By node: the tick at which it was last paused. */
   readonly frozenTick: Int32Array
   /** By observer · nodes + subject; ABSENT when the subject is not in the observer's list. */
   readonly stamps: Float64Array
   /** By observer · nodes + subject: an index into BELIEFS. */
   readonly beliefs: Uint8Array
-  /** By observer · nodes + subject: the tick at which the observer learned the stamp that it has. */
+  /** By observer · nodes + subject: the tick at which the observer learned its current stamp. */
   readonly learnedTicks: Int32Array
   /** For each of the protocol's notes, by observer · nodes + subject. */
   readonly notes: readonly Int32Array[]
 }
 
-/** The frame before anything happened: every process is there but those that join later, and knows nobody. */
+/** Returns the initial frame: all nodes but the late joiners are up, with empty member lists. */
 export function emptyFrame(nodes: number, notes = 0, absent: Iterable<number> = []): Frame {
   const up = new Uint8Array(nodes).fill(1)
   const reason = new Uint16Array(nodes)
@@ -55,7 +55,7 @@ export function emptyFrame(nodes: number, notes = 0, absent: Iterable<number> = 
   }
 }
 
-/** Folds the events of one round, from where the frame is up to the position `until`, into the frame. */
+/** Applies a round's events to the frame, from the frame's position up to `until`. */
 export function foldFrame(frame: Frame, words: Uint32Array, until: number): void {
   const { nodes, up, sinceTick, reason, frozen, frozenTick, stamps, beliefs, learnedTicks, notes } = frame
   const listener: EventListener = {
@@ -65,7 +65,7 @@ export function foldFrame(frame: Frame, words: Uint32Array, until: number): void
       sinceTick[node] = tick
       reason[node] = why
       frozen[node] = 0
-      // A process that ended believes nothing any more.
+      // A process that has ended holds no beliefs.
       stamps.fill(ABSENT, node * nodes, (node + 1) * nodes)
       beliefs.fill(UNKNOWN, node * nodes, (node + 1) * nodes)
       learnedTicks.fill(0, node * nodes, (node + 1) * nodes)
@@ -96,13 +96,13 @@ export function foldFrame(frame: Frame, words: Uint32Array, until: number): void
     },
   }
   const start = wordsBefore(words, frame.tick)
-  // A whole tick's end the reading finds by itself.
+  // For a whole tick, the `tick` listener stops the reading.
   const end = Number.isInteger(until) ? words.length : wordsBefore(words, until)
   readEvents(words, listener, { start, end, tick: Math.floor(frame.tick) })
   frame.tick = until
 }
 
-/** Makes one frame equal to another of the same size. */
+/** Copies a frame into another of the same size. */
 export function copyFrame(from: Frame, to: Frame): void {
   to.tick = from.tick
   to.up.set(from.up)
@@ -118,25 +118,23 @@ export function copyFrame(from: Frame, to: Frame): void {
   })
 }
 
-/** A frame of its own with the same content. */
 export function cloneFrame(frame: Frame): Frame {
   const clone = emptyFrame(frame.nodes, frame.notes.length)
   copyFrame(frame, clone)
   return clone
 }
 
-/** How many nodes are up. */
 export function countUp(frame: Frame): number {
   return frame.up.reduce((sum, up) => sum + up, 0)
 }
 
-/** What a node is. */
+/** Returns a node's actual state. */
 export function truthOf({ up, frozen }: Pick<Frame, 'up' | 'frozen'>, node: number): Truth {
   if (up[node] !== 1) return 'down'
   return frozen[node] === 1 ? 'frozen' : 'up'
 }
 
-/** Whether a node runs: it is up, and not frozen. Only such a node notices anything, and only its beliefs count. */
+/** Whether a node is up and not paused. Only running nodes detect failures, and only their beliefs count. */
 export function isRunning({ up, frozen }: Pick<Frame, 'up' | 'frozen'>, node: number): boolean {
   return up[node] === 1 && frozen[node] === 0
 }

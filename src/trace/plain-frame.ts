@@ -1,3 +1,4 @@
+/** Converts a frame into the plain arrays of the scripting API. */
 import { ABSENT, BELIEFS, type Belief } from '../core/belief.ts'
 import type { Frame } from './frame.ts'
 

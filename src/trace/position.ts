@@ -1,17 +1,20 @@
 /**
- * A position in the trace is a number. Whole ticks stand between ticks: at 12 all of tick 11 has happened and nothing
- * of tick 12. Inside a tick the events form steps, each what one node did at once or what became of one message; k of
- * tick 12's m steps have happened at 12 + k/m. So every message has a position of its own, in the one fixed order.
+ * Positions in a trace. Whole numbers lie between ticks: at 12, all of tick 11 has happened and nothing of
+ * tick 12. A tick consists of steps, each one action of a node or the loss of one message, and k of tick 12's
+ * m steps have happened at 12 + k/m. Every message therefore has its own position.
  */
 import { type EventListener, readEvents, type WordSpan } from './reader.ts'
 
-/** What begins a step: a node acts or ends, its process is stopped or goes on, or a message is lost. */
+/** The event that starts a step. `pause` covers both pausing and resuming. */
 export type StepKind = 'up' | 'down' | 'wake' | 'deliver' | 'drop' | 'pause'
 
-/** Fractions of a tick are compared with this much room, for they are divided and added. */
-const ROOM = 1e-6
+/** Tolerance for rounding errors in fractions of a tick. */
+const EPSILON = 1e-6
 
-/** Hears where the steps of a round begin: the one definition of a step. `node` did it, or was to read the message. */
+/**
+ * Returns a listener that reports the start of each step; this defines what a step is. `node` is the actor,
+ * or a lost message's receiver.
+ */
 export function hearSteps(
   begin: (kind: StepKind, tick: number, node: number, at: number) => void,
 ): EventListener {
@@ -27,14 +30,14 @@ export function hearSteps(
   }
 }
 
-/** Where the events before a position end. */
+/** Returns the number of words before a position. */
 export function wordsBefore(words: Uint32Array, position: number): number {
   const tick = Math.floor(position)
   const fraction = position - tick
   const start = tickStart(words, tick)
-  if (fraction < ROOM) return start
+  if (fraction < EPSILON) return start
   const starts = stepStarts(words, tick, start)
-  const done = Math.floor(fraction * (starts.length - 1) + ROOM)
+  const done = Math.floor(fraction * (starts.length - 1) + EPSILON)
   return done === 0 ? start : (starts[done] as number)
 }
 
@@ -89,7 +92,7 @@ export function messagePositions(words: Uint32Array): number[] {
   return arrivalsIn(words).map(({ after }) => after)
 }
 
-/** Where a tick's event stands, or the first one behind it. */
+/** Returns the offset of a tick's event, or of the next tick's if it has none. */
 function tickStart(words: Uint32Array, tick: number): number {
   let start = words.length
   readEvents(words, {
@@ -102,7 +105,7 @@ function tickStart(words: Uint32Array, tick: number): number {
   return start
 }
 
-/** Where each step of the tick that begins at `start` begins, and, last, where the tick ends. */
+/** Returns the offset of each step of the tick at `start`, followed by the tick's end. */
 function stepStarts(words: Uint32Array, tick: number, start: number): number[] {
   const starts: number[] = []
   let end = words.length

@@ -1,3 +1,4 @@
+/** Decodes a round's words into events, and identifies messages by sender and sequence number. */
 import {
   BY_STREAM,
   COPIED,
@@ -23,17 +24,17 @@ import {
 } from '../core/event.ts'
 
 /**
- * What a reader of the trace wants to hear of. Each event says at which tick it was, and last of all `at`: the index of
- * its first word in its round.
+ * Callbacks for trace events. The first argument is the tick; the last, `at`, is the index of the event's
+ * first word in its round.
  */
 export interface EventListener {
-  /** Of what nodes learn, judge and note, only what is about this member is heard; left out, all. */
+  /** Restricts learn, judge and note events to those about this member. */
   readonly about?: number
-  /** A tick begins; the reading ends before it where this says false. */
+  /** A tick begins. Return false to stop reading before it. */
   tick?(tick: number, at: number): boolean
   down?(tick: number, node: number, reason: number, at: number): void
   up?(tick: number, node: number, at: number): void
-  /** It did something on its own accord. */
+  /** A node ran its timers. */
   wake?(tick: number, node: number, at: number): void
   drop?(tick: number, from: number, seq: number, to: number, reason: number, at: number): void
   deliver?(tick: number, from: number, seq: number, to: number, at: number): void
@@ -48,7 +49,7 @@ export interface EventListener {
     isStream: boolean,
     at: number,
   ): void
-  /** `from` and `seq` name the message that brought it; −1 when the node learned it by itself. */
+  /** `from` and `seq` identify the message that carried the stamp; −1 if there was none. */
   learn?(
     tick: number,
     observer: number,
@@ -63,25 +64,25 @@ export interface EventListener {
   note?(tick: number, observer: number, subject: number, note: number, value: number, at: number): void
   froze?(tick: number, node: number, at: number): void
   goesOn?(tick: number, node: number, at: number): void
-  /** A message under way has got another due tick. */
+  /** An in-flight message was given a new due tick. */
   moved?(tick: number, from: number, seq: number, to: number, dueTick: number, at: number): void
-  /** A message under way has been copied; `seq` is the copy's, as in `event.ts`. */
+  /** An in-flight message was duplicated. `seq` is the duplicate's, as defined in `event.ts`. */
   copied?(tick: number, from: number, seq: number, to: number, dueTick: number, at: number): void
-  /** A bit of what a message says has been turned over. */
+  /** A bit of a message was flipped. */
   garbled?(tick: number, from: number, seq: number, to: number, at: number): void
 }
 
-/** A part of a round's words that begins and ends between two events. */
+/** A range of a round's words, aligned to event boundaries. */
 export interface WordSpan {
   readonly start: number
   readonly end: number
-  /** The tick that the first event belongs to, when the span begins inside one. */
+  /** The tick of the first event, for a span that starts inside a tick. */
   readonly tick: number
 }
 
-/** Reads the events of one round, or of a part of it, in the trace's one fixed order; nobody else in `trace/` goes over words. */
+/** Reads a round's events, or a span of them, in trace order. This is the only decoder in `trace/`. */
 export function readEvents(words: Uint32Array, listener: EventListener, span?: WordSpan): void {
-  // Looked up once: there are many kinds of listeners, and very many events.
+  // Destructure once: listeners have many shapes, and there are very many events.
   const { tick: begins, down, up, wake, drop, deliver, send, learn, judge, note } = listener
   const { froze, goesOn, moved, copied, garbled, about = -1 } = listener
   const end = span?.end ?? words.length

@@ -1,22 +1,21 @@
-/** What each round says by itself, decoded once and kept while it is at hand. */
 import { type Derived, dropFirst } from './derived.ts'
 import type { Trace } from './trace.ts'
 
 export interface RoundIndex<Entry> extends Derived {
-  /** What a round says; one that is not at hand says what a round without events does. */
+  /** Returns a round's entry. A round that is not in memory reads as empty. */
   of(round: number): Entry
-  /** What each round from `first` to `last`, both included, says. All of these are kept, however many they are. */
+  /** Returns the entries from `first` to `last` inclusive. All are cached, even beyond the capacity. */
   between(first: number, last: number): readonly Entry[]
 }
 
-/** What is decoded weighs more than the words do, so that only so many rounds are kept. */
+/** Decoded rounds are larger than their words, so the cache is bounded. */
 export const INDEXED_ROUNDS = 256
 
-/** An index of a trace's rounds, which reads one when it is asked for it. */
+/** Creates an index that decodes each round on first use. */
 export function createRoundIndex<Entry>(
   trace: Trace,
   read: (words: Uint32Array) => Entry,
-  most: number = INDEXED_ROUNDS,
+  capacity: number = INDEXED_ROUNDS,
 ): RoundIndex<Entry> {
   const entries = new Map<number, Entry>()
   const close = trace.listen({
@@ -24,22 +23,22 @@ export function createRoundIndex<Entry>(
       for (const known of entries.keys()) if (known >= round) entries.delete(known)
     },
   })
-  const entryOf = (round: number, room: number): Entry => {
-    // What is not at hand, or not yet, is not kept: it says more when it is.
+  const entryOf = (round: number, limit: number): Entry => {
+    // Do not cache an unsettled or evicted round: its events may arrive later.
     if (!trace.holds(round)) return read(trace.wordsOf(round))
     const known = entries.get(round)
     if (known !== undefined) return known
     const entry = read(trace.wordsOf(round))
     entries.set(round, entry)
-    dropFirst(entries, room)
+    dropFirst(entries, limit)
     return entry
   }
   return {
-    of: (round) => entryOf(round, most),
+    of: (round) => entryOf(round, capacity),
     between(first, last) {
       const from = Math.max(0, first)
-      const room = Math.max(most, last - from + 1)
-      return Array.from({ length: Math.max(0, last - from + 1) }, (_, i) => entryOf(from + i, room))
+      const limit = Math.max(capacity, last - from + 1)
+      return Array.from({ length: Math.max(0, last - from + 1) }, (_, i) => entryOf(from + i, limit))
     },
     close,
   }

@@ -1,23 +1,29 @@
+/**
+ * Stores the events of each round within a memory budget, evicting the oldest and accepting replayed ones
+ * back.
+ */
 import type { Digest } from '../core/digest.ts'
 import type { RoundSpan, TraceChunk } from './chunk.ts'
 
-/** The rounds' events in a row, within a budget, and what was taken back of those that were let go. */
 export interface Rounds {
-  /** How many are settled. */
+  /** The number of settled rounds. */
   readonly count: number
   readonly bytes: number
   append(words: Uint32Array, digest: Digest): void
-  /** Lets the oldest rounds go until the events and `otherBytes` fit the budget; answers with the first round kept. */
+  /**
+   * Evicts the oldest rounds until the events plus `otherBytes` fit the budget. Returns the first remaining
+   * round.
+   */
   letGo(otherBytes: number): number
   cut(round: number): void
-  /** Null when the round is not settled, or was let go. */
+  /** Null if the round is unsettled or evicted. */
   wordsOf(round: number): Uint32Array | null
-  /** The first round from which on all up to `round` are there. */
+  /** The earliest round from which all rounds up to `round` are in memory. */
   heldFrom(round: number): number
   missing(span: RoundSpan): RoundSpan | null
   /**
-   * Takes rounds back that had been let go; answers with these, and whether all are the same as they were. Others that
-   * were taken back before may have to go for it, but none of the wanted.
+   * Stores replayed rounds. Returns which were restored and whether all digests matched. May evict earlier
+   * replayed rounds, but none in `wanted`.
    */
   recall(
     chunks: readonly TraceChunk[],
@@ -26,32 +32,32 @@ export interface Rounds {
   digestOf(round: number): Digest
 }
 
-/** What was taken back may weigh a quarter of the budget, unless what is wanted weighs more. */
-const RECALLED_SHARE = 0.25
+/** Replayed rounds may use a quarter of the budget, or more if the wanted range needs it. */
+const REPLAYED_SHARE = 0.25
 
-/** No rounds yet; `leaving` is told of each whose events are let go, while they are still there. */
-export function createRounds(budgetBytes: number, leaving: (round: number) => void): Rounds {
+/** Creates an empty store. `onEvict` is called for each round just before its events are dropped. */
+export function createRounds(budgetBytes: number, onEvict: (round: number) => void): Rounds {
   let words: (Uint32Array | null)[] = []
   let digests = new Int32Array(256)
   let firstKept = 0
   let bytes = 0
-  /** In the order in which they were taken back. */
-  const recalled = new Map<number, Uint32Array>()
-  let recalledBytes = 0
+  /** Oldest replay first. */
+  const replayed = new Map<number, Uint32Array>()
+  let replayedBytes = 0
 
-  const weightOf = (round: number): number => words[round]?.byteLength ?? 0
+  const sizeOf = (round: number): number => words[round]?.byteLength ?? 0
   const digestOf = (round: number): Digest => ({
     high: digests[2 * round] as number,
     low: digests[2 * round + 1] as number,
   })
-  const wordsOf = (round: number): Uint32Array | null => words[round] ?? recalled.get(round) ?? null
-  const letRecalledGo = (wanted: RoundSpan): void => {
-    for (const [round, old] of recalled) {
-      if (recalledBytes <= budgetBytes * RECALLED_SHARE) return
+  const wordsOf = (round: number): Uint32Array | null => words[round] ?? replayed.get(round) ?? null
+  const evictReplayed = (wanted: RoundSpan): void => {
+    for (const [round, old] of replayed) {
+      if (replayedBytes <= budgetBytes * REPLAYED_SHARE) return
       if (round >= wanted.from && round < wanted.to) continue
-      leaving(round)
-      recalled.delete(round)
-      recalledBytes -= old.byteLength
+      onEvict(round)
+      replayed.delete(round)
+      replayedBytes -= old.byteLength
     }
   }
 
@@ -60,7 +66,7 @@ export function createRounds(budgetBytes: number, leaving: (round: number) => vo
       return words.length
     },
     get bytes() {
-      return bytes + recalledBytes
+      return bytes + replayedBytes
     },
     append(more, digest) {
       const round = words.length
@@ -75,19 +81,19 @@ export function createRounds(budgetBytes: number, leaving: (round: number) => vo
       bytes += more.byteLength
     },
     letGo(otherBytes) {
-      // The round that was settled last always stays, however small the budget is.
-      while (bytes + recalledBytes + otherBytes > budgetBytes && firstKept < words.length - 1) {
-        leaving(firstKept)
-        bytes -= weightOf(firstKept)
+      // The latest round always stays, however small the budget.
+      while (bytes + replayedBytes + otherBytes > budgetBytes && firstKept < words.length - 1) {
+        onEvict(firstKept)
+        bytes -= sizeOf(firstKept)
         words[firstKept++] = null
       }
       return firstKept
     },
     cut(round) {
       for (let gone = round; gone < words.length; gone++) {
-        bytes -= weightOf(gone)
-        recalledBytes -= recalled.get(gone)?.byteLength ?? 0
-        recalled.delete(gone)
+        bytes -= sizeOf(gone)
+        replayedBytes -= replayed.get(gone)?.byteLength ?? 0
+        replayed.delete(gone)
       }
       words = words.slice(0, round)
       firstKept = Math.min(firstKept, round)
@@ -113,16 +119,16 @@ export function createRounds(budgetBytes: number, leaving: (round: number) => vo
     recall(chunks, wanted) {
       let same = true
       const back: number[] = []
-      for (const { round, words: again, digest } of chunks) {
+      for (const { round, words: replayedWords, digest } of chunks) {
         const known = digestOf(round)
         if (round >= words.length || known.high !== digest.high || known.low !== digest.low) same = false
         else if (wordsOf(round) === null) {
-          recalled.set(round, again)
-          recalledBytes += again.byteLength
+          replayed.set(round, replayedWords)
+          replayedBytes += replayedWords.byteLength
           back.push(round)
         }
       }
-      letRecalledGo(wanted)
+      evictReplayed(wanted)
       return { back, same }
     },
     digestOf,

@@ -1,3 +1,7 @@
+/**
+ * The trace of one run: its rounds, with keyframes for fast seeking. It stays within a memory budget by
+ * evicting the oldest rounds, which can be replayed on demand.
+ */
 import type { Digest } from '../core/digest.ts'
 import { EMPTY_DIGEST, foldDigest } from '../core/digest.ts'
 import type { RoundSpan, TraceChunk } from './chunk.ts'
@@ -8,57 +12,50 @@ import { createRounds } from './rounds.ts'
 
 export type { RoundSpan, TraceChunk } from './chunk.ts'
 
-/**
- * Hears what happens to a trace. Whoever derives something from a trace keeps it true by this, and needs nothing else to
- * know when it is not true any more.
- */
+/** Notifications of changes to a trace. They are all that derived data needs to stay valid. */
 export interface TraceListener {
-  /** A round was settled; it is the last one. */
+  /** A round was appended. */
   append?(round: number): void
-  /** The rounds from this one on are no more. The frame at its start can be folded. */
+  /** The rounds from `round` on were discarded. The frame at its start is available. */
   cut?(round: number): void
-  /** A round that had been let go is at hand again, the same as it was. */
+  /** An evicted round was replayed and is in memory again. */
   recall?(round: number): void
-  /** A round is about to be let go: its events can be read for the last time. */
+  /** A round is about to be evicted. This is the last chance to read its events. */
   letGo?(round: number): void
 }
 
-/**
- * The trace of one run: its rounds, with keyframes between them, so that any tick is near one. It keeps to a budget:
- * the oldest rounds are let go, for they can be computed again when somebody looks.
- */
 export interface Trace {
   readonly nodes: number
   readonly ticksPerRound: number
-  /** How many notes a node makes of each member. */
+  /** The number of notes that a node keeps per member. */
   readonly notes: number
-  /** A frame of its own, before anything happened. */
+  /** Returns a new copy of the initial frame. */
   firstFrame(): Frame
-  /** How many rounds are settled. */
+  /** The number of settled rounds. */
   readonly rounds: number
-  /** What the events and keyframes weigh. */
+  /** The size of the events and keyframes. */
   readonly bytes: number
   append(chunk: TraceChunk): void
-  /** Forgets the rounds from `round` on. Nothing may be missing right before it. */
+  /** Discards the rounds from `round` on. The rounds just before it must be in memory. */
   cut(round: number): void
-  /** Tells a listener what happens from now on; answers with what ends that. */
+  /** Subscribes a listener. Returns a function that unsubscribes it. */
   listen(listener: TraceListener): () => void
-  /** Whether a round is settled and its events are at hand. */
+  /** Whether a round is settled and in memory. */
   holds(round: number): boolean
-  /** The events of a round; none when it is not settled or was let go. */
+  /** A round's events; empty if it is unsettled or evicted. */
   wordsOf(round: number): Uint32Array
-  /** The rounds that must be computed again before those of a span can be looked at; null when all are at hand. */
+  /** The rounds that must be replayed before a span can be read, or null if there are none. */
   missing(span: RoundSpan): RoundSpan | null
-  /** The first round from `round` on that is not at hand. */
+  /** The first round from `round` on that is not in memory. */
   heldTo(round: number): number
-  /** The first round from which on all up to `round` can be looked at. */
+  /** The earliest round from which all rounds up to `round` can be read. */
   heldFrom(round: number): number
   /**
-   * Takes rounds back that had been let go, because those of `wanted` are to be looked at; answers whether they are the
-   * same as they were. All that is missing for it may come in several parts.
+   * Restores replayed rounds so that `wanted` can be read, and returns whether their digests match. The
+   * missing rounds may arrive in several calls.
    */
   recall(chunks: readonly TraceChunk[], wanted: RoundSpan): boolean
-  /** Brings a frame to a position, by the shortest way: onward from where it is, or from a keyframe. */
+  /** Moves a frame to a position, from where it is or from a keyframe, whichever is nearer. */
   seek(frame: Frame, tick: number): void
   /** The digest of all events before a position. */
   digestAt(tick: number): Digest
@@ -71,28 +68,27 @@ const NO_WORDS = new Uint32Array(0)
 export interface TraceOptions {
   readonly nodes: number
   readonly ticksPerRound: number
-  /** How many notes a node makes of each member; left out, none. */
+  /** The number of notes that a node keeps per member. Defaults to 0. */
   readonly notes?: number
-  /** Nodes that are not there from the start; left out, all are. */
+  /** The nodes that join later. */
   readonly absent?: Iterable<number>
   readonly budgetBytes?: number
 }
 
-/** A trace with no round in it yet. */
 export function createTrace(options: TraceOptions): Trace {
   const { nodes, ticksPerRound, notes = 0, absent = [], budgetBytes = TRACE_BUDGET_BYTES } = options
   const firstFrame = (): Frame => emptyFrame(nodes, notes, absent)
   const keyframes = createKeyframes(firstFrame(), budgetBytes / 4)
   const listeners = new Set<TraceListener>()
-  const announce = (what: keyof TraceListener, round: number): void => {
+  const emit = (what: keyof TraceListener, round: number): void => {
     for (const listener of listeners) listener[what]?.(round)
   }
-  const rounds = createRounds(budgetBytes, (round) => announce('letGo', round))
+  const rounds = createRounds(budgetBytes, (round) => emit('letGo', round))
   const tail = firstFrame()
-  /** The start of the round that was last gone back into: whoever goes back will go back further. */
+  /** The start of the last round that was rewound into, since one step back is usually followed by more. */
   const near = firstFrame()
 
-  /** The round from which on one has to fold to look at another. */
+  /** Returns the round of the last keyframe at or before `round`. */
   const keyRoundOf = (round: number): number =>
     Math.floor(keyframes.nearest(round * ticksPerRound).tick / ticksPerRound)
   const foldTo = (frame: Frame, tick: number): void => {
@@ -120,7 +116,7 @@ export function createTrace(options: TraceOptions): Trace {
       rounds.append(chunk.words, chunk.digest)
       foldTo(tail, rounds.count * ticksPerRound)
       keyframes.offer(tail, rounds.count)
-      announce('append', chunk.round)
+      emit('append', chunk.round)
       keyframes.thin(rounds.letGo(keyframes.bytes))
     },
     cut(round) {
@@ -130,7 +126,7 @@ export function createTrace(options: TraceOptions): Trace {
       keyframes.cut(round)
       copyFrame(keyframes.nearest(round * ticksPerRound), tail)
       foldTo(tail, round * ticksPerRound)
-      announce('cut', round)
+      emit('cut', round)
     },
     listen(listener) {
       listeners.add(listener)
@@ -148,7 +144,7 @@ export function createTrace(options: TraceOptions): Trace {
     },
     recall(chunks, { from, to }) {
       const { back, same } = rounds.recall(chunks, { from: keyRoundOf(from), to })
-      for (const round of back) announce('recall', round)
+      for (const round of back) emit('recall', round)
       return same
     },
     seek(frame, tick) {

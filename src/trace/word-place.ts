@@ -1,32 +1,33 @@
+/** Converts positions into word offsets, which can be compared with the offsets of events. */
 import { perTrace } from './derived.ts'
 import { wordsBefore } from './position.ts'
 import { createRoundIndex } from './round-index.ts'
 import type { Trace } from './trace.ts'
 
-/** A place between two events; all events of earlier rounds are before it. */
+/** A point between two events: a round and a word index in it. */
 export interface WordPlace {
   readonly round: number
-  /** The index of a word of the round. */
+  /** The word index within the round. */
   readonly at: number
 }
 
-/** The place of a position in the trace. */
+/** Returns the offset of a position. */
 export function placeAt(trace: Trace, position: number): WordPlace {
   const round = Math.floor(position / trace.ticksPerRound)
   return { round, at: locators(trace).of(round)(position) }
 }
 
-/** Whether one place stands before another. */
+/** Whether `a` comes before `b`. */
 export function isBefore(a: WordPlace, b: WordPlace): boolean {
   return a.round < b.round || (a.round === b.round && a.at < b.at)
 }
 
-/** Many questions are asked about one position, and few about others. */
+/** Most queries are about the same position. */
 const MOST_ROUNDS = 4
 
 const locators = perTrace((trace) => createRoundIndex(trace, createLocator, MOST_ROUNDS))
 
-/** Finds positions among the words of one round, and remembers the last. */
+/** Returns a function that maps positions to word indices in one round and caches the last result. */
 function createLocator(words: Uint32Array): (position: number) => number {
   let last = { position: Number.NaN, at: 0 }
   return (position) => {

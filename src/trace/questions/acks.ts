@@ -1,4 +1,4 @@
-/** When the members last answered: what SWIM goes by, where others go by the age of a heartbeat. */
+/** Finds when each member last acknowledged a probe. For SWIM this takes the place of a heartbeat's age. */
 import { LIVE } from '../../core/belief.ts'
 import { perTrace } from '../derived.ts'
 import type { Frame } from '../frame.ts'
@@ -9,11 +9,11 @@ import type { Trace } from '../trace.ts'
 import { isBefore, placeAt } from '../word-place.ts'
 import { opinionsOf } from './notice.ts'
 
-/** What a round says of messages. */
-interface Post {
-  /** The kind of each message that was sent, by its name; a copy goes by that of its original. */
+/** The messages of one round. */
+interface RoundMessages {
+  /** The kind of each sent message, by `messageKey`. Duplicates use their original's key. */
   readonly sent: ReadonlyMap<number, number>
-  /** Those that were read, the last one first. */
+  /** The delivered messages, latest first. */
   readonly read: readonly Read[]
 }
 
@@ -25,19 +25,21 @@ interface Read {
   readonly key: number
 }
 
-/** Whoever has not answered for so many rounds has not done so at all. */
-const FURTHEST_ROUNDS = 256
+/** How far back to search. */
+const MAX_SEARCH_ROUNDS = 256
 
-const posts = perTrace((trace) => createRoundIndex(trace, (words) => readPost(words, trace.nodes)))
+const messageIndex = perTrace((trace) => createRoundIndex(trace, (words) => readMessages(words, trace.nodes)))
 
-/** By node: when somebody last read a message of one kind from it, before a position; null where there is none at hand. */
+/**
+ * By node: the last tick before a position at which a message of this kind from it was delivered, or null.
+ */
 export function lastReadOf(trace: Trace, kind: number, position: number): readonly (number | null)[] {
   const last: (number | null)[] = new Array<number | null>(trace.nodes).fill(null)
-  const index = posts(trace)
+  const index = messageIndex(trace)
   const now = placeAt(trace, position)
-  const end = Math.max(0, now.round - FURTHEST_ROUNDS)
+  const end = Math.max(0, now.round - MAX_SEARCH_ROUNDS)
   const kindOf = (key: number, readRound: number): number | undefined => {
-    // Most are read in the round in which they were sent; one that was frozen reads what is old.
+    // Most messages are delivered in the round they were sent in, but a resumed node reads old ones.
     for (let round = readRound; round >= end; round--) {
       const found = index.of(round).sent.get(key)
       if (found !== undefined) return found
@@ -51,7 +53,7 @@ export function lastReadOf(trace: Trace, kind: number, position: number): readon
   return last
 }
 
-/** The node that has not answered for longest of those that somebody believes live, and when it last did. */
+/** Among the nodes that someone believes live, returns the one with the oldest last ack. */
 export function longestUnacked(
   trace: Trace,
   frame: Frame,
@@ -65,7 +67,7 @@ export function longestUnacked(
   return longest
 }
 
-function readPost(words: Uint32Array, nodes: number): Post {
+function readMessages(words: Uint32Array, nodes: number): RoundMessages {
   const sent = new Map<number, number>()
   const read: Read[] = []
   const keyOf = (from: number, seq: number): number => messageKey(nodes, from, originalSeq(seq))

@@ -1,11 +1,14 @@
-/** Whether the cluster had converged at one position. */
+/** Tells whether the cluster had converged at a position. */
 import { perKey } from '../derived.ts'
 import { createFact } from '../fact.ts'
 import { countUp } from '../frame.ts'
 import type { Trace } from '../trace.ts'
 import { isConverged } from './notice.ts'
 
-/** How many nodes run, if all believe live exactly these; 0 if not, null if that is not at hand. */
+/**
+ * Returns the number of nodes that are up if the cluster has converged, 0 if it has not, and null if the
+ * position is not in memory.
+ */
 export function agreedAt(trace: Trace, position: number): number | null {
   return agreements(trace, position).value()
 }

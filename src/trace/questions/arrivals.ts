@@ -1,10 +1,10 @@
-/** The steps in which messages are delivered or lost. */
+/** Finds the steps in which messages are delivered or lost. */
 import { perTrace } from '../derived.ts'
 import { type Arrival, arrivalsIn } from '../position.ts'
 import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 
-/** Only the rounds around the cursor are asked for. */
+/** Only the rounds around the cursor are queried. */
 const MAX_ROUNDS = 8
 
 const arrivals = perTrace((trace) => createRoundIndex(trace, arrivalsIn, MAX_ROUNDS))

@@ -1,4 +1,4 @@
-/** The calls of the nodes' protocols, one after the other: a node starts, wakes, reads a message, or crashes. */
+/** Lists the calls of the protocol's handlers: a node starts, wakes, reads a message or crashes. */
 import { CRASHED } from '../../core/event.ts'
 import { perTrace } from '../derived.ts'
 import { hearSteps } from '../position.ts'
@@ -7,60 +7,62 @@ import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 
 export interface Call {
-  /** `down` is the one that ended the node by an exception, whichever it was. */
+  /** `down` stands for whichever call crashed the node. */
   readonly kind: 'up' | 'wake' | 'deliver' | 'down'
   readonly node: number
   readonly tick: number
-  /** The message that it read; −1 when it read none. */
+  /** The message that was read, or −1. */
   readonly from: number
   readonly seq: number
   /** The position right after it. */
   readonly position: number
 }
 
-/** A line of a call, as it runs. */
+/** One executed line of a call. */
 export interface CallStep extends Pick<Call, 'position'> {
-  /** Which of the lines that ran, from 0. */
+  /** The index among the executed lines. */
   readonly step: number
 }
 
-/** Less than any two calls are apart. */
-const A_LITTLE = 1e-6
+/** Smaller than the distance between any two calls. */
+const EPSILON = 1e-6
 
-/** How far a call is looked for. */
-const FURTHEST_ROUNDS = 300
+const MAX_SEARCH_ROUNDS = 300
 
-/** The last call that is over at a position, of one node or of all; null when there is none at hand. */
+/** Returns the last call completed at a position, or null. A null `node` means any node. */
 export function lastCall(trace: Trace, position: number, node: number | null): Call | null {
   const near = Math.min(Math.floor(position / trace.ticksPerRound), trace.rounds - 1)
-  for (let round = near; round >= Math.max(0, near - FURTHEST_ROUNDS); round--) {
+  for (let round = near; round >= Math.max(0, near - MAX_SEARCH_ROUNDS); round--) {
     const found = callsOf(trace, round).findLast((call) => call.position <= position && isOf(call, node))
     if (found) return found
   }
   return null
 }
 
-/** The last call that was over before another, of one node or of all; null when there is none at hand. */
+/** Returns the call before another, or null. A null `node` means any node. */
 export function callBefore(trace: Trace, { position }: Call, node: number | null): Call | null {
-  return lastCall(trace, position - A_LITTLE, node)
+  return lastCall(trace, position - EPSILON, node)
 }
 
-/** The first call that is over only after a position, of one node or of all; null when none is settled. */
+/**
+ * Returns the first call that completes after a position, or null if none is settled. A null `node` means any
+ * node.
+ */
 export function nextCall(trace: Trace, position: number, node: number | null): Call | null {
   const near = Math.floor(position / trace.ticksPerRound)
-  for (let round = near; round < Math.min(trace.rounds, near + FURTHEST_ROUNDS); round++) {
+  for (let round = near; round < Math.min(trace.rounds, near + MAX_SEARCH_ROUNDS); round++) {
     const found = callsOf(trace, round).find((call) => call.position > position && isOf(call, node))
     if (found) return found
   }
   return null
 }
 
-/** The call that somebody else names, who does not know the trace; null when it is not settled. */
+/** Finds a call's position from its identity. Returns null if it is not settled. */
 export function findCall(trace: Trace, { kind, node, tick, from, seq }: Omit<Call, 'position'>): Call | null {
-  const isIt = (call: Call): boolean =>
+  const matches = (call: Call): boolean =>
     call.kind === kind && call.node === node && call.tick === tick && call.from === from && call.seq === seq
   const round = Math.floor(tick / trace.ticksPerRound)
-  return round < trace.rounds ? (callsOf(trace, round).find(isIt) ?? null) : null
+  return round < trace.rounds ? (callsOf(trace, round).find(matches) ?? null) : null
 }
 
 function isOf(call: Call, node: number | null): boolean {
@@ -75,7 +77,7 @@ const calls = perTrace((trace) => createRoundIndex(trace, readCalls))
 
 function readCalls(words: Uint32Array): readonly Call[] {
   const found: Call[] = []
-  /** The calls of the tick that is being read, each with how many steps came before it. */
+  /** The calls of the current tick, each with the number of steps before it. */
   let open: { readonly call: Omit<Call, 'position'>; readonly before: number }[] = []
   let steps = 0
   const closeTick = (): void => {

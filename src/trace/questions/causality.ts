@@ -1,34 +1,36 @@
 /**
- * Happened-before (Lamport 1978): a step can know of what its node did before it in this life, of what was known where
- * each message that was read by then was sent, and of nothing else. A process that ends takes what it knew with it, so
- * the lives of a node are processes of their own.
+ * Happened-before (Lamport 1978). A step follows the earlier steps of its process, and the sending of every
+ * message that the process has read. A restart loses all state, so each life of a node counts as a separate
+ * process.
  */
-
 import { messageKey, originalSeq } from '../message-name.ts'
 import type { RoundSpan, Trace } from '../trace.ts'
 import { lanesOf, type NodeStep, type StepName } from './lanes.ts'
 
-/** What a chosen step can know of, and what can know of it, within some rounds. */
+/** The causal past and future of a step, within a range of rounds. */
 export interface Cone {
-  /** The steps by `stepKey`, the chosen one in neither. */
+  /** Steps by `stepKey`, excluding the selected one. */
   readonly past: ReadonlySet<number>
   readonly future: ReadonlySet<number>
-  /** The messages, by `messageKey`, through which it knows, or is known. */
+  /** The messages on those causal paths, by `messageKey`. */
   readonly pastMessages: ReadonlySet<number>
   readonly futureMessages: ReadonlySet<number>
 }
 
 const MOST_STEPS = 0x1000000
 
-/** One number for a step's name. */
+/** Combines a step's round and order into one key. */
 export function stepKey({ round, order }: StepName): number {
   return round * MOST_STEPS + order
 }
 
-/** The cone of a step that is there, as far as the rounds between it and the span, and those of the span, are at hand. */
-export function coneOf(trace: Trace, chosen: StepName, span: RoundSpan): Cone {
-  const past = pastOf(trace, chosen, Math.min(span.from, chosen.round))
-  const future = futureOf(trace, chosen, Math.max(span.to, chosen.round + 1))
+/**
+ * Returns the causal cone of an existing step over `span` and the rounds in between, as far as they are in
+ * memory.
+ */
+export function coneOf(trace: Trace, selected: StepName, span: RoundSpan): Cone {
+  const past = pastOf(trace, selected, Math.min(span.from, selected.round))
+  const future = futureOf(trace, selected, Math.max(span.to, selected.round + 1))
   return {
     past: past.steps,
     pastMessages: past.messages,
@@ -42,22 +44,22 @@ interface HalfCone {
   readonly messages: Set<number>
 }
 
-/** Goes back step by step, with the set of nodes whose steps are wanted, and that of the messages. */
-function pastOf(trace: Trace, chosen: StepName, from: number): HalfCone {
+/** Walks backwards, tracking the nodes and messages in the causal past. */
+function pastOf(trace: Trace, selected: StepName, from: number): HalfCone {
   const steps = new Set<number>()
   const messages = new Set<number>()
-  /** By node: whether what it did before, in the life that is being gone back through, is wanted. */
+  /** By node: whether the earlier steps of its current life are in the causal past. */
   const wanted = new Uint8Array(trace.nodes)
-  for (let round = chosen.round; round >= from; round--) {
+  for (let round = selected.round; round >= from; round--) {
     const all = lanesOf(trace, round).steps
-    const last = round === chosen.round ? chosen.order : all.length - 1
+    const last = round === selected.round ? selected.order : all.length - 1
     for (let order = last; order >= 0; order--) {
       const step = all[order] as NodeStep
-      const isChosen = round === chosen.round && order === chosen.order
+      const isSelected = round === selected.round && order === selected.order
       if (step.sent.some(({ seq }) => messages.has(messageKey(trace.nodes, step.node, seq))))
         wanted[step.node] = 1
-      if (!isChosen && wanted[step.node] !== 1) continue
-      if (!isChosen) steps.add(stepKey({ round, order }))
+      if (!isSelected && wanted[step.node] !== 1) continue
+      if (!isSelected) steps.add(stepKey({ round, order }))
       if (step.kind === 'deliver') messages.add(messageKey(trace.nodes, step.from, originalSeq(step.seq)))
       wanted[step.node] = step.kind === 'up' ? 0 : 1
     }
@@ -65,21 +67,21 @@ function pastOf(trace: Trace, chosen: StepName, from: number): HalfCone {
   return { steps, messages }
 }
 
-/** Goes on step by step, with the set of nodes that can know, and that of the messages. */
-function futureOf(trace: Trace, chosen: StepName, to: number): HalfCone {
+/** Walks forwards, tracking the nodes and messages in the causal future. */
+function futureOf(trace: Trace, selected: StepName, to: number): HalfCone {
   const steps = new Set<number>()
   const messages = new Set<number>()
   const knows = new Uint8Array(trace.nodes)
-  for (let round = chosen.round; round < to; round++) {
+  for (let round = selected.round; round < to; round++) {
     const all = lanesOf(trace, round).steps
-    for (let order = round === chosen.round ? chosen.order : 0; order < all.length; order++) {
+    for (let order = round === selected.round ? selected.order : 0; order < all.length; order++) {
       const step = all[order] as NodeStep
-      const isChosen = round === chosen.round && order === chosen.order
-      if (step.kind === 'up' && !isChosen) knows[step.node] = 0
+      const isSelected = round === selected.round && order === selected.order
+      if (step.kind === 'up' && !isSelected) knows[step.node] = 0
       if (step.kind === 'deliver' && messages.has(messageKey(trace.nodes, step.from, originalSeq(step.seq))))
         knows[step.node] = 1
-      if (!isChosen && knows[step.node] !== 1) continue
-      if (!isChosen) steps.add(stepKey({ round, order }))
+      if (!isSelected && knows[step.node] !== 1) continue
+      if (!isSelected) steps.add(stepKey({ round, order }))
       knows[step.node] = step.kind === 'down' ? 0 : 1
       for (const { seq } of step.sent) messages.add(messageKey(trace.nodes, step.node, originalSeq(seq)))
     }

@@ -1,55 +1,55 @@
-/** Who is cut off from whom, because no message can get through between them. */
+/** Derives from the schedule which links are cut and how that partitions the cluster. */
 import type { Plan } from '../../core/plan.ts'
 import { type Cuts, createCuts } from './cuts.ts'
 import { NO_SIDE } from './sides.ts'
 
-/** What was found out about a plan. */
-interface Found {
+/** Cached results for one schedule. */
+interface PartitionCache {
   readonly cuts: Cuts
-  /** Whether any link is cut, by what is in force. */
+  /** Whether any link is cut, by set of active faults. */
   readonly anyCut: Map<string, boolean>
-  /** The sides, by what is in force. */
+  /** The sides, by set of active faults and nodes that are up. */
   readonly sides: Map<string, Int32Array>
 }
 
-const found = new WeakMap<Plan, Found>()
-const MOST_KNOWN = 64
+const caches = new WeakMap<Plan, PartitionCache>()
+const MAX_CACHED = 64
 
-function foundOf(plan: Plan): Found {
-  const known = found.get(plan) ?? { cuts: createCuts(plan), anyCut: new Map(), sides: new Map() }
-  found.set(plan, known)
+function cacheOf(plan: Plan): PartitionCache {
+  const known = caches.get(plan) ?? { cuts: createCuts(plan), anyCut: new Map(), sides: new Map() }
+  caches.set(plan, known)
   return known
 }
 
-/** What is kept under a key, or else is found out now. */
-function keep<Kept>(known: Map<string, Kept>, key: string, find: () => Kept): Kept {
-  const kept = known.get(key) ?? find()
-  if (known.size >= MOST_KNOWN) known.clear()
-  known.set(key, kept)
-  return kept
+/** Returns the cached value for a key, computing it if necessary. */
+function memoize<Kept>(known: Map<string, Kept>, key: string, find: () => Kept): Kept {
+  const value = known.get(key) ?? find()
+  if (known.size >= MAX_CACHED) known.clear()
+  known.set(key, value)
+  return value
 }
 
 /** Whether any link is cut at a tick. */
 export function isAnyCut(plan: Plan, tick: number): boolean {
-  const { cuts, anyCut } = foundOf(plan)
+  const { cuts, anyCut } = cacheOf(plan)
   if (!cuts.any(tick)) return false
-  return keep(anyCut, keyAt(plan, tick), () => {
+  return memoize(anyCut, keyAt(plan, tick), () => {
     const nodes = Array.from({ length: plan.scenario.nodes }, (_, node) => node)
     return nodes.some((from) => nodes.some((to) => from !== to && cuts.isCut(from, to, tick)))
   })
 }
 
 /**
- * The side of each node at a tick, as the plan has it: two nodes that are up stand on one side if messages can get
- * through between them, be it by way of others that are up. One that is frozen is among these, for what waits there is
- * passed on later. Sides are counted from 0 in the order of their first members; who is down stands on none.
+ * Returns each node's side at a tick. Two nodes that are up share a side if messages can pass between them,
+ * directly or through other nodes that are up. Paused nodes count, since they forward their backlog later.
+ * Sides are numbered from 0 in the order of their first members; a node that is down has NO_SIDE.
  */
 export function cutSides(plan: Plan, tick: number, up: Uint8Array): Int32Array {
-  const { cuts, sides } = foundOf(plan)
-  return keep(sides, `${keyAt(plan, tick)} ${up.join('')}`, () => sidesUnder(cuts, tick, up))
+  const { cuts, sides } = cacheOf(plan)
+  return memoize(sides, `${keyAt(plan, tick)} ${up.join('')}`, () => sidesUnder(cuts, tick, up))
 }
 
-/** What is in force at a tick. What unfolds is another at each. */
+/** A cache key for the active faults. A fault that changes over time gets a new key each tick. */
 function keyAt({ spans }: Plan, tick: number): string {
   const keys: string[] = []
   spans.forEach(({ fault, from, until }, at) => {

@@ -2,10 +2,12 @@ import type { Plan } from '../../core/plan.ts'
 import { cutSides } from './cut-sides.ts'
 import type { News } from './news.ts'
 
-/** Who was cut off from whom as a tick was over, by what the news tell of who was up then. */
+/**
+ * Returns a function that gives the sides at the end of a tick, using the events to tell which nodes were up.
+ */
 export function cutSidesIn(news: readonly News[], plan: Plan): (tick: number) => Int32Array {
   const lives = news.filter((item) => item.kind === 'down' || item.kind === 'up')
-  // Much happens at one tick.
+  // Many events share a tick.
   const known = new Map<number, Int32Array>()
   return (tick) => {
     const sides = known.get(tick) ?? cutSides(plan, tick, upAfter(tick))

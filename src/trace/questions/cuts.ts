@@ -1,21 +1,19 @@
-/** Which links are cut: nothing gets through, whatever the dice say. */
 import type { Dice } from '../../core/dice.ts'
 import { type FlightPlan, strikesTransport } from '../../core/fault.ts'
 import type { Plan } from '../../core/plan.ts'
 import type { Span } from '../../core/span.ts'
 
 export interface Cuts {
-  /** Whether nothing sent at a tick gets through from one node to another. */
+  /** Whether every message sent from one node to another at a tick is dropped. */
   isCut(from: number, to: number, tick: number): boolean
-  /** The links that are cut one by one, and shall be seen even if nobody calls. */
+  /** The individually cut links, which are drawn even without traffic. */
   linksAt(tick: number): readonly { readonly low: number; readonly high: number }[]
-  /** Whether anything is cut at a tick. */
+  /** Whether any fault that can drop messages is active at a tick. */
   any(tick: number): boolean
 }
 
-/** The cuts of what is scheduled. */
 export function createCuts({ spans, scenario: { seed } }: Plan): Cuts {
-  // A link is drawn as cut where datagrams do not pass, for nearly everything travels by them.
+  // A link counts as cut if it drops datagrams, which are nearly all of the traffic.
   const passages = spans.filter(
     ({ action, fault, from, until }) =>
       fault.question === 'passage' && until > from && strikesTransport(action, 'datagram'),
@@ -52,6 +50,6 @@ export function createCuts({ spans, scenario: { seed } }: Plan): Cuts {
   }
 }
 
-/** Dice that always fall the same way: what lets a message through under neither lets none through. */
+/** RNGs stuck at either extreme. A fault that drops a message under both drops every message. */
 const LOWEST: Dice = { next: () => 0, below: () => 0 }
 const HIGHEST: Dice = { next: () => 0xffffffff, below: (sides) => sides - 1 }

@@ -1,6 +1,6 @@
 /**
- * News of the faults that leave no event in the trace: a slow node, a wrong clock, whatever is done to links. That they
- * strike is known from the schedule alone. What happens to a process, and to a single message, the trace tells itself.
+ * Derives log events from the schedule for faults that leave none in the trace: slow nodes, clock faults and
+ * link faults.
  */
 import { NEVER } from '../../core/clock.ts'
 import type { Fault } from '../../core/fault.ts'
@@ -11,30 +11,30 @@ export interface FaultNews {
   readonly kind: 'fault-begun' | 'fault-over'
   readonly tick: number
   readonly span: Span
-  /** Its place in the schedule. */
+  /** Its index in the schedule. */
   readonly index: number
 }
 
-const TOLD_BY_TRACE: ReadonlySet<Fault['question']> = new Set(['life', 'flight'])
+const TRACED_FAULTS: ReadonlySet<Fault['question']> = new Set(['life', 'flight'])
 
 /**
- * When the faults of a schedule begin, and when they are over, in the order of the ticks. One that another ends is not
- * over by itself: that other one tells it.
+ * Returns the starts and ends of faults in tick order. A fault that another action ends gets no end event;
+ * that action has its own.
  */
 export function faultNewsOf(spans: readonly Span[]): readonly FaultNews[] {
-  const news: FaultNews[] = []
+  const events: FaultNews[] = []
   spans.forEach((span, index) => {
     const { action, fault, from, until } = span
-    if (TOLD_BY_TRACE.has(fault.question)) return
-    news.push({ kind: 'fault-begun', tick: from, span, index })
+    if (TRACED_FAULTS.has(fault.question)) return
+    events.push({ kind: 'fault-begun', tick: from, span, index })
     const ends = until > from && until < NEVER && until === endOf(action, fault)
-    if (ends) news.push({ kind: 'fault-over', tick: until, span, index })
+    if (ends) events.push({ kind: 'fault-over', tick: until, span, index })
   })
-  // What is over at a tick began before what begins there, and so it stays before it.
-  return news.sort((a, b) => a.tick - b.tick)
+  // The sort is stable, so an end stays before a start at the same tick.
+  return events.sort((a, b) => a.tick - b.tick)
 }
 
-/** Whether a fault concerns a node: one that names nobody, or divides all, concerns everyone. */
+/** Whether a fault affects a node. One that names no node, or partitions the whole cluster, affects all. */
 export function strikes({ action, fault }: Span, node: number): boolean {
   let named = false
   for (const field of fault.fields) {
@@ -50,15 +50,15 @@ export function strikes({ action, fault }: Span, node: number): boolean {
   return !named
 }
 
-/** Two lists in the order of their ticks as one; what is done at a tick is done before anything else happens there. */
+/** Merges two lists sorted by tick. Within a tick, fault events come first. */
 export function merged<Item extends { readonly tick: number }>(
   faults: readonly FaultNews[],
-  news: readonly Item[],
+  events: readonly Item[],
 ): readonly (FaultNews | Item)[] {
-  if (faults.length === 0) return news
+  if (faults.length === 0) return events
   const all: (FaultNews | Item)[] = []
   let next = 0
-  for (const item of news) {
+  for (const item of events) {
     for (let fault = faults[next]; fault && fault.tick <= item.tick; fault = faults[++next]) all.push(fault)
     all.push(item)
   }

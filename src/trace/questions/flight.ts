@@ -1,6 +1,6 @@
+/** An in-flight message and its progress from sender to receiver. */
 import type { Frame } from '../frame.ts'
 
-/** A message between two ports. */
 export interface Flight {
   readonly from: number
   readonly to: number
@@ -9,13 +9,13 @@ export interface Flight {
   readonly bytes: number
   readonly isStream: boolean
   readonly sentTick: number
-  /** When it was to arrive as it was sent. */
+  /** Its original due tick. */
   readonly dueTick: number
-  /** From when on there is one of that name; a copy made on the way has the way behind it that its original had. */
+  /** When it came into existence. A duplicate starts from where its original was at that tick. */
   readonly bornTick: number
-  /** What was done to it on its way: from a tick on, it was to arrive at another. */
+  /** Changes to its due tick, each with the tick at which it was made. */
   readonly moves: readonly Move[]
-  /** When it got lost, and why; null when it did not, as far as was looked. */
+  /** When and why it was lost; null if it was not lost in the rounds read. */
   readonly loss: { readonly tick: number; readonly reason: number } | null
 }
 
@@ -24,33 +24,33 @@ interface Move {
   readonly dueTick: number
 }
 
-/** How far a message has come at a position: 0 where it was sent, 1 where it goes. */
+/** Returns a message's progress at a position, from 0 at the sender to 1 at the receiver. */
 export function progressOf({ sentTick, dueTick, moves, loss }: Flight, position: number): number {
   const end = loss === null ? position : Math.min(position, loss.tick)
   let progress = 0
   let tick = sentTick
   let due = dueTick
-  const goOn = (until: number): void => {
+  const advance = (until: number): void => {
     const share = due <= tick ? 1 : Math.min(1, Math.max(0, (until - tick) / (due - tick)))
     progress += (1 - progress) * share
   }
   for (const move of moves) {
-    // What is done at a tick has not happened yet at the position before it.
+    // A change at tick t is not yet visible at position t.
     if (move.tick >= position) break
-    goOn(move.tick)
+    advance(move.tick)
     tick = move.tick
     due = move.dueTick
   }
-  goOn(end)
+  advance(end)
   return progress
 }
 
-/** When it is to arrive, after all that was done to it before a position. */
+/** Returns the due tick as it stood at a position. */
 export function dueAt({ dueTick, moves }: Flight, position: number): number {
   return moves.findLast(({ tick }) => tick < position)?.dueTick ?? dueTick
 }
 
-/** Whether it is on its way at the frame's position, or waits to be read at a node that is frozen. */
+/** Whether a message is in flight at a position, or waiting at a paused node. */
 export function isUnderWay(
   flight: Flight,
   { frozen, frozenTick }: Pick<Frame, 'frozen' | 'frozenTick'>,

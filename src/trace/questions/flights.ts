@@ -1,4 +1,4 @@
-/** The messages that were sent in some rounds, with all that was done to them since. */
+/** Lists the messages sent in a range of rounds, with their later delays, duplicates and losses. */
 import { HAND_COPY } from '../../core/event.ts'
 import { perTrace } from '../derived.ts'
 import { messageKey } from '../message-name.ts'
@@ -7,48 +7,54 @@ import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 import type { Flight } from './flight.ts'
 
-/** The messages sent from round `first` to round `last`, both included, in the order of sending. */
+/** Returns the messages sent from round `first` to `last` inclusive, in sending order. */
 export function flightsBetween(trace: Trace, first: number, last: number): readonly Flight[] {
   const flights: Flight[] = []
-  const mishaps: Mishap[] = []
+  const changes: MessageChange[] = []
   for (const round of traffic(trace).between(first, last)) {
     flights.push(...round.flights)
-    mishaps.push(...round.mishaps)
+    changes.push(...round.mishaps)
   }
-  return mishaps.length === 0 ? flights : afterAll(flights, mishaps, trace.nodes)
+  return changes.length === 0 ? flights : applyChanges(flights, changes, trace.nodes)
 }
 
-/** The messages that were sent in a round, as they were sent. */
+/** Returns a round's messages as they were sent, without later changes. */
 export function flightsOf(words: Uint32Array): readonly Flight[] {
   return readTraffic(words).flights
 }
 
-/** A picture looks at a few rounds, and each holds very many messages. */
+/** A view needs only a few rounds, and each holds many messages. */
 const MOST_ROUNDS = 16
 
 const traffic = perTrace((trace) => createRoundIndex(trace, readTraffic, MOST_ROUNDS))
 
-/** What a round says of messages: those that were sent, and what was done to any under way. */
+/** The messages sent in a round, and the changes to any in-flight message. */
 interface Traffic {
   readonly flights: readonly Flight[]
-  readonly mishaps: readonly Mishap[]
+  readonly mishaps: readonly MessageChange[]
 }
 
-/** That a message under way was given another due tick, was copied, or was lost. */
-interface Mishap {
+/** An in-flight message was rescheduled, duplicated or lost. */
+interface MessageChange {
   readonly does: 'move' | 'copy' | 'lose'
   readonly from: number
   readonly seq: number
   readonly tick: number
-  /** The new due tick, or why it was lost. */
+  /** The new due tick, or the drop reason. */
   readonly value: number
 }
 
 function readTraffic(words: Uint32Array): Traffic {
   const flights: Flight[] = []
-  const mishaps: Mishap[] = []
-  const note = (does: Mishap['does'], tick: number, from: number, seq: number, value: number): void => {
-    mishaps.push({ does, tick, from, seq, value })
+  const changes: MessageChange[] = []
+  const note = (
+    does: MessageChange['does'],
+    tick: number,
+    from: number,
+    seq: number,
+    value: number,
+  ): void => {
+    changes.push({ does, tick, from, seq, value })
   }
   readEvents(words, {
     send(sentTick, from, seq, to, dueTick, kind, bytes, isStream) {
@@ -59,27 +65,31 @@ function readTraffic(words: Uint32Array): Traffic {
     copied: (tick, from, seq, _to, dueTick) => note('copy', tick, from, seq, dueTick),
     drop: (tick, from, seq, _to, reason) => note('lose', tick, from, seq, reason),
   })
-  return { flights, mishaps }
+  return { flights, mishaps: changes }
 }
 
-/** The flights with all that was done to them, and the copies that were made of them. */
-function afterAll(flights: readonly Flight[], mishaps: readonly Mishap[], nodes: number): readonly Flight[] {
-  const places = new Map<number, number>()
+/** Applies the changes to the messages and appends the duplicates. */
+function applyChanges(
+  flights: readonly Flight[],
+  changes: readonly MessageChange[],
+  nodes: number,
+): readonly Flight[] {
+  const indexes = new Map<number, number>()
   const all = [...flights]
   all.forEach(({ from, seq }, at) => {
-    places.set(messageKey(nodes, from, seq), at)
+    indexes.set(messageKey(nodes, from, seq), at)
   })
-  for (const { does, from, seq, tick, value } of mishaps) {
-    const place = places.get(messageKey(nodes, from, does === 'copy' ? seq - HAND_COPY : seq))
-    const flight = place === undefined ? undefined : all[place]
-    // What was sent before these rounds is not among them.
-    if (place === undefined || flight === undefined) continue
-    if (does === 'lose') all[place] = { ...flight, loss: { tick, reason: value } }
+  for (const { does, from, seq, tick, value } of changes) {
+    const index = indexes.get(messageKey(nodes, from, does === 'copy' ? seq - HAND_COPY : seq))
+    const flight = index === undefined ? undefined : all[index]
+    // The message was sent before these rounds.
+    if (index === undefined || flight === undefined) continue
+    if (does === 'lose') all[index] = { ...flight, loss: { tick, reason: value } }
     else {
       const moves = [...flight.moves, { tick, dueTick: value }]
-      if (does === 'move') all[place] = { ...flight, moves }
+      if (does === 'move') all[index] = { ...flight, moves }
       else {
-        places.set(messageKey(nodes, from, seq), all.length)
+        indexes.set(messageKey(nodes, from, seq), all.length)
         all.push({ ...flight, seq, moves, bornTick: tick })
       }
     }

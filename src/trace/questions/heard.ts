@@ -1,26 +1,28 @@
-/** What the others heard of one member over some rounds, and what they noted of it, for curves between two heartbeats. */
+/** Finds the intervals between a member's heartbeats at each observer, for plotting curves such as phi. */
 import { perKey } from '../derived.ts'
 import { readEvents } from '../reader.ts'
 import { createRoundIndex } from '../round-index.ts'
 import type { RoundSpan, Trace } from '../trace.ts'
 
-/** A span of time over which an observer neither hears of the member nor changes its notes of it. */
+/**
+ * An interval in which an observer neither receives a heartbeat from the member nor changes its notes on it.
+ */
 export interface SilentSpan {
   readonly fromTick: number
-  /** When the observer last heard of the member. */
+  /** The last heartbeat's arrival. */
   readonly heardTick: number
-  /** What it notes of it, by the protocol's declaration; undefined where that lies before the rounds that were read. */
+  /** The observer's notes, as the protocol declares them; undefined if set before the rounds read. */
   readonly notes: readonly (number | undefined)[]
 }
 
-/** What happened beside a note, which is named by its index. */
+/** Row types other than a note's index. */
 const HEARD = -1
 const ENDED = -2
 
-/** That an observer heard of the member, noted something of it, or ended. */
+/** An observer received a heartbeat, changed a note or went down. */
 type Row = readonly [tick: number, observer: number, what: number, value: number]
 
-/** By observer: its silences about the subject, from the first that begins in some rounds up to a position. */
+/** By observer: the silent intervals about `subject` that start in the given rounds, before `untilTick`. */
 export function silencesOf(
   trace: Trace,
   { from, to }: RoundSpan,
@@ -28,7 +30,7 @@ export function silencesOf(
   untilTick: number,
 ): ReadonlyMap<number, readonly SilentSpan[]> {
   const found = new Map<number, SilentSpan[]>()
-  for (const [tick, observer, what, value] of heard(trace, subject)
+  for (const [tick, observer, what, value] of rowIndex(trace, subject)
     .between(from, to - 1)
     .flat()) {
     if (tick >= untilTick) break
@@ -57,11 +59,11 @@ function add(
   found.set(observer, silences)
 }
 
-/** One looks at a member at a time, or goes from one to the other and back. */
-const SUBJECTS = 4
+/** Users view one member at a time, or switch between a few. */
+const MAX_SUBJECTS = 4
 
-/** What each round says about a member. */
-const heard = perKey(SUBJECTS, (trace, subject: number) =>
+/** Each round's rows about a member. */
+const rowIndex = perKey(MAX_SUBJECTS, (trace, subject: number) =>
   createRoundIndex(trace, (words) => readRows(words, subject)),
 )
 

@@ -1,4 +1,4 @@
-/** Figures of a run, round by round. */
+/** Statistics of a run, round by round. */
 import { isDoubt, LIVE } from '../../core/belief.ts'
 import { frameAt, perTrace } from '../derived.ts'
 import { createFold } from '../fold.ts'
@@ -7,21 +7,21 @@ import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
 import type { Minds } from './notice.ts'
 
-/** How a round ended, and what was sent in it. */
+/** The state at the end of a round, and its traffic. */
 export interface RoundFigures {
   readonly round: number
   readonly up: number
-  /** How many members a node that runs believes live, itself included: on average, at the least and at the most. */
+  /** How many members a running node believes live, itself included: mean, minimum and maximum. */
   readonly believed: number
   readonly least: number
   readonly most: number
   readonly messages: number
   readonly bytes: number
-  /** How often a node that runs was believed live, and then doubted. */
+  /** False positives: how often a running node went from live to suspected, stale or dead. */
   readonly doubts: number
 }
 
-/** The figures of the rounds before one, from the first on that is at hand. */
+/** Returns the statistics of the rounds before `round`, starting at the earliest available. */
 export function historyOf(trace: Trace, round: number): readonly RoundFigures[] {
   const state = histories(trace).upTo(round)
   if (state === null) return []
@@ -30,13 +30,13 @@ export function historyOf(trace: Trace, round: number): readonly RoundFigures[] 
   return state.rounds.slice(0, Math.max(0, until - first))
 }
 
-interface State {
+interface HistoryState {
   readonly rounds: RoundFigures[]
   census: Census
 }
 
 const histories = perTrace((trace) =>
-  createFold<State>(trace, {
+  createFold<HistoryState>(trace, {
     start(first) {
       const census = censusOf(frameAt(trace, first * trace.ticksPerRound))
       return { round: first, late: first > 0, state: { rounds: [], census } }
@@ -49,7 +49,7 @@ const histories = perTrace((trace) =>
   }),
 )
 
-/** What each node is, and how many it trusts. */
+/** Each node's actual state and its count of live members. */
 interface Census extends Pick<Minds, 'up' | 'frozen'> {
   /** By observer: how many members it believes live. */
   readonly live: Int32Array
@@ -64,7 +64,7 @@ function censusOf({ nodes, up, frozen, beliefs }: Minds): Census {
   return { up: up.slice(), frozen: frozen.slice(), live }
 }
 
-function readRound({ rounds, census }: State, words: Uint32Array, round: number): void {
+function readRound({ rounds, census }: HistoryState, words: Uint32Array, round: number): void {
   const { up, frozen, live } = census
   let messages = 0
   let bytes = 0

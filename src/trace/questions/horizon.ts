@@ -1,8 +1,8 @@
-/** How far of a trace has ever been shown. What was computed ahead of it is not told. */
+/** Tracks the furthest position that has been shown, so that events computed ahead of it stay hidden. */
 import { perTrace } from '../derived.ts'
 import type { Trace } from '../trace.ts'
 
-/** Notes that a trace is shown at a position; answers with the furthest one. */
+/** Records that a position is shown and returns the furthest one so far. */
 export function showAt(trace: Trace, position: number): number {
   return horizons(trace).reach(position)
 }
@@ -11,7 +11,7 @@ const horizons = perTrace((trace) => {
   let furthest = 0
   return {
     reach(position: number): number {
-      // Right after a cut what is drawn may still lie beyond the end.
+      // Right after a cut, the drawn position can still lie beyond the end.
       furthest = Math.min(Math.max(furthest, position), trace.rounds * trace.ticksPerRound)
       return furthest
     },

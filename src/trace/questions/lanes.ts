@@ -1,28 +1,31 @@
-/** A round as lanes: for each node the steps that it made, one after the other, and the messages between them. */
+/**
+ * A round as the lanes of a space-time diagram: each node's steps and the messages between them, with
+ * functions to move from step to step.
+ */
 import { perTrace } from '../derived.ts'
 import { readEvents } from '../reader.ts'
 import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 
-/** What one node did at once. */
+/** One action of a node. */
 export interface NodeStep {
   readonly kind: 'up' | 'down' | 'deliver' | 'wake'
   readonly node: number
   readonly tick: number
-  /** Counts the round's steps, in the trace's one fixed order. */
+  /** The index among the round's steps, in trace order. */
   readonly order: number
   /** Why it went down, an index into REASONS; otherwise 0. */
   readonly reason: number
-  /** The message that it read; −1 when it read none. */
+  /** The message that it read, or −1. */
   readonly from: number
   readonly seq: number
-  /** How many stamps of others it learned. */
+  /** How many stamps of other members it learned. */
   readonly learned: number
   readonly judged: readonly Judgement[]
   readonly sent: readonly Posted[]
 }
 
-/** That a node came to believe something else of a member. */
+/** A change in a node's belief about a member. */
 export interface Judgement {
   readonly subject: number
   /** Indexes into BELIEFS. */
@@ -50,12 +53,12 @@ export interface LostMessage {
   readonly reason: number
 }
 
-/** That a message under way was given another due tick, or was copied, by a person. */
+/** A fault rescheduled or duplicated an in-flight message. */
 export interface Diversion {
   readonly from: number
   readonly seq: number
   readonly to: number
-  /** When it is to arrive since. */
+  /** The new due tick. */
   readonly dueTick: number
 }
 
@@ -65,18 +68,18 @@ export interface Lanes {
   readonly diversions: readonly Diversion[]
 }
 
-/** The name of a step: its round, and its order there. */
+/** Identifies a step by its round and its order in it. */
 export interface StepName {
   readonly round: number
   readonly order: number
 }
 
-/** A step, and where it stands. */
+/** A step with its id. */
 export interface PlacedStep extends StepName {
   readonly step: NodeStep
 }
 
-/** The lanes of a round; none of a round that is not settled, or was let go. */
+/** Returns a round's lanes; empty if it is unsettled or evicted. */
 export function lanesOf(trace: Trace, round: number): Lanes {
   return lanes(trace).of(round)
 }

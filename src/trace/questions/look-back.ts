@@ -1,15 +1,15 @@
-/** Looks back from a place in the trace: at how a node learned what it knows, and at how it sent a message. */
+/** Searches backwards in the trace for the event in which a node learned a stamp or sent a message. */
 import { originalSeq } from '../message-name.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
 import type { WordPlace } from '../word-place.ts'
 import { nodeStepsOf, type StepSpan } from './node-steps.ts'
 
-/** How a node got the stamp that it has. */
+/** How a node got a stamp. */
 export interface Learned {
   readonly tick: number
   readonly place: WordPlace
-  /** `from` and `seq` name the message that brought it; −1 when the node learned it by itself. */
+  /** `from` and `seq` identify the message that carried it; −1 if there was none. */
   readonly from: number
   readonly seq: number
 }
@@ -22,12 +22,12 @@ export interface Sending {
   readonly kind: number
 }
 
-/** What could be found may stand in a round that was let go. */
+/** The search reached an evicted round. */
 export const LET_GO = 'let-go'
 
 /**
- * How the observer came by this stamp of the subject, if it did so before the place and in the life that it lives
- * there; null when it did not.
+ * Finds how the observer learned this stamp of the subject before an offset, in its current life. Returns
+ * null if it did not.
  */
 export function findLearned(
   trace: Trace,
@@ -52,7 +52,7 @@ export function findLearned(
   })
 }
 
-/** How a node sent the message that bears this number, or of which it is a copy, if it did so before the place. */
+/** Finds the sending of a message, or of its original, before an offset. */
 export function findSent(
   trace: Trace,
   from: number,
@@ -73,19 +73,19 @@ export function findSent(
       },
       step,
     )
-    // A node counts its messages over all its lives, so an earlier one says that this was never sent.
+    // Sequence numbers continue across restarts, so reaching a lower one means that this one was never sent.
     return sent[0] ?? (earlier ? null : undefined)
   })
 }
 
-/** One step of a node, with what its round says. */
+/** One step of a node, with its round's words. */
 interface Past {
   readonly round: number
   readonly words: Uint32Array
   readonly step: StepSpan
 }
 
-/** Goes back from a place, step by step of a node, until something was found, or nothing can be any more. */
+/** Visits a node's steps backwards from an offset until `find` returns something other than undefined. */
 function lookBack<Found>(
   trace: Trace,
   node: number,

@@ -1,4 +1,4 @@
-/** How far what the nodes believe is true, counted over all pairs of an observer that runs and another node. */
+/** Measures how accurate the nodes' beliefs are, over all pairs of a running observer and another node. */
 import { ABSENT, BELIEFS, LIVE, UNKNOWN } from '../../core/belief.ts'
 import { type Verdict, verdictOn } from '../../core/truth.ts'
 import { type Frame, isRunning, truthOf } from '../frame.ts'
@@ -6,41 +6,41 @@ import { isAwaited, type Notice, noticeIn, opinionsOf } from './notice.ts'
 import { NO_SIDE, sidesOf, sizesOf } from './sides.ts'
 
 /**
- * How the cluster is, from the best to the worst that holds:
- * - converged: no link is cut, nobody is frozen, and every node is right about every other; the news call that agreed;
- * - waiting: all would be right, but somebody is frozen, and may resume or not;
- * - split: the nodes that are up stand on several sides, which are cut off from or have given up each other;
- * - healing: on one side, yet somebody raises a false alarm;
- * - overlooked: somebody believes alive one that is down or frozen, or no more than suspects one that is down;
- * - meeting: all that is believed is right, but somebody does not know all who are up.
+ * The cluster's condition, from best to worst:
+ * - converged: no link is cut, no node is paused, and all beliefs are correct (the `agreed` event);
+ * - waiting: all beliefs are correct, but a paused node may or may not resume;
+ * - split: the nodes that are up form several sides, by cut links or by their beliefs;
+ * - healing: there is one side, but false positives remain;
+ * - overlooked: a down or paused node is believed live, or a down node is only suspected;
+ * - meeting: no belief is wrong, but some node does not know all that are up.
  */
 export type Condition = 'converged' | 'waiting' | 'split' | 'healing' | 'overlooked' | 'meeting'
 
 export interface Metrics {
-  /** How many processes are there, and how many of these are frozen. */
+  /** The number of nodes that are up, and how many of those are paused. */
   readonly up: number
   readonly frozen: number
   /** By index into BELIEFS. */
   readonly counts: readonly number[]
-  /** Of how many pairs there is something to believe; who never heard of one that is down is none. */
+  /** The pairs that count. An observer that never knew a down node is excluded. */
   readonly pairs: number
-  /** How many of the pairs are right, by `verdictOn`. */
+  /** The pairs that are correct according to `verdictOn`. */
   readonly right: number
-  /** Nodes that are down or frozen, and how far that was noticed. */
+  /** The down or paused nodes, with how far each has been detected. */
   readonly silent: readonly Notice[]
-  /** Nodes that run and are doubted, leaving out who is doubted across a cut only. */
+  /** The running nodes with false positives against them, other than across a cut. */
   readonly alarms: readonly Notice[]
-  /** How many nodes are down that some believe live and nobody doubts. */
+  /** The down nodes that some believe live and nobody has detected. */
   readonly unnoticed: number
-  /** How many pairs raise a false alarm although the observer is not cut off. */
+  /** The false positive pairs that no cut explains. */
   readonly falseAlarms: number
-  /** How many pairs do because they are cut off from each other. */
+  /** The false positive pairs across a cut. */
   readonly acrossCut: number
-  /** Null while nobody runs, and so nobody believes anything. */
+  /** Null while no node is running. */
   readonly condition: Condition | null
 }
 
-/** Counts a frame. `cut` tells the side of each node where links are cut; left out, none are. */
+/** Computes a frame's metrics. `cut` gives each node's side if links are cut. */
 export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics {
   const counts: number[] = BELIEFS.map(() => 0)
   const verdicts: Record<Verdict, number> = { right: 0, behind: 0, 'false-alarm': 0, none: 0 }
@@ -60,10 +60,10 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
       strangers += notice.strangers
     }
     if (truth === 'frozen') frozen++
-    const severed = cut === null ? 0 : doubtsAcross(frame, cut, node)
-    acrossCut += severed
-    if (truth === 'up' && notice.noticed > severed) alarms.push(notice)
-    // Who has not joined yet has not died.
+    const cutOff = cut === null ? 0 : falsePositivesAcrossCut(frame, cut, node)
+    acrossCut += cutOff
+    if (truth === 'up' && notice.noticed > cutOff) alarms.push(notice)
+    // A node that has not joined yet has not failed.
     if (truth !== 'up' && !isAwaited(frame, node)) silent.push(notice)
     if (truth === 'down' && notice.believers > 0 && notice.noticed === 0) unnoticed++
   }
@@ -92,7 +92,10 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
   }
 }
 
-/** Who does not know whom, an observer and a member that both run; null unless it is one pair. */
+/**
+ * Returns the only pair of running nodes in which the observer does not know the member; null unless there is
+ * exactly one.
+ */
 export function lastStrangers(frame: Frame): readonly [observer: number, member: number] | null {
   const { nodes, beliefs } = frame
   let found: readonly [number, number] | null = null
@@ -100,15 +103,15 @@ export function lastStrangers(frame: Frame): readonly [observer: number, member:
     const [observer, member] = [Math.floor(pair / nodes), pair % nodes]
     const isUnmet = beliefs[pair] === UNKNOWN && observer !== member
     if (!isUnmet || !isRunning(frame, observer) || !isRunning(frame, member)) continue
-    // While a cluster comes together there are thousands, and the second says enough.
+    // There are thousands while a cluster forms, so stop at the second.
     if (found) return null
     found = [observer, member]
   }
   return found
 }
 
-/** How many nodes that run raise a false alarm about one from which they are cut off. */
-function doubtsAcross(frame: Frame, cut: Int32Array, node: number): number {
+/** Counts the running nodes on other sides of the cut that hold a false positive about `node`. */
+function falsePositivesAcrossCut(frame: Frame, cut: Int32Array, node: number): number {
   const truth = truthOf(frame, node)
   let count = 0
   for (let observer = 0; observer < frame.nodes; observer++) {
@@ -119,7 +122,7 @@ function doubtsAcross(frame: Frame, cut: Int32Array, node: number): number {
   return count
 }
 
-/** How many nodes that are up have learned anything: where a rumour is all there is to learn, how far it has come. */
+/** Counts the nodes that are up and know any stamp. In the rumour protocol, these are the informed nodes. */
 export function informedIn({ nodes, up, stamps }: Frame): number {
   return up.reduce((count, isUp, node) => {
     const list = stamps.subarray(node * nodes, (node + 1) * nodes)
@@ -127,14 +130,14 @@ export function informedIn({ nodes, up, stamps }: Frame): number {
   }, 0)
 }
 
-/** An observer's stamp of a member, and how old it is. */
+/** An observer's stamp of a member, with its age. */
 export interface Trusted {
   readonly observer: number
   readonly subject: number
   readonly age: number
 }
 
-/** The oldest stamp by which a node that runs believes another live; null when nobody trusts anybody. */
+/** Returns the oldest stamp on which a running node believes another live, or null. */
 export function oldestTrusted(frame: Frame, ageOf: (pair: number) => number): Trusted | null {
   const { nodes, beliefs, stamps } = frame
   let oldest: Trusted | null = null

@@ -1,4 +1,7 @@
-/** Reads the news off a trace, round by round. */
+/**
+ * Builds the event log from a trace, round by round: failures, their detection, false positives and
+ * convergence.
+ */
 import { isDoubt, isGivenUp, LIVE } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
 import { verdictOn } from '../../core/truth.ts'
@@ -23,26 +26,26 @@ import {
 } from './news-tally.ts'
 
 /**
- * What happened in a trace as far as it is settled, in the order of the ticks. It has to be asked for once before the
- * first round is let go: what happened there can not be told later.
+ * Returns the events of all settled rounds in tick order. Call it once before the first round is evicted, or
+ * the log cannot be built.
  */
 export function newsOf(trace: Trace): readonly News[] {
-  return newsFolds(trace).upTo(trace.rounds)?.items ?? []
+  return eventFolds(trace).upTo(trace.rounds)?.items ?? []
 }
 
 /** The same events, with `tied` set where several observers were first to detect or declare a failure in one tick. */
-export function withTies(trace: Trace, news: readonly News[]): readonly News[] {
-  const ties = newsFolds(trace).upTo(trace.rounds)?.ties
-  return news.map((item) => {
+export function withTies(trace: Trace, events: readonly News[]): readonly News[] {
+  const ties = eventFolds(trace).upTo(trace.rounds)?.ties
+  return events.map((item) => {
     const tied = ties?.get(item)
     return tied && tied.length > 1 ? { ...item, tied } : item
   })
 }
 
-/** How many news are kept. Where there are more, the oldest false alarms are dropped. */
-const MOST_NEWS = 20_000
+/** Beyond this many events, the oldest false positives are dropped. */
+const MAX_EVENTS = 20_000
 
-/** The news so far, and what has to be known to go on. */
+/** The events so far, and the state needed to continue. */
 export interface NewsState {
   items: News[]
   tally: NewsTally
@@ -50,7 +53,7 @@ export interface NewsState {
   readonly ties?: WeakMap<News, number[]>
 }
 
-const newsFolds = perTrace((trace) =>
+const eventFolds = perTrace((trace) =>
   createFold<NewsState>(trace, {
     start: (first) =>
       first === 0
@@ -62,7 +65,7 @@ const newsFolds = perTrace((trace) =>
         : null,
     round(state, words) {
       readNews(state, words)
-      if (state.items.length > MOST_NEWS)
+      if (state.items.length > MAX_EVENTS)
         state.items = state.items.filter((item, i) => isLasting(item) || i > state.items.length / 2)
     },
     back(state, round) {
@@ -77,9 +80,9 @@ const newsFolds = perTrace((trace) =>
   }),
 )
 
-/** Reads what the next round says into the news and the tally. */
+/** Folds the next round into the events and the tally. */
 export function readNews({ items, tally, ties }: NewsState, words: Uint32Array): void {
-  /** Who is judging, and when. */
+  /** The step whose belief changes are being read. */
   let step: { readonly tick: number; readonly observer: number } | null = null
   /** By node: the events of this round that name a first observer of its failure. */
   const firsts = new Map<number, (News & Judged)[]>()
@@ -91,37 +94,40 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
       if (tied && !tied.includes(observer)) tied.push(observer)
     }
     const count = items.length
-    tellStages(items, tally, node, tick, judged)
+    emitStages(items, tally, node, tick, judged)
     const added = items[count]
     if (added?.kind === 'first-noticed' || (added?.kind === 'declared' && !added.wrongly)) {
       ties?.set(added, [observer])
       firsts.set(node, [...known, added])
     }
   }
-  const tellAgreement = (tick: number): void => {
+  const emitConvergence = (tick: number): void => {
     const change = updateAgreed(tally)
     if (change === 'begun') items.push({ kind: 'agreed', tick, untilTick: NEVER })
     if (change === 'over') endAgreement(items, tick)
   }
-  /** What a node judges at once is looked at as a whole: in between it may agree by chance. */
+  /** Check convergence only after a whole step, since an intermediate state may agree by accident. */
   const closeStep = (): void => {
-    if (step !== null) tellAgreement(step.tick)
+    if (step !== null) emitConvergence(step.tick)
     step = null
   }
-  /** A node does not answer any more, and does not notice anything: of others, all may have noticed now. */
-  const silence = (tick: number, node: number, note: () => void, item: () => News): void => {
+  /**
+   * A node goes down or is paused. It no longer counts as an observer, which may complete the detection of
+   * others.
+   */
+  const recordOutage = (tick: number, node: number, note: () => void, item: () => News): void => {
     closeStep()
     note()
     tally.told[node] = stagesOf(tally, node)
     items.push(item())
     tally.up.forEach((_, other) => {
-      if (other !== node) tellStages(items, tally, other, tick, null)
+      if (other !== node) emitStages(items, tally, other, tick, null)
     })
-    tellAgreement(tick)
+    emitConvergence(tick)
   }
   readEvents(words, {
     down: (tick, node, reason) =>
-      silence(
+      recordOutage(
         tick,
         node,
         () => noteDown(tally, node),
@@ -132,11 +138,11 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
       noteUp(tally, node)
       tally.told[node] = 0
       if (tick > 0) items.push({ kind: 'up', tick, node })
-      // What it believes as it comes up belongs to this step.
+      // Its initial beliefs belong to this step.
       step = { tick, observer: node }
     },
     froze: (tick, node) =>
-      silence(
+      recordOutage(
         tick,
         node,
         () => noteFrozen(tally, node, true),
@@ -147,18 +153,18 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
       noteFrozen(tally, node, false)
       tally.told[node] = 0
       items.push({ kind: 'goes-on', tick, node })
-      tellAgreement(tick)
+      emitConvergence(tick)
     },
     judge(tick, observer, node, from, to) {
       if (step?.tick !== tick || step.observer !== observer) closeStep()
       step ??= { tick, observer }
       noteBelief(tally, observer, node, from, to)
-      // The beliefs of a node that does not run do not count, but one that is frozen as it starts has judged once.
+      // Only running nodes count. A node that is paused as it starts still reports its initial beliefs.
       if (observer === node || !isRunning(tally, observer)) return
       const judged = { tick, node, observer, to }
       if (truthOf(tally, node) !== 'up') return noteFailureSeen(judged)
       if (from === LIVE && isDoubt(to)) items.push({ kind: 'false-alarm', ...judged })
-      else if (isGivenUp(to) && !isGivenUp(from)) tellDeclared(items, tally, judged)
+      else if (isGivenUp(to) && !isGivenUp(from)) emitFalseDeclaration(items, tally, judged)
       if (isDoubt(from) && to === LIVE) {
         tally.told[node] = 0
         items.push({ kind: 'recovered', ...judged })
@@ -168,7 +174,7 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
   closeStep()
 }
 
-/** Notes in the last agreement that somebody is wrong again. */
+/** Ends the latest convergence event. */
 function endAgreement(items: News[], untilTick: number): void {
   const at = items.findLastIndex(({ kind }) => kind === 'agreed')
   const last = items[at]
@@ -177,18 +183,19 @@ function endAgreement(items: News[], untilTick: number): void {
 
 const DECLARED = 1 << STAGES.indexOf('declared')
 
-/** Tells the first who holds a node dead that runs and was only doubted so far. */
-function tellDeclared(items: News[], { told }: NewsTally, judged: Judged): void {
+/** Emits the first declaration of a running, already suspected node as dead. */
+function emitFalseDeclaration(items: News[], { told }: NewsTally, judged: Judged): void {
   if (((told[judged.node] as number) & DECLARED) !== 0) return
   told[judged.node] = DECLARED
   items.push({ kind: 'declared', wrongly: true, stages: DECLARED, ...judged })
 }
 
 /**
- * Tells the stages that a node which is down or frozen has newly reached: by the judgement of one, or, when that is null,
- * because one who still believed it is silent now. Who gives it up at once has not doubted it before.
+ * Emits the detection stages that a down or paused node has newly reached. `judged` is the belief change that
+ * caused them, or null if an observer dropped out. A node declared dead outright yields only the
+ * `first-noticed` event.
  */
-function tellStages(
+function emitStages(
   items: News[],
   tally: NewsTally,
   node: number,

@@ -1,46 +1,45 @@
 /**
- * News at the grain at which they are told. Between two events that matter, all false alarms are one line, and so are all
- * that were taken back; a partition of a dozen nodes is then one line that opens, and not seventy-two. Where they
- * are about one node, or by one, they have a line of their own. Who is cut off from whom he doubts raises no false alarm,
- * and so is told apart.
+ * Groups events into log lines. Between two major events, false positives share a line, and so do recoveries,
+ * so a partition of twelve nodes is one expandable line instead of 72. Events about one node, or by one node,
+ * get their own line. Suspicions across a cut link are not false positives and are grouped separately.
  */
 import type { FaultNews } from './fault-news.ts'
 import { isLasting, type News } from './news.ts'
 
-/** Whatever is told. */
+/** Any event in the log. */
 export type NewsItem = News | FaultNews
 
-/** A piece of news of which there may be very many at once. */
+/** An event that can occur in large numbers. */
 export type PassingNews = Extract<News, { readonly kind: 'false-alarm' | 'declared' | 'recovered' }>
 
-/** That somebody judged another. */
+/** An observer's belief about a node changed. */
 export type JudgementNews = Pick<PassingNews, 'tick' | 'node' | 'observer'>
 
-/** What is told at once, in the order of the ticks; never nothing. */
+/** One log line: a non-empty list of events in tick order. */
 export type NewsLine = readonly [NewsItem, ...NewsItem[]]
 
-type PassingLine = readonly [PassingNews, ...PassingNews[]]
+type MinorLine = readonly [PassingNews, ...PassingNews[]]
 
-/** The news as lines, in the order of their first items. */
+/** Groups events into lines, ordered by their first events. */
 export function linesOf(
   items: readonly NewsItem[],
   isCutOff: (judgement: JudgementNews) => boolean = () => false,
 ): readonly NewsLine[] {
   const lines: NewsLine[] = []
-  let passing: PassingNews[] = []
+  let minor: PassingNews[] = []
   const close = (): void => {
-    const recoveries = passing.filter(({ kind }) => kind === 'recovered')
-    const doubts = passing.filter(({ kind }) => kind !== 'recovered')
+    const recoveries = minor.filter(({ kind }) => kind === 'recovered')
+    const doubts = minor.filter(({ kind }) => kind !== 'recovered')
     const apart = new Set(doubts.filter(isCutOff))
     const alarms = doubts.filter((item) => !apart.has(item))
-    // By place and not by tick, for much may happen at one tick.
-    const placeOf = ([first]: PassingLine): number => passing.indexOf(first)
-    const told = [[...apart], alarms, recoveries].flatMap(gathered)
-    lines.push(...told.sort((a, b) => placeOf(a) - placeOf(b)))
-    passing = []
+    // Sort by index, since many events can share a tick.
+    const indexOf = ([first]: MinorLine): number => minor.indexOf(first)
+    const grouped = [[...apart], alarms, recoveries].flatMap(group)
+    lines.push(...grouped.sort((a, b) => indexOf(a) - indexOf(b)))
+    minor = []
   }
   for (const item of items) {
-    if (isPassing(item)) passing.push(item)
+    if (isPassing(item)) minor.push(item)
     else {
       close()
       lines.push([item])
@@ -50,17 +49,17 @@ export function linesOf(
   return lines
 }
 
-/** Whether a piece of news may share its line. */
+/** Whether an event may share its line. */
 export function isPassing(item: NewsItem): item is PassingNews {
   return 'observer' in item && !isLasting(item)
 }
 
-/** More lines than these are told as one. */
+/** More lines than this are collapsed into one. */
 const MOST_LINES = 2
 
-/** Judgements of one kind as few lines: each is about one node, or by one node, or else all are one line. */
-function gathered(items: readonly PassingNews[]): readonly PassingLine[] {
-  const lines: PassingLine[] = []
+/** Groups events of one kind by node or by observer, or into a single line if that needs too many. */
+function group(items: readonly PassingNews[]): readonly MinorLine[] {
+  const lines: MinorLine[] = []
   let rest = items
   while (rest.length > 0 && lines.length < MOST_LINES) {
     const { whose, node } = mostShared(rest)
@@ -70,7 +69,7 @@ function gathered(items: readonly PassingNews[]): readonly PassingLine[] {
   return rest.length === 0 ? lines : lineOf(items)
 }
 
-/** The node that most of them are about, or by; of several the one that comes first. */
+/** Returns the most frequent subject or observer; the first on a tie. */
 function mostShared(items: readonly PassingNews[]): { whose: 'node' | 'observer'; node: number } {
   let most = { whose: 'node' as 'node' | 'observer', node: -1, count: 0 }
   for (const whose of ['node', 'observer'] as const) {
@@ -81,7 +80,7 @@ function mostShared(items: readonly PassingNews[]): { whose: 'node' | 'observer'
   return most
 }
 
-function lineOf(items: readonly PassingNews[]): readonly PassingLine[] {
+function lineOf(items: readonly PassingNews[]): readonly MinorLine[] {
   const [first, ...more] = items
   return first === undefined ? [] : [[first, ...more]]
 }

@@ -1,4 +1,3 @@
-/** What has to be known to tell news: what each node is, what the others believe of it, and which news were told. */
 import { BELIEFS, UNKNOWN } from '../../core/belief.ts'
 import { verdictOn } from '../../core/truth.ts'
 import { type Frame, isRunning, truthOf } from '../frame.ts'
@@ -10,17 +9,17 @@ export interface NewsTally {
   readonly up: Uint8Array
   readonly frozen: Uint8Array
   readonly beliefs: Uint8Array
-  /** By node: how many of the others that run hold each belief of it. */
+  /** By node, then by belief: how many other running nodes hold it. */
   readonly opinions: number[][]
-  /** By node: which stages were told of it, a bit for each. */
+  /** By node: a bit for each stage already reported. */
   readonly told: Uint8Array
-  /** How many beliefs of nodes that run are not right, where there is something to believe. */
+  /** The number of incorrect beliefs among running nodes. */
   wrong: number
   /** Whether the cluster has converged. */
   agreed: boolean
 }
 
-/** How far it has come that a node is doubted. Each stage is told once while the node is down or frozen. */
+/** The stages of failure detection. Each is reported once per outage. */
 export const STAGES = ['first-noticed', 'declared', 'all-noticed', 'all-declared'] as const
 
 export type DoubtStage = (typeof STAGES)[number]
@@ -32,14 +31,14 @@ const REACHED: Readonly<Record<DoubtStage, (notice: Notice) => boolean>> = {
   'all-declared': ({ givenUp, observers }) => givenUp > 0 && givenUp === observers,
 }
 
-/** The stages that a node has reached, a bit for each. */
+/** Returns a bit for each stage that a node has reached. */
 export function stagesOf(tally: NewsTally, node: number): number {
   const notice = noticeIn(tally.opinions[node] as number[], node, truthOf(tally, node))
   return STAGES.reduce((bits, stage, at) => bits + (REACHED[stage](notice) ? 1 << at : 0), 0)
 }
 
-/** The tally at a frame, after all that was said up to there. */
-export function tallyOf(frame: Pick<Frame, 'up' | 'frozen' | 'beliefs'>, news: readonly News[]): NewsTally {
+/** Rebuilds the tally from a frame and the events before it. */
+export function tallyOf(frame: Pick<Frame, 'up' | 'frozen' | 'beliefs'>, events: readonly News[]): NewsTally {
   const nodes = frame.up.length
   const tally: NewsTally = {
     nodes,
@@ -51,18 +50,18 @@ export function tallyOf(frame: Pick<Frame, 'up' | 'frozen' | 'beliefs'>, news: r
     wrong: 0,
     agreed: false,
   }
-  for (const item of news) noteSaid(tally, item)
+  for (const item of events) restoreStages(tally, item)
   recount(tally)
   updateAgreed(tally)
   return tally
 }
 
-function noteSaid({ told }: NewsTally, item: News): void {
+function restoreStages({ told }: NewsTally, item: News): void {
   if ('stages' in item) told[item.node] = item.stages
   else if (item.kind !== 'agreed' && item.kind !== 'false-alarm') told[item.node] = 0
 }
 
-/** Notes that a process ended: it believes nothing any more. */
+/** Records that a process ended, and clears its beliefs. */
 export function noteDown(tally: NewsTally, node: number): void {
   const { nodes, up, frozen, beliefs } = tally
   up[node] = 0
@@ -71,30 +70,30 @@ export function noteDown(tally: NewsTally, node: number): void {
   recount(tally)
 }
 
-/** Notes that a process is there. */
+/** Records that a process started. */
 export function noteUp(tally: NewsTally, node: number): void {
   tally.up[node] = 1
   recount(tally)
 }
 
-/** Notes that a process stands still, or goes on. */
+/** Records that a process was paused or resumed. */
 export function noteFrozen(tally: NewsTally, node: number, isFrozen: boolean): void {
   tally.frozen[node] = isFrozen ? 1 : 0
   recount(tally)
 }
 
-/** Notes that an observer has come to believe something else of a node. */
+/** Records a change in an observer's belief about a node. */
 export function noteBelief(tally: NewsTally, observer: number, node: number, from: number, to: number): void {
   tally.beliefs[observer * tally.nodes + node] = to
-  // A process that is frozen as it starts looks around once, and its beliefs do not count yet.
+  // A process that is paused as it starts reports its initial beliefs, which do not count yet.
   if (observer === node || !isRunning(tally, observer)) return
   const opinions = tally.opinions[node] as number[]
   opinions[from] = (opinions[from] as number) - 1
   opinions[to] = (opinions[to] as number) + 1
-  tally.wrong += isOff(tally, node, to) - isOff(tally, node, from)
+  tally.wrong += wrongCount(tally, node, to) - wrongCount(tally, node, from)
 }
 
-/** Looks whether the cluster has converged now; answers whether that has begun or is over, and null when it is as it was. */
+/** Updates `agreed`. Returns whether convergence began or ended, or null if nothing changed. */
 export function updateAgreed(tally: NewsTally): 'begun' | 'over' | null {
   const before = tally.agreed
   tally.agreed =
@@ -103,14 +102,14 @@ export function updateAgreed(tally: NewsTally): 'begun' | 'over' | null {
   return tally.agreed ? 'begun' : 'over'
 }
 
-/** The one belief that all others hold of a node; null where they differ. */
+/** Returns the belief that all other running nodes hold about a node, or null if they differ. */
 export function sharedBelief({ opinions }: NewsTally, node: number): number | null {
   const held = BELIEFS.flatMap((_, belief) => ((opinions[node]?.[belief] ?? 0) > 0 ? [belief] : []))
   return held.length === 1 ? (held[0] ?? null) : null
 }
 
-/** 1 for a belief that is not right, 0 for one that is. */
-function isOff(tally: NewsTally, node: number, belief: number): number {
+/** Returns 1 for an incorrect belief and 0 otherwise. */
+function wrongCount(tally: NewsTally, node: number, belief: number): number {
   const verdict = verdictOn(truthOf(tally, node), belief)
   return verdict === 'right' || verdict === 'none' ? 0 : 1
 }
@@ -122,7 +121,7 @@ function recount(tally: NewsTally): void {
     const held = opinionsOf(tally, node)
     opinions[node] = held
     held.forEach((count, belief) => {
-      tally.wrong += count * isOff(tally, node, belief)
+      tally.wrong += count * wrongCount(tally, node, belief)
     })
   }
 }

@@ -1,3 +1,5 @@
+/** The types of the event log: failures, pauses, detections, false positives and convergence. */
+
 /** News is what a class should not miss: who ended or froze, who noticed, false alarms. */
 export type News =
   | (Staged & {
@@ -9,32 +11,35 @@ export type News =
   | (Staged & { readonly kind: 'froze'; readonly tick: number; readonly node: number })
   | { readonly kind: 'up'; readonly tick: number; readonly node: number }
   | { readonly kind: 'goes-on'; readonly tick: number; readonly node: number }
-  /** The first to doubt a node that is down or frozen. */
+  /** The first observer to detect that a node is down or paused. */
   | (Judged & Staged & Tied & { readonly kind: 'first-noticed' })
-  /** The first to give a node up that was only doubted so far, be it so or not. */
+  /** The first observer to declare a suspected node dead, rightly or not. */
   | (Judged & Staged & Tied & { readonly kind: 'declared'; readonly wrongly: boolean })
-  /** Every other node that runs doubts a node that is down or frozen, or has given it up, which is wrong of a frozen one. */
+  /**
+   * All other running nodes have detected a down or paused node, or declared it dead, which is wrong if it is
+   * only paused.
+   */
   | (ByAll & { readonly kind: 'all-noticed' | 'all-declared'; readonly wrongly: boolean })
-  /** A node that runs, and was believed live, is doubted. */
+  /** A false positive: a running node is no longer believed live. */
   | (Judged & { readonly kind: 'false-alarm' })
-  /** It is believed live again. */
+  /** The node is believed live again. */
   | (Judged & { readonly kind: 'recovered' })
   | Agreed
 
-/** The cluster has converged: from now on whoever runs is right about every other node. */
+/** The cluster has converged: every running node is correct about every other node. */
 export interface Agreed {
   readonly kind: 'agreed'
   readonly tick: number
-  /** When somebody was wrong again; NEVER while nobody is. */
+  /** When a belief next became wrong, or NEVER. */
   readonly untilTick: number
 }
 
-/** An observer has come to believe something of a node. */
+/** A change in an observer's belief about a node. */
 export interface Judged {
   readonly tick: number
   readonly node: number
   readonly observer: number
-  /** What it believes now: an index into BELIEFS. */
+  /** The new belief: an index into BELIEFS. */
   readonly to: number
 }
 
@@ -44,21 +49,23 @@ export interface Tied {
   readonly tied?: readonly number[]
 }
 
-/** How far it has come that a node is doubted. */
+/** The progress of a failure's detection. */
 export interface Staged {
-  /** The stages that need not be told any more, a bit for each of `STAGES`. */
+  /** A bit for each of `DETECTION_STAGES` that has been reported. */
   readonly stages: number
 }
 
-/** All others have come to doubt a node. */
+/** An event in which all other running nodes agree that a node has failed. */
 export interface ByAll extends Staged {
   readonly tick: number
   readonly node: number
-  /** What all of them believe: an index into BELIEFS; null where they differ. */
+  /** Their common belief, an index into BELIEFS; null if they differ. */
   readonly to: number | null
 }
 
-/** Whether it is always kept; false alarms are dropped when there are too many. */
+/**
+ * Whether an event is always retained. False positives and recoveries are dropped when there are too many.
+ */
 export function isLasting(item: News): boolean {
   return (
     item.kind !== 'false-alarm' && item.kind !== 'recovered' && !(item.kind === 'declared' && item.wrongly)

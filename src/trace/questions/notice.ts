@@ -1,38 +1,32 @@
 /**
- * What is true of a node, and what the others make of it: the one definition of who has noticed what. Only nodes that run
- * notice anything, and each of them stands to a node in one of four ways:
- *
- * - it never heard of it, and so there is nothing that it could notice;
- * - it believes it alive;
- * - it suspects it: the node may be dead;
- * - it has given it up: it holds it dead, or has removed it from its list.
- *
- * Whoever suspects a node or has given it up has noticed that it does not answer, if that is so.
+ * Defines failure detection: how the running nodes' beliefs about a node compare with its actual state. An
+ * observer either has never known the node, believes it live, suspects it, or has declared it dead or removed
+ * it. The last two count as detection if the node is in fact down or paused.
  */
 import { BELIEFS, isDoubt, isGivenUp, LIVE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import { NOT_YET } from '../../core/event.ts'
 import { type Truth, type Verdict, verdictOn } from '../../core/truth.ts'
 import { type Frame, isRunning, truthOf } from '../frame.ts'
 
-/** How the others that run stand to one node, in numbers. */
+/** Counts of the other running nodes' beliefs about one node. */
 export interface Notice {
   readonly node: number
   readonly truth: Truth
-  /** All others that run: the whole that the others are parts of. */
+  /** All other running nodes. */
   readonly observers: number
   readonly strangers: number
   readonly believers: number
-  /** Those who suspect it or have given it up. */
+  /** Those that suspect it, mark it stale, or have declared it dead or removed it. */
   readonly noticed: number
-  /** Those of them who say no more than that they suspect it. Stale is not said, and stands for itself. */
+  /** Those whose belief is exactly `suspect`, which does not include stale. */
   readonly suspicious: number
   readonly givenUp: number
 }
 
-/** As much of a frame as says what each node is and believes. */
+/** The part of a frame with the actual states and the beliefs. */
 export type Minds = Pick<Frame, 'nodes' | 'up' | 'frozen' | 'beliefs'>
 
-/** How the others see one member: how many nodes that run hold each belief of it, by index into BELIEFS. */
+/** Counts the other running nodes that hold each belief about a member, by index into BELIEFS. */
 export function opinionsOf(frame: Minds, subject: number): number[] {
   const counts: number[] = BELIEFS.map(() => 0)
   for (let observer = 0; observer < frame.nodes; observer++)
@@ -43,12 +37,12 @@ export function opinionsOf(frame: Minds, subject: number): number[] {
   return counts
 }
 
-/** How far it has been noticed what a node is. */
+/** Returns the detection counts for a node. */
 export function noticeOf(frame: Minds, node: number): Notice {
   return noticeIn(opinionsOf(frame, node), node, truthOf(frame, node))
 }
 
-/** The same of opinions that have been counted. */
+/** Like `detectionCountsOf`, from beliefs that are already counted. */
 export function noticeIn(opinions: ArrayLike<number>, node: number, truth: Truth): Notice {
   const count = (fits: (belief: number) => boolean): number =>
     BELIEFS.reduce((sum, _, belief) => sum + (fits(belief) ? (opinions[belief] as number) : 0), 0)
@@ -64,14 +58,14 @@ export function noticeIn(opinions: ArrayLike<number>, node: number, truth: Truth
   }
 }
 
-/** How what an observer believes of a node stands to the truth. */
+/** Compares an observer's belief about a node with its actual state. */
 export function verdictOf(frame: Minds, observer: number, subject: number): Verdict {
   return verdictOn(truthOf(frame, subject), frame.beliefs[observer * frame.nodes + subject] as number)
 }
 
 /**
- * Whether an observer is mistaken about a node: it believes alive one that does not answer, or doubts one wrongly. One
- * that it never heard of it is not mistaken about, and to suspect a dead one is no mistake.
+ * Whether an observer believes a down or paused node live, or holds a false positive. Not knowing a node is
+ * no error, and neither is suspecting a dead one.
  */
 export function isMistaken(frame: Minds, observer: number, subject: number): boolean {
   const belief = frame.beliefs[observer * frame.nodes + subject]
@@ -81,8 +75,8 @@ export function isMistaken(frame: Minds, observer: number, subject: number): boo
 }
 
 /**
- * Whether the cluster has converged: somebody runs, nobody is frozen, and whoever runs is right about every other node. Of a
- * frozen node nobody can know whether it resumes.
+ * Whether some node is running, none is paused, and every running node is correct about every other. Nobody
+ * can know whether a paused node will resume.
  */
 export function isConverged(frame: Minds): boolean {
   if (frame.frozen.includes(1)) return false
@@ -98,7 +92,7 @@ export function isConverged(frame: Minds): boolean {
   )
 }
 
-/** Whether a node has not joined yet, and so has not ended either. */
+/** Whether a node is down only because it has not joined yet. */
 export function isAwaited({ up, reason }: Pick<Frame, 'up' | 'reason'>, node: number): boolean {
   return up[node] !== 1 && reason[node] === NOT_YET
 }

@@ -1,7 +1,6 @@
 /**
- * When nodes did not answer, be it that they were down or frozen, and which of the others noticed when, and gave them up
- * when. An observer has noticed while it runs and doubts the node; who comes to believe it again has not, and who freezes
- * or ends is not asked.
+ * Finds the periods in which nodes were down or paused, and when each observer detected them and declared
+ * them dead. An observer counts only while it is running and has not gone back to believing the node live.
  */
 import { isDoubt, isGivenUp, UNKNOWN } from '../../core/belief.ts'
 import { frameAt, perTrace } from '../derived.ts'
@@ -16,17 +15,23 @@ import { type Minds, type Notice, noticeOf } from './notice.ts'
 export interface Outage {
   readonly node: number
   readonly tick: number
-  /** When the node answered again; null while it does not. */
+  /** When the node came back; null while it has not. */
   readonly endTick: number | null
-  /** By observer that has noticed, in the order in which they did: when. Who doubted it before noticed it at once. */
+  /**
+   * By observer, in order of detection: the tick. One that already suspected the node counts from the
+   * outage's start.
+   */
   readonly noticed: ReadonlyMap<number, number>
-  /** The same of those who have given it up, which takes longer where a suspicion comes first. */
+  /** The same for declaring it dead, which is later if a suspicion comes first. */
   readonly givenUp: ReadonlyMap<number, number>
-  /** How the others stand to it, or stood when it ended. */
+  /** The detection counts now, or at the outage's end. */
   readonly notice: Notice
 }
 
-/** The outages that began before a position, as far as rounds are at hand; none of no length. */
+/**
+ * Returns the outages that began before a position, as far as rounds are in memory. Omits those of zero
+ * length.
+ */
 export function outagesAt(trace: Trace, position: number): readonly Outage[] {
   const state = outages(trace).upTo(Math.floor(position / trace.ticksPerRound) + 1)
   if (state === null) return []
@@ -37,9 +42,9 @@ export function outagesAt(trace: Trace, position: number): readonly Outage[] {
     .map(({ node, tick, end, doubts, losses }) => {
       const ended = end !== null && isPast(end.place) ? end : null
       const asked = ended?.place ?? now
-      const holding = (those: readonly Held[]): ReadonlyMap<number, number> =>
+      const holding = (intervals: readonly BeliefInterval[]): ReadonlyMap<number, number> =>
         new Map(
-          those
+          intervals
             .filter(({ from, until }) => isBefore(from, asked) && !(until && isBefore(until, asked)))
             .sort((a, b) => a.sinceTick - b.sinceTick)
             .map(({ observer, sinceTick }) => [observer, sinceTick]),
@@ -55,8 +60,8 @@ export function outagesAt(trace: Trace, position: number): readonly Outage[] {
     })
 }
 
-/** For how long an observer that runs thinks so of the node. */
-interface Held {
+/** An interval in which a running observer holds a belief about the node. */
+interface BeliefInterval {
   readonly observer: number
   readonly sinceTick: number
   readonly from: WordPlace
@@ -68,37 +73,37 @@ interface Recorded {
   readonly tick: number
   readonly begin: WordPlace
   end: { readonly tick: number; readonly place: WordPlace; readonly notice: Notice } | null
-  /** Who doubts it, and who has given it up. */
-  readonly doubts: Held[]
-  readonly losses: Held[]
+  /** The intervals of detection, and of holding the node dead. */
+  readonly doubts: BeliefInterval[]
+  readonly losses: BeliefInterval[]
 }
 
-/** What all believe, and all outages so far. */
+/** The current beliefs and all outages so far. */
 interface State {
   frame: Minds
   all: Recorded[]
 }
 
 const outages = perTrace((trace) => {
-  const mindsAt = (round: number): Minds => {
+  const beliefsAt = (round: number): Minds => {
     const { nodes, up, frozen, beliefs } = frameAt(trace, round * trace.ticksPerRound)
     return { nodes, up: up.slice(), frozen: frozen.slice(), beliefs: beliefs.slice() }
   }
   return createFold<State>(trace, {
-    start: (first) => ({ round: first, late: first > 0, state: { frame: mindsAt(first), all: [] } }),
+    start: (first) => ({ round: first, late: first > 0, state: { frame: beliefsAt(first), all: [] } }),
     round: readRound,
     back(state, round) {
-      const isLeft = (place: WordPlace): boolean => place.round < round
-      const left = (those: readonly Held[]): Held[] =>
-        those
-          .filter(({ from }) => isLeft(from))
-          .map((one) => ({ ...one, until: one.until && isLeft(one.until) ? one.until : null }))
-      state.frame = mindsAt(round)
+      const remains = (place: WordPlace): boolean => place.round < round
+      const left = (intervals: readonly BeliefInterval[]): BeliefInterval[] =>
+        intervals
+          .filter(({ from }) => remains(from))
+          .map((one) => ({ ...one, until: one.until && remains(one.until) ? one.until : null }))
+      state.frame = beliefsAt(round)
       state.all = state.all
-        .filter(({ begin }) => isLeft(begin))
+        .filter(({ begin }) => remains(begin))
         .map((one) => ({
           ...one,
-          end: one.end && isLeft(one.end.place) ? one.end : null,
+          end: one.end && remains(one.end.place) ? one.end : null,
           doubts: left(one.doubts),
           losses: left(one.losses),
         }))
@@ -109,35 +114,35 @@ const outages = perTrace((trace) => {
 function readRound({ frame, all }: State, words: Uint32Array, round: number): void {
   const { nodes, up, frozen, beliefs } = frame
   const open = new Map(all.flatMap((one) => (one.end === null ? [[one.node, one]] : [])))
-  /** Looks whether an observer has begun or ceased to doubt a node that does not answer, or to hold it for lost. */
-  const look = (
+  /** Opens or closes an observer's intervals for an outage to match its current belief. */
+  const update = (
     { node, doubts, losses }: Recorded,
     observer: number,
-    tickOf: (known: readonly Held[]) => number,
+    tickOf: (known: readonly BeliefInterval[]) => number,
     place: WordPlace,
   ): void => {
     const belief = beliefs[observer * nodes + node] as number
-    const isAsked = observer !== node && isRunning(frame, observer)
-    for (const [known, thinksSo] of [
+    const isObserver = observer !== node && isRunning(frame, observer)
+    for (const [known, holdsBelief] of [
       [doubts, isDoubt(belief)],
       [losses, isGivenUp(belief)],
     ] as const) {
       const last = known.findLast((one) => one.observer === observer)
       const isHeld = last !== undefined && last.until === null
-      if (isHeld === (isAsked && thinksSo)) continue
+      if (isHeld === (isObserver && holdsBelief)) continue
       if (isHeld) last.until = place
       else known.push({ observer, sinceTick: tickOf(known), from: place, until: null })
     }
   }
-  const fall = (tick: number, node: number, place: WordPlace): void => {
-    for (const one of open.values()) look(one, node, () => tick, place)
+  const beginOutage = (tick: number, node: number, place: WordPlace): void => {
+    for (const one of open.values()) update(one, node, () => tick, place)
     if (open.has(node)) return
     const outage: Recorded = { node, tick, begin: place, end: null, doubts: [], losses: [] }
     all.push(outage)
     open.set(node, outage)
-    for (let observer = 0; observer < nodes; observer++) look(outage, observer, () => tick, place)
+    for (let observer = 0; observer < nodes; observer++) update(outage, observer, () => tick, place)
   }
-  const rise = (tick: number, node: number, place: WordPlace): void => {
+  const endOutage = (tick: number, node: number, place: WordPlace): void => {
     const outage = open.get(node)
     if (outage) outage.end = { tick, place, notice: noticeOf(frame, node) }
     open.delete(node)
@@ -147,29 +152,29 @@ function readRound({ frame, all }: State, words: Uint32Array, round: number): vo
       up[node] = 0
       frozen[node] = 0
       beliefs.fill(UNKNOWN, node * nodes, (node + 1) * nodes)
-      fall(tick, node, { round, at })
+      beginOutage(tick, node, { round, at })
     },
     froze(tick, node, at) {
       frozen[node] = 1
-      fall(tick, node, { round, at })
+      beginOutage(tick, node, { round, at })
     },
     up(tick, node, at) {
-      // One that is frozen as it starts does not answer yet.
-      if (frozen[node] === 0) rise(tick, node, { round, at })
+      // A node that is paused as it starts is still out.
+      if (frozen[node] === 0) endOutage(tick, node, { round, at })
       up[node] = 1
     },
     goesOn(tick, node, at) {
-      rise(tick, node, { round, at })
+      endOutage(tick, node, { round, at })
       frozen[node] = 0
-      // What it doubted before the pause it noticed then.
-      const before = (known: readonly Held[]): number =>
+      // What it detected before its pause keeps the earlier tick.
+      const before = (known: readonly BeliefInterval[]): number =>
         known.findLast(({ observer }) => observer === node)?.sinceTick ?? tick
-      for (const one of open.values()) look(one, node, before, { round, at })
+      for (const one of open.values()) update(one, node, before, { round, at })
     },
     judge(tick, observer, subject, _from, to, at) {
       beliefs[observer * nodes + subject] = to
       const outage = open.get(subject)
-      if (outage) look(outage, observer, () => tick, { round, at })
+      if (outage) update(outage, observer, () => tick, { round, at })
     },
   })
 }

@@ -1,4 +1,4 @@
-/** Who told whom: the messages that brought a stamp from the member itself to an observer. */
+/** Traces the chain of messages that carried a stamp from a member to an observer. */
 import { ABSENT } from '../../core/belief.ts'
 import { frameAt } from '../derived.ts'
 import type { Frame } from '../frame.ts'
@@ -11,38 +11,38 @@ export interface Hop {
   readonly from: number
   readonly to: number
   readonly seq: number
-  /** An index into the protocol's kinds of messages; −1 when the round in which it was sent has been let go. */
+  /** An index into the protocol's message kinds; −1 if the sending round was evicted. */
   readonly kind: number
-  /** −1 when the round in which it was sent has been let go. */
+  /** −1 if the sending round was evicted. */
   readonly sentTick: number
-  /** When it was read, which is later than it was due when the receiver could not. */
+  /** When it was read, which is after its due tick if the receiver was paused or slow. */
   readonly deliveredTick: number
 }
 
-/** How a stamp came to an observer. */
+/** How a stamp reached an observer. */
 export interface Path {
   readonly stamp: number
-  /** In the order in which they were sent; none when the observer had the stamp by itself. */
+  /** In sending order; empty if the observer created the stamp. */
   readonly hops: readonly Hop[]
-  /** Where the first hop, if there is one, begins: the member itself, when the chain is whole. */
+  /** The first hop's sender. In a complete chain, the member itself. */
   readonly origin: number
-  /** When the origin came by the stamp; −1 when that is not known. */
+  /** When the origin got the stamp; −1 if unknown. */
   readonly originTick: number
   /**
-   * Whether the chain reaches back to a node that had the stamp by itself; else why not: rounds were let go, or a
-   * message said what its sender did not know.
+   * Whether the chain is complete, stops at an evicted round, or stops at a message with a stamp that its
+   * sender did not have.
    */
   readonly end: 'whole' | 'let-go' | 'unexplained'
 }
 
-/** How the stamp that the observer has of the subject at a position came to it; null when it has none there. */
+/** Returns the path of the observer's stamp of the subject at a position; null if it has none. */
 export function pathTo(trace: Trace, observer: number, subject: number, tick: number): Path | null {
   const round = Math.floor(tick / trace.ticksPerRound)
   if (trace.missing({ from: round, to: round + 1 }) !== null) return null
   return pathIn(trace, frameAt(trace, tick), observer, subject)
 }
 
-/** The same of a frame that is at hand. */
+/** Like `pathTo`, for a frame that is already loaded. */
 export function pathIn(trace: Trace, frame: Frame, observer: number, subject: number): Path | null {
   const at = observer * frame.nodes + subject
   const stamp = frame.stamps[at] as number
@@ -52,19 +52,19 @@ export function pathIn(trace: Trace, frame: Frame, observer: number, subject: nu
   return pathBefore(trace, observer, subject, stamp, round === now.round ? now : { round, at: Infinity })
 }
 
-/** How a stamp that the observer learned before a place, in the life that it lives there, came to it. */
+/** Returns the path of a stamp that the observer learned before an offset, in its current life. */
 function pathBefore(trace: Trace, observer: number, subject: number, stamp: number, before: WordPlace): Path {
   const hops: Hop[] = []
   let node = observer
-  let place = before
+  let offset = before
   const result = (end: Path['end'], originTick: number): Path => {
     return { stamp, hops: hops.reverse(), origin: node, originTick, end }
   }
   for (;;) {
-    const learned = findLearned(trace, node, subject, stamp, place)
+    const learned = findLearned(trace, node, subject, stamp, offset)
     if (learned === LET_GO) return result('let-go', -1)
     if (learned === null) return result('unexplained', -1)
-    // A member may find a stamp of its own because of what it reads; it still is the first to have it.
+    // A member may create a new stamp in response to a message, and is still its origin.
     const { from, seq, tick } = learned
     if (node === subject || from < 0) return result('whole', tick)
     const sent = findSent(trace, from, seq, learned.place)
@@ -75,6 +75,6 @@ function pathBefore(trace: Trace, observer: number, subject: number, stamp: numb
       return result(sent ?? 'unexplained', -1)
     }
     hops.push({ ...hop, kind: sent.kind, sentTick: sent.tick })
-    place = sent.place
+    offset = sent.place
   }
 }

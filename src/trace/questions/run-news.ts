@@ -1,4 +1,4 @@
-/** The news of a run as they are told: the trace alone does not know what is cut, nor what the protocol is for. */
+/** Adjusts the event log for what the trace alone does not know: cut links and the protocol's purpose. */
 import type { Plan } from '../../core/plan.ts'
 import { type Declaration, detectsFailures } from '../../core/protocol.ts'
 import type { Trace } from '../trace.ts'
@@ -8,30 +8,31 @@ import { newsOf } from './news-fold.ts'
 import { sizesOf } from './sides.ts'
 
 /**
- * What happened in a trace under a plan. A cluster that is cut has not converged, even if nobody is wrong yet: that is
- * told when the cut ends, if it is still so. Nor has one that finds nothing out about its members.
+ * Returns the events under a schedule. A partitioned cluster has not converged even if no belief is wrong
+ * yet, so that event moves to the end of the partition if it still holds. Protocols that detect no failures
+ * never converge.
  */
-function newsUnder(trace: Trace, plan: Plan, protocol: Pick<Declaration, 'beliefs'>): readonly News[] {
-  const news = newsOf(trace)
-  if (!detectsFailures(protocol)) return news.filter(({ kind }) => kind !== 'agreed')
+function eventsUnder(trace: Trace, plan: Plan, protocol: Pick<Declaration, 'beliefs'>): readonly News[] {
+  const events = newsOf(trace)
+  if (!detectsFailures(protocol)) return events.filter(({ kind }) => kind !== 'agreed')
   const cuts = plan.spans.filter(({ fault }) => fault.question === 'passage')
-  if (cuts.length === 0) return news
-  const sidesAt = cutSidesIn(news, plan)
+  if (cuts.length === 0) return events
+  const sidesAt = cutSidesIn(events, plan)
   const isCut = (tick: number): boolean => sizesOf(sidesAt(tick)).length > 1
   const endTick = trace.rounds * trace.ticksPerRound
   const healed = [...new Set(cuts.map(({ until }) => until))].filter(
     (tick) => tick > 0 && tick < endTick && isCut(tick - 1) && !isCut(tick),
   )
-  const late = news.flatMap((item) =>
+  const late = events.flatMap((item) =>
     item.kind === 'agreed'
       ? healed.filter((tick) => item.tick < tick && tick < item.untilTick).map((tick) => ({ ...item, tick }))
       : [],
   )
-  const told = news.filter((item) => item.kind !== 'agreed' || !isCut(item.tick))
-  return late.length === 0 ? told : [...late, ...told].sort((a, b) => a.tick - b.tick)
+  const kept = events.filter((item) => item.kind !== 'agreed' || !isCut(item.tick))
+  return late.length === 0 ? kept : [...late, ...kept].sort((a, b) => a.tick - b.tick)
 }
 
-/** The same for whoever asks at every frame: they are found anew when the trace has changed, or the plan is another. */
+/** Returns a memoised reader for use on every frame. It recomputes when the trace or the schedule changes. */
 export function createRunNews(
   trace: Trace,
   protocol: Pick<Declaration, 'beliefs'>,
@@ -42,7 +43,7 @@ export function createRunNews(
   }
   trace.listen({ append: forget, cut: forget })
   return (plan) => {
-    if (known?.plan !== plan) known = { plan, news: newsUnder(trace, plan, protocol) }
+    if (known?.plan !== plan) known = { plan, news: eventsUnder(trace, plan, protocol) }
     return known.news
   }
 }

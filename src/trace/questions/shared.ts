@@ -1,24 +1,23 @@
-/** What two runs that stand beside each other have in common: who sent whom a message when, and who got one. */
+/** Compares the messages of two runs by sender, receiver and tick. */
 import { perTrace } from '../derived.ts'
 import { readEvents } from '../reader.ts'
 import { createRoundIndex, INDEXED_ROUNDS } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 
-/** A message that was sent. */
 export interface Sent {
   readonly from: number
   readonly to: number
   readonly sentTick: number
 }
 
-/** Whether a run has a message that goes from the one to the other at the same tick. */
+/** Whether a run has a message with the same sender, receiver and sending tick. */
 export function hasSent(trace: Trace, { from, to, sentTick }: Sent): boolean {
   return sends(trace)
     .of(Math.floor(sentTick / trace.ticksPerRound))
-    .has(nameOf(sentTick, from, to))
+    .has(keyOf(sentTick, from, to))
 }
 
-/** Of all deliveries in two runs from a tick on and before a position, the share that both have; null when there is none. */
+/** Returns the fraction of all deliveries in [from, position) that both runs have; null if there are none. */
 export function sharedDeliveries(one: Trace, other: Trace, from: number, position: number): number | null {
   const last = Math.ceil(position / one.ticksPerRound) - 1
   const first = Math.max(Math.floor(from / one.ticksPerRound), last + 1 - INDEXED_ROUNDS)
@@ -29,10 +28,10 @@ export function sharedDeliveries(one: Trace, other: Trace, from: number, positio
     .forEach((here, i) => {
       const there = others[i] ?? []
       const counts = new Map<string, number>()
-      const isAsked = ({ tick }: Delivery): boolean => tick >= from && tick < position
-      for (const { name } of there.filter(isAsked)) counts.set(name, (counts.get(name) ?? 0) + 1)
-      all += there.filter(isAsked).length
-      for (const { name } of here.filter(isAsked)) {
+      const isInRange = ({ tick }: Delivery): boolean => tick >= from && tick < position
+      for (const { name } of there.filter(isInRange)) counts.set(name, (counts.get(name) ?? 0) + 1)
+      all += there.filter(isInRange).length
+      for (const { name } of here.filter(isInRange)) {
         const count = counts.get(name) ?? 0
         counts.set(name, count - 1)
         if (count > 0) both++
@@ -47,14 +46,14 @@ interface Delivery {
   readonly name: string
 }
 
-function nameOf(tick: number, from: number, to: number): string {
+function keyOf(tick: number, from: number, to: number): string {
   return `${tick} ${from} ${to}`
 }
 
 const sends = perTrace((trace) =>
   createRoundIndex(trace, (words) => {
     const sent = new Set<string>()
-    readEvents(words, { send: (tick, from, _seq, to) => sent.add(nameOf(tick, from, to)) })
+    readEvents(words, { send: (tick, from, _seq, to) => sent.add(keyOf(tick, from, to)) })
     return sent
   }),
 )
@@ -63,7 +62,7 @@ const deliveries = perTrace((trace) =>
   createRoundIndex(trace, (words) => {
     const read: Delivery[] = []
     readEvents(words, {
-      deliver: (tick, from, _seq, to) => read.push({ tick, name: nameOf(tick, from, to) }),
+      deliver: (tick, from, _seq, to) => read.push({ tick, name: keyOf(tick, from, to) }),
     })
     return read
   }),

@@ -1,4 +1,4 @@
-/** Who is cut off from whom, as far as the nodes themselves believe. */
+/** Partitions the cluster into sides according to the nodes' own beliefs. */
 import { isDoubt } from '../../core/belief.ts'
 import type { Frame } from '../frame.ts'
 
@@ -6,8 +6,8 @@ import type { Frame } from '../frame.ts'
 export const NO_SIDE = -1
 
 /**
- * The side of each node: two nodes that are up stand on one side unless each of them doubts the other, and whoever
- * shares a side with a third shares it with each other. Sides are counted from 0 in the order of their first members.
+ * Returns each node's side. Two nodes that are up are connected unless each believes that the other has
+ * failed, and a side is a connected component. Sides are numbered from 0 in the order of their first members.
  */
 export function sidesOf({ nodes, up, beliefs }: Frame): Int32Array {
   const sides = new Int32Array(nodes).fill(NO_SIDE)
@@ -34,7 +34,7 @@ export function sidesOf({ nodes, up, beliefs }: Frame): Int32Array {
   return sides
 }
 
-/** How many nodes stand on each side. */
+/** Returns the number of nodes on each side. */
 export function sizesOf(sides: Int32Array): readonly number[] {
   const sizes: number[] = []
   for (const side of sides) if (side !== NO_SIDE) sizes[side] = (sizes[side] ?? 0) + 1

@@ -1,4 +1,3 @@
-/** Reads off a trace, round by round, when each node had a member's stamp, or a newer one, and from whom. */
 import { REMOVED } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
 import { frameAt } from '../derived.ts'
@@ -9,54 +8,54 @@ import type { Trace } from '../trace.ts'
 import { isBefore, type WordPlace } from '../word-place.ts'
 import { findSent, LET_GO } from './look-back.ts'
 
-/** That a node came by the stamp. */
+/** A node's receipt of the stamp. */
 export interface Infection {
   readonly node: number
-  /** When it did; −1 when that was in a round that has been let go. */
+  /** −1 if it happened in an evicted round. */
   readonly tick: number
-  /** `from` and `seq` name the message that brought it; −1 when it came by the stamp by itself. */
+  /** `from` and `seq` identify the message that carried it; −1 if there was none. */
   readonly from: number
   readonly seq: number
   readonly kind: number
   readonly sentTick: number
-  /** How the sender had come by it; null when nobody sent it, or that is not known. */
+  /** The sender's infection; null if there was no sender or it is unknown. */
   readonly parent: Infection | null
-  /** How many messages it took from the member itself; null when that is not known. */
+  /** The number of hops from the member itself; null if unknown. */
   readonly hops: number | null
-  /** What the node got, which may be newer than what is asked for. */
+  /** The stamp received, which may be newer than the one queried. */
   readonly stamp: number
   readonly place: WordPlace
 }
 
-/** How long a node had the stamp. */
+/** The interval during which a node had the stamp. */
 export interface Spell {
   readonly infection: Infection
-  /** When it ended or deleted the member; never, as far as was read. */
+  /** When it went down or removed the member; NEVER if it has not in the rounds read. */
   readonly untilTick: number
 }
 
-/** When each node had the stamp. */
+/** The infection intervals of all nodes. */
 export interface Spells {
-  /** By node, in their order. */
-  readonly byNode: readonly OpenSpell[][]
-  /** Whether nobody had it before the first round that was read; otherwise some infections are without their cause. */
+  /** By node, in time order. */
+  readonly byNode: readonly OpenInterval[][]
+  /** Whether nobody had the stamp before the first round read. If not, some infections lack their cause. */
   readonly whole: boolean
 }
 
-interface OpenSpell extends Spell {
+interface OpenInterval extends Spell {
   untilTick: number
   until: WordPlace | null
 }
 
-/** How the spells of a member's stamp are read. */
+/** Returns the fold rules for a member's stamp. */
 export function spellRules(trace: Trace, member: number, stamp: number): FoldRules<Spells> {
   return {
     start: (first, last) => beginBefore(trace, member, stamp, first, last),
-    round: (spells, words, round) => readRound(trace, spells, words, round, member, stamp),
+    round: (intervals, words, round) => readRound(trace, intervals, words, round, member, stamp),
     back({ byNode }, round) {
-      for (const spells of byNode) {
-        while ((spells.at(-1)?.infection.place.round ?? -1) >= round) spells.pop()
-        const last = spells.at(-1)
+      for (const intervals of byNode) {
+        while ((intervals.at(-1)?.infection.place.round ?? -1) >= round) intervals.pop()
+        const last = intervals.at(-1)
         if (last?.until && last.until.round >= round) {
           last.until = null
           last.untilTick = NEVER
@@ -66,7 +65,7 @@ export function spellRules(trace: Trace, member: number, stamp: number): FoldRul
   }
 }
 
-/** Goes back from keyframe to keyframe to a round before which nobody had the stamp, or as far as rounds are at hand. */
+/** Steps back by keyframes to a round before which nobody had the stamp, or to the earliest in memory. */
 function beginBefore(trace: Trace, member: number, stamp: number, first: number, last: number) {
   const { nodes, ticksPerRound } = trace
   const holdersAt = (round: number): number[] => {
@@ -82,7 +81,7 @@ function beginBefore(trace: Trace, member: number, stamp: number, first: number,
     round = Math.max(first, round - KEYFRAME_ROUNDS)
     holders = holdersAt(round)
   }
-  const byNode: OpenSpell[][] = Array.from({ length: nodes }, () => [])
+  const byNode: OpenInterval[][] = Array.from({ length: nodes }, () => [])
   for (const node of holders) {
     const place = { round: round - 1, at: 0 }
     const hops = node === member ? 0 : null
@@ -93,7 +92,7 @@ function beginBefore(trace: Trace, member: number, stamp: number, first: number,
   return { round, late: !whole, state: { byNode, whole } }
 }
 
-/** Reads what one round says about the stamp. */
+/** Folds one round into the intervals. */
 function readRound(
   trace: Trace,
   { byNode }: Spells,
@@ -125,16 +124,21 @@ function readRound(
 
 type Cause = Pick<Infection, 'node' | 'tick' | 'from' | 'seq' | 'stamp' | 'place'>
 
-/** What brought it, and how the sender had come by it when it sent that. */
-function infectionOf(trace: Trace, byNode: readonly OpenSpell[][], cause: Cause, member: number): Infection {
+/** Links an infection to its message and to the sender's infection at the time of sending. */
+function infectionOf(
+  trace: Trace,
+  byNode: readonly OpenInterval[][],
+  cause: Cause,
+  member: number,
+): Infection {
   const { node, from, seq, place } = cause
   const alone = { ...cause, from: -1, seq: -1, kind: -1, sentTick: -1, parent: null }
   if (node === member) return { ...alone, hops: 0 }
   if (from < 0) return { ...alone, hops: null }
   const sent = findSent(trace, from, seq, place)
   if (sent === null || sent === LET_GO) return { ...cause, kind: -1, sentTick: -1, parent: null, hops: null }
-  const spell = byNode[from]?.findLast(({ infection }) => isBefore(infection.place, sent.place))
-  const parent = spell?.infection ?? null
+  const interval = byNode[from]?.findLast(({ infection }) => isBefore(infection.place, sent.place))
+  const parent = interval?.infection ?? null
   const hops = parent?.hops == null ? null : parent.hops + 1
   return { ...cause, kind: sent.kind, sentTick: sent.tick, parent, hops }
 }

@@ -1,25 +1,25 @@
-/** What a run came to, up to a position: to be held beside another one. */
+/** Summarises a run up to a position, for comparison with another. */
 import type { Trace } from '../trace.ts'
 import { historyOf } from './history.ts'
 import { type Outage, outagesAt } from './outages.ts'
 
 export interface RunSummary {
-  /** How many nodes ceased to answer, and of how many of these all others found out. */
+  /** The number of outages, and how many of them every observer detected. */
   readonly failures: number
   readonly noticed: number
-  /** How long it took on average until the first found out, in ticks; null when nobody ever did. */
+  /** The mean ticks until the first detection; null if there was none. */
   readonly firstTicks: number | null
-  /** The same until all others had. */
+  /** The mean ticks until all observers had detected it. */
   readonly noticingTicks: number | null
-  /** The same until all others had given it up, which takes longer where a suspicion comes first. */
+  /** The mean ticks until all had declared it dead, which is later if a suspicion comes first. */
   readonly declaringTicks: number | null
   readonly doubts: number
-  /** For each node that was up, and round. */
+  /** Per node that was up, per round. */
   readonly messages: number
   readonly bytes: number
 }
 
-/** Over the rounds that are over before a position and still at hand. */
+/** Summarises the completed rounds before a position that are still in memory. */
 export function summaryOf(trace: Trace, position: number): RunSummary {
   const rounds = historyOf(trace, Math.floor(position / trace.ticksPerRound))
   const nodeRounds = rounds.reduce((sum, { up }) => sum + up, 0)
@@ -44,7 +44,7 @@ export function summaryOf(trace: Trace, position: number): RunSummary {
   }
 }
 
-/** How long it took on average until the first or last observer had noticed an outage, or given the node up. */
+/** Returns the mean ticks from an outage's start to its first or last detection or declaration. */
 function meanTicks(
   outages: readonly Outage[],
   what: 'noticed' | 'givenUp',
