@@ -1,4 +1,7 @@
-/** Whatever is done to a run is a change of its scenario: the recording is written anew from where the two scenarios part. */
+/**
+ * Applies edits and undo to a run's schedule. Every edit changes the scenario, and the recording is
+ * recomputed from the first tick that differs.
+ */
 import { good, type Result } from '../core/problem.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
 import { type Branch, roomFor, rootBranch } from './branches.ts'
@@ -8,21 +11,22 @@ import type { RunParts } from './parts.ts'
 import { afterRevision, type Comparison, comparisonOf, readComparison } from './twin/comparison.ts'
 import { type ScheduleChange, withoutLast } from './undo.ts'
 
-/** What can be done to the schedule of a run, once its turn has come. */
+/** The schedule operations. They must be called from the command queue. */
 export interface Acting {
-  /** Makes the changes; answers with the actions that they put in. */
+  /** Applies the edits and returns the actions that they added. */
   perform(edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>>
-  /** Compares the run with another, as a comparison says, or with none any more. */
+  /** Sets the comparison run, or removes it with null. */
   compare(twin: object | null): void
-  /** Takes back what was done last. */
+  /** Undoes the last step. */
   undo(): Promise<void>
 }
 
-/** Acts on the run on the page. */
 export function createActing({ registry, store, looks, recorder, screen, refuse }: RunParts): Acting {
   const { cursor } = recorder
-  /** Goes on under another scenario; what was seen of the future under the old one stays as the branch that it was. */
-  const become = async (next: Scenario, { action, kind }: ScheduleChange): Promise<void> => {
+  /**
+   * Switches to another scenario. If the old one was already viewed past the change, it is kept as a branch.
+   */
+  const switchScenario = async (next: Scenario, { action, kind }: ScheduleChange): Promise<void> => {
     const { branch, scenario } = store.get()
     const tick = firstDifference(scenario, next, registry.faults)
     if (tick === null) return
@@ -53,8 +57,8 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
       const { scenario, branches } = store.get()
       const edited = withEdits(scenario, edits, cursor.nowTick, registry)
       if (!edited.ok) return refuse(edited)
-      const room = roomFor(branches)
-      if (!room.ok) return refuse(room)
+      const capacity = roomFor(branches)
+      if (!capacity.ok) return refuse(capacity)
       const { added, scenario: after } = edited.value
       const change = changeOf(edits, added)
       if (change) {
@@ -62,7 +66,7 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
         const comparison = comparisonIn(looks.get().twin)
         if (comparison)
           looks.set({ twin: afterRevision(comparison, { before: scenario, after, edits, added }, registry) })
-        await become(after, change)
+        await switchScenario(after, change)
         if (change.kind === 'act') focusOn(change.action)
       }
       return good(added)
@@ -75,8 +79,8 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
       const { history, branch, branches, scenario } = store.get()
       const step = history.at(-1)
       if (step === undefined) return
-      const then = comparisonIn(step.twin)
-      looks.set({ twin: then && comparisonOf(then, comparisonIn(looks.get().twin) ?? then) })
+      const earlier = comparisonIn(step.twin)
+      looks.set({ twin: earlier && comparisonOf(earlier, comparisonIn(looks.get().twin) ?? earlier) })
       if (step.branch === branch && step.scenario === scenario) {
         store.set({ history: history.slice(0, -1) })
         return
@@ -88,14 +92,14 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
       }
       if (!refuse(roomFor(branches)).ok) return
       const { kind, action } = step.change
-      await become(step.scenario, { action, kind: kind === 'act' ? 'removal' : 'edit' })
+      await switchScenario(step.scenario, { action, kind: kind === 'act' ? 'removal' : 'edit' })
       store.set({ history: withoutLast(history, branch, store.get().branch) })
       await cursor.moveTo(step.cursorTick)
     },
   }
 }
 
-/** What edits amount to, by the first of them; null when there are none. */
+/** Describes a list of edits by its first; null if it is empty. */
 function changeOf(edits: readonly ActionEdit[], added: readonly Action[]): ScheduleChange | null {
   const first = edits[0]
   if (first === undefined) return null

@@ -1,28 +1,30 @@
-/** The commands that put another scenario or another branch on the page. */
+/** The commands that load a scenario or switch between branches. */
 import type { Result } from '../core/problem.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
 import { updateBranch } from './branches.ts'
 import type { RunParts } from './parts.ts'
 
 export interface BranchCommands {
-  /** Opens a scenario, which is a stranger's data until it was read. */
+  /** Validates and opens an untrusted scenario. */
   load(raw: unknown): Promise<Result<Scenario>>
-  /** Back to the start; what was done stays scheduled. A cluster that was lost is started anew. */
+  /** Returns to the start and keeps the scheduled actions. Restarts the engine if it has failed. */
   reset(): Promise<void>
-  /** Brings the branch back to the page that the last reset or load took off. */
+  /** Returns to the branch that the last reset or load replaced. */
   restore(): Promise<void>
-  /** Brings any branch back to the page, where it was left. */
+  /** Switches to a branch, at the position where it was left. */
   choose(branch: number): Promise<void>
-  /** Leaves only the first so many branches and steps; the branch on the page must be among them. */
+  /**
+   * Keeps only the first `branches` branches and `steps` undo steps. The current branch must be among them.
+   */
   forget(branches: number, steps: number): void
-  /** Gives a branch a name; null takes it away. */
+  /** Names a branch, or clears its name with null. */
   rename(branch: number, name: string | null): void
 }
 
-/** The commands on the branches of a run. What is under way for long is broken off for them. */
+/** Creates the commands. Loading and switching cancel any long seek in progress. */
 export function createBranchCommands(parts: RunParts): BranchCommands {
   const { registry, store, recorder, screen, refuse } = parts
-  const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
+  const enqueue = <T>(work: () => Promise<T>): Promise<T> => {
     recorder.cursor.breakOff()
     return parts.inTurn(work)
   }
@@ -30,21 +32,21 @@ export function createBranchCommands(parts: RunParts): BranchCommands {
     load(raw) {
       const read = refuse(readScenario(raw, registry))
       if (!read.ok) return Promise.resolve(read)
-      return inTurn(async () => refuse(await screen.openScenario(read.value)))
+      return enqueue(async () => refuse(await screen.openScenario(read.value)))
     },
     reset: () =>
-      inTurn(async () => {
+      enqueue(async () => {
         const { status, scenario } = store.get()
         if (status === 'failed') refuse(await screen.openScenario(scenario))
         else await recorder.cursor.moveTo(0)
       }),
     restore: () =>
-      inTurn(async () => {
+      enqueue(async () => {
         const { previous } = store.get()
         if (previous !== null) await screen.choose(previous)
       }),
     choose: (branch) =>
-      inTurn(async () => {
+      enqueue(async () => {
         if (branch === store.get().branch) return
         screen.remember(null)
         await screen.choose(branch)

@@ -17,40 +17,40 @@ import { createStore } from './store.ts'
 import { createTurns } from './turns.ts'
 
 export interface RunOptions {
-  /** What a scenario may speak of. */
+  /** The protocols and faults that a scenario may use. */
   readonly registry: Registry
   readonly startFleet: StartFleet
-  /** A scenario that was checked. */
+  /** A validated scenario. */
   readonly scenario: Scenario
-  /** What the page looks at first. */
+  /** The initial view state. */
   readonly looks?: Partial<Looks>
-  /** Where a link leads to in this scenario, and how it is looked at; left out, to the start. */
+  /** The position and view state from a link. Defaults to the start. */
   readonly shared?: Shared
-  /** What is wrong from the start, say with a link. */
+  /** An error to show from the start, such as a broken link. */
   readonly problem?: Problem | null
-  /** What the trace may weigh, in bytes; left out, the trace's own default. */
+  /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes?: number | undefined
-  /** What the nodes wait for before they start; left out, nothing. */
+  /** The nodes start only after this promise resolves. */
   readonly after?: Promise<unknown>
 }
 
-/** Opens a run and starts its fleet. */
+/** Creates a session and starts its engine. */
 export function createRun({ registry, startFleet, scenario, ...options }: RunOptions): Run {
   const { shared, problem = null, budgetBytes, after } = options
   const store = createStore<RunState>({ ...openingState(scenario), problem })
   const looks = createLooks(options.looks)
-  const inTurn = createTurns()
-  const report = (problem: Problem): void => store.set({ problem })
+  const enqueue = createTurns()
+  const showError = (problem: Problem): void => store.set({ problem })
   const refuse = <T>(result: Result<T>): Result<T> => {
-    if (!result.ok) report(result.problem)
+    if (!result.ok) showError(result.problem)
     return result
   }
   const recorder = createRecorder({ store, looks, registry, startFleet, budgetBytes })
   const { cursor } = recorder
   const screen = createScreen({ store, looks, recorder, faults: registry.faults })
-  const parts = { registry, store, looks, recorder, screen, inTurn, refuse }
+  const parts = { registry, store, looks, recorder, screen, inTurn: enqueue, refuse }
   const { openShared, ...sharing } = createShareCommands(parts)
-  void inTurn(async () => {
+  void enqueue(async () => {
     await after
     return cursor.recording.settle(1)
   })
@@ -64,7 +64,7 @@ export function createRun({ registry, startFleet, scenario, ...options }: RunOpt
     store,
     looks,
     opened,
-    player: createPlayer(cursor, inTurn, report),
+    player: createPlayer(cursor, enqueue, showError),
     get protocol() {
       return declarationIn(store.get().scenario, registry)
     },

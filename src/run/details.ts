@@ -68,7 +68,7 @@ export function createDetails(
 
   const contentOf: Details['contentOf'] = (flight, position) => {
     const { from, seq, sentTick, bornTick, moves } = flight
-    // Only a message that was touched on its way can have a later version.
+    // Only a message that a fault changed in flight can have a later version.
     const ticks = [sentTick, ...moves.map(({ tick }) => tick).filter((tick) => tick < position)]
     for (const tick of ticks.reverse()) {
       const round = roundOf(Math.floor(tick / ticksPerRound))

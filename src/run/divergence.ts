@@ -1,4 +1,4 @@
-/** Where two branches part: up to there they are one run, and what was computed of the one is true of the other. */
+/** Finds the tick at which two scenarios diverge. What was computed before it is valid for both. */
 import { absentNodes } from '../core/absent.ts'
 import { NEVER } from '../core/clock.ts'
 import { type Fault, isSpan } from '../core/fault.ts'
@@ -6,12 +6,15 @@ import type { Action, Scenario } from '../core/scenario.ts'
 import { endOf } from '../core/span.ts'
 import { keyOf } from './same.ts'
 
-/** The first tick at which two scenarios differ; null when they are the same run, −1 when they share no beginning. */
+/**
+ * Returns the first tick at which two scenarios differ: null if they are equal, −1 if they share no
+ * beginning.
+ */
 export function divergence(a: Scenario, b: Scenario, faults: readonly Fault[]): number | null {
   return baseOf(a) === baseOf(b) && a.nodes === b.nodes ? firstDifference(a, b, faults) : -1
 }
 
-/** The first tick at which two scenarios differ that are the same but for what is done; null when they never do. */
+/** Returns the first tick at which the actions of two otherwise equal scenarios differ, or null. */
 export function firstDifference(a: Scenario, b: Scenario, faults: readonly Fault[]): number | null {
   if (!sameStart(a, b, faults)) return 0
   const shorter = Math.min(a.actions.length, b.actions.length)
@@ -20,7 +23,7 @@ export function firstDifference(a: Scenario, b: Scenario, faults: readonly Fault
     const one = a.actions[i] as Action
     const other = b.actions[i] as Action
     if (keyOf(one) === keyOf(other)) continue
-    // What lasts longer in the one than in the other is the same up to the earlier end.
+    // Faults that differ only in duration are equal until the earlier one ends.
     const fault = faults.find(({ kind }) => kind === one.kind)
     const lasts =
       fault &&
@@ -35,7 +38,7 @@ export function firstDifference(a: Scenario, b: Scenario, faults: readonly Fault
   return first === NEVER ? null : first
 }
 
-/** Whether the nodes that both have are there from the start in both or in none. */
+/** Whether the nodes common to both scenarios agree on who joins late. */
 function sameStart(a: Scenario, b: Scenario, faults: readonly Fault[]): boolean {
   const [inA, inB] = [absentNodes(a.actions, faults), absentNodes(b.actions, faults)]
   for (let node = 0; node < Math.min(a.nodes, b.nodes); node++)
@@ -43,7 +46,7 @@ function sameStart(a: Scenario, b: Scenario, faults: readonly Fault[]): boolean 
   return true
 }
 
-/** All that makes a run but its nodes and what is done to them. */
+/** A key for everything in a scenario except its node count and actions. */
 function baseOf({ version, protocol, seed, params, code }: Scenario): string {
   return JSON.stringify([version, protocol, seed, Object.entries(params).sort(), code?.text, code?.members])
 }

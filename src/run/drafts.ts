@@ -1,49 +1,49 @@
-/** What somebody is writing, by the text that it began with. Kept by the browser, where it lets the page. */
+/** Persists script drafts and the user's own protocol in localStorage, where it is available. */
 
-const KEY = 'gossip-playground-texts'
+const DRAFTS_KEY = 'gossip-playground-texts'
 
-/** Of more drafts of texts that came from elsewhere the oldest is let go. */
-const MOST_FOREIGN = 20
+/** The limit on drafts of scripts that are not a built-in listing. The oldest is dropped. */
+const MAX_IMPORTED_DRAFTS = 20
 
 type Drafts = Readonly<Record<string, string>>
 
 /**
- * What somebody has made of a text and not thrown away; null when there is nothing. A text that tells a protocol goes by the
- * name of that, for it may be told in other words one day, and one of somebody's own by itself.
+ * Returns the draft based on `origin`, or null. For a built-in listing, `origin` is the protocol's name,
+ * since the listing may change; for any other script it is the source itself.
  */
-export function readDraft(of: string): string | null {
+export function readDraft(origin: string): string | null {
   const drafts = readDrafts()
-  return Object.hasOwn(drafts, of) ? (drafts[of] ?? null) : null
+  return Object.hasOwn(drafts, origin) ? (drafts[origin] ?? null) : null
 }
 
-/** Keeps what is written; null forgets it. */
-export function keepDraft(of: string, text: string | null): void {
-  const { [of]: _, ...others } = readDrafts()
-  const drafts = Object.entries(text === null ? others : { ...others, [of]: text })
+/** Saves a draft, or deletes it with null. */
+export function keepDraft(origin: string, text: string | null): void {
+  const { [origin]: _, ...others } = readDrafts()
+  const drafts = Object.entries(text === null ? others : { ...others, [origin]: text })
   const isForeign = ([began]: readonly [string, string]): boolean => began.includes('\n')
-  const foreign = drafts.filter(isForeign).slice(-MOST_FOREIGN)
+  const foreign = drafts.filter(isForeign).slice(-MAX_IMPORTED_DRAFTS)
   const own = drafts.filter((draft) => !isForeign(draft))
   try {
-    localStorage.setItem(KEY, JSON.stringify(Object.fromEntries([...own, ...foreign])))
+    localStorage.setItem(DRAFTS_KEY, JSON.stringify(Object.fromEntries([...own, ...foreign])))
   } catch {
-    // Then it is there until the page is closed.
+    // Without storage, the draft lasts until the page is closed.
   }
 }
 
 /**
- * What was made of `of` runs from now on, and is in the link of its run. Of a protocol the newest is kept for another day all
- * the same.
+ * Clears the draft of `origin` once it runs and is therefore in the link. A protocol's own draft is kept, and
+ * updated to the newest version.
  */
-export function settleDraft(protocol: string, of: string, text: string): void {
-  if (of === protocol) return
-  if (readDraft(protocol) === of) keepDraft(protocol, text)
-  keepDraft(of, null)
+export function settleDraft(protocol: string, origin: string, text: string): void {
+  if (origin === protocol) return
+  if (readDraft(protocol) === origin) keepDraft(protocol, text)
+  keepDraft(origin, null)
 }
 
 function readDrafts(): Drafts {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}')
-    const texts = Object.entries(Object(kept)).filter(([, text]) => typeof text === 'string')
+    const stored: unknown = JSON.parse(localStorage.getItem(DRAFTS_KEY) ?? '{}')
+    const texts = Object.entries(Object(stored)).filter(([, text]) => typeof text === 'string')
     return Object.fromEntries(texts) as Drafts
   } catch {
     return {}

@@ -1,6 +1,5 @@
 /**
- * What has been scheduled can be changed: an action is put in, replaced by another, or taken out. All of it is checked
- * before any of it is done.
+ * Adds, replaces and removes a scenario's scheduled actions. All edits are validated before any takes effect.
  */
 import { absentNodes, bringsNode } from '../core/absent.ts'
 import type { Fault } from '../core/fault.ts'
@@ -14,21 +13,21 @@ import {
   withAction,
 } from '../core/scenario.ts'
 
-/** One change; with `next` null it takes an action out. */
+/** One edit. A null `next` removes `old`. */
 export interface ActionEdit {
-  /** An action of the scenario, the very object; null puts `next` in beside what is there. */
+  /** The action to replace, compared by identity; null to add `next`. */
   readonly old: Action | null
-  /** A stranger's data until it was read; `at` left out means now. */
+  /** An unvalidated action. `at` defaults to now. */
   readonly next: unknown
 }
 
-/** A scenario after some changes, and the actions that they put in. */
+/** The edited scenario and the actions that were added. */
 export interface Edited {
   readonly scenario: Scenario
   readonly added: readonly Action[]
 }
 
-/** Makes all changes, or says why one of them cannot be. */
+/** Applies all edits, or returns the first error. */
 export function withEdits(
   scenario: Scenario,
   edits: readonly ActionEdit[],
@@ -44,25 +43,25 @@ export function withEdits(
     if (edit.old !== null && edit.next === null) continue
     const read = readAction(edit.next, { faults, nodes: next.nodes, now, mostNodes: maximumNodes })
     if (!read.ok) return read
-    const action = edit.old === null ? asItIs(read.value, next, faults) : read.value
+    const action = edit.old === null ? keepInitialMember(read.value, next, faults) : read.value
     added.push(action)
     next = withAction(next, action)
   }
   if (next.actions.length > MAXIMUM_ACTIONS)
     return bad('too-many-actions', { value: next.actions.length, maximum: MAXIMUM_ACTIONS })
-  const lived = withoutUnborn(scenario, next, faults)
-  const wrong = problemOfBirth(scenario, lived, faults)
-  return wrong ?? good({ scenario: lived, added })
+  const pruned = withoutUnborn(scenario, next, faults)
+  const error = checkLateJoiners(scenario, pruned, faults)
+  return error ?? good({ scenario: pruned, added })
 }
 
-/** Who was there from the start and is told to join does not become one that was not. */
-function asItIs(action: Action, { nodes, actions }: Scenario, faults: readonly Fault[]): Action {
+/** A join by a node that was present from the start must not turn it into a late joiner. */
+function keepInitialMember(action: Action, { nodes, actions }: Scenario, faults: readonly Fault[]): Action {
   const { node } = action
   const isThere = typeof node === 'number' && node < nodes && !absentNodes(actions, faults).has(node)
   return isThere && action.running === false ? { ...action, running: true } : action
 }
 
-/** A node that joined late, and does not any more, was never there, and what was done to it is taken out. */
+/** Removes trailing late joiners whose join was deleted, along with their actions. */
 export function withoutUnborn(before: Scenario, after: Scenario, faults: readonly Fault[]): Scenario {
   const late = absentNodes(before.actions, faults)
   const joins = (node: number): boolean =>
@@ -82,8 +81,14 @@ export function withoutUnborn(before: Scenario, after: Scenario, faults: readonl
   }
 }
 
-/** Who is there from the start stays so, and who joins late does: what was seen before a change must go on being true. */
-function problemOfBirth(before: Scenario, after: Scenario, faults: readonly Fault[]): Result<Edited> | null {
+/**
+ * Rejects edits that change whether a node joins late, since that would change the rounds before the edit.
+ */
+function checkLateJoiners(
+  before: Scenario,
+  after: Scenario,
+  faults: readonly Fault[],
+): Result<Edited> | null {
   const lateBefore = absentNodes(before.actions, faults)
   const lateAfter = absentNodes(after.actions, faults)
   for (let node = 0; node < Math.min(before.nodes, after.nodes); node++) {
@@ -93,7 +98,7 @@ function problemOfBirth(before: Scenario, after: Scenario, faults: readonly Faul
   return null
 }
 
-/** A scenario in which nothing is done, and so nobody is there who only joined. */
+/** Returns the scenario without its actions and late joiners. */
 export function withoutActions(scenario: Scenario, registry: Registry): Scenario {
   const edits = scenario.actions.map((old) => ({ old, next: null }))
   const edited = withEdits(scenario, edits, 0, registry)

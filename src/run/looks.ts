@@ -1,4 +1,7 @@
-/** How a run is looked at: one table of fields, which drives the state, links, files and what becomes of it. */
+/**
+ * The view state: selection, current view, caption and so on. One table of fields drives the store, the
+ * validation of untrusted values, and the encoding in links and files.
+ */
 import type { CallStep } from '../trace/questions/calls.ts'
 import {
   type ClickerStep,
@@ -19,77 +22,76 @@ import {
 } from './look-values.ts'
 import { createStore, type Watched } from './store.ts'
 
-/** A field of the looks. */
-interface Look<T> {
-  /** What it is when nobody says otherwise; the page may say so. */
+/** One field of the view state. */
+interface Field<T> {
+  /** The default, which the page may override. */
   readonly initial: T
-  /** What a stranger's value means in a run of so many nodes; undefined when it means nothing. */
+  /** Validates an untrusted value for a run of `nodes` nodes. Returns undefined if it is invalid. */
   readonly read: (raw: unknown, nodes: number) => T | undefined
-  /** Whether it stays as it is when another run is opened. */
+  /** Whether the value is kept when another run is opened. */
   readonly stays: boolean
 }
 
-/** One row adds a field. Links and files name the fields in this order. */
+/** One entry per field. Links and files list the fields in this order. */
 const TABLE = {
-  /** The chosen node. */
-  selected: row<number | null>({ initial: null, read: readNode, stays: false }),
-  /** Which view is on the page. Only the page knows their names, so it says which is the first. */
-  view: row({ initial: '', read: readView, stays: true }),
-  /** Which view stands beside it, where there is room for two; never the same. */
-  beside: row<string | null>({ initial: null, read: readView, stays: true }),
-  /** What is asked about: what the chosen node believes of another. */
-  pair: row<Pair | null>({ initial: null, read: readPair, stays: false }),
-  /** The node whose member list is shown as if it were the truth; null shows the cluster as it is. */
-  observer: row<number | null>({ initial: null, read: readNode, stays: false }),
-  /** What the legend has put out of sight. */
-  muted: row<readonly string[]>({ initial: [], read: readSigns, stays: true }),
-  /** The stamp that is watched as it spreads. */
-  followed: row<Followed | null>({ initial: null, read: readFollowed, stays: false }),
-  /** What a presenter wrote over the picture. */
-  caption: row<string | null>({ initial: null, read: readCaption, stays: false }),
-  /** Which parts of the page are not there; only the page knows their names. */
-  hide: row<readonly string[]>({ initial: [], read: readSigns, stays: true }),
-  /** Whether the page is shown to a room: the picture alone, in large letters. */
-  present: row({ initial: false, read: readSwitch, stays: true }),
-  /** The language that whoever shared the run wants it to be read in; null leaves it to the reader. */
-  language: row<string | null>({ initial: null, read: readLanguage, stays: true }),
-  /** How far a presenter's clicker goes. */
-  clicker: row<ClickerStep>({ initial: 'round', read: readClickerStep, stays: true }),
+  /** The selected node. */
+  selected: field<number | null>({ initial: null, read: readNode, stays: false }),
+  /** The main view. The page supplies the default, since only it knows the views. */
+  view: field({ initial: '', read: readView, stays: true }),
+  /** The secondary view in a split view; never the same as the main one. */
+  beside: field<string | null>({ initial: null, read: readView, stays: true }),
+  /** The selected belief: what the selected node believes about a member. */
+  pair: field<Pair | null>({ initial: null, read: readPair, stays: false }),
+  /** The node whose member list is shown in place of the actual state, or null. */
+  observer: field<number | null>({ initial: null, read: readNode, stays: false }),
+  /** The legend items that are hidden. */
+  muted: field<readonly string[]>({ initial: [], read: readSigns, stays: true }),
+  /** The stamp whose spread is being followed. */
+  followed: field<Followed | null>({ initial: null, read: readFollowed, stays: false }),
+  /** The presenter's caption. */
+  caption: field<string | null>({ initial: null, read: readCaption, stays: false }),
+  /** The names of the hidden parts of the page. */
+  hide: field<readonly string[]>({ initial: [], read: readSigns, stays: true }),
+  /** Presentation mode: only the view, in large type. */
+  present: field({ initial: false, read: readSwitch, stays: true }),
+  /** The language that the link asks for; null leaves it to the reader. */
+  language: field<string | null>({ initial: null, read: readLanguage, stays: true }),
+  /** What a presentation clicker steps by. */
+  clicker: field<ClickerStep>({ initial: 'round', read: readClickerStep, stays: true }),
   /** The tick at which the goal of a challenge is marked. */
-  goal: row<number | null>({ initial: null, read: readTick, stays: false }),
-  /** The comparison with the run that stands beside this one, a stranger's data until it was read; null while none does. */
-  twin: row<object | null>({ initial: null, read: readTwin, stays: true }),
-  /** The line that is lit of the call at the cursor; null is the first that ran. */
-  step: row<CallStep | null>({ initial: null, read: readCallStep, stays: false }),
+  goal: field<number | null>({ initial: null, read: readTick, stays: false }),
+  /** The unvalidated comparison with a second run, or null. */
+  twin: field<object | null>({ initial: null, read: readTwin, stays: true }),
+  /** The highlighted line of the call at the cursor; null means the first that ran. */
+  step: field<CallStep | null>({ initial: null, read: readCallStep, stays: false }),
   /** The member whose entry is highlighted in every list, if that is not the selected node; see `focusOf`. */
-  focus: row<number | null>({ initial: null, read: readNode, stays: false }),
+  focus: field<number | null>({ initial: null, read: readNode, stays: false }),
 }
 
-type LookName = keyof typeof TABLE
+type FieldName = keyof typeof TABLE
 
-/** How a run is looked at. Plain data, replaced and never changed. */
-export type Looks = { readonly [Name in LookName]: (typeof TABLE)[Name]['initial'] }
+/** Immutable plain data. */
+export type Looks = { readonly [Name in FieldName]: (typeof TABLE)[Name]['initial'] }
 
-const LOOKS: { readonly [Name in LookName]: Look<Looks[Name]> } = TABLE
-const NAMES = Object.keys(TABLE) as LookName[]
+const FIELDS: { readonly [Name in FieldName]: Field<Looks[Name]> } = TABLE
+const NAMES = Object.keys(TABLE) as FieldName[]
 
-/** The looks, which whoever shows or chooses something changes. */
 export interface LooksStore extends Watched<Looks> {
-  /** Changes what is named; what contradicts it gives way. */
+  /** Merges a change, and clears fields that conflict with it. */
   set(change: Partial<Looks>): void
-  /** Looks at the run as a link or a file says; what it leaves out is as it is at first. */
+  /** Applies the view state of a link or file. Omitted fields return to their defaults. */
   open(looks: Partial<Looks>): void
-  /** Lets go of nodes that are not there any more, because there are only so many. */
+  /** Resets the fields that refer to nodes beyond `nodes`. */
   fit(nodes: number): void
-  /** Lets go of what concerns a run that is left for another. */
+  /** Resets the fields that belong to the run being closed. */
   leave(): void
 }
 
-/** The looks as they are at first; `page` is what the page starts with. */
+/** Creates the store. `page` overrides the defaults. */
 export function createLooks(page: Partial<Looks> = {}): LooksStore {
-  const first = agreed({ ...(collect((name) => LOOKS[name].initial) as Looks), ...page })
+  const first = normalize({ ...(collect((name) => FIELDS[name].initial) as Looks), ...page })
   const store = createStore(first)
-  const set = (change: Partial<Looks>): void => store.set(agreed({ ...store.get(), ...change }))
+  const set = (change: Partial<Looks>): void => store.set(normalize({ ...store.get(), ...change }))
   return {
     get: store.get,
     watch: store.watch,
@@ -97,23 +99,23 @@ export function createLooks(page: Partial<Looks> = {}): LooksStore {
     open: (looks) => set({ ...first, ...looks }),
     fit(nodes) {
       const now = store.get()
-      set(collect((name) => (LOOKS[name].read(now[name], nodes) === undefined ? first[name] : undefined)))
+      set(collect((name) => (FIELDS[name].read(now[name], nodes) === undefined ? first[name] : undefined)))
     },
-    leave: () => set(collect((name) => (LOOKS[name].stays ? undefined : first[name]))),
+    leave: () => set(collect((name) => (FIELDS[name].stays ? undefined : first[name]))),
   }
 }
 
-/** The looks that a stranger's data say of a run of so many nodes; what means nothing is left out. */
+/** Reads the view state from untrusted input, omitting invalid fields. */
 export function readLooks(raw: object, nodes: number): Partial<Looks> {
-  const given = raw as Partial<Record<LookName, unknown>>
-  return collect((name) => LOOKS[name].read(given[name], nodes))
+  const given = raw as Partial<Record<FieldName, unknown>>
+  return collect((name) => FIELDS[name].read(given[name], nodes))
 }
 
-/** The looks without what is as it is at first, for links. */
+/** Omits the fields that have their default value, for links. */
 export function leanLooks(looks: Partial<Looks>): Partial<Looks> {
-  const isUsual = (name: LookName): boolean =>
-    JSON.stringify(looks[name]) === JSON.stringify(LOOKS[name].initial)
-  return collect((name) => (isUsual(name) ? undefined : looks[name]))
+  const isDefault = (name: FieldName): boolean =>
+    JSON.stringify(looks[name]) === JSON.stringify(FIELDS[name].initial)
+  return collect((name) => (isDefault(name) ? undefined : looks[name]))
 }
 
 /** Selecting or following a node moves the focus to it, and it stays there when the node is deselected. */
@@ -123,8 +125,8 @@ function refocus({ selected, focus }: Looks, change: Partial<Looks>): Partial<Lo
   return { focus: change.selected === null ? (focus ?? selected) : null }
 }
 
-/** Two views side by side are not the same, and whoever is asked about another is chosen. */
-function agreed(looks: Looks): Looks {
+/** Ensures that the two views differ and that the pair's observer is the selected node. */
+function normalize(looks: Looks): Looks {
   const { view, beside, selected, pair } = looks
   return {
     ...looks,
@@ -133,10 +135,10 @@ function agreed(looks: Looks): Looks {
   }
 }
 
-/** What `read` says of each field; fields of which it says nothing are left out. */
-function collect(read: <Name extends LookName>(name: Name) => Looks[Name] | undefined): Partial<Looks> {
-  const looks: { -readonly [Name in LookName]?: Looks[Name] } = {}
-  const put = <Name extends LookName>(name: Name): void => {
+/** Builds an object from `read`'s result for each field, omitting undefined. */
+function collect(read: <Name extends FieldName>(name: Name) => Looks[Name] | undefined): Partial<Looks> {
+  const looks: { -readonly [Name in FieldName]?: Looks[Name] } = {}
+  const put = <Name extends FieldName>(name: Name): void => {
     const value = read(name)
     if (value !== undefined) looks[name] = value
   }
@@ -144,6 +146,6 @@ function collect(read: <Name extends LookName>(name: Name) => Looks[Name] | unde
   return looks
 }
 
-function row<T>(look: Look<T>): Look<T> {
-  return look
+function field<T>(definition: Field<T>): Field<T> {
+  return definition
 }

@@ -7,15 +7,15 @@ import type { RunState } from './state.ts'
 import type { Store } from './store.ts'
 import type { InTurn } from './turns.ts'
 
-/** What a run is made of, for its commands. */
+/** The parts of a session that its commands use. */
 export interface RunParts {
   readonly registry: Registry
   readonly store: Store<RunState>
   readonly looks: LooksStore
   readonly recorder: Recorder
   readonly screen: Screen
-  /** Does what changes the run, one after the other. */
+  /** Queues a command that changes the run. */
   readonly inTurn: InTurn
-  /** Shows what is wrong, if something is; answers with the same. */
+  /** Shows the result's error, if any, and returns the result. */
   refuse<T>(result: Result<T>): Result<T>
 }

@@ -1,4 +1,4 @@
-/** Writes the recording that is on the page: begins one, or writes it anew from where the scenario changed. */
+/** Manages the current recording: starts a new one, or rewrites it from where the scenario changed. */
 import { type Registry, type Scenario, withAction } from '../core/scenario.ts'
 import type { Crash } from '../fleet/fleet.ts'
 import type { LooksStore } from './looks.ts'
@@ -12,34 +12,34 @@ export interface RecorderOptions {
   readonly looks: LooksStore
   readonly registry: Registry
   readonly startFleet: StartFleet
-  /** What a trace may weigh; left out, the trace's own default. */
+  /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes: number | undefined
 }
 
 export interface Recorder {
   readonly cursor: Cursor
-  /** Begins the recording of another scenario, which has been seen to `seenTick`. */
+  /** Starts recording another scenario, which has been shown up to `seenTick`. */
   begin(scenario: Scenario, seenTick: number): void
-  /** Goes on under a scenario that differs from `tick` on; what was shown up to `seenTick` stays. */
+  /** Switches to a scenario that differs from `tick` on. The cursor stays, up to `seenTick`. */
   rewrite(scenario: Scenario, tick: number, seenTick: number): Promise<void>
 }
 
-/** Begins the recording of the store's scenario. */
+/** Starts recording the store's scenario. */
 export function createRecorder({ store, looks, ...options }: RecorderOptions): Recorder {
-  const noteCrash = (crash: Crash): void => {
+  const recordCrash = (crash: Crash): void => {
     let { scenario, crashes } = store.get()
     if (!crash.recurs)
       for (const node of crash.nodes) scenario = withAction(scenario, { at: crash.tick, kind: 'crash', node })
     store.set({ scenario, crashes: [...crashes, crash] })
   }
-  /** Starts a recording; who crashes before it is on the page is noted in `early`. */
+  /** Starts a recording. Crashes before it becomes the current one are collected in `early`. */
   const start = (scenario: Scenario, early: Crash[] = []): Recording => {
     const isShown = (): boolean => cursor.recording === recording
     const recording = createRecording({
       ...options,
       scenario,
       listener: {
-        crashed: (crash) => (isShown() ? noteCrash(crash) : early.push(crash)),
+        crashed: (crash) => (isShown() ? recordCrash(crash) : early.push(crash)),
         failed() {
           if (!isShown()) return
           cursor.store.set({ playing: false })
@@ -56,7 +56,7 @@ export function createRecorder({ store, looks, ...options }: RecorderOptions): R
   }
   const cursor = createCursor(start(store.get().scenario), (problem) => store.set({ problem }))
 
-  /** More nodes need a recording of their own; it is put on the page when it has come as far as the old one. */
+  /** A new node count needs a new recording, which replaces the old one once it has caught up. */
   const grow = async (scenario: Scenario, round: number, seenTick: number): Promise<void> => {
     const early: Crash[] = []
     const larger = start(scenario, early)
@@ -65,7 +65,7 @@ export function createRecorder({ store, looks, ...options }: RecorderOptions): R
     looks.fit(scenario.nodes)
     cursor.goOnIn(larger, seenTick)
     store.set({ scenario, problem: null })
-    early.forEach(noteCrash)
+    early.forEach(recordCrash)
   }
 
   return {

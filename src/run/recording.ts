@@ -1,8 +1,7 @@
 /**
- * A recording is a trace that a fleet goes on writing: it is settled further when somebody wants to see more, and cut and
- * written anew from where the scenario changed.
+ * A recording connects a trace to the engine that writes it. It settles rounds on demand, replays evicted
+ * ones, and rewrites the trace when the scenario changes.
  */
-
 import { declarationIn } from '../core/own-protocol.ts'
 import { planOf } from '../core/plan.ts'
 import type { Registry, Scenario } from '../core/scenario.ts'
@@ -13,27 +12,30 @@ import { createDetails, type Details } from './details.ts'
 
 export interface Recording {
   readonly trace: Trace
-  /** What its messages carry, and the nodes' timers. */
+  /** Message contents and timers. */
   readonly details: Details
-  /** What happened in it so far. */
+  /** The events so far. */
   readonly news: readonly News[]
-  /** Settles the rounds before `round`, a few at a time, and tells after each few; stops early when `wanted` says no. */
+  /**
+   * Settles the rounds before `round` in batches, notifying after each. Stops early if `wanted` returns
+   * false.
+   */
   settle(round: number, wanted?: () => boolean): Promise<void>
-  /** The same for rounds that nobody waits for yet, while the page draws others. */
+  /** Like `settle`, at background priority. */
   settleCalmly(round: number): Promise<void>
   /**
-   * Makes sure that a round is at hand, and with it those just before it and those up to `last`; answers whether they are
-   * the same as they were.
+   * Ensures that the rounds from just before `round` to `last` are in memory. Resolves to whether the
+   * replayed digests match.
    */
   bringBack(round: number, wanted?: () => boolean, last?: number): Promise<boolean>
-  /** Goes on under a scenario that differs from `tick` on, and settles the rounds before `round` again. */
+  /** Switches to a scenario that differs from `tick` on, and recomputes the rounds before `round`. */
   fork(scenario: Scenario, tick: number, round: number): Promise<void>
   dispose(): void
 }
 
 export type StartFleet = (scenario: Scenario, listener: FleetListener) => Fleet
 
-/** So many rounds are asked for at once, so that a long way shows its progress and can be broken off. */
+/** Rounds per request, so that a long seek shows progress and can be cancelled. */
 const BATCH_ROUNDS = 32
 
 export interface RecordingOptions {
@@ -41,15 +43,15 @@ export interface RecordingOptions {
   readonly registry: Registry
   readonly startFleet: StartFleet
   readonly listener: FleetListener
-  /** Is told whenever the trace has changed. */
+  /** Called whenever the trace has changed. */
   grown(): void
-  /** What the trace may weigh; left out, the trace's own default. */
+  /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes: number | undefined
 }
 
-/** Starts a fleet and a trace with no round in it yet. */
+/** Starts an engine with an empty trace. */
 export function createRecording(options: RecordingOptions): Recording {
-  const { scenario, registry, listener, grown } = options
+  const { scenario, registry, listener, grown: onChange } = options
   const protocol = declarationIn(scenario, registry)
   let plan = planOf(scenario, registry.faults)
   const trace = createTrace({
@@ -59,15 +61,15 @@ export function createRecording(options: RecordingOptions): Recording {
     absent: plan.absent,
     budgetBytes: options.budgetBytes,
   })
-  /** They are read from the first round on, so that nothing is missed, not even what a small budget lets go soon. */
-  let readNews: () => readonly News[] = () => []
-  const readsNews = import('../trace/questions/run-news.ts').then(
+  /** Read the events from the first round on, before a small budget can evict any. */
+  let readEvents: () => readonly News[] = () => []
+  const eventsLoaded = import('../trace/questions/run-news.ts').then(
     ({ createRunNews }) => {
-      const tell = createRunNews(trace, protocol)
-      readNews = () => tell(plan)
-      readNews()
+      const read = createRunNews(trace, protocol)
+      readEvents = () => read(plan)
+      readEvents()
     },
-    // Without them the cluster runs all the same.
+    // The cluster still runs if the event log fails to load.
     () => undefined,
   )
   let disposed = false
@@ -77,7 +79,7 @@ export function createRecording(options: RecordingOptions): Recording {
       listener.crashed(crash)
     },
     failed(message) {
-      // A fleet that has failed answers with no rounds, and asking it again would never end.
+      // A failed engine returns no rounds, so `settle` would loop forever.
       disposed = true
       listener.failed(message)
     },
@@ -85,25 +87,25 @@ export function createRecording(options: RecordingOptions): Recording {
 
   const append = (chunks: readonly TraceChunk[]): void => {
     for (const chunk of chunks) trace.append(chunk)
-    grown()
+    onChange()
   }
   const settle = async (round: number, wanted: () => boolean = () => true, calmly = false): Promise<void> => {
     while (!disposed && trace.rounds < round && wanted()) {
       const chunks = await fleet.advance(Math.min(round, trace.rounds + BATCH_ROUNDS), calmly)
-      await readsNews
+      await eventsLoaded
       if (disposed) return
       append(chunks)
     }
   }
 
-  /** Rounds that were let go are computed again a few at a time, beginning where a keyframe stands. */
-  const recall = async (span: RoundSpan, wanted: () => boolean = () => true): Promise<boolean> => {
+  /** Replays evicted rounds in batches, starting at a keyframe. */
+  const replay = async (span: RoundSpan, wanted: () => boolean = () => true): Promise<boolean> => {
     let same = true
     for (let missing = trace.missing(span); missing !== null && same; missing = trace.missing(span)) {
       const chunks = await fleet.recall(missing.from, Math.min(missing.to, missing.from + BATCH_ROUNDS))
       if (disposed || !wanted()) return same
       same = trace.recall(chunks, span)
-      grown()
+      onChange()
     }
     return same
   }
@@ -114,19 +116,19 @@ export function createRecording(options: RecordingOptions): Recording {
     trace,
     details,
     get news() {
-      return readNews()
+      return readEvents()
     },
     settle: (round, wanted) => settle(round, wanted),
     settleCalmly: (round) => settle(round, undefined, true),
-    // A message that is drawn may have been sent so many rounds before.
+    // A message on screen may have been sent this many rounds earlier.
     bringBack: (round, wanted, last = round) =>
-      recall({ from: round - 1 - plan.flightRounds, to: last + 1 }, wanted),
+      replay({ from: round - 1 - plan.flightRounds, to: last + 1 }, wanted),
     async fork(next, tick, round) {
       plan = planOf(next, registry.faults)
       const from = await fleet.fork(next, tick)
       if (disposed) return
-      await recall({ from, to: from })
-      // The rounds on the screen are settled again before the trace is cut, so that there is always one to draw.
+      await replay({ from, to: from })
+      // Recompute the shown rounds before cutting the trace, so that there is always something to draw.
       const chunks = await fleet.advance(Math.max(round, from))
       if (disposed) return
       trace.cut(from)

@@ -1,6 +1,6 @@
 /**
- * One run under way, as the page sees it: what is run, where the cursor is and how it is looked at, each with an owner
- * of its own. Everything a person does comes through here, and each act is the same four steps: fork, act, save, draw.
+ * The session: one run as the page sees it. It owns the scenario, the cursor and the view state, and every
+ * user action goes through it.
  */
 import type { Plan } from '../core/plan.ts'
 import type { Result } from '../core/problem.ts'
@@ -19,35 +19,35 @@ import type { RunState } from './state.ts'
 import type { Watched } from './store.ts'
 
 export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
-  /** What a scenario may speak of. */
+  /** The protocols and faults that a scenario may use. */
   readonly registry: Registry
   readonly store: Watched<RunState>
-  /** Answers when the way to the moment that it was opened at is over; until then the cursor is not where its link says. */
+  /** Resolves when the cursor has reached the position in the link. */
   readonly opened: Promise<void>
-  /** What moves the cursor. */
+  /** Moves the cursor. */
   readonly player: Player
-  /** How it is looked at. */
+  /** The selection, the current view and other display state. */
   readonly looks: LooksStore
-  /** What its nodes speak; a load may replace it. */
+  /** The nodes' protocol. A load may replace it. */
   readonly protocol: Declaration
-  /** The trace of the run; a load replaces it. */
+  /** A load replaces the trace. */
   readonly trace: Trace
-  /** What messages carry, and the nodes' timers; a load replaces it. */
+  /** Message contents and timers. A load replaces them. */
   readonly details: Details
-  /** What happened, as far as the run is settled; it may lie behind the cursor. */
+  /** The events of all settled rounds, which may extend past the cursor. */
   readonly news: readonly News[]
-  /** The frame at the drawn position. It is one object that changes: read it, do not keep it. */
+  /** The frame at the drawn position. It is mutated in place, so do not retain it. */
   readonly frame: Frame
-  /** What is drawn, between two ticks. */
+  /** The drawn position, which may be fractional. */
   readonly shownTick: number
-  /** All that its scenario schedules; another object when another scenario is on the page. */
+  /** The scenario's schedule. A new object whenever the scenario changes. */
   readonly plan: Plan
-  /** Shows what is wrong, if something is; answers with the same. */
+  /** Shows the result's error, if any, and returns the result. */
   refuse<T>(result: Result<T>): Result<T>
-  /** The problem that is shown was read, or is being mended. */
+  /** Clears the error being shown. */
   dismiss(): void
   /** The digest of the trace from the start to the cursor. */
   digest(): string
-  /** A frame of its own at the cursor. */
+  /** Returns a copy of the frame at the cursor. */
   frameAtCursor(): Frame
 }

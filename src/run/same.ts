@@ -1,7 +1,7 @@
-/** Whether two actions, or two scenarios, say the same. */
+/** Compares actions and scenarios by value. */
 import type { Action, Scenario } from '../core/scenario.ts'
 
-/** A text that two records share when they say the same. */
+/** Returns a string that is equal for flat records with equal contents. */
 export function keyOf(record: object): string {
   return JSON.stringify(Object.entries(record).sort())
 }
@@ -12,7 +12,7 @@ export function sameScenario(one: Scenario, other: Scenario): boolean {
   return keyed(one) === keyed(other)
 }
 
-/** The actions that are not among the others; one of the others stands for one of them. */
+/** Multiset difference: the actions that have no counterpart in `others`. */
 export function leftOver(actions: readonly Action[], others: readonly Action[]): readonly Action[] {
   const counts = new Map<string, number>()
   for (const other of others) counts.set(keyOf(other), (counts.get(keyOf(other)) ?? 0) + 1)

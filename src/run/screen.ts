@@ -1,7 +1,4 @@
-/**
- * What is on the page: one branch of all that there are. Whatever is opened or chosen puts another branch there, and the
- * branches that were left keep where they were left.
- */
+/** Switches which branch is on the page. A branch that is left remembers its position. */
 import { NEVER } from '../core/clock.ts'
 import type { Fault } from '../core/fault.ts'
 import { good, type Result } from '../core/problem.ts'
@@ -21,23 +18,25 @@ export interface ScreenOptions {
 }
 
 export interface Screen {
-  /** The branches, with what has become of the one on the page. */
+  /** Returns the branches, with the current one brought up to date. */
   savedBranches(): readonly Branch[]
-  /** Notes where the run is before a change, so that undo comes back to it; null before another branch is shown. */
+  /** Pushes an undo step before a change. Pass null before switching branches. */
   remember(change: ScheduleChange | null): void
-  /** Brings a branch back to the page, where it was left. */
+  /** Switches to a branch, at the position where it was left. */
   choose(branch: number): Promise<void>
-  /** Opens a scenario that was checked, from its start. */
+  /** Opens a validated scenario at its start. */
   openScenario(scenario: Scenario): Promise<Result<Scenario>>
-  /** Opens branches that were saved, at the start of one of them, beside those that are there or instead of them. */
+  /**
+   * Opens saved branches, in addition to the existing ones or instead of them, at the start of branch
+   * `shown`.
+   */
   openBranches(saved: readonly Branch[], shown: number, instead?: boolean): Result<Branch>
 }
 
-/** Shows the store's branch. */
 export function createScreen({ store, looks, recorder, faults }: ScreenOptions): Screen {
   const { cursor } = recorder
 
-  /** Puts a branch on the page, from its start. */
+  /** Shows a branch from its start. */
   const open = (
     { id, scenario, seenTick }: Branch,
     branches: readonly Branch[],
@@ -53,7 +52,7 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     const { cursorTick } = cursor.store.get()
     return updateBranch(branches, branch, { scenario, cursorTick, seenTick: cursor.seenTick })
   }
-  /** The branches that stay when something else is opened. */
+  /** The branches to keep when something else is opened. */
   const keptBranches = (): readonly Branch[] => {
     const branches = savedBranches()
     return store.get().history.length === 0 && isUntouched(branches) ? [] : branches
@@ -62,7 +61,7 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     const now = { ...store.get(), ...cursor.store.get(), ...looks.get() }
     store.set({ history: withStep(now, change) })
   }
-  /** Opens a branch beside those that stay, and notes what it took off the page. */
+  /** Opens a branch alongside the kept ones and records which one it replaced. */
   const openBeside = (kept: readonly Branch[], branch: Branch, branches: readonly Branch[]): void => {
     if (kept.length > 0) remember(null)
     open(branch, branches, kept.length > 0 ? store.get().branch : null)
@@ -74,11 +73,11 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     async choose(id) {
       const { divergence } = await import('./divergence.ts')
       const branches = savedBranches()
-      const chosen = branches[id]
-      if (chosen === undefined) return
-      const { scenario, seenTick, cursorTick } = chosen
+      const selected = branches[id]
+      if (selected === undefined) return
+      const { scenario, seenTick, cursorTick } = selected
       const tick = divergence(store.get().scenario, scenario, faults)
-      if (tick === -1) open(chosen, branches, null)
+      if (tick === -1) open(selected, branches, null)
       else {
         cursor.store.set({ playing: false })
         store.set({ branches, branch: id, previous: null })
@@ -89,8 +88,8 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     },
     async openScenario(scenario) {
       const kept = keptBranches()
-      const room = roomFor(kept)
-      if (!room.ok) return room
+      const capacity = roomFor(kept)
+      if (!capacity.ok) return capacity
       const branch = rootBranch(kept.length, scenario)
       openBeside(kept, branch, [...kept, branch])
       await cursor.recording.settle(1)
@@ -98,8 +97,8 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     },
     openBranches(saved, shown, instead = false) {
       const kept = instead && store.get().history.length === 0 ? [] : keptBranches()
-      const room = roomFor(kept, saved.length)
-      if (!room.ok) return room
+      const capacity = roomFor(kept, saved.length)
+      if (!capacity.ok) return capacity
       const branches = [...kept, ...renumbered(saved, kept.length)]
       const branch = branches[kept.length + shown] as Branch
       openBeside(kept, branch, branches)

@@ -1,27 +1,27 @@
+/** The session's state: the current scenario, the branches and the undo history. */
 import type { Problem } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Crash } from '../fleet/fleet.ts'
 import { type Branch, rootBranch } from './branches.ts'
 import type { UndoStep } from './undo.ts'
 
-/** What is run: the scenario on the page and the branches that were left. Plain data, replaced and never changed. */
+/** Immutable plain data. */
 export interface RunState {
   readonly status: 'starting' | 'ready' | 'failed'
   readonly scenario: Scenario
-  /** Every branch there is, this one included; those not on the page stand where they were left. */
+  /** All branches, including the current one. The others hold the position where they were left. */
   readonly branches: readonly Branch[]
-  /** The branch on the page. */
+  /** The current branch. */
   readonly branch: number
-  /** The branch that the last reset or load took off the page. */
+  /** The branch that the last reset or load replaced. */
   readonly previous: number | null
-  /** What was done, and can be taken back, the last last. */
+  /** The undo stack, latest last. */
   readonly history: readonly UndoStep[]
   readonly crashes: readonly Crash[]
-  /** What was refused last, until something is accepted. */
+  /** The last error, until a command succeeds. */
   readonly problem: Problem | null
 }
 
-/** The state of a run that has just been opened. */
 export function openingState(scenario: Scenario): RunState {
   return {
     status: 'starting',

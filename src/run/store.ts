@@ -1,17 +1,19 @@
-/** A value that can be watched: what React's useSyncExternalStore asks for, and no more. */
+/** A minimal observable store. */
+
+/** An observable value, in the shape that React's useSyncExternalStore needs. */
 export interface Watched<T> {
   get(): T
-  /** Calls back after each change; the answer ends it. */
+  /** Calls `watcher` after each change. Returns a function that unsubscribes. */
   watch(watcher: () => void): () => void
 }
 
-/** A value that its owner changes. */
+/** An observable value that its owner can change. */
 export interface Store<T> extends Watched<T> {
-  /** Replaces what is named and tells all watchers, unless nothing changed. */
+  /** Merges a change and notifies the watchers, unless nothing changed. */
   set(change: Partial<T>): void
 }
 
-/** A store that holds plain readonly data. */
+/** Creates a store for plain data. */
 export function createStore<T extends object>(initial: T): Store<T> {
   const watchers = new Set<() => void>()
   let value = initial

@@ -1,14 +1,16 @@
-/** Does what changes a run one after the other. Work is told how to ask whether nobody wanted anything after it. */
+/** The queue that serialises all changes to a session, and the context that its commands share. */
+
+/** Queues a command. Each command can check whether it is still the latest. */
 export type InTurn = <T>(work: (isLast: () => boolean) => Promise<T>) => Promise<T>
 
-/** An empty queue. Work that fails does not hold up what comes after it. */
+/** Creates a queue. A command that fails does not block the next. */
 export function createTurns(): InTurn {
   let last: Promise<unknown> = Promise.resolve()
-  let turns = 0
+  let count = 0
   return (work) => {
-    const mine = ++turns
-    const turn = last.then(() => work(() => turns === mine))
-    last = turn.catch(() => undefined)
-    return turn
+    const id = ++count
+    const result = last.then(() => work(() => count === id))
+    last = result.catch(() => undefined)
+    return result
   }
 }

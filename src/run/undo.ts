@@ -1,37 +1,36 @@
-/** What was done to a run, step by step, so that each step can be taken back. Nothing is lost: branches keep the rest. */
 import type { Action, Scenario } from '../core/scenario.ts'
 import type { ChangeKind } from './branches.ts'
 
-/** Where a run was before something was done to it. */
+/** The state to which one undo returns. */
 export interface UndoStep {
   readonly branch: number
   readonly scenario: Scenario
   readonly cursorTick: number
-  /** What it was compared with; see `Looks`. */
+  /** The comparison at the time; see `ViewState`. */
   readonly twin: object | null
-  /** What was done; null when another branch was put on the page, or when it was compared with something else. */
+  /** The edit; null if the step switched the branch or the comparison. */
   readonly change: ScheduleChange | null
 }
 
-/** An action that was put into a scenario, changed in it or taken out of it. */
+/** An action that was added, changed or removed. */
 export interface ScheduleChange {
   readonly kind: ChangeKind
   readonly action: Action
 }
 
-/** Older steps than these are forgotten; their branches stay. */
-const MOST_STEPS = 200
+/** Older steps are dropped; their branches stay. */
+const MAX_UNDO_STEPS = 200
 
-/** The history of a run with one more step, which leads back to where the run is. */
+/** Returns the history with a step appended that leads back to the current state. */
 export function withStep(
   run: Omit<UndoStep, 'change'> & { readonly history: readonly UndoStep[] },
   change: ScheduleChange | null,
 ): readonly UndoStep[] {
   const { branch, scenario, cursorTick, twin, history } = run
-  return [...history, { branch, scenario, cursorTick, twin, change }].slice(-MOST_STEPS)
+  return [...history, { branch, scenario, cursorTick, twin, change }].slice(-MAX_UNDO_STEPS)
 }
 
-/** The history after its last step was taken back, and another branch has gone on in the place of the one it was in. */
+/** Returns the history without its last step, with references to `branch` redirected to `now`. */
 export function withoutLast(history: readonly UndoStep[], branch: number, now: number): readonly UndoStep[] {
   return history.slice(0, -1).map((step) => (step.branch === branch ? { ...step, branch: now } : step))
 }

@@ -1,4 +1,3 @@
-/** What becomes of a crowd when somebody does something to it. */
 import { good, type Result } from '../../core/problem.ts'
 import { readAction, type Scenario, withAction } from '../../core/scenario.ts'
 import { FAULTS } from '../../faults/registry.ts'
@@ -7,31 +6,31 @@ import { isLean } from '../../fleet/lean/lean.ts'
 import { shardsFor } from './shards.ts'
 import { type CrowdState, hasStopped } from './state.ts'
 
-/** What a person wants to do, and when. */
+/** An action to apply, and when. */
 export interface CrowdAct {
-  /** The action as a stranger wrote it. */
+  /** The unvalidated action. */
   readonly raw: object
-  /** Null for the end of the round that is shown, or the next at which something can be done. */
+  /** Null means the end of the shown round, or the next round boundary that is still possible. */
   readonly tick: number | null
-  /** What is shown. */
+  /** The sample being shown. */
   readonly now: Column
-  /** How many rounds its worker has run or is running: they are over before anything can be done. */
+  /** The rounds that the workers have run or are running. An action at the present comes after them. */
   readonly ordered: number
 }
 
-/** What follows from it. */
+/** The effect of an action. */
 export interface Done {
   readonly scenario: Scenario
-  /** From which round on all is another. */
+  /** The first round that changes. */
   readonly round: number
-  /** Whether the crowd has to run again from the start. */
+  /** Whether the cluster must be replayed from the start. */
   readonly isAnew: boolean
   readonly change: Partial<CrowdState> & Pick<CrowdState, 'columns'>
 }
 
-const FLEET = { faults: FAULTS }
+const FAULT_REGISTRY = { faults: FAULTS }
 
-/** Does it: what was seen after it is undone, and what is still to come stays. */
+/** Schedules an action. Later actions that were already shown are dropped; those still to come stay. */
 export function doneTo(state: CrowdState, { raw, tick, now, ordered }: CrowdAct): Result<Done> {
   const { nodes, actions, params } = state.scenario
   const isLast = state.shown === state.columns.length - 1
@@ -42,13 +41,13 @@ export function doneTo(state: CrowdState, { raw, tick, now, ordered }: CrowdAct)
   const kept = actions.filter((earlier) => earlier.at <= at || earlier.at >= seen * params.ticksPerRound)
   const scenario = withAction({ ...state.scenario, actions: kept }, action.value)
   const round = Math.min(seen, Math.floor(at / params.ticksPerRound))
-  // What no lean fleet knows is run by another one, and that from the start.
+  // A fault that the fast engine does not support needs the traced engine, which has to start from tick 0.
   const isAnew =
     round < seen ||
     hasStopped(state) ||
     shardsFor(state.scenario, state.shards) !== shardsFor(scenario, state.shards) ||
-    isLean(state.scenario, FLEET) !== isLean(scenario, FLEET)
-  const columns = state.columns.filter((column) => column.round <= round)
+    isLean(state.scenario, FAULT_REGISTRY) !== isLean(scenario, FAULT_REGISTRY)
+  const columns = state.columns.filter((sample) => sample.round <= round)
   const marks = state.marks.filter((mark) => mark <= round)
   const shown = Math.min(state.shown, columns.length - 1)
   const awaited = isAnew ? { round: 0, until: round } : null

@@ -1,23 +1,22 @@
 import type { CrowdStore } from './store.ts'
 
-/** Shows one round of a crowd after the other, as fast as a person wants and the crowd can. */
+/** Shows round after round at the selected speed, or as fast as they can be computed. */
 export interface CrowdBeat {
   play(): void
-  /** Goes on after a round that took so long, if the crowd still plays. */
+  /** Schedules the next round, given how long the last one took. */
   playOn(tookMs: number): void
 }
 
-interface CrowdBeatOptions {
+interface CrowdPlaybackOptions {
   readonly store: CrowdStore
   step(): void
-  /** Whether a round is being run: who runs it says when it is there. */
+  /** Whether a round is being computed. If so, the runner continues playback when it is done. */
   isUnderWay(): boolean
 }
 
-/** A beat that stands still. */
-export function createCrowdBeat({ store, step, isUnderWay }: CrowdBeatOptions): CrowdBeat {
+export function createCrowdBeat({ store, step, isUnderWay }: CrowdPlaybackOptions): CrowdBeat {
   let timer: ReturnType<typeof setTimeout> | undefined
-  const beat = (): void => {
+  const advance = (): void => {
     if (!store.state()?.playing || isUnderWay()) return
     step()
     if (!isUnderWay()) playOn(0)
@@ -26,7 +25,7 @@ export function createCrowdBeat({ store, step, isUnderWay }: CrowdBeatOptions): 
     const state = store.state()
     if (state === null) return
     clearTimeout(timer)
-    timer = setTimeout(beat, Math.max(0, 1000 / state.perSecond - tookMs))
+    timer = setTimeout(advance, Math.max(0, 1000 / state.perSecond - tookMs))
   }
   return {
     playOn,
@@ -34,7 +33,7 @@ export function createCrowdBeat({ store, step, isUnderWay }: CrowdBeatOptions): 
       const state = store.state()
       if (state === null || state.playing) return
       store.change({ playing: true })
-      beat()
+      advance()
     },
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The page's one crowd: a cluster of thousands beside the one on the page. What all believe of the member that is looked at
- * is kept of each round, and so any of them can be shown again. Who does something in the past starts the crowd anew, and it
- * runs up to there first. It stays while its dialog is closed, and then stands still.
+ * The session for a large cluster ("crowd") of thousands of nodes. It stores a round sample of the focus
+ * member for each round, so that any round can be shown again. Acting in the past restarts the cluster and
+ * replays it to that point. The session stays, paused, while its dialog is closed.
  */
 import { good, type Result } from '../../core/problem.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -23,71 +23,76 @@ export type { Column } from '../../fleet/crowd/column.ts'
 export { type CrowdState, hasStopped, NEARLY_ALL, shownOf } from './state.ts'
 
 export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
-  /** Starts another crowd, under a scenario that was checked, and ends the last; `manner` is left out where no theory knows it. */
+  /**
+   * Replaces the cluster with one for a validated scenario. `manner` is null if there is no theory for it.
+   */
   begin(scenario: Scenario, manner: Manner | null, shards?: number): void
-  /** Starts one that is looked at as somebody else did, runs up to the end of a round and stands there. */
+  /** Opens a shared view, runs to the end of `round` and pauses there. */
   open(view: CrowdView, round: number, manner: Manner | null, shards?: number): void
   play(): void
   pause(): void
-  /** Plays so many rounds a second. */
+  /** Sets the speed in rounds per second. */
   setSpeed(perSecond: number): void
-  /** Shows the next round, and runs it if nobody has seen it yet. */
+  /** Shows the next round, running it if necessary. */
   step(): void
-  /** Shows one of the rounds that were seen, by its place among the columns. */
-  show(place: number): void
-  /** Looks at another member; what was before is found out beside the crowd. */
+  /** Shows a stored round by its index among the samples. */
+  show(index: number): void
+  /** Changes the focus member. Its earlier rounds are backfilled by another worker. */
   look(member: number): void
-  /** Sees one node up close, or none. */
+  /** Selects a node, or none. */
   approach(node: number | null): void
-  /** Looks at who believes what of whom, and at one block of pairs up close; or no more. */
+  /** Samples the belief matrix with one block in detail, or stops with null. */
   survey(block: BlockPlace | null): void
-  /** Follows the next stamp of the member that is looked at. */
+  /** Follows the focus member's next timestamp. */
   follow(): void
   /**
-   * Does something at a tick, or else at the end of the round that is shown or after the one that is under way, and shows what
-   * comes of it in the next. Null while there is nothing to do it to.
+   * Injects a fault and shows the following round. `tick` defaults to the end of the shown or running round.
+   * Returns null if there is no cluster yet.
    */
   strike(raw: object, tick?: number | null): Result<Scenario> | null
-  /** Goes back to the crowd as it was before the last act or new start, and stands at the last round that was seen of it. */
+  /** Returns to the cluster before the last action or restart, at its last shown round. */
   undo(): void
-  /** Goes on to the crowd that the last undoing has left. */
+  /** Reverses the last undo. */
   redo(): void
 }
 
-/** As fast as time goes in the cluster itself, with the usual rounds. */
-const USUAL_PER_SECOND = 4
+/** Real time, at the default round length. */
+const DEFAULT_ROUNDS_PER_SECOND = 4
 
-/** Nobody runs yet. */
 export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrowdWorkers): Crowd {
   const store = createCrowdStore()
   const { state: current, change } = store
   const { runner, beat, past, theory, step } = createCrowdDrive(store, start)
   let manner: Manner | null = null
-  /** What is told with each round is told at once of a crowd that stands still. */
-  const askNow = (): void => {
+  /** A playing cluster gets the new data with its next round; a paused one has to ask for it. */
+  const refreshIfPaused = (): void => {
     if (!current()?.playing) void runner.run(0)
   }
-  /** On the way to which round the crowd is, or else which was seen last. */
+  /** The round being run to, or else the last one stored. */
   const lastRound = (): number => Math.max(runner.wanted(), current()?.columns.at(-1)?.round ?? 0)
 
-  const begin = (crowd: LeftCrowd, playing: boolean, ways: Pick<CrowdState, 'history' | 'undone'>): void => {
+  const begin = (
+    crowd: LeftCrowd,
+    playing: boolean,
+    stacks: Pick<CrowdState, 'history' | 'undone'>,
+  ): void => {
     const { view, round, columns, shards } = crowd
     runner.restart(shardsFor(view.scenario, shards))
     past.end()
     manner = crowd.manner
     theory.begin(manner)
     runner.want(round)
-    const { perSecond = USUAL_PER_SECOND, block = null } = current() ?? {}
+    const { perSecond = DEFAULT_ROUNDS_PER_SECOND, block = null } = current() ?? {}
     const seen = { columns, shown: columns.length - 1, left: null, isNext: false, awaited: null, past: null }
-    const fine = { theory: null, slowRound: null, lost: null, fits: null }
-    store.renew({ ...view, ...seen, ...fine, ...ways, block, playing, perSecond, shards })
-    // All are there before anybody has called another, and that is seen while the first round is run.
+    const noErrors = { theory: null, slowRound: null, lost: null, fits: null }
+    store.renew({ ...view, ...seen, ...noErrors, ...stacks, block, playing, perSecond, shards })
+    // Show round 0, before any message, while the first round is being computed.
     void runner.run(0)
   }
-  /** A crowd that has stopped before anything was seen of it is not worth going back to. */
-  const keep = (history: readonly LeftCrowd[], state: CrowdState): readonly LeftCrowd[] =>
+  /** A cluster that failed before showing anything is not added to the history. */
+  const pushHistory = (history: readonly LeftCrowd[], state: CrowdState): readonly LeftCrowd[] =>
     shownOf(state) === null && hasStopped(state) ? history : historyWith(history, state, lastRound(), manner)
-  /** Begins another crowd; the one that was there can be had again. */
+  /** Starts another cluster and adds the current one to the undo history. */
   const replace = (next: Omit<LeftCrowd, 'columns'>, playing: boolean): void => {
     const old = current()
     const { history = [], undone = [] } = old ?? {}
@@ -95,7 +100,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     begin(
       { ...next, columns: [] },
       playing,
-      isOther ? { history: keep(history, old), undone: [] } : { history, undone },
+      isOther ? { history: pushHistory(history, old), undone: [] } : { history, undone },
     )
   }
 
@@ -105,7 +110,8 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     play: beat.play,
     step,
     begin(scenario, known, shards = 1) {
-      // The only rumour is that of the first. Any other member stands clear of the rim, and of what is drawn of two halves.
+      // Only node 0 starts a rumour. Otherwise pick a member away from the drawing's edge and from the line
+      // between two halves.
       const member = scenario.protocol === 'rumour' ? 0 : Math.floor((7 * scenario.nodes) / 12)
       replace({ view: { scenario, member, close: null, marks: [0] }, round: 0, manner: known, shards }, true)
     },
@@ -114,25 +120,25 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       const state = current()
       const last = state?.history.at(-1)
       if (state && last)
-        begin(last, false, { history: state.history.slice(0, -1), undone: keep(state.undone, state) })
+        begin(last, false, { history: state.history.slice(0, -1), undone: pushHistory(state.undone, state) })
     },
     redo() {
       const state = current()
       const next = state?.undone.at(-1)
       if (state && next)
-        begin(next, false, { history: keep(state.history, state), undone: state.undone.slice(0, -1) })
+        begin(next, false, { history: pushHistory(state.history, state), undone: state.undone.slice(0, -1) })
     },
     pause: () => change({ playing: false }),
     setSpeed: (perSecond) => change({ perSecond }),
-    show(place) {
+    show(index) {
       const last = (current()?.columns.length ?? 0) - 1
-      change({ shown: Math.max(0, Math.min(last, place)), isNext: false, playing: false })
+      change({ shown: Math.max(0, Math.min(last, index)), isNext: false, playing: false })
     },
     look(member) {
       const state = current()
       if (state === null) return
       past.end()
-      // Who looks at another while the past is run again still wants to see what was there.
+      // If the focus changes during a replay, still return to the round that was shown.
       runner.want(hasStopped(state) ? (state.columns.at(-1)?.round ?? 0) : lastRound())
       if (hasStopped(state)) runner.restart(shardsFor(state.scenario, state.shards))
       const marks = withMark(state.marks, Math.max(runner.wanted(), runner.reached()))
@@ -141,11 +147,11 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     },
     approach(close) {
       change({ close })
-      if (close !== null) askNow()
+      if (close !== null) refreshIfPaused()
     },
     survey(block) {
       change({ block })
-      if (block !== null) askNow()
+      if (block !== null) refreshIfPaused()
     },
     follow() {
       const { marks = [], columns = [] } = current() ?? {}
@@ -159,11 +165,11 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       const done = doneTo(state, { raw, tick, now, ordered: runner.ordered() })
       if (!done.ok) return done
       const { scenario, round, isAnew, change: cut } = done.value
-      const history = keep(state.history, state)
+      const history = pushHistory(state.history, state)
       if (isAnew) runner.restart(shardsFor(scenario, state.shards))
-      // An order that is under way takes the place of this one, and the next round is wanted all the same.
+      // If a request is pending, the call below does nothing, so record the target round.
       runner.want(round + 1)
-      // Then what is being found out of the time before did not happen like that either.
+      // The rounds being backfilled have changed too.
       if (cut.columns.length === 0) past.end()
       change({ ...cut, history, undone: [] })
       void runner.run(1)
@@ -172,5 +178,5 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   }
 }
 
-/** The one that the page shows. */
+/** The page's instance. */
 export const crowd = createCrowd()

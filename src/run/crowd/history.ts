@@ -1,13 +1,12 @@
-/** The crowds that were left by an act or a new start, so that no run is lost. */
 import type { Manner } from '../../core/theory.ts'
 import type { CrowdState, CrowdView, LeftCrowd } from './state.ts'
 
-/** So many steps can be taken back. */
+/** The maximum number of undo steps. */
 export const MOST_LEFT = 64
 
 /**
- * A history with this crowd at its end; `round` is the last that was seen of it. Only the newest keeps its columns, which
- * can weigh 100 MB: an older one is run again from its start.
+ * Appends the current cluster to a history. `round` is its last shown round. Only the newest entry keeps its
+ * samples, which can take 100 MB; older ones are replayed from the start.
  */
 export function historyWith(
   history: readonly LeftCrowd[],
@@ -18,6 +17,6 @@ export function historyWith(
   const { scenario, member, close, marks, shards, columns } = state
   const view: CrowdView = { scenario, member, close, marks }
   const older = history.slice(1 - MOST_LEFT).map((one) => ({ ...one, columns: [] }))
-  // Columns that begin late, as while a member's past is being found out, would stay so.
+  // Samples that start late, as during a backfill, would never be completed.
   return [...older, { view, round, manner, shards, columns: columns[0]?.round === 0 ? columns : [] }]
 }

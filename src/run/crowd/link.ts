@@ -1,34 +1,41 @@
-/** A crowd as the fragment of a link: whoever opens it sees the same member in the same round. */
+/** Encodes a large cluster as a URL fragment that opens at the same round and focus member. */
 import { bad, good, type Result } from '../../core/problem.ts'
 import { isRecord, leanScenario, type Registry, readScenario } from '../../core/scenario.ts'
 import { CROWD_PREFIX, fromBase64Url, MAXIMUM_CHARACTERS, parseJson, toBase64Url } from '../share/link.ts'
 import type { CrowdView } from './state.ts'
 
-/** What a link to a crowd carries. */
+/** The contents of a large cluster's link. */
 export interface SharedCrowd {
   readonly view: CrowdView
   readonly round: number
 }
 
-/** So long a crowd lives: then there are no more numbers for its timestamps. Whoever opens a link waits until it is there. */
+/**
+ * After this many rounds the 16-bit timestamp numbers run out. It also bounds the wait when opening a link.
+ */
 const MOST_ROUNDS = 65_536
 const MOST_MARKS = 100
 
-/** The fragment, with its #. */
+/** Returns the fragment, including its #. */
 export function writeCrowd({ view, round }: SharedCrowd, registry: Registry): string {
   const { scenario, member, close, marks } = view
-  const lean = { scenario: leanScenario(scenario, registry), member, round, marks: marks.slice(-MOST_MARKS) }
-  return CROWD_PREFIX + toBase64Url(JSON.stringify(close === null ? lean : { ...lean, close }))
+  const compact = {
+    scenario: leanScenario(scenario, registry),
+    member,
+    round,
+    marks: marks.slice(-MOST_MARKS),
+  }
+  return CROWD_PREFIX + toBase64Url(JSON.stringify(close === null ? compact : { ...compact, close }))
 }
 
-/** Reads a fragment back; never throws. */
+/** Parses a fragment. Never throws. */
 export function readCrowd(fragment: string, registry: Registry): Result<SharedCrowd> {
   if (fragment.length > MAXIMUM_CHARACTERS) return bad('too-long', { maximum: MAXIMUM_CHARACTERS })
   const raw = parseJson(fromBase64Url(fragment.slice(CROWD_PREFIX.length)))
   if (!isRecord(raw)) return bad('not-json')
   const scenario = readScenario(raw.scenario, registry)
   if (!scenario.ok) return scenario
-  // Nodes that live by a text keep whole lists, for which thousands have no room.
+  // Scripted nodes keep full member lists, which do not fit in memory for thousands.
   if (scenario.value.code !== undefined) return bad('unknown-parameter', { name: 'code' })
   const { nodes } = scenario.value
   const close = wholeBelow(nodes, raw.close)

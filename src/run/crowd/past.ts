@@ -3,15 +3,14 @@ import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
 import { type CrowdProgress, type CrowdView, MOST_COLUMNS } from './state.ts'
 import type { CrowdStore } from './store.ts'
 
-/** Finds out beside a crowd what was believed of a member before it was looked at. */
+/** Backfills the samples of the rounds before a member got the focus. */
 export interface CrowdPast {
-  /** Finds it out up to a round, and puts it before what is known. */
+  /** Computes the samples before a round and prepends them. */
   find(until: number): Promise<void>
-  /** Nobody wants to know any more. */
+  /** Cancels the backfill. */
   end(): void
 }
 
-/** Nothing is being found out yet. */
 export function createCrowdPast(store: CrowdStore, start: () => CrowdWorkers): CrowdPast {
   let worker: CrowdWorkers | null = null
   const end = (): void => {
@@ -24,14 +23,14 @@ export function createCrowdPast(store: CrowdStore, start: () => CrowdWorkers): C
     async find(until) {
       const state = store.state()
       if (state === null) return
-      const sent = start()
-      worker = sent
+      const started = start()
+      worker = started
       const first = Math.max(0, until - MOST_COLUMNS + 1)
-      const earlier = await recall(sent, state, { first, until }, (past) => {
-        if (worker === sent) store.change({ past })
+      const earlier = await recall(started, state, { first, until }, (past) => {
+        if (worker === started) store.change({ past })
       })
       const now = store.state()
-      if (worker !== sent || now === null) return
+      if (worker !== started || now === null) return
       end()
       store.change({
         columns: [...earlier, ...now.columns],
@@ -42,25 +41,25 @@ export function createCrowdPast(store: CrowdStore, start: () => CrowdWorkers): C
   }
 }
 
-/** A crowd of a thousand runs a hundred rounds a second, and nobody reads so many signs of life. */
-const STRIDE = 10
+/** Rounds between progress reports. A thousand nodes run about a hundred rounds per second. */
+const PROGRESS_ROUNDS = 10
 
 /**
- * What all believed of a member in the rounds from `first` on and before `until`. Another worker runs them again from the
- * start, while the crowd goes on. Nothing, when there is no memory for both.
+ * Replays the samples of the rounds in [first, until) in a separate worker while the cluster continues.
+ * Returns none if there is not enough memory for both.
  */
 export async function recall(
   worker: CrowdWorkers,
   { scenario, member }: CrowdView,
   { first, until }: { readonly first: number; readonly until: number },
-  tell: (progress: CrowdProgress) => void,
+  onProgress: (progress: CrowdProgress) => void,
 ): Promise<readonly Column[]> {
   const columns: Column[] = []
   for (let rounds = first; rounds < until; rounds++) {
-    const answer = await worker.run({ scenario, rounds, member, close: null, block: null })
-    if ('shard' in answer || 'fits' in answer) return []
-    columns.push(answer)
-    if (rounds % STRIDE === 0) tell({ round: rounds, until: until - 1 })
+    const response = await worker.run({ scenario, rounds, member, close: null, block: null })
+    if ('shard' in response || 'fits' in response) return []
+    columns.push(response)
+    if (rounds % PROGRESS_ROUNDS === 0) onProgress({ round: rounds, until: until - 1 })
   }
   return columns
 }

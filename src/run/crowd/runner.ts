@@ -1,19 +1,22 @@
+/** Sends requests to a large cluster's workers, one at a time, until they reach the target round. */
 import type { Column } from '../../fleet/crowd/column.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
 import type { CrowdStore } from './store.ts'
 
-/** Gives the worker of a crowd one order after the other, until it has come to the round that is wanted. */
 export interface CrowdRunner {
-  /** Starts so many workers that run nobody yet, and ends the last. */
+  /** Replaces the workers with fresh ones. */
   restart(shards: number): void
-  /** Says which round a person wants to see, whether the crowd plays or not. */
+  /** Sets the target round, whether playing or not. */
   want(round: number): void
-  /** Runs so many rounds beyond those that were seen; none, to hear of another member. First it runs again what was seen. */
+  /**
+   * Replays up to the stored rounds if necessary, then runs `more` new ones. With 0 it resamples the latest
+   * round.
+   */
   run(more: number): Promise<void>
   wanted(): number
-  /** How many rounds the worker has run. */
+  /** The rounds that the workers have completed. */
   reached(): number
-  /** How many it will have run when it has answered. */
+  /** The rounds completed once the pending request returns. */
   ordered(): number
   isUnderWay(): boolean
 }
@@ -21,61 +24,60 @@ export interface CrowdRunner {
 interface CrowdRunnerOptions {
   readonly store: CrowdStore
   start(shards: number): CrowdWorkers
-  /** Hears what was told of the next round. */
+  /** Called with the sample of a new round. */
   take(column: Column): void
-  /** Hears it of the round that was seen last, once more. */
+  /** Called with a fresh sample of the latest round. */
   retake(column: Column): void
-  /** The crowd plays, and its last round took so long. */
+  /** Called after each round while playing, with its duration. */
   playOn(tookMs: number): void
 }
 
-/** So many rounds are run again between two signs of life. */
-const STRIDE = 5
-/** Who has waited so long wants to hear that it still goes on. */
-const PATIENCE_MS = 2000
+/** Rounds replayed between progress reports. */
+const PROGRESS_ROUNDS = 5
+/** A round that takes longer shows a progress note. */
+const SLOW_ROUND_MS = 2000
 
-/** A runner without a worker. */
 export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOptions): CrowdRunner {
   let worker: CrowdWorkers | null = null
-  let isUnderWay = false
+  let isBusy = false
   let reached = 0
   let ordered = 0
   let wanted = 0
-  let patience: ReturnType<typeof setTimeout> | undefined
+  let slowTimer: ReturnType<typeof setTimeout> | undefined
 
   const run = async (more: number): Promise<void> => {
     const running = worker
     const before = store.state()
-    if (isUnderWay || before === null || running === null) return
+    if (isBusy || before === null || running === null) return
     const seen = before.columns.at(-1)?.round ?? reached
-    const rounds = reached < seen ? Math.min(seen, reached + STRIDE) : seen + more
-    isUnderWay = true
+    const rounds = reached < seen ? Math.min(seen, reached + PROGRESS_ROUNDS) : seen + more
+    isBusy = true
     ordered = rounds
     const beganMs = performance.now()
     const { scenario, member, close, block } = before
-    clearTimeout(patience)
-    if (rounds > seen) patience = setTimeout(() => store.change({ slowRound: rounds }), PATIENCE_MS)
-    const answer = await running.run({ scenario, rounds, member, close, block })
-    // Another crowd may have begun meanwhile.
+    clearTimeout(slowTimer)
+    if (rounds > seen) slowTimer = setTimeout(() => store.change({ slowRound: rounds }), SLOW_ROUND_MS)
+    const response = await running.run({ scenario, rounds, member, close, block })
+    // The cluster may have been replaced in the meantime.
     if (running !== worker) return
-    isUnderWay = false
-    clearTimeout(patience)
-    if ('shard' in answer)
-      return store.change({ lost: answer, awaited: null, playing: false, slowRound: null })
-    if ('fits' in answer)
-      return store.change({ fits: answer.fits, awaited: null, playing: false, slowRound: null })
+    isBusy = false
+    clearTimeout(slowTimer)
+    if ('shard' in response)
+      return store.change({ lost: response, awaited: null, playing: false, slowRound: null })
+    if ('fits' in response)
+      return store.change({ fits: response.fits, awaited: null, playing: false, slowRound: null })
     reached = rounds
     const until = Math.max(seen, wanted)
     store.change({ awaited: reached < until ? { round: reached, until } : null, slowRound: null })
-    if (rounds > seen) listener.take(answer)
-    else if (rounds === seen) listener.retake(answer)
+    if (rounds > seen) listener.take(response)
+    else if (rounds === seen) listener.retake(response)
     const state = store.state()
     if (state === null) return
     if (state.columns.length === 0) return run(0)
     if (rounds < seen + more) return run(more)
     if (rounds < wanted) return run(1)
     if (state.playing) listener.playOn(performance.now() - beganMs)
-    // Something else was asked while this was under way.
+    // The selection changed while this request was pending.
     else if (state.close !== close || state.block !== block) return run(0)
   }
   return {
@@ -83,7 +85,7 @@ export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOpti
     restart(shards) {
       worker?.dispose()
       worker = start(shards)
-      isUnderWay = false
+      isBusy = false
       reached = 0
       ordered = 0
     },
@@ -93,6 +95,6 @@ export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOpti
     wanted: () => wanted,
     reached: () => reached,
     ordered: () => ordered,
-    isUnderWay: () => isUnderWay,
+    isUnderWay: () => isBusy,
   }
 }

@@ -1,4 +1,4 @@
-/** In how many workers a crowd runs. What becomes of it is the same in any number. */
+/** Chooses the number of workers for a large cluster. The result of a run does not depend on it. */
 import { planOf } from '../../core/plan.ts'
 import type { Action, Scenario } from '../../core/scenario.ts'
 import { FAULTS } from '../../faults/registry.ts'
@@ -7,16 +7,16 @@ import { isKnown } from '../../fleet/lean/lean.ts'
 export const MOST_SHARDS = 4
 
 /**
- * What suits a machine with so many cores, of which one is left to the page. Only SWIM has more to do than to send: whole
- * lists take as long to get to another worker as to be merged, and take more memory (`npm run bench -- --only crowd-shards`).
+ * Suggests a worker count, leaving one core for the page. Only SWIM gains: full member lists take as long to
+ * transfer as to merge, and need more memory (`npm run bench -- --only crowd-shards`).
  */
 export function suggestShards({ protocol }: Pick<Scenario, 'protocol'>, cores: number): number {
   return protocol === 'swim' ? Math.max(1, Math.min(MOST_SHARDS, cores - 1)) : 1
 }
 
 /**
- * The first action for which all nodes must run in one worker; null when there is none. What no lean fleet knows is run by
- * the whole one. And a garbled timestamp comes in between the others of its member, whose numbers then change in all lists at once.
+ * Returns the first action that requires a single worker, or null. That is a fault which the fast engine does
+ * not support, or a corrupted timestamp, which renumbers its member's stamps in all lists at once.
  */
 export function unsharded(scenario: Scenario): Action | null {
   const isNumbered = scenario.protocol === 'timestamps'
@@ -26,7 +26,7 @@ export function unsharded(scenario: Scenario): Action | null {
   )
 }
 
-/** In how many a scenario can run, of those that are wanted. */
+/** Returns how many of the requested workers a scenario can use. */
 export function shardsFor(scenario: Scenario, wanted: number): number {
   return unsharded(scenario) === null ? Math.min(wanted, scenario.nodes) : 1
 }

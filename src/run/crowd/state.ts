@@ -1,97 +1,97 @@
-/** What is known of a crowd. */
+/** The state of the large-cluster session, its store and its undo history. */
 import type { Scenario } from '../../core/scenario.ts'
 import type { Manner, SpreadTheory } from '../../core/theory.ts'
 import type { BlockPlace } from '../../fleet/crowd/blocks.ts'
 import type { Column } from '../../fleet/crowd/column.ts'
 import type { LostShard } from '../../fleet/crowd/crowd-workers.ts'
 
-/** What is looked at, and where: all that a link says. */
+/** The scenario and selection: everything that a link holds except the round. */
 export interface CrowdView {
   readonly scenario: Scenario
-  /** Whose columns are looked at. */
+  /** The focus member. */
   readonly member: number
-  /** Who is seen up close: whom it called, who called it, and its list. */
+  /** The selected node, whose messages and member list are shown. */
   readonly close: number | null
-  /** After which rounds a person began to follow what was news then. */
+  /** The rounds after which the user began to follow a new timestamp. */
   readonly marks: readonly number[]
 }
 
-/** A crowd as it was before something was done to it, or another took its place. */
+/** A cluster as it was before an action or restart. */
 export interface LeftCrowd {
   readonly view: CrowdView
-  /** The last round that was seen of it. */
+  /** Its last shown round. */
   readonly round: number
-  /** Its columns up to that round; none where they have to be found out again. */
+  /** Its samples up to that round; empty if they must be replayed. */
   readonly columns: readonly Column[]
-  /** Null where no theory knows how news spreads in it. */
+  /** Null if there is no theory for its gossip mode. */
   readonly manner: Manner | null
   readonly shards: number
 }
 
-/** How far a crowd has come on its way to a round. */
+/** Progress towards a target round. */
 export interface CrowdProgress {
   readonly round: number
   readonly until: number
 }
 
 export interface CrowdState extends CrowdView {
-  /** Which block of all pairs is seen up close; null when nobody looks at these. */
+  /** The selected block of the belief matrix; null if the matrix is not shown. */
   readonly block: BlockPlace | null
-  /** What all believed of the member, round by round, from before the first; empty until all have started. */
+  /** The focus member's samples by round, from round 0; empty until the nodes have started. */
   readonly columns: readonly Column[]
-  /** Which of them is shown. */
+  /** The index of the shown sample. */
   readonly shown: number
-  /** What was shown before another member was looked at: it stays until that one is told. */
+  /** The previously shown sample, which stays on screen until a new one arrives. */
   readonly left: Column | null
-  /** Whether it came after the one before it, and did not take the place of any other. */
+  /** Whether the shown sample was reached by stepping forward from the previous one. */
   readonly isNext: boolean
-  /** On the way to the round that is wanted; null when it is there. */
+  /** Progress towards the target round; null once it is reached. */
   readonly awaited: CrowdProgress | null
-  /** The new round that is under way, once it has taken longer than anybody waits without a word; null otherwise. */
+  /** The round being computed, if it is slow enough to mention; otherwise null. */
   readonly slowRound: number | null
-  /** What is being found out of the time before the member was looked at. */
+  /** The backfill's progress. */
   readonly past: CrowdProgress | null
-  /** How news should spread; null while that is not reckoned, or not known. */
+  /** The theoretical spread curve; null until it is computed, or if there is none. */
   readonly theory: SpreadTheory | null
   readonly playing: boolean
-  /** How many rounds are played in a second, if they can be run so fast. */
+  /** The requested speed in rounds per second. */
   readonly perSecond: number
-  /** In how many workers it is to run, where it can. */
+  /** The requested number of workers. */
   readonly shards: number
-  /** Which of them is lost, if one is. */
+  /** The worker that was lost, if any. */
   readonly lost: LostShard | null
-  /** For how many nodes there is memory, if there is none for these. */
+  /** After running out of memory: a node count that fits. */
   readonly fits: number | null
-  /** What undoing leads back to, the latest last. */
+  /** The undo stack, latest last. */
   readonly history: readonly LeftCrowd[]
-  /** What undoing has left, the latest last, until something else is done. */
+  /** The redo stack, latest last. Any other action clears it. */
   readonly undone: readonly LeftCrowd[]
 }
 
-/** What is seen of a crowd; null when nobody has seen anything of it yet. */
+/** Returns the sample on screen, or null if there is none yet. */
 export function shownOf({ columns, shown, left }: CrowdState): Column | null {
   return columns[shown] ?? left
 }
 
-/** Whether its workers have ended, so that it goes on only in new ones. */
+/** Whether the workers have ended and must be restarted to continue. */
 export function hasStopped({ lost, fits }: CrowdState): boolean {
   return lost !== null || fits !== null
 }
 
-/** Marks a round, in the order of time: who comes by a link or acts in the past may have marked later ones. */
+/** Adds a mark in sorted order, since a link or an action in the past may have left later ones. */
 export function withMark(marks: readonly number[], round: number): readonly number[] {
   return [...new Set([...marks, round])].sort((a, b) => a - b)
 }
 
-/** So few doubts hardly change how news spreads. */
+/** Above this live fraction, the remaining suspicions hardly affect the spread. */
 export const NEARLY_ALL = 0.99
-/** What is older is forgotten: a column of 10,000 nodes weighs 80 kB. */
+/** Older samples are dropped. One of 10,000 nodes takes 80 kB. */
 export const MOST_COLUMNS = 1200
 
-/** Keeps what was told of the next round; whoever looked at the last one sees it. */
+/** Appends a sample, and shows it if the latest one was being shown. */
 export function withNext({ columns: before, shown }: CrowdState, column: Column): Partial<CrowdState> {
   const columns = [...before, column].slice(-MOST_COLUMNS)
   if (shown === before.length - 1) return { columns, shown: columns.length - 1, isNext: columns.length > 1 }
-  // Who looks at an earlier round still does when the oldest is forgotten.
+  // Keep showing the same round when the oldest sample is dropped.
   return { columns, shown: Math.max(0, shown - (before.length + 1 - columns.length)) }
 }

@@ -1,16 +1,14 @@
 import { createStore, type Watched } from '../store.ts'
 import type { CrowdState } from './state.ts'
 
-/** Where all that moves a crowd keeps what is known of it. */
 export interface CrowdStore extends Watched<{ readonly state: CrowdState | null }> {
   state(): CrowdState | null
-  /** Replaces what is named; nothing, while there is no crowd. */
+  /** Merges a partial state. Does nothing while there is no cluster. */
   change(part: Partial<CrowdState>): void
-  /** Another crowd takes the place of the last. */
+  /** Replaces the whole state. */
   renew(state: CrowdState): void
 }
 
-/** A store that knows of no crowd yet. */
 export function createCrowdStore(): CrowdStore {
   const { get, set, watch } = createStore<{ readonly state: CrowdState | null }>({ state: null })
   return {

@@ -2,18 +2,17 @@ import type { Manner } from '../../core/theory.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
 import type { CrowdStore } from './store.ts'
 
-/** Reckons beside a crowd how news should spread in it. */
+/** Computes the theoretical spread curve in a separate worker. */
 export interface CrowdTheory {
-  /** Another crowd begins; `manner` is null where no theory knows it. */
+  /** Resets for a new cluster. `manner` is null if there is no theory for it. */
   begin(manner: Manner | null): void
-  /** Reckons, unless that was done. It takes seconds, and so nobody asks before it can be shown. */
+  /** Computes the curve once. It takes seconds, so call it only when it can be shown. */
   reckon(): Promise<void>
 }
 
-/** Nothing is reckoned yet. */
 export function createCrowdTheory(store: CrowdStore, start: () => CrowdWorkers): CrowdTheory {
   let worker: CrowdWorkers | null = null
-  /** Of which the theory is not asked for yet. */
+  /** The gossip mode, until the curve has been requested. */
   let manner: Manner | null = null
   return {
     begin(known) {
@@ -26,11 +25,11 @@ export function createCrowdTheory(store: CrowdStore, start: () => CrowdWorkers):
       const known = manner
       if (state === null || known === null) return
       manner = null
-      const asked = start()
-      worker = asked
-      const theory = await asked.reckon(state.scenario.nodes, known)
-      asked.dispose()
-      if (asked === worker) store.change({ theory })
+      const started = start()
+      worker = started
+      const theory = await started.reckon(state.scenario.nodes, known)
+      started.dispose()
+      if (started === worker) store.change({ theory })
     },
   }
 }

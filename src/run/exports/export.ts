@@ -1,10 +1,11 @@
+/** The interface of an export format, and the function that writes a recording in one. */
 import type { Fault } from '../../core/fault.ts'
 import type { Plan } from '../../core/plan.ts'
 import type { Declaration } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Frame } from '../../trace/frame.ts'
 
-/** A way to export a trace: a text file, written round by round. */
+/** An export format: a text file, written round by round. */
 export interface Export {
   readonly name: string
   readonly extension: string
@@ -12,20 +13,23 @@ export interface Export {
   open(exported: Exported): Scribe
 }
 
-/** What an export is told of the run before its first round. */
+/** What an export knows about the run before its first round. */
 export interface Exported {
   readonly scenario: Scenario
-  /** What its nodes speak. */
+  /** The nodes' protocol. */
   readonly protocol: Declaration
-  /** What its actions may be. */
+  /** The faults that its actions may use. */
   readonly faults: readonly Fault[]
   readonly plan: Plan
 }
 
-/** Writes one file; it may remember what it has written. */
+/** Writes one file, and may keep state between rounds. */
 export interface Scribe {
-  /** What stands above the first round. */
+  /** The text before the first round. */
   readonly head: string
-  /** One round's part: its events, and the frame behind the last of them, which may stand within the round. */
+  /**
+   * Returns the text for a round's events. `frame` is the state after the last of them, which may be
+   * mid-round.
+   */
   round(words: Uint32Array, frame: Frame): string
 }

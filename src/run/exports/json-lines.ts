@@ -1,13 +1,16 @@
+/** Exports the trace as JSON Lines. */
 import { BELIEFS } from '../../core/belief.ts'
 import { reasonName } from '../../core/event.ts'
 import { readEvents } from '../../trace/reader.ts'
 import type { Export } from './export.ts'
 
-/** The events, each with its fields behind the tick; the header says the same, so that the file explains itself. */
+/**
+ * The fields of each event after the tick. The header repeats this table so that the file is self-describing.
+ */
 const EVENTS = {
   down: ['node', 'reason'],
   up: ['node'],
-  /** It did something on its own accord; what follows, up to the next of these, a delivery or an up, is what it did. */
+  /** The node ran its timers. The events up to the next wake, deliver or up belong to this step. */
   wake: ['node'],
   drop: ['from', 'seq', 'to', 'reason'],
   froze: ['node'],
@@ -19,11 +22,11 @@ const EVENTS = {
   send: ['from', 'seq', 'to', 'dueTick', 'kind', 'bytes'],
   learn: ['observer', 'subject', 'stamp', 'by'],
   judge: ['observer', 'subject', 'from', 'to'],
-  /** What a protocol notes of each member beside its belief; the note is one of those that the protocol declares. */
+  /** A per-member value that the protocol declares in addition to the belief. */
   note: ['observer', 'subject', 'note', 'value'],
 } as const
 
-/** The trace as JSON lines: the scenario and what the events are first, then an event a line, in the one fixed order. */
+/** A header with the scenario and the event fields, then one event per line in trace order. */
 export const jsonLines: Export = {
   name: 'json-lines',
   extension: 'jsonl',

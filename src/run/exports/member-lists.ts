@@ -1,11 +1,11 @@
+/** Exports the member lists over time as CSV. */
 import { ABSENT, BELIEFS, UNKNOWN } from '../../core/belief.ts'
 import { clockAt } from '../../core/clock.ts'
 import type { Export } from './export.ts'
 
 /**
- * The member lists over time as CSV: a line for each entry that a node has or had, at the end of each round and where it
- * all ends. An age is by the observer's clock: a timestamp says it itself, any other stamp is as old as the moment at
- * which it was learned.
+ * One line per current or former entry, at the end of each round and at the cursor. Ages use the observer's
+ * clock: a timestamp's age follows from its value, any other stamp's from when it was learned.
  */
 export const memberLists: Export = {
   name: 'member-lists',

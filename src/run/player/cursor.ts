@@ -1,4 +1,7 @@
-/** The cursor over a recording, and the frame that is drawn, which glides to it. Both stay when the recording changes. */
+/**
+ * The cursor over a recording, and the drawn frame that animates towards it. Both survive a change of
+ * recording.
+ */
 import { digestHex } from '../../core/digest.ts'
 import type { Problem } from '../../core/problem.ts'
 import type { Frame } from '../../trace/frame.ts'
@@ -11,56 +14,56 @@ import { AT_START, OPENING_PLAYER, type PlayerState } from './player-state.ts'
 export interface Cursor {
   readonly store: Store<PlayerState>
   readonly recording: Recording
-  /** The frame at what is drawn. It is one object that changes, until the recording is another. */
+  /** The frame at the drawn position. It is mutated in place until the recording is replaced. */
   readonly frame: Frame
-  /** The position that is drawn; it glides to the cursor. */
+  /** The drawn position, which animates towards the cursor. */
   readonly shownTick: number
-  /** The furthest position that was ever shown. */
+  /** The furthest position that has been shown. */
   readonly seenTick: number
-  /** Where an act that says no time happens: nothing that is on the screen is changed by it. */
+  /** The tick for an action without a time: the earliest that changes nothing already on screen. */
   readonly nowTick: number
-  /** Does what may take a while, so that the page can say that it does. */
+  /** Tracks slow work so that the page can show a busy indicator. */
   readonly patience: Patience
-  /** The frame at the cursor, as a copy where it can be folded. */
+  /** Returns a copy of the frame at the cursor, or the drawn frame if that round was evicted. */
   frameAtCursor(): Frame
   /** The digest of the trace from the start to the cursor. */
   digest(): string
   /**
-   * Brings the cursor to a position, and settles what has to be; broken off, it stays where it is. It stops playing, unless
-   * somebody asked for this way before its turn came: `isWanted` tells whether he still wants it, and if it plays by now, it
-   * plays on from there.
+   * Moves the cursor, settling rounds as needed; if cancelled, the cursor stays. Without `isWanted`, playback
+   * stops. With it, the seek can be cancelled while queued, and playback that started meanwhile continues
+   * from the target.
    */
   moveTo(tick: number, isWanted?: () => boolean, lastMove?: PlayerState['lastMove']): Promise<void>
-  /** Stands where a step of playing or gliding has brought it, and plays no further than it may. */
+  /** Applies one step of playback or animation, stopping at `lastTick`. */
   put(playback: Playback): void
-  /** Breaks off a long way. */
+  /** Cancels a seek in progress. */
   breakOff(): void
-  /** Whoever asks for a way, or goes a long one, can ask again and again whether it is still wanted. */
+  /** Returns a function that is true until the next cancellation. */
   wanted(): () => boolean
-  /** Stands at the start of another recording, which has been seen to `seenTick`. */
+  /** Moves to the start of another recording, which has been shown up to `seenTick`. */
   open(recording: Recording, seenTick: number): void
-  /** Goes on where it is, in a recording that has come as far. */
+  /** Switches to a recording that reaches the current position, without moving. */
   goOnIn(recording: Recording, seenTick: number): void
-  /** Forgets what was folded from `tick` on, because the recording was written anew there. */
+  /** Invalidates the frame from `tick` on, because the recording was rewritten there. */
   rewind(tick: number, seenTick: number): void
 }
 
-/** A cursor at the start of a recording; `report` is told what is wrong. */
-export function createCursor(first: Recording, report: (problem: Problem) => void): Cursor {
+/** Creates a cursor at the start of a recording. */
+export function createCursor(first: Recording, onError: (problem: Problem) => void): Cursor {
   const store = createStore(OPENING_PLAYER)
-  const patience = createPatience(() => store.set({ computing: false }))
+  const busy = createPatience(() => store.set({ computing: false }))
   let recording = first
   let frame = first.trace.firstFrame()
   let shown = 0
   let seen = 0
-  let wish = 0
+  let generation = 0
 
   const roundAt = (tick: number): number => Math.floor(tick / recording.trace.ticksPerRound)
-  const isAtHand = (tick: number): boolean =>
+  const isInMemory = (tick: number): boolean =>
     recording.trace.missing({ from: roundAt(tick), to: roundAt(tick) + 1 }) === null
   const wanted = (): (() => boolean) => {
-    const mine = wish
-    return () => mine === wish
+    const mine = generation
+    return () => mine === generation
   }
   const take = (next: Recording, seenTick: number): void => {
     recording = next
@@ -69,10 +72,11 @@ export function createCursor(first: Recording, report: (problem: Problem) => voi
   }
 
   const put = ({ cursorTick, shownTick, playing, backward }: Playback): void => {
-    shown = isAtHand(shownTick) ? shownTick : cursorTick
+    shown = isInMemory(shownTick) ? shownTick : cursorTick
     seen = Math.max(seen, cursorTick)
     recording.trace.seek(frame, shown)
-    // It stops together with its arrival: whoever hears of that may let it go on, and then it stands still all the same.
+    // Stop in the same update as the arrival, so that a watcher that lifts the limit still finds playback
+    // paused.
     const isHeld = !backward && cursorTick >= store.get().lastTick
     store.set({ cursorTick, shownTick: Math.floor(shown), playing: playing && !isHeld, backward })
   }
@@ -86,7 +90,7 @@ export function createCursor(first: Recording, report: (problem: Problem) => voi
     const cursorTick = Math.min(tick, trace.rounds * trace.ticksPerRound, store.get().lastTick)
     const same = await recording.bringBack(roundAt(cursorTick), isWanted)
     const { playing, backward } = store.get()
-    if (!same) report({ code: 'other-digest', values: {} })
+    if (!same) onError({ code: 'other-digest', values: {} })
     else if (isWanted() && playing) put({ cursorTick, shownTick: cursorTick, playing, backward })
     else if (isWanted()) store.set({ cursorTick, lastMove })
     seen = Math.max(seen, store.get().cursorTick)
@@ -94,7 +98,7 @@ export function createCursor(first: Recording, report: (problem: Problem) => voi
 
   return {
     store,
-    patience,
+    patience: busy,
     get recording() {
       return recording
     },
@@ -113,15 +117,15 @@ export function createCursor(first: Recording, report: (problem: Problem) => voi
     },
     frameAtCursor() {
       const { cursorTick } = store.get()
-      // On a long way forward the rounds that it left may be let go; what is drawn of them is still there.
-      if (!isAtHand(cursorTick)) return frame
+      // A long seek forward may evict the cursor's round, but the drawn frame is still valid.
+      if (!isInMemory(cursorTick)) return frame
       const copy = recording.trace.firstFrame()
       recording.trace.seek(copy, cursorTick)
       return copy
     },
     digest: () => digestHex(recording.trace.digestAt(store.get().cursorTick)),
     moveTo: (tick, isWanted, lastMove = 'other') =>
-      patience.during(async () => {
+      busy.during(async () => {
         store.set({ destinationTick: tick, ...(isWanted ? {} : { playing: false }) })
         try {
           await moveTo(tick, isWanted ?? wanted(), lastMove)
@@ -131,7 +135,7 @@ export function createCursor(first: Recording, report: (problem: Problem) => voi
       }),
     put,
     breakOff() {
-      wish++
+      generation++
     },
     wanted,
     open(next, seenTick) {

@@ -1,27 +1,26 @@
-/** Measures how fast a run is really played: with many nodes it may take longer to compute than was asked for. */
+/** Measures the actual playback speed, which can fall behind with many nodes. */
 export interface PaceMeter {
-  /** Notes a picture: the time that passed, and how many rounds it moved on. */
-  note(elapsedMs: number, rounds: number, askedPerSecond: number): void
-  /** Forgets what was measured, because nothing plays. */
+  /** Records an animation frame: the elapsed time and the rounds advanced. */
+  note(elapsedMs: number, rounds: number, requestedPerSecond: number): void
+  /** Clears the measurement. */
   rest(): void
-  /** The rounds a second that are reached, to one decimal; null while it is as fast as was asked for. */
+  /** The achieved rounds per second, to one decimal; null while playback keeps up. */
   readonly reachedPerSecond: number | null
 }
 
-/** The pace is the average over so many ms. */
+/** The averaging window. */
 const WINDOW_MS = 2000
-/** A picture that waited longer, say in a hidden tab, tells nothing of the pace. */
-const LONGEST_PAUSE_MS = 1000
-/** A little less than was asked for is not worth a word. */
-const ENOUGH = 0.85
+/** A longer gap between frames, as in a hidden tab, says nothing about speed. */
+const MAX_GAP_MS = 1000
+/** A small shortfall is not reported. */
+const MIN_SPEED_RATIO = 0.85
 
-/** A meter that has measured nothing. */
 export function createPaceMeter(): PaceMeter {
   let elapsed = 0
   let moved = 0
-  let asked = 0
+  let requested = 0
   let reached: number | null = null
-  const rest = (): void => {
+  const reset = (): void => {
     elapsed = moved = 0
     reached = null
   }
@@ -29,19 +28,19 @@ export function createPaceMeter(): PaceMeter {
     get reachedPerSecond() {
       return reached
     },
-    note(elapsedMs, rounds, askedPerSecond) {
-      if (elapsedMs > LONGEST_PAUSE_MS) return
-      // What was reached of another wish says nothing of this one.
-      if (askedPerSecond !== asked) rest()
-      asked = askedPerSecond
+    note(elapsedMs, rounds, requestedPerSecond) {
+      if (elapsedMs > MAX_GAP_MS) return
+      // A measurement at another requested speed does not apply.
+      if (requestedPerSecond !== requested) reset()
+      requested = requestedPerSecond
       elapsed += elapsedMs
       moved += rounds
       if (elapsed < WINDOW_MS) return
-      const pace = (moved * 1000) / elapsed
-      const behind = Number.isFinite(askedPerSecond) && pace < askedPerSecond * ENOUGH
-      reached = behind ? Math.round(pace * 10) / 10 : null
+      const speed = (moved * 1000) / elapsed
+      const behind = Number.isFinite(requestedPerSecond) && speed < requestedPerSecond * MIN_SPEED_RATIO
+      reached = behind ? Math.round(speed * 10) / 10 : null
       elapsed = moved = 0
     },
-    rest,
+    rest: reset,
   }
 }

@@ -1,20 +1,20 @@
-/** Whether something takes so long that a person should be told. */
+/** Tracks whether work is taking long enough to show a busy indicator. */
 export interface Patience {
-  /** Does what may take a while. */
+  /** Runs potentially slow work. */
   during<T>(work: () => Promise<T>): Promise<T>
-  /** Whether it takes a while by now. */
+  /** Whether the current work has exceeded the delay. */
   readonly isTried: boolean
 }
 
-/** Nobody is told of computing that takes less. */
-const PATIENCE_MS = 200
+/** Shorter work shows no indicator. */
+const BUSY_DELAY_MS = 200
 
-/** Nothing is being done yet; `ended` is called when the last thing that might take a while is done. */
-export function createPatience(ended: () => void): Patience {
+/** `onIdle` is called when the outermost piece of work ends. */
+export function createPatience(onIdle: () => void): Patience {
   let sinceMs: number | null = null
   return {
     get isTried() {
-      return sinceMs !== null && performance.now() - sinceMs > PATIENCE_MS
+      return sinceMs !== null && performance.now() - sinceMs > BUSY_DELAY_MS
     },
     async during(work) {
       const outermost = sinceMs === null
@@ -24,7 +24,7 @@ export function createPatience(ended: () => void): Patience {
       } finally {
         if (outermost) {
           sinceMs = null
-          ended()
+          onIdle()
         }
       }
     },

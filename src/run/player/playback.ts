@@ -1,34 +1,35 @@
-/** Where the picture is, between two ticks, and how it moves. Pure: the time that passed is told. */
+/** Pure functions that advance the drawn position by the elapsed time. */
+
+/** The drawn position and how it moves. */
 export interface Playback {
-  /** What the run is at: a whole tick. */
+  /** The cursor's position. */
   readonly cursorTick: number
-  /** What is drawn: it glides to the cursor, and leads it while playing. */
+  /** The drawn position. It animates towards the cursor, and leads it while playing. */
   readonly shownTick: number
   readonly playing: boolean
-  /** A recording can be played backward. */
   readonly backward: boolean
 }
 
 export interface PlaybackPace {
   readonly ticksPerRound: number
-  /** Infinity shows each round as soon as it is settled; backward it is bounded by the caller. */
+  /** Infinity shows each round as soon as it is settled. The caller caps it for backward playback. */
   readonly roundsPerSecond: number
-  /** What is at hand reaches from here … */
+  /** The start of the range in memory. */
   readonly heldFromTick: number
-  /** … to here. */
+  /** The end of the range in memory. */
   readonly settledTick: number
-  /** With reduced motion nothing glides: playing goes from round to round. */
+  /** False with reduced motion: playback then jumps from round to round. */
   readonly glides: boolean
-  /** While a round is shown slowly: how long the tick that is drawn lasts, in ms. */
+  /** During a slow round: the duration of the drawn tick. */
   readonly slowTickMs?: number | null
 }
 
-/** A step of one round takes this long to the eye. */
+/** The duration of the animation for one round. */
 const GLIDE_MS = 600
-/** Further jumps are not shown as motion: too much would fly at once. */
+/** Longer jumps are not animated, since too many messages would move at once. */
 const GLIDE_ROUNDS = 1.5
 
-/** The playback after `elapsedMs`. */
+/** Returns the playback after `elapsedMs`. */
 export function movePlayback(playback: Playback, pace: PlaybackPace, elapsedMs: number): Playback {
   return playback.playing ? play(playback, pace, elapsedMs) : glide(playback, pace, elapsedMs)
 }
@@ -38,14 +39,14 @@ function play(playback: Playback, pace: PlaybackPace, elapsedMs: number): Playba
   const ticks = elapsedMs === 0 ? 0 : (elapsedMs / 1000) * pace.roundsPerSecond * pace.ticksPerRound
   const { ticksPerRound, glides } = pace
   if (backward) {
-    const aim = shownTick - ticks
-    const wished = glides || ticks === 0 ? aim : Math.ceil(aim / ticksPerRound) * ticksPerRound
-    const back = Math.min(shownTick, Math.max(wished, pace.heldFromTick))
+    const target = shownTick - ticks
+    const snapped = glides || ticks === 0 ? target : Math.ceil(target / ticksPerRound) * ticksPerRound
+    const back = Math.min(shownTick, Math.max(snapped, pace.heldFromTick))
     return { ...playback, shownTick: back, cursorTick: Math.ceil(back), playing: back > 0 }
   }
-  const aim = shownTick + ticks
-  const wished = glides || ticks === 0 ? aim : Math.floor(aim / ticksPerRound) * ticksPerRound
-  const onward = Math.max(shownTick, Math.min(wished, pace.settledTick))
+  const target = shownTick + ticks
+  const snapped = glides || ticks === 0 ? target : Math.floor(target / ticksPerRound) * ticksPerRound
+  const onward = Math.max(shownTick, Math.min(snapped, pace.settledTick))
   return { ...playback, shownTick: onward, cursorTick: Math.floor(onward) }
 }
 

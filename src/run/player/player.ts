@@ -1,4 +1,4 @@
-/** What moves the cursor: by steps, to a position or to what happens next, or by playing. */
+/** The player moves the cursor: by steps, to a position, to the next event, or continuously. */
 import { NEVER } from '../../core/clock.ts'
 import type { Problem } from '../../core/problem.ts'
 import type { News } from '../../trace/questions/news.ts'
@@ -10,71 +10,71 @@ import { createPlaying } from './playing.ts'
 
 export interface Player {
   readonly store: Watched<PlayerState>
-  /** Moves by whole rounds, backward when negative; answers when the cursor is there. */
+  /** Moves by whole rounds, backward if negative. Resolves when the cursor has arrived. */
   step(rounds: number): Promise<void>
-  /** Moves on by one round, which is then drawn slowly enough for a person to follow. */
+  /** Advances by one round, animated slowly enough to follow. */
   nextRound(): Promise<void>
-  /** Moves by messages delivered or lost, in their one fixed order; backward when negative. */
+  /** Moves by delivered or lost messages in trace order, backward if negative. */
   stepMessage(messages: number): Promise<void>
-  /** Brings the cursor to a position: a tick, or between two messages of one. */
+  /** Moves to a position: a tick, or a point between two of its messages. */
   seek(tick: number): Promise<void>
-  /** Says which news are worth going on to. */
+  /** Sets the kind of event to jump to. */
   want(news: WantedNews): void
-  /** Goes on to the next of these news, and stops right behind it; null when nothing happened for very long. */
+  /** Moves to just after the next such event. Resolves to null if there is none within the search limit. */
   runToNews(): Promise<News | null>
-  /** Goes back to the last of these news; null when there was none, and it went to the start. */
+  /** Moves back to the previous such event. If there is none, moves to the start and resolves to null. */
   backToNews(): Promise<News | null>
-  /** Plays on from the cursor, or back from it; on a way, from where that ends. A search is broken off. */
+  /** Plays from the cursor, or from the target of a pending seek. Cancels a search. */
   play(backward?: boolean): void
-  /** Plays as soon as something else is done well, unless anything was asked of the player meanwhile. */
+  /** Plays once `work` succeeds, unless the player has received another command since. */
   playAfter(work: Promise<{ readonly ok: boolean }>): Promise<void>
-  /** Stops where the cursor is; a long way that is being settled is broken off. */
+  /** Pauses and cancels any seek in progress. */
   pause(): void
   setSpeed(roundsPerSecond: number): void
-  /** Lets nobody move the cursor beyond a tick; null lets them again, and so does another run. */
+  /** Limits the cursor to a tick. Null, or opening another run, lifts the limit. */
   hold(lastTick: number | null): void
-  /** Lets it play no further than a tick until that is another, because something beside it has not come further. */
+  /** Makes playback wait at a tick until the comparison run has caught up. */
   await(awaitedTick: number): void
-  /** Moves the picture; the page calls it once a frame with the time that passed, in ms. */
+  /** Advances the drawn position. The page calls this on every animation frame. */
   draw(elapsedMs: number, glides: boolean): void
 }
 
-/** Moves a cursor in turn with whatever else is done to the run; `report` is told what is wrong. */
-export function createPlayer(cursor: Cursor, inTurn: InTurn, report: (problem: Problem) => void): Player {
+/** Creates a player whose moves go through the session's command queue. */
+export function createPlayer(cursor: Cursor, enqueue: InTurn, onError: (problem: Problem) => void): Player {
   const { store } = cursor
-  /** How many ways were asked for that are not over yet. */
-  let ways = 0
-  const { play, draw } = createPlaying(cursor, inTurn, () => ways > 0)
-  /** How often something was asked, and how often to play. */
-  let asked = 0
+  /** The number of unfinished seeks. */
+  let pendingSeeks = 0
+  const { play, draw } = createPlaying(cursor, enqueue, () => pendingSeeks > 0)
+  /** Counters of all commands and of play commands, to detect newer ones. */
+  let requests = 0
   let plays = 0
-  const ask: InTurn = (work) => {
-    asked++
-    return inTurn(work)
+  const request: InTurn = (work) => {
+    requests++
+    return enqueue(work)
   }
   /**
-   * It stops at once, and not when its turn comes: whoever wants it to play meanwhile is heard, and it plays from where the way
-   * ends. So is whoever pauses, and then it does not set out.
+   * Queues a seek but stops playback at once. A `play` while it is queued then continues from the target, and
+   * a `pause` cancels it.
    */
-  const setOut = <T>(way: (isWanted: () => boolean) => Promise<T>): Promise<T> => {
+  const startSeek = <T>(seek: (isWanted: () => boolean) => Promise<T>): Promise<T> => {
     const isWanted = cursor.wanted()
     store.set({ playing: false })
-    ways++
-    return ask(async () => {
+    pendingSeeks++
+    return request(async () => {
       try {
-        return await way(isWanted)
+        return await seek(isWanted)
       } finally {
-        ways--
+        pendingSeeks--
       }
     })
   }
   const start = (backward: boolean): void => {
-    asked++
+    requests++
     plays++
     play(backward)
   }
   const step = (rounds: number, lastMove?: PlayerState['lastMove']): Promise<void> =>
-    setOut((isWanted) => {
+    startSeek((isWanted) => {
       const { ticksPerRound } = cursor.recording.trace
       const at = store.get().cursorTick / ticksPerRound
       const round = (rounds < 0 ? Math.ceil(at) : Math.floor(at)) + rounds
@@ -85,33 +85,33 @@ export function createPlayer(cursor: Cursor, inTurn: InTurn, report: (problem: P
     step: (rounds) => step(rounds),
     nextRound: () => step(1, 'slow-round'),
     stepMessage: (messages) =>
-      setOut(async (isWanted) => {
+      startSeek(async (isWanted) => {
         const { nextMessage } = await import('../later-commands.ts')
         for (let left = Math.abs(messages); left > 0 && isWanted(); left--)
           await cursor.moveTo(await nextMessage(cursor, Math.sign(messages)), isWanted, 'message')
       }),
-    seek: (tick) => setOut((isWanted) => cursor.moveTo(Math.max(0, tick), isWanted)),
+    seek: (tick) => startSeek((isWanted) => cursor.moveTo(Math.max(0, tick), isWanted)),
     want: (wantedNews) => store.set({ wantedNews }),
     runToNews() {
-      // Nobody waits for the end of a way that takes long.
+      // Do not wait for a slow seek to finish.
       if (store.get().computing) cursor.breakOff()
       const isWanted = cursor.wanted()
       const before = plays
-      return ask(async (isLast) => {
+      return request(async (isLast) => {
         const { goToNews } = await import('../later-commands.ts')
-        return goToNews(cursor, () => isWanted() && isLast() && before === plays, report)
+        return goToNews(cursor, () => isWanted() && isLast() && before === plays, onError)
       })
     },
     backToNews: () =>
-      setOut(async (isWanted) => (await import('../later-commands.ts')).backToNews(cursor, isWanted)),
+      startSeek(async (isWanted) => (await import('../later-commands.ts')).backToNews(cursor, isWanted)),
     play: (backward = false) => start(backward),
     async playAfter(work) {
-      const mine = ++asked
+      const mine = ++requests
       const { ok } = await work
-      if (ok && mine === asked) start(false)
+      if (ok && mine === requests) start(false)
     },
     pause() {
-      asked++
+      requests++
       cursor.breakOff()
       store.set({ playing: false })
     },

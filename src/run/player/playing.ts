@@ -1,5 +1,6 @@
-/** Moves what is drawn by the time that passed, and sees to it that the rounds which come next are at hand. */
-
+/**
+ * Advances playback on each animation frame, prefetches the coming rounds and measures the speed achieved.
+ */
 import type { Recording } from '../recording.ts'
 import type { InTurn } from '../turns.ts'
 import type { Cursor } from './cursor.ts'
@@ -8,58 +9,59 @@ import { movePlayback } from './playback.ts'
 import { slowTickMs } from './slow-round.ts'
 
 export interface Playing {
-  /** Plays on from the cursor, or back from it. */
+  /** Starts playing from the cursor. */
   play(backward: boolean): void
-  /** Moves the picture by the time that passed, in ms; with reduced motion nothing glides. */
+  /** Advances the drawn position by the elapsed time. `glides` is false with reduced motion. */
   draw(elapsedMs: number, glides: boolean): void
 }
 
-/** A picture that waited longer than this, say in a hidden tab, goes on from where it was. */
-const LONGEST_FRAME_MS = 100
-/** Backward there is no "as fast as it goes", for all is there already. */
+/** After a longer gap, as in a hidden tab, playback continues where it was. */
+const MAX_FRAME_MS = 100
+/** Backward playback needs no computing, so its top speed has to be capped. */
 const TOP_BACKWARD_SPEED = 64
-/** Up to this speed the rounds to come are settled calmly. */
-const CALM_ROUNDS_PER_SECOND = 4
+/** Up to this speed, coming rounds are settled at background priority. */
+const BACKGROUND_ROUNDS_PER_SECOND = 4
 
-/** Plays what the cursor stands in, but not while it `isAway`: somebody has sent it elsewhere, and it waits for its turn. */
-export function createPlaying(cursor: Cursor, inTurn: InTurn, isAway: () => boolean): Playing {
+/** Creates the loop. It holds still while `isSeeking`, which includes queued seeks. */
+export function createPlaying(cursor: Cursor, enqueue: InTurn, isSeeking: () => boolean): Playing {
   const { store, patience } = cursor
   const meter = createPaceMeter()
-  let making = false
+  let isPrefetching = false
   let waitedMs = 0
 
   const roundShown = (): number => Math.floor(cursor.shownTick / cursor.recording.trace.ticksPerRound)
 
-  /** The round that is shown, and the furthest that will be soon. */
-  const coming = (): { readonly now: number; readonly round: number } => {
+  /** The shown round, and the furthest one needed soon. */
+  const upcoming = (): { readonly now: number; readonly round: number } => {
     const { roundsPerSecond, backward } = store.get()
     const now = roundShown()
     const ahead = Math.min(2 + Math.ceil(roundsPerSecond / 4), 16)
     return { now, round: backward ? Math.max(0, now - ahead) : now + ahead }
   }
 
-  /** While playing, a few rounds more than will be shown next are made ready, so that the picture need not wait. */
-  const makeReady = (): void => {
+  /** Prefetches a few rounds so that playback does not stall. */
+  const prefetch = (): void => {
     const { recording } = cursor
     const { trace } = recording
     const { roundsPerSecond, backward } = store.get()
-    const { now, round } = coming()
+    const { now, round } = upcoming()
     const ready = backward ? trace.heldFrom(now) <= round : trace.heldTo(now) >= round
-    if (ready || making) return
-    making = true
-    void inTurn(async () => {
+    if (ready || isPrefetching) return
+    isPrefetching = true
+    void enqueue(async () => {
       try {
-        // Until its turn came, another recording may have taken the place of this one, or a way may have led elsewhere.
-        if (recording === cursor.recording) await prepare(recording, coming(), roundsPerSecond)
+        // The recording or the position may have changed while this was queued.
+        if (recording === cursor.recording) await prepare(recording, upcoming(), roundsPerSecond)
       } finally {
-        making = false
+        isPrefetching = false
       }
     })
   }
 
   return {
     play(backward) {
-      // What is drawn may still glide to the cursor: whoever has gone back a round wants to see that one again.
+      // The drawn position may still be animating. Start from the cursor, so that a round stepped back over
+      // is shown again.
       const { cursorTick, playing } = store.get()
       store.set({ lastMove: 'other' })
       cursor.put({ cursorTick, shownTick: playing ? cursor.shownTick : cursorTick, playing: true, backward })
@@ -79,30 +81,30 @@ export function createPlaying(cursor: Cursor, inTurn: InTurn, isAway: () => bool
         slowTickMs:
           store.get().lastMove === 'slow-round' ? slowTickMs(trace, shownTick, roundsPerSecond) : null,
       }
-      waitedMs += Math.min(elapsedMs, LONGEST_FRAME_MS)
-      // What does not glide stands still until a whole round is over.
+      waitedMs += Math.min(elapsedMs, MAX_FRAME_MS)
+      // With reduced motion, wait until a whole round has elapsed.
       const isDue = glides || !playing || waitedMs * pace.roundsPerSecond >= 1000
-      const elapsed = isDue && destinationTick === null && !isAway() ? waitedMs : 0
+      const elapsed = isDue && destinationTick === null && !isSeeking() ? waitedMs : 0
       if (isDue) waitedMs = 0
       const moved = movePlayback({ cursorTick, shownTick, playing, backward }, pace, elapsed)
       if (playing && !backward)
         meter.note(elapsedMs, (moved.shownTick - shownTick) / ticksPerRound, roundsPerSecond)
       else meter.rest()
       cursor.put(moved)
-      if (moved.playing) makeReady()
+      if (moved.playing) prefetch()
       store.set({ computing: patience.isTried, reachedPerSecond: meter.reachedPerSecond })
     },
   }
 }
 
-/** Settles a round that will soon be shown, or computes it again. */
+/** Settles or replays a round that will be shown soon. */
 async function prepare(
   recording: Recording,
   { round, now }: { readonly round: number; readonly now: number },
   roundsPerSecond: number,
 ): Promise<void> {
-  const calmly = roundsPerSecond <= CALM_ROUNDS_PER_SECOND
+  const calmly = roundsPerSecond <= BACKGROUND_ROUNDS_PER_SECOND
   await (calmly ? recording.settleCalmly(round) : recording.settle(round))
-  // Whoever plays back still has to pass what lies between, which would be let go for the rounds that come back.
+  // Backward playback still needs the rounds in between, so protect them from eviction.
   await recording.bringBack(round, undefined, Math.max(round, now))
 }

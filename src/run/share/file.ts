@@ -1,6 +1,6 @@
 /**
- * A run as a file: JSON, with a version. It carries what a link carries and all branches, and is a stranger's data until
- * it was read.
+ * The run file format: versioned JSON with everything that a link holds, plus all branches. Files are
+ * untrusted input.
  */
 import { bad, good, inBrief, type Result } from '../../core/problem.ts'
 import { type Action, isRecord, type Registry, readAction, readScenario } from '../../core/scenario.ts'
@@ -8,10 +8,10 @@ import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES, rootBranch } from '../bran
 import { writeSpeed } from '../player/player-state.ts'
 import { readPosition, readShared, type Shared } from './link.ts'
 
-/** What a file carries beyond a link: every branch. */
+/** A file's contents. */
 export interface Saved extends Shared {
   readonly branches: readonly Branch[]
-  /** The branch that was on the page. */
+  /** The current branch. */
   readonly branch: number
 }
 
@@ -21,8 +21,8 @@ const MAXIMUM_CHARACTERS = 20_000_000
 const MAXIMUM_NAME_CHARACTERS = 80
 
 /**
- * The file's text; one that could not be opened again is refused, and branch by branch, for text has an end in any
- * engine. In the file a branch is called a take, as it was when the first files were written.
+ * Serialises a run, or fails if the file would be too long to open again. The length is checked branch by
+ * branch, since JavaScript strings have a maximum. For compatibility, the format calls a branch a "take".
  */
 export function writeFile({ branches, branch: take, looks, speed, ...shared }: Saved): Result<string> {
   const rest = { format: FORMAT, version: VERSION, ...shared, speed: writeSpeed(speed), ...looks, take }
@@ -40,7 +40,7 @@ export function writeFile({ branches, branch: take, looks, speed, ...shared }: S
   return good(`${opening}${parts.join(',')}${closing}`)
 }
 
-/** Reads a file back; never throws. A scenario alone is a file too. */
+/** Parses a file. Never throws. A bare scenario is accepted too. */
 export function readFile(text: string, registry: Registry): Result<Saved> {
   if (text.length > MAXIMUM_CHARACTERS) return bad('too-long', { maximum: MAXIMUM_CHARACTERS })
   let raw: unknown
@@ -80,7 +80,7 @@ function readBranches(raw: unknown, registry: Registry): Result<readonly Branch[
   return good(branches)
 }
 
-/** A branch's parent stands before it, so that branches always make a tree. */
+/** A parent must precede its children, which rules out cycles. */
 function readBranch(raw: unknown, earlier: readonly Branch[], registry: Registry): Result<Branch> {
   if (!isRecord(raw)) return bad('not-a-scenario')
   const scenario = readScenario(raw.scenario, registry)
@@ -90,7 +90,7 @@ function readBranch(raw: unknown, earlier: readonly Branch[], registry: Registry
     const action = readAction(raw.cause, {
       faults: registry.faults,
       nodes: scenario.value.nodes,
-      // What made it branch off may be that a node does not join any more.
+      // The cause may be a removed join, whose node is no longer in the scenario.
       mostNodes: registry.maximumNodes,
     })
     if (!action.ok) return action

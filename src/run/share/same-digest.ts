@@ -2,9 +2,8 @@ import { bad, good, type Result } from '../../core/problem.ts'
 import type { Shared } from './link.ts'
 
 /**
- * Whether a run has the digest that was shared with it. The same scenario gives the same digest everywhere; where it does
- * not, nobody should be left in the dark, and who made it by older rules is told so. Where the run is not what was shared, because somebody broke the way there off
- * or acted meanwhile, there is nothing to compare.
+ * Checks a run against the digest that was shared with it. A mismatch is an error, with a separate code if
+ * the link used other rules. Nothing is compared if the user cancelled the seek or acted in the meantime.
  */
 export function sameDigest(
   here: Shared,

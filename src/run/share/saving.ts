@@ -1,16 +1,15 @@
-/** A run as the text of a file, and back. Only those who save or open one fetch this. */
+/** Saves a session to a file and opens one. Loaded on demand. */
 import type { Result } from '../../core/problem.ts'
 import type { Run } from '../run.ts'
 import { readFile, type Saved, writeFile } from './file.ts'
 
-/** The run as a file's text, with all its branches; refused when it could not be opened again, and the page says so. */
+/** Returns the run with all its branches as a file's text. Shows an error if it is too long to open again. */
 export function saveFile(run: Run): Result<string> {
   return run.refuse(writeFile(run.saved()))
 }
 
 /**
- * Opens a file's text, which is a stranger's data until it was read; one that is none is refused, and the page says so.
- * With `instead` it takes the place of a run to which nothing was done.
+ * Validates and opens a file, or shows an error. With `instead`, it replaces a run that has no undo history.
  */
 export async function openFile(run: Run, text: string, instead = false): Promise<Result<Saved>> {
   const read = run.refuse(readFile(text, run.registry))

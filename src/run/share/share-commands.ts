@@ -1,5 +1,4 @@
-/** The commands that carry a run out of the page and back: as a link, as what a file holds, and as an export. */
-
+/** The commands for links, files and exports. */
 import { RULES } from '../../core/digest.ts'
 import { declarationIn } from '../../core/own-protocol.ts'
 import { planOf } from '../../core/plan.ts'
@@ -12,22 +11,21 @@ import { sameDigest } from './same-digest.ts'
 
 export interface ShareCommands {
   /**
-   * The fragment that opens this run at its cursor, unless `said` says otherwise; refused when it would be longer than
-   * what is read back.
+   * Returns the fragment that opens this run at its cursor, with optional overrides. Fails if it is too long
+   * to be read back.
    */
-  fragment(said?: Partial<Shared>): Result<string>
-  /** What a file holds of the run, with all its branches. */
+  fragment(overrides?: Partial<Shared>): Result<string>
+  /** Returns the contents for a file, with all branches. */
   saved(): Saved
   /**
-   * Opens what was read of a file; its branches are put beside those that are there, or, with `instead`, in the place of a
-   * run to which nothing was done.
+   * Opens a parsed file and adds its branches. With `instead`, they replace a run that has no undo history.
    */
   openSaved(saved: Saved, instead?: boolean): Promise<Result<Saved>>
-  /** The trace up to the cursor as an export writes it, in parts. */
+  /** Exports the trace up to the cursor, in parts. */
   export(to: Export): Promise<string[]>
 }
 
-/** The commands on links, files and exports, and how a link is followed once its scenario is on the page. */
+/** Creates the commands, and `openShared`, which applies a link once its scenario is loaded. */
 export function createShareCommands(parts: RunParts): ShareCommands & {
   openShared(shared: Shared): Promise<void>
 } {
@@ -39,13 +37,13 @@ export function createShareCommands(parts: RunParts): ShareCommands & {
       scenario: store.get().scenario,
       tick,
       speed,
-      // The goal belongs to the challenge, which does not travel.
+      // The goal belongs to the challenge, which is not shared.
       looks: { ...looks.get(), goal: null },
       digest: cursor.digest(),
       rules: RULES,
     }
   }
-  /** Goes where a run was shared, and says so when it is not the same there. */
+  /** Seeks to the shared position and reports a digest mismatch. */
   const goTo = async (shared: Shared): Promise<void> => {
     if (shared.speed !== undefined) cursor.store.set({ roundsPerSecond: shared.speed })
     await cursor.moveTo(shared.tick, cursor.wanted())
@@ -56,8 +54,8 @@ export function createShareCommands(parts: RunParts): ShareCommands & {
       looks.open(shared.looks)
       return inTurn(() => goTo(shared))
     },
-    fragment(said) {
-      const fragment = writeFragment({ ...share(), ...said }, registry)
+    fragment(overrides) {
+      const fragment = writeFragment({ ...share(), ...overrides }, registry)
       return fragment.length > MAXIMUM_CHARACTERS ? bad('too-long-for-link') : good(fragment)
     },
     saved: () => ({ ...share(), branches: screen.savedBranches(), branch: store.get().branch }),
@@ -78,8 +76,8 @@ export function createShareCommands(parts: RunParts): ShareCommands & {
         const { scenario } = store.get()
         const protocol = declarationIn(scenario, registry)
         const { faults } = registry
-        const scribe = to.open({ scenario, protocol, faults, plan: planOf(scenario, faults) })
-        return writeExport(cursor.recording, scribe, cursor.store.get().cursorTick)
+        const writer = to.open({ scenario, protocol, faults, plan: planOf(scenario, faults) })
+        return writeExport(cursor.recording, writer, cursor.store.get().cursorTick)
       }),
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A run is compared with its twin: what is different in that, how the two are looked at, and whether what is done is done to
- * both. It stands in links and files, and is a stranger's data until it was read.
+ * Describes a comparison run ("twin") by its differences from the main run. Everything else follows the main
+ * run, including later edits, at the same simulated time even if the tick length differs.
  */
 import type { Variation } from '../../core/change.ts'
 import {
@@ -16,21 +16,21 @@ import { keyOf } from '../same.ts'
 import { actionsApart, type Difference, NO_DIFFERENCE, translated, twinOf } from './difference.ts'
 
 export interface Comparison extends Difference {
-  /** Whether what is done to one of them is done to both. */
+  /** Whether an action on one run applies to both. */
   readonly both: boolean
-  /** The name of the picture in which both are shown; the first there is when it names none. */
+  /** The name of the comparison view. An unknown name selects the first. */
   readonly picture: string
 }
 
 const MOST_CHANGES = 100
 
-/** The comparison with a twin that has this difference, looked at as another was. */
+/** Creates a comparison from a difference, with the display settings of `before`. */
 export function comparisonOf(difference: Difference, before: Comparison | null = null): Comparison {
   const { both = true, picture = '' } = before ?? {}
   return { ...difference, both, picture }
 }
 
-/** What a stranger's data say of the twin of a run; what means nothing is left out. */
+/** Reads a comparison from untrusted input, omitting invalid parts. */
 export function readComparison(
   raw: object | null,
   scenario: Scenario,
@@ -38,7 +38,7 @@ export function readComparison(
 ): Comparison | null {
   if (!isRecord(raw)) return null
   const { name, value, changes, without, also, both, picture } = raw
-  // So were the first links written, which knew of one change only.
+  // The original link format held a single change.
   const isOld = typeof name === 'string'
   if (isOld && value === null) return comparisonOf({ ...NO_DIFFERENCE, without: scenario.actions })
   return {
@@ -64,20 +64,20 @@ function readActions(raw: unknown, { faults, maximumNodes }: Registry): readonly
   })
 }
 
-function listOf(raw: unknown, most: number): readonly unknown[] {
-  return Array.isArray(raw) ? raw.slice(0, most) : []
+function listOf(raw: unknown, limit: number): readonly unknown[] {
+  return Array.isArray(raw) ? raw.slice(0, limit) : []
 }
 
-/** What was done to a run, and is to be done to its twin. */
+/** An edit of the main run, to be carried over to the twin. */
 export interface Revision {
   readonly before: Scenario
   readonly after: Scenario
   readonly edits: readonly ActionEdit[]
-  /** What the edits put in, in their order. */
+  /** The actions that the edits added, in order. */
   readonly added: readonly Action[]
 }
 
-/** The comparison after something was done to the run, and to its twin if it is done to both. */
+/** Returns the comparison after an edit of the main run, which also applies to the twin if `both` is set. */
 export function afterRevision(
   comparison: Comparison,
   { before, after, edits, added }: Revision,
@@ -88,18 +88,18 @@ export function afterRevision(
   const there = (action: Action | null): Action | null =>
     action && translated(action, before, twin.value, registry)
   let done = twin.value.actions
-  const puts = [...added]
+  const additions = [...added]
   for (const { old, next } of comparison.both ? edits : []) {
-    const put = next === null ? null : there(puts.shift() ?? null)
+    const put = next === null ? null : there(additions.shift() ?? null)
     const at = old === null ? -1 : placeOf(done, there(old))
-    // What the twin does without stays away from it when it is changed.
+    // An action that the twin omits stays omitted when it is edited.
     if (old !== null && at < 0) continue
     done = [...done.filter((_, i) => i !== at), ...(put ? [put] : [])]
   }
   return { ...comparison, ...actionsApart(after, twin.value, done, registry) }
 }
 
-/** Where an action stands among others that may say the same; −1 where none does. */
+/** Returns the index of an equal action, or −1. */
 export function placeOf(actions: readonly Action[], wanted: Action | null): number {
   return wanted === null ? -1 : actions.findIndex((action) => keyOf(action) === keyOf(wanted))
 }

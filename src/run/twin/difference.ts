@@ -1,7 +1,3 @@
-/**
- * What is different in the twin of a run. Only that is named: all else is as in the run, whatever is done to that later, and
- * at the same time, also where a tick is of another length.
- */
 import { inTicks, type Variation, type Written, withPreset, withValue } from '../../core/change.ts'
 import { bad, good, type Result } from '../../core/problem.ts'
 import {
@@ -17,36 +13,36 @@ import { withoutUnborn } from '../edit.ts'
 import { leftOver, sameScenario } from '../same.ts'
 
 export interface Difference {
-  /** Made one after the other. */
+  /** Applied in order. */
   readonly changes: readonly Variation[]
-  /** What is done to the run and not to its twin. */
+  /** The main run's actions that the twin omits. */
   readonly without: readonly Action[]
-  /** What is done to the twin alone, in its own ticks. */
+  /** The twin's own actions, in its own ticks. */
   readonly also: readonly Action[]
 }
 
 export const NO_DIFFERENCE: Difference = { changes: [], without: [], also: [] }
 
-/** What a change is called that takes all parameters from one of the protocol's presets. */
+/** The name of a change that applies one of the protocol's presets. */
 export const PRESET = 'preset'
 
-/** How long a tick is in the cluster. Only with ticks of one length is the same tick the same time. */
+/** The simulated length of a tick. Two runs' ticks are comparable only if this is equal. */
 export function msPerTick({ params }: Pick<Scenario, 'params'>): number {
   return params.roundMs / params.ticksPerRound
 }
 
-/** The scenario of the twin. What is done to nodes that it does not have is not done in it. */
+/** Builds the twin's scenario. Actions on nodes that it lacks are dropped. */
 export function twinOf(
   scenario: Scenario,
   { changes, without, also }: Difference,
   registry: Registry,
 ): Result<Scenario> {
   const kept = leftOver(scenario.actions, without)
-  const lean = leanScenario(
+  const compact = leanScenario(
     withoutUnborn(scenario, { ...scenario, actions: kept }, registry.faults),
     registry,
   ) as Written
-  let written = lean
+  let written = compact
   for (const { name, value } of changes) {
     const changed = name === PRESET ? withPreset(written, value, registry) : withValue(written, name, value)
     if (changed === null) return bad('not-a-choice', { name, choices: String(value) })
@@ -56,10 +52,12 @@ export function twinOf(
   if (!bare.ok) return bare
   const actions = (written.actions ?? []) as readonly unknown[]
   const moved = actions.flatMap((raw) => translated(raw, scenario, bare.value, registry) ?? [])
-  return good([...moved, ...also].reduce((twin, action) => withThere(twin, action, registry), bare.value))
+  return good(
+    [...moved, ...also].reduce((twin, action) => withActionIfValid(twin, action, registry), bare.value),
+  )
 }
 
-/** The same action at the same time in the twin; null where it has no place there. */
+/** Converts an action to the same time in another scenario. Returns null if it does not apply there. */
 export function translated(
   raw: unknown,
   from: Scenario,
@@ -70,22 +68,22 @@ export function translated(
   const fault = read.ok && faults.find(({ kind }) => kind === read.value.kind)
   if (!read.ok || !fault) return null
   const scale = msPerTick(from) / msPerTick(to)
-  // With ticks of another length a message of the one run is none of the other's.
+  // With another tick length, the two runs have no messages in common.
   const isThere = scale === 1 || fault.strikes !== 'message'
   return isThere ? inTicks(read.value, fault, scale) : null
 }
 
-/** The scenario with one more action, if it has a place for it; the action may bring the next node. */
-function withThere(scenario: Scenario, action: Action, { faults, maximumNodes }: Registry): Scenario {
+/** Adds an action if it is valid for the scenario. The action may add a node. */
+function withActionIfValid(scenario: Scenario, action: Action, { faults, maximumNodes }: Registry): Scenario {
   const read = readAction(action, { faults, nodes: scenario.nodes, mostNodes: maximumNodes })
   return read.ok ? withAction(scenario, read.value) : scenario
 }
 
-/** What is different in a scenario, so that it is the twin of another. What follows from something else is not named. */
+/** Returns the difference that turns `scenario` into `twin`, omitting values that follow from others. */
 export function differenceOf(scenario: Scenario, twin: Scenario, registry: Registry): Difference {
   const { protocol, seed, nodes, params } = twin
-  const deeds = actionsApart(scenario, twin, twin.actions, registry)
-  let found: Difference = { changes: [], ...deeds }
+  const actionDiff = actionsApart(scenario, twin, twin.actions, registry)
+  let found: Difference = { changes: [], ...actionDiff }
   for (const [name, value] of Object.entries({ protocol, seed, nodes, ...params })) {
     const near = twinOf(scenario, found, registry)
     const now = near.ok && { ...near.value, ...near.value.params }[name]
@@ -93,12 +91,12 @@ export function differenceOf(scenario: Scenario, twin: Scenario, registry: Regis
   }
   const made = twinOf(scenario, found, registry)
   if (made.ok && sameScenario(made.value, twin)) return found
-  // What comes in another order has to be said in full.
+  // If that does not reproduce the twin, as when actions are in another order, list everything.
   const all = Object.entries({ protocol, seed, nodes, ...params }).map(([name, value]) => ({ name, value }))
   return { changes: all, without: scenario.actions, also: twin.actions }
 }
 
-/** What is done to the one and not to the other, when these things are done to the twin. */
+/** Returns the actions that only one of the runs has, given the twin's actions `done`. */
 export function actionsApart(
   scenario: Scenario,
   twin: Scenario,

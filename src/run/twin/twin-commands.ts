@@ -1,4 +1,4 @@
-/** What a person does in the picture of the twin: it is done to both, or to the twin alone. */
+/** Routes actions made in the comparison run's view to both runs, or to the comparison run alone. */
 import { good, type Result } from '../../core/problem.ts'
 import type { Action, Scenario } from '../../core/scenario.ts'
 import { type ActionEdit, withEdits } from '../edit.ts'
@@ -7,16 +7,16 @@ import { NO_ACTION, type ScheduleCommands } from '../schedule-commands.ts'
 import { type Comparison, placeOf, readComparison } from './comparison.ts'
 import { actionsApart, msPerTick, translated } from './difference.ts'
 
-/** The twin as its picture needs it: what is done to it becomes a part of the comparison, or is done to the first run. */
+/** Wraps the twin so that its edits are applied to the main run or stored in the comparison. */
 export function withTwinCommands(first: Run, twin: Run): Run {
-  /** How many ticks of the first run one of the twin's lasts. */
+  /** Main-run ticks per twin tick. */
   const scaleNow = (): number => msPerTick(twin.store.get().scenario) / msPerTick(first.store.get().scenario)
   const comparisonNow = (): Comparison | null =>
     readComparison(first.looks.get().twin, first.store.get().scenario, first.registry)
   const nowTick = (): number => Math.ceil(twin.player.store.get().cursorTick)
 
-  /** The same change of the first run; null where that has nothing of the kind. */
-  const inFirst = ({ old, next }: ActionEdit): ActionEdit | null => {
+  /** Returns the equivalent edit of the main run, or null if there is none. */
+  const toMainEdit = ({ old, next }: ActionEdit): ActionEdit | null => {
     const { registry, store } = first
     const { actions } = store.get().scenario
     const [here, there] = [store.get().scenario, twin.store.get().scenario]
@@ -36,7 +36,7 @@ export function withTwinCommands(first: Run, twin: Run): Run {
     const edited = first.refuse(withEdits(twin.store.get().scenario, edits, nowTick(), registry))
     if (!edited.ok || comparison === null) return edited.ok ? good(edited.value.added) : edited
     const { scenario, added } = edited.value
-    const others = comparison.both ? edits.map(inFirst) : []
+    const others = comparison.both ? edits.map(toMainEdit) : []
     const shared = others.filter((edit) => edit !== null)
     if (shared.length > 0 && shared.length === edits.length) {
       const done = await first.revise(shared)
@@ -72,7 +72,7 @@ export function withTwinCommands(first: Run, twin: Run): Run {
     compare: first.compare,
     undo: first.undo,
   }
-  // There is one cursor, and the first run has it.
+  // The main run owns the only cursor.
   const { runToNews, backToNews } = first.player
   const seek = (tick: number): Promise<void> => first.player.seek(Math.ceil(tick * scaleNow()))
   const player = { ...twin.player, runToNews, backToNews, seek }

@@ -1,6 +1,6 @@
 /**
- * A second cluster beside the one on the page, under the same cursor. It has workers of its own, and is looked at with the
- * same eyes.
+ * The comparison run ("twin"): a second cluster with its own workers, which shares the main run's cursor and
+ * selection.
  */
 import { NEVER } from '../../core/clock.ts'
 import type { Action, Scenario } from '../../core/scenario.ts'
@@ -14,19 +14,19 @@ import { msPerTick } from './difference.ts'
 
 export interface Twin {
   readonly run: Run
-  /** Goes on under a scenario that differs in what is done; answers whether it can. */
+  /** Switches to a scenario with different actions. Resolves to whether that succeeded. */
   become(scenario: Scenario): Promise<boolean>
-  /** Stands where the first run is drawn, as soon as it has come so far; the page calls it once a frame. */
+  /** Moves towards the main run's drawn position. The page calls this on every animation frame. */
   follow(): void
-  /** Ends its workers. */
+  /** Terminates its workers. */
   end(): void
 }
 
-/** It is ready to play so fast, so that it catches up soon; see `playing.ts` for what lies ahead of it then. */
+/** The twin's speed range. The speed also sets how far it prefetches; see `createPlaybackLoop`. */
 const LEAST_ROUNDS_PER_SECOND = 4
 const MOST_ROUNDS_PER_SECOND = 64
 
-/** Starts the twin of a run under a scenario of its own, which was checked. */
+/** Starts a comparison run with a validated scenario. */
 export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet = createWorkerFleet): Twin {
   let fleet: Fleet | null = null
   const run = createRun({
@@ -38,18 +38,21 @@ export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet 
       return fleet
     },
   })
-  const endings = [first.looks.watch(share(first, run)), run.looks.watch(share(run, first))]
+  const unsubscribes = [
+    first.looks.watch(syncSelection(first, run)),
+    run.looks.watch(syncSelection(run, first)),
+  ]
   const scaleNow = (): number => msPerTick(first.store.get().scenario) / msPerTick(run.store.get().scenario)
   const { player } = run
   let known = scenario
-  /** Where it is on its way to; null while it stands. */
-  let aim: number | null = null
+  /** The target of the seek in progress, or null. */
+  let target: number | null = null
 
-  /** Plays on to where the first is; false when that is not just ahead. */
+  /** Plays on to the main run's position. Returns false unless that is just ahead. */
   const playTo = (tick: number): boolean => {
     const { playing, backward, roundsPerSecond } = first.player.store.get()
     const rounds = ((backward ? -1 : 1) * (tick - run.shownTick)) / run.trace.ticksPerRound
-    if (!playing || aim !== null || rounds < 0 || rounds > 1) return false
+    if (!playing || target !== null || rounds < 0 || rounds > 1) return false
     const speed = Math.min(Math.max(roundsPerSecond, LEAST_ROUNDS_PER_SECOND), MOST_ROUNDS_PER_SECOND)
     const now = player.store.get()
     if (now.roundsPerSecond !== speed) player.setSpeed(speed)
@@ -58,13 +61,13 @@ export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet 
     return true
   }
   const goTo = (tick: number): void => {
-    // A long way to where nobody looks any more is broken off.
-    if (aim !== null && tick < aim) player.pause()
+    // Cancel a seek that has been overtaken by a move back.
+    if (target !== null && tick < target) player.pause()
     const { playing, cursorTick } = player.store.get()
-    if (aim === null && (playing || cursorTick !== tick)) {
-      aim = tick
+    if (target === null && (playing || cursorTick !== tick)) {
+      target = tick
       void player.seek(tick).finally(() => {
-        aim = null
+        target = null
       })
     }
     player.draw(0, false)
@@ -89,21 +92,21 @@ export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet 
       const scale = scaleNow()
       const tick = first.shownTick * scale
       if (!playTo(tick)) goTo(tick)
-      // The first waits for it, so that both are always seen at the same time.
+      // The main run waits for the twin, so that both always show the same time.
       const { trace } = run
       const readyTick = trace.heldTo(Math.floor(run.shownTick / trace.ticksPerRound)) * trace.ticksPerRound
       first.player.await(readyTick / scale)
     },
     end() {
-      for (const end of endings) end()
+      for (const end of unsubscribes) end()
       first.player.await(NEVER)
       fleet?.dispose()
     },
   }
 }
 
-/** What is chosen in one of them is chosen in the other, if it is there. */
-function share(from: Run, to: Run): () => void {
+/** Returns a watcher that copies the selection from one run to the other, where the node exists. */
+function syncSelection(from: Run, to: Run): () => void {
   return () => {
     const { selected, muted, followed } = from.looks.get()
     const isThere = selected === null || selected < to.trace.nodes
