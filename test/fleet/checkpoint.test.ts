@@ -10,21 +10,21 @@ const nearest = (checkpoints: ReturnType<typeof createCheckpoints>, tick: number
   checkpoints.nearest(tick)?.conductor.now
 
 describe('checkpoints', () => {
-  test('offer the latest one at or before a tick', () => {
+  test('return the latest one at or before a tick', () => {
     const checkpoints = createCheckpoints(12)
     expect(nearest(checkpoints, 5)).toBe(undefined)
     for (const now of [10, 20, 30]) checkpoints.add(at(now))
     expect([9, 10, 19, 20, 99].map((tick) => nearest(checkpoints, tick))).toEqual([undefined, 10, 10, 20, 30])
   })
 
-  test('are forgotten after a tick', () => {
+  test('can be discarded after a tick', () => {
     const checkpoints = createCheckpoints(12)
     for (const now of [10, 20, 30]) checkpoints.add(at(now))
     checkpoints.cut(20)
     expect(nearest(checkpoints, 99)).toBe(20)
   })
 
-  test('of 256 nodes are about twenty, which is what a browser has room for', () => {
+  test('are limited to about twenty for 256 nodes, to fit a browser’s memory', () => {
     const checkpoints = createCheckpoints(256)
     for (let now = 10; now <= 210; now += 10) checkpoints.add(at(now))
     const stay = () => [10, 20, 30, 40].map((tick) => nearest(checkpoints, tick))
@@ -33,7 +33,7 @@ describe('checkpoints', () => {
     expect(stay()).toEqual([10, 10, 30, 30])
   })
 
-  test('of a long run are thinned out: the first stays, the newest stand close, and their number is bounded', () => {
+  test('are thinned in a long run: the first stays, the newest are dense, and the count is bounded', () => {
     // With so many nodes only eight fit.
     const checkpoints = createCheckpoints(4096)
     for (let now = 10; now <= 10_000; now += 10) checkpoints.add(at(now))
@@ -47,7 +47,7 @@ describe('checkpoints', () => {
   })
 })
 
-test('the ninth checkpoint of a crowd thins out the older half, and leaves the newer one whole', () => {
+test('the ninth checkpoint of a large cluster thins the older half and keeps the newer half', () => {
   const checkpoints = createCheckpoints(4096)
   const ticks = [0, 1, 2, 3, 4, 5, 6, 7, 8]
   for (const now of ticks) checkpoints.add(at(now))

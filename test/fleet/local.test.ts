@@ -21,8 +21,8 @@ function failing(scene: Scene, tick: number, message: string, members = '') {
   return { ...options, tell, plain: scenario, fleet: createLocalFleet(options) }
 }
 
-describe('where nodes live by a text', () => {
-  test('a mistake ends a node at the start of its window, with what it knew before', () => {
+describe('with scripted nodes', () => {
+  test('a script error crashes the node at the window’s start, with its earlier state', () => {
     const { fleet, tell } = failing({ wakes: [1, 25] }, 25, OWN)
     fleet.run(40)
     expect(fleet.crashes).toEqual([{ nodes: [0], tick: 20, message: `Error: ${OWN}`, recurs: true }])
@@ -30,7 +30,7 @@ describe('where nodes live by a text', () => {
     expect(tell, 'the text is read once for all').toHaveBeenCalledTimes(1)
   })
 
-  test('who fails as it starts leaves what was left before, and may start again', () => {
+  test('a node that fails on start keeps its predecessor’s state and can restart', () => {
     const { fleet } = failing(
       { wakes: [1], actions: [at(5, 'restart'), at(12, 'restart', { memory: true })] },
       5,
@@ -40,7 +40,7 @@ describe('where nodes live by a text', () => {
     expect([fleet.crashes, fleet.hosts[0]?.memory()]).toMatchObject([[{ tick: 5 }], { woke: 2 }])
   })
 
-  test('who fails at its first start leaves nothing', () => {
+  test('a node that fails on its first start leaves no state', () => {
     const { fleet } = failing({}, 0, OWN)
     fleet.run(10)
     expect(fleet.memories).toEqual([null, null, null])
@@ -49,7 +49,7 @@ describe('where nodes live by a text', () => {
   test.each([
     ['what makes no sense to it', 'oops', 0],
     ['a complaint', OWN, 7],
-  ])('a node without a text is ended by %s', (_, message, line) => {
+  ])('a node without a script is crashed by %s', (_, message, line) => {
     const { fleet } = failing({ wakes: [15] }, 15, message, '1')
     fleet.run(20)
     expect(fleet.crashes.map((crash) => [crash.tick, unpackComplaint(crash.message)])).toEqual([
@@ -57,13 +57,13 @@ describe('where nodes live by a text', () => {
     ])
   })
 
-  test('what no text is to blame for is thrown', () => {
+  test('an error that no script caused is thrown', () => {
     expect(() => failing({}, 0, 'oops').fleet.run(1)).toThrow('oops')
     const { plain, registry } = failing({}, 0, OWN)
     expect(() => createLocalFleet({ scenario: plain, registry }).run(1)).toThrow(OWN)
   })
 
-  test('any message may be answered, and the language has to be known', () => {
+  test('any message may get a reply, and the compiler is required', () => {
     const { scenario, plain } = failing({}, 0, OWN)
     const { registry } = stage({})
     expect([scenario, plain].map((one) => answersIn(one, registry))).toEqual([true, false])
@@ -73,7 +73,7 @@ describe('where nodes live by a text', () => {
   })
 })
 
-test.each([0, 10])('a fleet follows another scenario from tick %i', (tick) => {
+test.each([0, 10])('the engine switches to another scenario at tick %i', (tick) => {
   const scene = { wakes: [14] }
   const next = stage({
     ...scene,
@@ -89,7 +89,7 @@ test.each([0, 10])('a fleet follows another scenario from tick %i', (tick) => {
   )
 })
 
-test('who has left has no host, and a checkpoint keeps what it left behind', () => {
+test('a node that left has no host, and a checkpoint keeps its final state', () => {
   const { fleet, scenario, registry } = act({ wakes: [1], actions: [at(5, 'leave')] })
   const { hosts, memories } = createLocalFleet({ scenario, registry, from: fleet.checkpoint() })
   expect([hosts.map(Boolean), memories]).toMatchObject([
@@ -98,7 +98,7 @@ test('who has left has no host, and a checkpoint keeps what it left behind', () 
   ])
 })
 
-test('a fleet knows what a message carries from when it is posted until it is read', () => {
+test('the engine lists a message’s body from sending until it is read', () => {
   const held: number[] = []
   const count = (): number => held.push([...fleet.bodies()].length)
   const fleet = createLocalFleet({
@@ -112,7 +112,7 @@ test('a fleet knows what a message carries from when it is posted until it is re
   expect(held).toEqual([1, 2, 2, 1, 0])
 })
 
-test.each([0, 100])('a copy that a link makes is garbled like its message, at %i percent', (percent) => {
+test.each([0, 100])('a link’s duplicate is corrupted like its original, at %i percent', (percent) => {
   const garble = percent > 0 ? [{ at: 0, kind: 'garble', percent }] : []
   const params = { latencyMinTicks: 1, latencyMaxTicks: 1 }
   const { fates, deeds } = act({
@@ -127,13 +127,13 @@ test.each([0, 100])('a copy that a link makes is garbled like its message, at %i
 test.each([
   [true, 3],
   [false, 1],
-])('a process that starts again with memory %s has woken %i times', (memory, woke) => {
+])('a process that restarts with memory %s has woken %i times', (memory, woke) => {
   expect(
     act({ wakes: [1, 9], actions: [at(5, 'restart', { memory })] }).fleet.hosts[0]?.memory(),
   ).toMatchObject({ woke })
 })
 
-test('the trace of a cluster that nobody is in at first begins with who joins, if only for no time', () => {
+test('the trace of an initially empty cluster begins with the first join, even one of zero length', () => {
   const actions = [0, 1, 2].flatMap((node) => [
     at(1, 'join', { node, through: (node + 1) % 3 }),
     at(1, 'kill', { node }),

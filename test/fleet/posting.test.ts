@@ -5,7 +5,7 @@ import { FAULTS } from '../../src/faults/registry.ts'
 import { isCopy, lostOf, packPosting, receiverOf } from '../../src/fleet/posting.ts'
 import { CASES } from '../support/cases.ts'
 
-test('a posting reads back as what was packed, also as an unsigned word', () => {
+test('a posting round-trips, also as an unsigned word', () => {
   const reason = fc.oneof(
     fc.constantFrom(-1, GONE),
     fc.constantFrom(...FAULTS).map(({ kind }) => reasonOf(kind)),
@@ -22,7 +22,7 @@ test('a posting reads back as what was packed, also as an unsigned word', () => 
   )
 })
 
-test('every fault has a reason of its own, and each reason a name', () => {
+test('every fault has its own drop reason, and each reason has a name', () => {
   const reasons = FAULTS.map(({ kind }) => reasonOf(kind))
   expect(new Set(reasons).size).toBe(FAULTS.length)
   for (const reason of reasons) expect(REASONS[reason]).toBe(undefined)

@@ -7,7 +7,7 @@ import { endTick, scenarioOf } from '../support/play.ts'
 const registry = LOCAL_REGISTRY
 const CRASH = 333
 
-test('what a process left behind that crashed by itself is computed from the scenario that says so', () => {
+test('the final state of a crashed process is replayed from the scenario with the crash', () => {
   const scenario = scenarioOf({ nodes: 6, actions: [{ at: CRASH, kind: 'crash', node: 2 }] })
   const fleet = createLocalFleet({ scenario, registry })
   fleet.run(endTick(scenario, 20))

@@ -1,4 +1,4 @@
-/** Nodes that live by a text which the scenario carries, in threads and on one thread. */
+/** Nodes that run a script from the scenario, in workers and on one thread. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { teachingTextOf } from '../../src/code/texts/registry.ts'
 import { unpackComplaint } from '../../src/core/complaint.ts'
@@ -55,8 +55,8 @@ function onOneThread(scenario: Scenario) {
   return { chunks: fleet.run(endTick(scenario, ROUNDS)), crashes: fleet.crashes }
 }
 
-describe('nodes that live by a text', () => {
-  test('do what it says, and not what their protocol does', async () => {
+describe('scripted nodes', () => {
+  test('run the script instead of the protocol', async () => {
     const changed = told(text.replace('return pick(callable(), count', 'return pick(callable(), 1'))
     const { chunks, crashes } = await inThreads(changed)
     expect(crashes).toEqual([])
@@ -67,7 +67,7 @@ describe('nodes that live by a text', () => {
     expect(digestOf(chunks)).not.toBe(digestOf(play(plain(changed), ROUNDS)))
   })
 
-  test('can be some of a cluster, and the others do as their protocol does', async () => {
+  test('can be part of a cluster whose other nodes run the protocol', async () => {
     const mixed = told(text, { code: { text, members: '0,3-4' } })
     const { chunks, crashes } = await inThreads(mixed)
     expect(crashes).toEqual([])
@@ -86,7 +86,7 @@ describe('nodes that live by a text', () => {
   ] as const
 
   test.each(endings)(
-    'end where it fails %s, and the others go on: the same in threads and on one',
+    'crash where the script fails %s while the others continue, in workers and on one thread alike',
     async (_, failing) => {
       const scenario = told(failing)
       const there = await inThreads(scenario)

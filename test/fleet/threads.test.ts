@@ -1,4 +1,4 @@
-/** The code of the conductor's thread and of the nodes' threads, with all that passes between them. */
+/** The coordinator's thread and the nodes' threads together, with all messages between them. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type Scenario, withAction } from '../../src/core/scenario.ts'
 import type { Fleet } from '../../src/fleet/fleet.ts'
@@ -42,7 +42,7 @@ const eventful = scenarioOf({
 
 const removal = { at: 150, kind: 'remove', node: 1, by: 0 }
 
-describe('a fleet in threads', () => {
+describe('the engine in threads', () => {
   const scenarios = [
     ['timestamps', eventful],
     ['swim', scenarioOf({ protocol: 'swim', nodes: 6, actions: eventful.actions })],
@@ -57,7 +57,7 @@ describe('a fleet in threads', () => {
     expect(heard).toEqual([])
   })
 
-  test('goes on under another scenario from where it is, from the past, and from before a checkpoint', async () => {
+  test('forks at the present, in the past, and before a checkpoint', async () => {
     const fleet = open(eventful)
     await fleet.advance(70)
     const later = withAction(eventful, { at: 705, kind: 'kill', node: 0 })
@@ -76,7 +76,7 @@ describe('a fleet in threads', () => {
     expect(digestOf(await fleet.advance(30))).toBe(digestOf(play(early, 30)))
   })
 
-  test('computes settled rounds again', async () => {
+  test('replays settled rounds', async () => {
     const fleet = open(eventful)
     const all = await fleet.advance(66)
     expect(await fleet.recall(3, 5)).toEqual(play(eventful, 5).slice(3))
@@ -84,7 +84,7 @@ describe('a fleet in threads', () => {
     expect(all).toHaveLength(66)
   })
 
-  test('goes on when a node ends that nobody had ended, as if the scenario had said so', async () => {
+  test('continues after an unscheduled crash as if it had been scheduled', async () => {
     const calm = scenarioOf({ nodes: 4, seed: 3 })
     const fleet = open(calm)
     const before = await fleet.advance(10)
@@ -99,7 +99,7 @@ describe('a fleet in threads', () => {
     expect(digestOf(await fleet.advance(30))).toBe(digestOf(play(revived, 30)))
   })
 
-  test('goes on when a worker ends with all nodes in it, as if the scenario had said so', async () => {
+  test('continues after losing a worker with all its nodes as if that had been scheduled', async () => {
     const calm = scenarioOf({ nodes: 8, seed: 3, params: { stagger: true } })
     const fleet = open(calm, 3)
     const before = await fleet.advance(10)
@@ -111,7 +111,7 @@ describe('a fleet in threads', () => {
     expect([...before, ...after]).toEqual(play(crashed, 20))
   })
 
-  test.each([5, 1, 2])('hears a farewell before the window of the same tick: %i workers', async (shards) => {
+  test.each([5, 1, 2])('handles a leave before the window of the same tick: %i workers', async (shards) => {
     const scenario = scenarioOf({
       protocol: 'swim',
       nodes: 6,
@@ -121,7 +121,7 @@ describe('a fleet in threads', () => {
     expect(await open(scenario, shards).advance(10)).toEqual(play(scenario, 10))
   })
 
-  test('tells of a call that cannot be carried out', async () => {
+  test('reports a request that fails', async () => {
     const fleet = open(scenarioOf({ nodes: 3 }))
     await fleet.fork({ ...scenarioOf({ nodes: 3 }), protocol: 'none' }, 0)
     expect(heard).toEqual([{ message: expect.stringContaining('none') }])

@@ -45,7 +45,7 @@ afterEach(() => {
 test.each([
   ['says so', (one: Dummy) => one.onmessage?.({ data: { type: 'failed', message: 'lost' } })],
   ['throws', (one: Dummy) => one.onerror?.({ message: 'lost' })],
-])('a run whose conductor is lost, and %s, is left as it was and can be reset', async (_, lose) => {
+])('a run whose coordinator is lost, and %s, stays as it was and can be reset', async (_, lose) => {
   const run = openLocalRun(scenario, { startFleet: createWorkerFleet })
   await pause()
   const [first] = dummies as [Dummy]
@@ -64,7 +64,7 @@ test.each([
   expect(stateOf(run)).toMatchObject({ status: 'ready', settledRounds: 1, scenario: kept })
 })
 
-describe('a conductor', () => {
+describe('a coordinator', () => {
   const open = () => {
     const failures: string[] = []
     const fleet = createWorkerFleet(scenario, {
@@ -74,7 +74,7 @@ describe('a conductor', () => {
     return { fleet, failures, conductor: dummies.at(-1) as Dummy }
   }
 
-  test('that never says that it is there has failed to start, and who waits for it waits no more', async () => {
+  test('that never sends a heartbeat has failed to start, and pending calls resolve', async () => {
     vi.useFakeTimers()
     const { fleet, failures, conductor } = open()
     const rounds = fleet.advance(1)
@@ -84,7 +84,7 @@ describe('a conductor', () => {
     vi.useRealTimers()
   })
 
-  test('may take as long as it likes while it says that it is there', async () => {
+  test('may take any time while it sends heartbeats', async () => {
     vi.useFakeTimers()
     const { failures, conductor } = open()
     for (let beat = 0; beat < 60; beat++) {
@@ -95,14 +95,14 @@ describe('a conductor', () => {
     vi.useRealTimers()
   })
 
-  test('ends with the page that was left, though the browser may keep the page', () => {
+  test('ends on pagehide, even if the browser caches the page', () => {
     const { failures, conductor } = open()
     leave()
     expect({ failures, isEnded: conductor.isEnded }).toEqual({ failures: [], isEnded: true })
   })
 })
 
-describe('a fleet in workers', () => {
+describe('the worker engine', () => {
   const open = () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     const listener = { crashed: vi.fn(), failed: vi.fn() }
@@ -114,7 +114,7 @@ describe('a fleet in workers', () => {
     vi.useRealTimers()
   })
 
-  test('gives each call its own answer, and passes a crash on', async () => {
+  test('matches each response to its call, and forwards crashes', async () => {
     const { fleet, conductor, say, crashed } = open()
     const answers = Promise.all([fleet.advance(1), fleet.fork(scenario, 50)])
     expect(conductor.told.slice(1)).toMatchObject([
@@ -128,7 +128,7 @@ describe('a fleet in workers', () => {
     expect([await answers, crashed.mock.calls]).toEqual([[[], 5], [[crash]]])
   })
 
-  test('is lost after 61 silent seconds, and answers with nothing from then on without asking', async () => {
+  test('is lost after 61 silent seconds, and then returns empty results without posting', async () => {
     const { fleet, conductor, failed } = open()
     vi.advanceTimersByTime(60_999)
     expect(failed).not.toHaveBeenCalled()
@@ -138,7 +138,7 @@ describe('a fleet in workers', () => {
     expect(await answers).toEqual([[], 0])
   })
 
-  test('that is given back leaves no timer and no listener', () => {
+  test('leaves no timer or listener after dispose', () => {
     const { fleet, conductor } = open()
     const ended = vi.spyOn(conductor, 'terminate')
     fleet.dispose()

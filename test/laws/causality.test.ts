@@ -1,4 +1,4 @@
-/** Laws of happened-before: the cone is what following every single arrow would find. */
+/** Invariants of happened-before: the causal cone equals the result of following every edge. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
@@ -91,7 +91,7 @@ function tryCone(
   expect(within(cone.future, 0, 1e9)).toEqual(within(closure(key, web.next), first, end))
 }
 
-describe('the cone of a step', () => {
+describe('the causal cone of a step', () => {
   law('is the transitive closure of lives and messages', CASES.law, {}, ({ scenario, rounds }, dice) => {
     const chunks = play(scenario, rounds)
     const web = webOf(chunks)
@@ -121,7 +121,7 @@ describe('the cone of a step', () => {
     },
   )
 
-  test('names the messages through which a step knows, and is known', () => {
+  test('lists the messages on its causal paths', () => {
     const scenario = scenarioOf({ nodes: 8, seed: 5 })
     const trace = traceOf(scenario, play(scenario, 12))
     const { steps } = lanesOf(trace, 6)
@@ -139,7 +139,7 @@ describe('the cone of a step', () => {
       }
   })
 
-  test('ends where a process does: what a life knew the next one does not', () => {
+  test('ends at a restart: a process knows nothing of its predecessor', () => {
     const actions = [
       { at: 55, kind: 'kill', node: 3 },
       { at: 55, kind: 'restart', node: 3 },

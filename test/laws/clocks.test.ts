@@ -1,4 +1,4 @@
-/** Elapsed time is not the time of day: who measures a silence by a clock that can be set accuses the innocent. */
+/** Elapsed time is not the time of day: timeouts measured on a settable clock cause false positives. */
 import { describe, expect, test } from 'vitest'
 import { LIVE } from '../../src/core/belief.ts'
 import { hear, play, scenarioOf } from '../support/play.ts'
@@ -34,11 +34,11 @@ describe('a step of the wall clock', () => {
     ['central', { tFailMs: 3000 }],
   ] as const
 
-  test.each(detectors)('changes nothing to %s %j', (protocol, params) => {
+  test.each(detectors)('has no effect on %s %j', (protocol, params) => {
     for (const aheadMs of [60_000, -60_000]) expect(alarms(protocol, params, aheadMs)).toBe(0)
   })
 
-  test('is the lesson of timestamps, which compare the clocks of two', () => {
+  test('does affect timestamps, which compare two nodes’ clocks', () => {
     expect(alarms('timestamps', { tFailMs: 20_000 }, 60_000)).toBeGreaterThan(0)
   })
 })

@@ -1,4 +1,4 @@
-/** Thousands keep their lists in another way than a dozen, and do the same. */
+/** Compact member lists for thousands of nodes behave like the ordinary ones. */
 import { describe, expect, test } from 'vitest'
 import type { Message } from '../../src/core/protocol.ts'
 import { readScenario, type Scenario } from '../../src/core/scenario.ts'
@@ -49,7 +49,7 @@ const BUSY = { spread: 'gossip', exchange: 'push-pull', fanout: 2, ticksPerRound
 
 const options = { protocols: ['timestamps'], actions: 10 }
 
-describe('compact lists come to what the whole ones come to', () => {
+describe('compact lists give the same result as full ones', () => {
   law('and what is sent is the same, in a storm', share(150), options, ({ scenario, rounds }) => {
     const heard = listen()
     const whole = createLocalFleet({ scenario, registry, recordOf: heard.recordOf })
@@ -102,7 +102,7 @@ describe('compact lists come to what the whole ones come to', () => {
   })
 })
 
-describe('members of SWIM whose lists are kept in rows do what others do', () => {
+describe('SWIM nodes with compact lists behave like ordinary ones', () => {
   const agree = ({ scenario: any, rounds }: Case): void => {
     const scenario = known(any)
     const heard = listen()
@@ -133,12 +133,15 @@ describe('members of SWIM whose lists are kept in rows do what others do', () =>
   }
   law('among hundreds', share(4), many, agree, patienceMs)
 
-  test.each(['paper', 'memberlist'])('when half of many are cut off, and come back: %s', (dialect) => {
-    const nodes = IS_FULL ? 32 : 16
-    const cut = { at: 20, kind: 'partition', members: `0-${nodes / 2 - 1}`, forTicks: 120 }
-    const params = { dialect, acquainted: true, ticksPerRound: 10 }
-    const read = readScenario({ protocol: 'swim', nodes, params, actions: [cut] }, registry)
-    if (!read.ok) throw new Error(read.problem.code)
-    agree({ scenario: read.value, rounds: 20 })
-  })
+  test.each(['paper', 'memberlist'])(
+    'when half of a large cluster is partitioned and rejoins: %s',
+    (dialect) => {
+      const nodes = IS_FULL ? 32 : 16
+      const cut = { at: 20, kind: 'partition', members: `0-${nodes / 2 - 1}`, forTicks: 120 }
+      const params = { dialect, acquainted: true, ticksPerRound: 10 }
+      const read = readScenario({ protocol: 'swim', nodes, params, actions: [cut] }, registry)
+      if (!read.ok) throw new Error(read.problem.code)
+      agree({ scenario: read.value, rounds: 20 })
+    },
+  )
 })

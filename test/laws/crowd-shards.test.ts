@@ -1,4 +1,4 @@
-/** In however many shards a crowd runs, it tells the same: who sent to whom, what was lost, and who believes what. */
+/** A large cluster reports the same messages, losses and beliefs for any number of shards. */
 import { deepStrictEqual } from 'node:assert'
 import { describe, test } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
@@ -38,7 +38,7 @@ function agreeInStorm({ scenario, rounds }: Case): Promise<void> {
   return agree({ ...scenario, actions }, rounds, 2 + (scenario.seed % 3))
 }
 
-describe.each(registry.protocols)('a crowd of $name is the same in shards', ({ name }) => {
+describe.each(registry.protocols)('a large cluster of $name is the same when sharded', ({ name }) => {
   law('in a storm', share(100), { protocols: [name], actions: 16 }, agreeInStorm, 5 * PATIENCE_MS)
 })
 
@@ -47,7 +47,7 @@ measured.each([
   ['timestamps', { exchange: 'pull', snapshot: true }],
   ['swim', { acquainted: true, roundMs: 1000, pushPullMs: 1000 }],
 ] as const)(
-  'and among hundreds that speak %s with %o, whose lists fill many crates',
+  'also with hundreds of %s nodes and %o, whose lists fill many buffers',
   async (protocol, params) => {
     const actions = [
       { at: 33, kind: 'restart', node: 8 },
@@ -58,7 +58,7 @@ measured.each([
   },
 )
 
-test('a timestamp that is out of step has the same number in every shard', () =>
+test('an irregular timestamp has the same number in every shard', () =>
   agree(scenarioOf({ nodes: 4, actions: [{ at: 13, kind: 'restart', node: 3 }] }), 8, 2))
 
 measured('a list that waits to be shipped is not written over when room runs out', () => {
@@ -69,9 +69,9 @@ measured('a list that waits to be shipped is not written over when room runs out
 // In a storm such a fault strikes few messages, and seldom one that matters.
 const OF_SOME_MESSAGES = registry.faults.filter(({ fields }) => fields.some(({ name }) => name === 'percent'))
 describe.each(['timestamps', 'heartbeats', 'swim', 'rumour'])(
-  'a crowd of %s is the same in shards',
+  'a large cluster of %s is the same when sharded',
   (protocol) => {
-    test.each(OF_SOME_MESSAGES)('when $kind strikes every second message', ({ kind }) =>
+    test.each(OF_SOME_MESSAGES)('when $kind hits every second message', ({ kind }) =>
       agree(scenarioOf({ protocol, nodes: 8, actions: [{ at: 0, kind, percent: 50 }] }), 20, 2),
     )
   },

@@ -1,4 +1,4 @@
-/** Whatever a crowd speaks and whatever befalls it, it sends, judges and tells what the ordinary fleet does. */
+/** For any protocol and faults, a large cluster sends, decides and reports the same as the traced engine. */
 import { describe, expect, test } from 'vitest'
 import { SWIM } from '../../src/code/texts/swim.ts'
 import { ABSENT, UNKNOWN } from '../../src/core/belief.ts'
@@ -57,7 +57,7 @@ function agreeInBothFleets({ scenario, rounds }: Case): void {
   if (actions.length < scenario.actions.length) agree({ ...scenario, actions }, rounds)
 }
 
-describe.each(registry.protocols)('a crowd of $name agrees with the ordinary fleet', ({ name }) => {
+describe.each(registry.protocols)('a large cluster of $name agrees with the traced engine', ({ name }) => {
   const storm = { protocols: [name], actions: 10 }
   law('in a storm', share(150), storm, agreeInBothFleets, 5 * PATIENCE_MS)
 })
@@ -77,7 +77,7 @@ law(
   5 * PATIENCE_MS,
 )
 
-test('and one whose lists are garbled, and change for more members than a row keeps apart', () => {
+test('also with corrupted lists that change for more members than a row tracks', () => {
   const actions = [
     { at: 0, kind: 'garble', percent: 30 },
     ...Array.from({ length: 17 }, (_, node) => ({ at: 1 + node, kind: 'leave', node })),
@@ -85,7 +85,7 @@ test('and one whose lists are garbled, and change for more members than a row ke
   agree(scenarioOf({ protocol: 'swim', nodes: 24, params: exchanging.params(), actions }), 8)
 })
 
-test('and one in which a member lives by a text', () => {
+test('also with a scripted member', () => {
   const code = { text: SWIM, members: '2' }
   agree(scenarioOf({ protocol: 'swim', nodes: 3, params: { acquainted: true }, code }), 2)
 })

@@ -1,4 +1,4 @@
-/** Whatever happens to a trace, what is derived from it is what a trace says that never let anything go. */
+/** After any changes to a trace, derived data equals that of a trace that never evicted a round. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { agreedAt } from '../../src/trace/questions/agreement.ts'
@@ -112,7 +112,7 @@ const REWRITTEN: readonly Blow[] = [
 ]
 
 test(
-  'every question has the same answer, or says that it is not at hand',
+  'every query gives the same result, or reports that its rounds are not in memory',
   () => {
     fc.assert(
       fc.property(budgets, blows, (budget, all) => {

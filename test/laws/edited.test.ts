@@ -1,4 +1,4 @@
-/** Runs whose nodes live by a text that somebody has changed, with whatever mistakes: they are runs like any other. */
+/** Runs of edited scripts, errors included, behave like any other run. */
 import { expect, test } from 'vitest'
 import { compile } from '../../src/code/program.ts'
 import { openDice } from '../../src/core/dice.ts'
@@ -36,7 +36,7 @@ function drawEdited(number: number): Edited {
 }
 
 test(
-  'storms over edited texts: seeking, forking, links and files give the run that was played',
+  'fuzzing edited scripts: seeking, forking, links and files reproduce the run',
   () => {
     let crashes = 0
     for (let number = 0; number < share(200); number++) {
@@ -72,7 +72,7 @@ test(
 )
 
 test(
-  'a twin in which nothing is different lives by the same edited text, and differs in nothing',
+  'an identical twin runs the same edited script and never diverges',
   () => {
     for (let number = 0; number < share(200); number++) {
       const { scenario, rounds } = drawEdited(number)

@@ -39,7 +39,7 @@ law('the figures of a round are those of the frame at its end', CASES.costly, {}
   }
 })
 
-test('figures go on from where they were, and begin anew after a cut', () => {
+test('round statistics are extended incrementally and recomputed after a cut', () => {
   const scenario = scenarioOf({ nodes: 7, actions: [{ at: 33, kind: 'kill', node: 2 }] })
   const other = scenarioOf({ nodes: 7, actions: [{ at: 91, kind: 'kill', node: 5 }] })
   const trace = traceOf(scenario, play(scenario, 40))

@@ -15,7 +15,7 @@ function runWith(text: string) {
   return { fleet, chunks }
 }
 
-describe('a program that means harm', () => {
+describe('a malicious script', () => {
   test.each(HOSTILE_TEXTS.map((text) => [text.slice(-60), text] as const))('%j', (_, text) => {
     const { fleet, chunks } = runWith(text)
     const [crash] = fleet.crashes
@@ -31,7 +31,7 @@ describe('a program that means harm', () => {
   })
 })
 
-test('a node that lives by its protocol ends in a sentence too, when a text has told it nonsense', () => {
+test('a protocol node that receives nonsense from a script also crashes with a diagnostic', () => {
   const nonsense = `let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)
 function onRound() { for (const id of range(nodes)) if (id !== self) send(id, 'ping', null) }`

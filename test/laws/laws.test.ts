@@ -1,4 +1,4 @@
-/** What holds in every run, whatever the scenario and whatever is done to it; the storm holds its runs to the same. */
+/** The invariants of every run, for any scenario and actions. The fuzzer checks the same ones. */
 
 import { describe } from 'vitest'
 import { findProtocol } from '../../src/core/protocol.ts'

@@ -1,4 +1,4 @@
-/** Whoever asks only what becomes of a cluster gets the same answer without a trace. */
+/** The fast engine reaches the same result without a trace. */
 import { describe, expect } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { createLeanFleet, isLean, type LeanFleet } from '../../src/fleet/lean/lean.ts'
@@ -19,7 +19,7 @@ const known = (scenario: Scenario): Scenario => ({
 const memories = ({ hosts }: LeanFleet) =>
   hosts.map((host) => host && structuredClone({ memory: host.memory(), members: host.members() }))
 
-describe('the lean fleet comes to what the whole one comes to', () => {
+describe('the fast engine matches the traced engine', () => {
   law('round by round', CASES.law, { actions: 10 }, ({ scenario: any, rounds }) => {
     const scenario = known(any)
     const whole = createLocalFleet({ scenario, registry, records: false })

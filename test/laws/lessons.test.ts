@@ -1,4 +1,4 @@
-/** What a lesson claims is so whatever the dice say, and what it shows is one of the usual runs. */
+/** A lesson's claims hold for any seed, and the run that it shows is typical. */
 import { describe, expect, test } from 'vitest'
 import { LESSONS } from '../../src/app/lessons/registry.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
@@ -37,7 +37,7 @@ for (const { name, load } of LESSONS)
         },
       )
 
-      test(`shows of question ${at + 1} a run in which it holds`, () => {
+      test(`shows a run in which the claim of question ${at + 1} holds`, () => {
         expect(holds(question, scenario)).toBe(true)
       })
     }

@@ -1,6 +1,7 @@
 /**
- * What Lifeguard does, beside the real library: memberlist 0.2.2 on one machine, no pings by streams. Eight members had 100
- * periods of 4 s, with means of two runs; sixteen had 60 of 1 s, and four runs. Without any fault nobody was suspected.
+ * Lifeguard compared with the real library: memberlist 0.2.2 on one machine, without TCP pings. Eight members
+ * ran 100 periods of 4 s (means of two runs); sixteen ran 60 periods of 1 s (four runs). Without faults, no
+ * member was suspected.
  */
 import { describe, expect } from 'vitest'
 import { DEAD } from '../../src/core/belief.ts'
@@ -80,7 +81,7 @@ function run({ nodes, rounds }: Cluster, switches: object, actions: readonly obj
 const meanOf = (runs: readonly Found[], what: keyof Found): number =>
   runs.reduce((sum, found) => sum + found[what], 0) / runs.length
 
-describe('where datagrams get lost, as in the real library,', () => {
+describe('with datagram loss, as in the real library,', () => {
   measured.for(REAL)(
     'members with awareness %s and dynamic suspicion %s err as often in %o',
     { timeout: PATIENCE_MS },
@@ -104,7 +105,7 @@ measured.for([
   [true, { refutations: 16.6, health: 0.18 }],
   [false, { refutations: 24.8, health: 0 }],
 ] as const)(
-  'three of twelve whose letters take 0.3 periods longer err as often as in the real library, with awareness %s',
+  'three of twelve nodes with 0.3 periods of extra delay err as often as in the real library, with awareness %s',
   { timeout: PATIENCE_MS },
   ([awareness, real]) => {
     const late = (one: string, other: string, ticks: number) => ({

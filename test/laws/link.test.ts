@@ -33,7 +33,7 @@ test(sentence, { timeout: PATIENCE_MS }, () => {
   expect(opened).toBeLessThan(LINKS / 2)
 })
 
-test('a bomb of a link is refused before it is decoded', () => {
+test('an oversized link is rejected before it is decoded', () => {
   const bomb = `#run=${'A'.repeat(50_000_000)}`
   expect(readFragment(bomb, WORKER_REGISTRY)).toMatchObject({ ok: false, problem: { code: 'too-long' } })
 })

@@ -1,4 +1,4 @@
-/** The same scenario is the same run, however it is cut into pieces and whoever is quicker. */
+/** A scenario gives the same run however it is split into calls and whichever thread is faster. */
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { openDice } from '../../src/core/dice.ts'

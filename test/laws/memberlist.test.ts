@@ -1,4 +1,7 @@
-/** What real clusters of memberlist did (Debian's 0.2.2, LAN defaults, one machine), and ours do the same. */
+/**
+ * The simulation matches measurements of real memberlist clusters (Debian's 0.2.2, LAN defaults, one
+ * machine).
+ */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT } from '../../src/core/belief.ts'
 import type { Protocol } from '../../src/core/protocol.ts'
@@ -35,7 +38,7 @@ function failures(params: object, seed: number) {
   return count
 }
 
-describe('where datagrams get lost', () => {
+describe('with datagram loss', () => {
   const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length
 
   measured(
@@ -51,7 +54,7 @@ describe('where datagrams get lost', () => {
   )
 })
 
-describe('after a cut that lasted longer than the dead are kept', () => {
+describe('after a partition that outlasts the retention of dead members', () => {
   const cut = (at: number, members: string, rounds: number) => ({
     at,
     kind: 'partition',
@@ -84,18 +87,18 @@ describe('after a cut that lasted longer than the dead are kept', () => {
   })
 
   const lonely = cut(1200, '2', 120)
-  test('who is alone stays alone, until an operator lets it join', () => {
+  test('an isolated node stays isolated until an operator rejoins it', () => {
     expect(areTogether(clusterOf(3, {}, [lonely]), 400)).toBe(false)
     const join = { at: 4000, kind: 'join', node: 2, through: 0, running: true }
     expect(areTogether(clusterOf(3, {}, [lonely, join]), 220)).toBe(true)
   })
 
-  test('Serf joins the failed again', () => {
+  test('Serf reconnects to failed members', () => {
     expect(areTogether(clusterOf(3, { dialect: 'serf' }, [lonely]), 400)).toBe(true)
   })
 })
 
-test('who is heard but hears nothing dies once and never comes back: 0 new joins in 200 periods', () => {
+test('a node that can send but not receive is declared dead once and stays so: 0 new joins in 200 periods', () => {
   const deaf = [1, 2, 3, 4, 5].map((from) => ({ at: 400, kind: 'one-way', from, to: 0 }))
   const said: number[] = []
   const scenario = clusterOf(6, {}, deaf)
@@ -108,7 +111,7 @@ test('who is heard but hears nothing dies once and never comes back: 0 new joins
   expect(said).not.toContain(LIVE)
 })
 
-test('who is restarted with its memory accuses nobody', () => {
+test('a node restarted with its memory accuses nobody', () => {
   const restart = [
     { at: 1201, kind: 'kill', node: 2 },
     { at: 1240, kind: 'restart', node: 2, memory: true },

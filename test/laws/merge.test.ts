@@ -1,4 +1,4 @@
-/** Merging lists by maximum is a join: the order, the grouping and the repetition of what comes in do not matter. */
+/** Merging lists by maximum is a join: order, grouping and repetition do not matter. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ABSENT, type Members } from '../../src/core/belief.ts'
@@ -43,13 +43,13 @@ describe('merging', () => {
   test('is idempotent', () =>
     check((given, a, b) => expect(mergeAll(given, [a, b, a])).toEqual(mergeAll(given, [a, b]))))
 
-  test('is associative: what two have merged already counts like both', () =>
+  test('is associative: merging a merged list equals merging both', () =>
     check((given, a, b, c) => {
       const both = mergeAll(given, [b, c]).stamps
       expect(mergeAll(given, [a, both])).toEqual(mergeAll(given, [a, b, c]))
     }))
 
-  test('never makes a timestamp smaller', () =>
+  test('never decreases a timestamp', () =>
     check((given, a, b) => {
       const before = mergeAll(given, [a]).stamps
       const after = mergeAll(given, [a, b]).stamps

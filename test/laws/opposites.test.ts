@@ -1,4 +1,7 @@
-/** What the protocols do not promise, as their files say: it must go on to happen, for each of these is a lesson. */
+/**
+ * What the protocols do not guarantee, as their files state. Each must keep happening, because a lesson shows
+ * it.
+ */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, STALE, UNKNOWN } from '../../src/core/belief.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'
@@ -51,12 +54,12 @@ const halves = { at: CALM, kind: 'partition', members: '0-2' }
 
 describe('gossip', () => {
   test.each(['timestamps', 'heartbeats'])(
-    'of %s fails somebody healthy where T_fail is short for the number of nodes',
+    'of %s fails a healthy node if T_fail is too short for the cluster size',
     (protocol) => expect(accusers(protocol, { params: { tFailMs: 1000 } }, 200, 3)).toEqual([0, 1, 2, 4, 5]),
   )
 
   test.each(['heartbeats', 'timestamps'])(
-    'of %s lets two sides meet again no sooner than they have forgotten each other',
+    'of %s reunites two sides only after they have removed each other',
     (protocol) => {
       // Failed after 20 rounds, forgotten after 100; the network is whole again after 45.
       const one = { params: { tCleanupMs: 25_000 }, actions: [{ ...halves, forTicks: 450 }] }
@@ -66,7 +69,7 @@ describe('gossip', () => {
     },
   )
 
-  test('ignores a process that counts from zero again, unless its count begins at its clock', () => {
+  test('ignores a process whose counter restarts at zero, unless it starts from the clock', () => {
     const actions = [kill(3, CALM), restart(3, CALM + 10)]
     for (const [generation, belief] of [
       [false, STALE],
@@ -79,13 +82,13 @@ describe('gossip', () => {
 })
 
 describe('phi', () => {
-  test('finds somebody healthy to be gone where it is asked to be quick', () =>
+  test('declares a healthy node dead if its threshold is low', () =>
     expect(accusers('phi', { params: { threshold: 1, pauseMs: 0 } }, 200, 3)).toEqual([0, 1, 2, 4, 5]))
 })
 
-describe('a count that begins at a generation', () => {
+describe('a counter that starts from a generation', () => {
   test.each(['all-to-all', 'phi', 'ring', 'central'])(
-    'is news in %s even when the clock was set back, for a generation never goes back',
+    'is accepted in %s even after the clock was set back, since generations never decrease',
     (protocol) => {
       const back = { at: CALM + 100, kind: 'offset', node: 3, aheadMs: -20_000 }
       const one = { actions: [kill(3, CALM), back, restart(3, CALM + 200)] }
@@ -93,7 +96,7 @@ describe('a count that begins at a generation', () => {
     },
   )
 
-  test('goes on from where a clock that was ahead had brought it, in every further life', () => {
+  test('continues from where a fast clock left it, across later restarts', () => {
     const actions = [
       { at: 24, kind: 'offset', node: 0, aheadMs: 6000 },
       { at: 68, kind: 'sync', node: 0 },
@@ -112,7 +115,7 @@ describe('a count that begins at a generation', () => {
 })
 
 describe('all to all', () => {
-  test('lets two whose link is cut hold each other stale, although all others see both', () => {
+  test('lets two nodes with a cut link mark each other stale, although all others see both', () => {
     const beliefs = beliefsAfter('all-to-all', { actions: [{ at: CALM, kind: 'cut', from: 1, to: 2 }] }, 80)
     expect([beliefs[1]?.[2], beliefs[2]?.[1]]).toEqual([STALE, STALE])
     expect(beliefs.flat().filter((belief) => belief !== LIVE)).toHaveLength(2)
@@ -120,23 +123,23 @@ describe('all to all', () => {
 })
 
 describe('a ring', () => {
-  test('believes its one witness: a link that is cut makes somebody healthy dead to all', () => {
+  test('trusts its single monitor: one cut link makes all declare a healthy node dead', () => {
     const one = { actions: [{ at: CALM, kind: 'cut', from: 1, to: 2 }] }
     expect(accusers('ring', one, 80, 1)).toEqual([0, 2, 3, 4, 5])
   })
 
-  test('stays in two when a cut network is whole again', () => {
+  test('stays split after a partition heals', () => {
     expect(beliefsAfter('ring', { actions: [{ ...halves, forTicks: 250 }] }, 200)).toEqual(halvesThat(DEAD))
   })
 })
 
 describe('a central monitor', () => {
-  test('makes dead to all whom it alone cannot reach', () => {
+  test('makes all declare a node dead that only it cannot reach', () => {
     const one = { actions: [{ at: CALM, kind: 'cut', from: 3, to: 0 }] }
     expect(opinionsOf(3, beliefsAfter('central', one, 80))).toEqual(others(DEAD))
   })
 
-  test('knows nothing, when it is a fresh one, of who died before it came', () => {
+  test('knows nothing of earlier failures after a fresh start', () => {
     const one = { actions: [kill(0, CALM), kill(4, CALM + 50), restart(0, CALM + 100)] }
     expect(opinionsOf(4, beliefsAfter('central', one, 150))).toEqual([UNKNOWN, LIVE, LIVE, LIVE, LIVE])
   })

@@ -1,4 +1,4 @@
-/** Laws of who told whom, for every registered protocol. */
+/** Invariants of gossip paths, for every registered protocol. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ABSENT } from '../../src/core/belief.ts'
@@ -74,7 +74,7 @@ function tryPaths(
 
 describe('the chain of messages', () => {
   test(
-    `of every stamp that was learned in ${RUNS} runs leads from the member itself to the observer`,
+    `of every stamp learned in ${RUNS} runs leads from the member itself to the observer`,
     () => {
       let tried = 0
       let longest = 0
@@ -190,7 +190,7 @@ describe('the spread of a stamp', () => {
     },
   )
 
-  test('goes on under another past when the trace is cut', () => {
+  test('follows the new rounds when the trace is cut', () => {
     const before = scenarioOf({ nodes: 9, seed: 3 })
     const after = scenarioOf({ nodes: 9, seed: 3, actions: [{ at: 42, kind: 'kill', node: 2 }] })
     const trace = traceOf(before, play(before, 30))
@@ -206,7 +206,7 @@ describe('the spread of a stamp', () => {
     expect(spreadOf(trace, 2, stamp, 300).infections[2], 'it was killed').toBeNull()
   })
 
-  test('says so when the rounds that it began in were let go', () => {
+  test('reports when its first rounds were evicted', () => {
     const scenario = scenarioOf({
       nodes: 9,
       seed: 3,

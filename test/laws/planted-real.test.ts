@@ -1,4 +1,7 @@
-/** Mistakes that make a simulation gentler or harsher than the real systems, and the laws that catch them. */
+/**
+ * Planted bugs that make the simulation gentler or harsher than the real systems, and the invariants that
+ * catch them.
+ */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../src/core/belief.ts'
 import type { Fault } from '../../src/core/fault.ts'
@@ -290,7 +293,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
   },
 }
 
-describe('a mistake about the real systems is caught:', () => {
+describe('a deviation from the real systems is caught:', () => {
   test.each(Object.entries(PLANTED))('%s', (_name, { law, scenario, bug }) => {
     const schedule = { scenario: scenarioOf(scenario), rounds: 60 }
     const asked = LAWS.filter(({ name }) => name === law)
@@ -300,7 +303,7 @@ describe('a mistake about the real systems is caught:', () => {
     expect(breachOf(bug)?.law).toBe(law)
   })
 
-  test('there is one for every law about them', () => {
+  test('there is one for each of their invariants', () => {
     const caught = new Set(Object.values(PLANTED).map(({ law }) => law))
     expect([...REAL_LAWS, ...DECIDING_LAWS].filter(({ name }) => !caught.has(name))).toEqual([])
   })

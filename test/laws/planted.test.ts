@@ -1,4 +1,4 @@
-/** Mistakes, planted one by one in the protocol and in the fleet, and the laws that catch each by themselves. */
+/** Bugs planted one at a time in the protocol and the engine, each caught by a single invariant. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, STALE } from '../../src/core/belief.ts'
 import { openDice } from '../../src/core/dice.ts'
@@ -188,18 +188,18 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
   },
 }
 
-describe('a bug is caught by a law that is asked alone:', () => {
+describe('a bug is caught by one invariant alone:', () => {
   for (const [name, { laws }] of Object.entries(BUGS))
     for (const law of laws) test(`${name} – ${law}`, () => expect(firstCaught(name, law)).not.toBe(null))
 
-  test('there is one for every law', () => {
+  test('there is one for every invariant', () => {
     const asked = new Set(Object.values(BUGS).flatMap(({ laws }) => laws))
     // Those about the real systems have mistakes of their own.
     const all = LAWS.filter((law) => ![...REAL_LAWS, ...DECIDING_LAWS].includes(law))
     expect(asked).toEqual(new Set(all.map(({ name }) => name)))
   })
 
-  test('the schedules that show them shrink to five faults or fewer, as a rule', () => {
+  test('the failing schedules usually shrink to five faults or fewer', () => {
     const sizes = Object.entries(BUGS).map(
       ([
         name,
@@ -216,7 +216,7 @@ describe('a bug is caught by a law that is asked alone:', () => {
     expect(sizes.toSorted((a, b) => a - b)[Math.floor(sizes.length / 2)]).toBeLessThanOrEqual(5)
   })
 
-  test('without a bug the same fleet breaks none', () => {
+  test('without a bug, the same engine violates none', () => {
     for (let number = 0; number < WITHOUT_BUG; number++) {
       const schedule = drawSchedule(SEED, number, REGISTRY)
       const { breach } = tryOut(schedule, REGISTRY, LAWS, (one) => playPlanted(one, REGISTRY, {}))
@@ -225,8 +225,8 @@ describe('a bug is caught by a law that is asked alone:', () => {
   })
 })
 
-describe('dice that nodes share', () => {
-  test('are caught by the law that the order of the threads does not matter', () => {
+describe('an RNG shared between nodes', () => {
+  test('is caught by the invariant that thread order does not matter', () => {
     const digests = [false, true].map((backward) => {
       const shared = openDice(1, 0, 0, 'shared')
       const bug = inTimestamps((protocol) => ({

@@ -1,4 +1,6 @@
-/** What a protocol takes for granted holds at its defaults and in its presets; settings that break it get a sentence. */
+/**
+ * A protocol's timing assumptions hold for its defaults and presets; settings that break them get a warning.
+ */
 import { describe, expect, test } from 'vitest'
 import { parametersOf } from '../../src/core/cluster-parameters.ts'
 import { type Params, readParams } from '../../src/core/parameter.ts'
@@ -21,7 +23,7 @@ const STEP_MS = IS_FULL ? 10 : 330
 
 const namedSwim = DECLARATIONS.find(({ name }) => name === 'swim') as Declaration
 
-describe('what is taken for granted', () => {
+describe('the timing assumption', () => {
   test.each(DECLARATIONS.map((declaration) => [declaration.name, declaration] as const))(
     'holds for %s by default, with each choice, and in each preset',
     (_name, declaration) => {
@@ -37,12 +39,12 @@ describe('what is taken for granted', () => {
     },
   )
 
-  test('does not hold for what memberlist ships for wide networks, where every nack comes too late', () => {
+  test('does not hold for memberlist’s WAN preset, where every nack comes too late', () => {
     const wan = namedSwim.presets?.find(({ name }) => name === 'wan')
     expect(brokenBy(namedSwim, wan?.params ?? {})).toBe('help-too-late')
   })
 
-  test('holds for SWIM however long a period is', () => {
+  test('holds for SWIM with any period length', () => {
     for (const dialect of ['paper', 'memberlist', 'serf'])
       for (const awareness of [true, false])
         for (let roundMs = 10; roundMs <= 60_000; roundMs += STEP_MS)
@@ -54,19 +56,19 @@ describe('what is taken for granted', () => {
     ['swim', { latencyMaxTicks: 6 }, 'answer-too-late'],
     ['swim', { dialect: 'memberlist', probeTimeoutMs: 500 }, 'help-too-late'],
     ['phi', { form: 'cassandra', roundMs: 5000 }, 'intervals-too-long'],
-  ] as const)('gets a sentence where %s %j breaks it', (name, said, code) => {
+  ] as const)('gives a warning when %s %j breaks it', (name, said, code) => {
     const declaration = DECLARATIONS.find((one) => one.name === name) as Declaration
     expect(brokenBy(declaration, said)).toBe(code)
   })
 })
 
-test('SWIM without helpers needs no time for them', () => {
+test('SWIM without indirect probes needs no time for them', () => {
   const tight = { latencyMaxTicks: 3, awareness: false }
   expect(brokenBy(namedSwim, tight)).toBe('help-too-late')
   expect(brokenBy(namedSwim, { ...tight, indirectChecks: 0 })).toBeNull()
 })
 
-test('nobody takes itself for slow because somebody else has died', () => {
+test('no node considers itself slow because another has died', () => {
   const actions = [{ at: 400, kind: 'kill', node: 3 }]
   const worst = [{}, { probeTimeoutMs: 500 }].map((params) => {
     const given = { dialect: 'memberlist', ...params }

@@ -1,4 +1,4 @@
-/** A cluster in which nothing happens, and one in which a single process ends: what each protocol promises of them. */
+/** What each protocol guarantees in a quiet cluster, and when a single process ends. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { isDoubt, UNKNOWN } from '../../src/core/belief.ts'
@@ -16,7 +16,7 @@ import type { CaseOptions } from '../support/scenarios.ts'
 const ROUNDS = 160
 const DEATH_ROUND = 50
 
-test('nothing is promised for a protocol that is not there', () =>
+test('no guarantee is listed for an unregistered protocol', () =>
   expect(PROTOCOLS.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(PROMISES))))
 
 for (const [protocol, forms] of Object.entries(PROMISES))
@@ -29,7 +29,7 @@ for (const [protocol, forms] of Object.entries(PROMISES))
       params: () => ({ ...QUIET, ...patient }),
     }
 
-    describe(`${[protocol, form].filter(Boolean).join(', ')}: in a quiet network with patient settings`, () => {
+    describe(`${[protocol, form].filter(Boolean).join(', ')}: in a quiet network with long timeouts`, () => {
       law('all nodes find each other, and there is no false alarm', CASES.costly, quiet, (one) => {
         const { scenario, rounds } = one
         const chunks = play(scenario, rounds)

@@ -1,4 +1,6 @@
-/** What an operator's removal does in each system that knows one; all the rules were read in their sources. */
+/**
+ * An operator's removal of a member, in each system that supports it. The rules come from their source code.
+ */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, REMOVED, STALE } from '../../src/core/belief.ts'
 import type { Action } from '../../src/core/scenario.ts'
@@ -30,22 +32,22 @@ const all = (belief: number): number[] => Array(NODES - 1).fill(belief)
 describe('serf force-leave', () => {
   const serf = { dialect: 'serf', latencyMaxTicks: 1 }
 
-  test('makes one that failed one that left, for everybody, and nobody reconnects', () => {
+  test('turns a failed member into one that left, everywhere, and nobody reconnects', () => {
     const [before, after] = opinions('swim', serf, [kill, remove(500)], [49, 60])
     expect([before, after]).toEqual([all(DEAD), all(REMOVED)])
   })
 
-  test('is refuted by a member that is there', () => {
+  test('is refuted by a live member', () => {
     expect(opinions('swim', serf, [remove(300)], [29, 30, 40])).toEqual([all(LIVE), all(LIVE), all(LIVE)])
   })
 
-  test('before the failure is noticed makes it a leave when it is', () => {
+  test('before detection turns the later failure into a leave', () => {
     const seen = opinions('swim', serf, [kill, remove(110)], [...Array(60).keys()].slice(11))
     expect(seen.flat()).not.toContain(DEAD)
     expect(seen.at(-1)).toEqual(all(REMOVED))
   })
 
-  test('is passed on sooner than the node would have said anything', () => {
+  test('is gossiped before the node’s next regular message', () => {
     const params = { dialect: 'serf', retransmitMult: 1, updatesPerMessage: 2, ticksPerRound: 10 }
     const actions = [{ at: 25, kind: 'remove', node: 0, by: 2 }]
     const scenario = scenarioOf({ protocol: 'swim', nodes: 3, seed: 1027193677, params, actions })
@@ -56,7 +58,7 @@ describe('serf force-leave', () => {
     expect(opinions('swim', serf, [kill, remove(500), restart(600)], [80])).toEqual([all(LIVE)])
   })
 
-  test('is no command of memberlist alone', () => {
+  test('does not exist in plain memberlist', () => {
     expect(opinions('swim', { dialect: 'memberlist' }, [kill, remove(400)], [44])).toEqual([all(DEAD)])
   })
 })
@@ -96,13 +98,13 @@ describe('CLUSTER FORGET', () => {
     expect(later).toEqual(all(LIVE))
   })
 
-  test('at every node within that minute is final', () => {
+  test('at every node within that minute is permanent', () => {
     const everywhere = [0, 1, 2, 3].map((by) => remove(200 + by, by))
     expect(opinions('redis', redis, [kill, ...everywhere], [150])).toEqual([all(REMOVED)])
   })
 })
 
-test('a system that knows no such command does nothing', () => {
+test('a system without such a command ignores it', () => {
   for (const form of ['pekko', 'chitchat'])
     expect(opinions('phi', { form }, [kill, remove(500)], [60])).toEqual([all(STALE)])
 })

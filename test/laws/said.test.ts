@@ -1,6 +1,6 @@
 /**
- * The page says what is so: at every round of random runs of every protocol, with any fault, each figure and sentence is
- * held against a witness that reads the trace by itself. And lies, planted one by one, are caught.
+ * The page is truthful: after every round of random runs of every protocol and fault, each figure and
+ * sentence is checked against an independent reader of the trace. Planted falsehoods are caught.
  */
 import { describe, expect, test } from 'vitest'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/core/belief.ts'
@@ -19,7 +19,7 @@ import { SAYINGS } from '../support/said.tsx'
 const RUNS = IS_FULL ? share(200) : 1
 const SIZES = { nodes: { min: 1, max: IS_FULL ? 6 : 5 }, rounds: { min: 3, max: IS_FULL ? 24 : 8 } }
 
-describe('what the page says is so, after every round of any run', () => {
+describe('the page’s statements are true after every round of any run', () => {
   for (const { name } of LOCAL_REGISTRY.protocols)
     law(
       `of ${name}`,
@@ -129,7 +129,7 @@ const EVENTFUL = {
   rounds: 24,
 }
 
-test('a lie is caught, and who tells none is not', { timeout: 5 * PATIENCE_MS }, async () => {
+test('a planted falsehood is caught, and a true statement is not', { timeout: 5 * PATIENCE_MS }, async () => {
   const free = new Set(Object.keys(LIES))
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break

@@ -1,4 +1,4 @@
-/** In how many workers the nodes run is nobody's business but the browser's. */
+/** The number of workers does not affect a run. */
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { createWorkerFleet } from '../../src/fleet/workers.ts'
@@ -20,7 +20,7 @@ beforeEach(() => {
 afterEach(() => stub.end())
 
 test(
-  `${STORMS} storms upon clusters of any protocol give the same digest in ${COUNTS.join(', ')} workers and in one a node`,
+  `${STORMS} fuzzed runs of any protocol give the same digest in ${COUNTS.join(', ')} workers and in one per node`,
   async () => {
     for (let number = 0; number < STORMS; number++) {
       const { scenario, rounds } = drawSchedule(17, number, LOCAL_REGISTRY)

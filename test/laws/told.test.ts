@@ -8,7 +8,7 @@ import { drawTold, TEACHING_TEXTS, type TeachingText } from '../support/told.ts'
 /** Lines that a text may have; protocols in which members speak about each other take twice as many. */
 const MOST_LINES: Readonly<Record<string, number>> = { swim: 180, redis: 185 }
 
-describe('a teaching text gives the runs of the protocol that it tells, event for event', () => {
+describe('a teaching script reproduces its protocol’s runs, event for event', () => {
   test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
     '%s',
     (_, told) => {
@@ -24,7 +24,7 @@ describe('a teaching text gives the runs of the protocol that it tells, event fo
   )
 
   test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
-    '%s, in twenty to eighty lines that fit half a screen, but for the two that take more',
+    '%s, in twenty to eighty half-width lines, except for the two longer ones',
     (protocol, { text }) => {
       const lines = text.split('\n').filter((line) => line !== '')
       expect(lines.length).toBeGreaterThanOrEqual(20)
@@ -33,7 +33,7 @@ describe('a teaching text gives the runs of the protocol that it tells, event fo
     },
   )
 
-  test('who is told something by an operator wakes at that tick, whatever message comes with it', () => {
+  test('a node wakes at the tick of an operator’s command, whatever message arrives with it', () => {
     const told = TEACHING_TEXTS.find(({ protocol }) => protocol === 'rumour') as TeachingText
     const { scenario, rounds } = drawTold(told, 18, 14)
     const coded = { ...scenario, code: { text: told.text, members: '' } }
@@ -53,7 +53,7 @@ describe('a teaching text gives the runs of the protocol that it tells, event fo
     PATIENCE_MS * 3,
   )
 
-  test('and each of the nine protocols has one; who adds another may write its text later', () => {
+  test('each of the nine protocols has one; a new protocol may add its script later', () => {
     const told = TEACHING_TEXTS.map(({ protocol }) => protocol)
     expect(told.length).toBeGreaterThanOrEqual(9)
     expect(told).toEqual(LOCAL_REGISTRY.protocols.slice(0, told.length).map(({ name }) => name))

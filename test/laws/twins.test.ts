@@ -1,4 +1,4 @@
-/** A run and its twin are the same run up to what is different, and each of them is what it would be alone. */
+/** A run and its twin are equal until their difference takes effect, and each matches a standalone run. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { ParameterValue } from '../../src/core/parameter.ts'
@@ -48,7 +48,7 @@ function compared(number: number, differenceIn: (scenario: Scenario) => Partial<
 }
 
 test(
-  'a twin in which nothing is different differs in nothing',
+  'an identical twin never diverges',
   () => {
     fc.assert(
       fc.property(fc.nat(10_000), (number) => {
@@ -102,7 +102,7 @@ const TOUCHED: Readonly<
 
 for (const [what, { difference, kinds }] of Object.entries(TOUCHED))
   test(
-    `runs that differ in ${what} are alike up to the first event that it touches`,
+    `runs that differ in ${what} are equal up to the first event that it affects`,
     () => {
       const partings: (Parting | null)[] = []
       for (let number = 0; number < share(40) + 3; number++) {

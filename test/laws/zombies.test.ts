@@ -1,7 +1,7 @@
 /**
- * What van Renesse's protocol does not promise when failed entries are passed on: that the dead stay forgotten. One of
- * ten processes ends, and ten minutes later nearly every cluster still lists it (an independent simulation with phases
- * found 95 of 100); when they are withheld, none does.
+ * Van Renesse's protocol does not keep dead members removed if failed entries are gossiped. One of ten
+ * processes ends, and ten minutes later nearly every cluster still lists it (an independent simulation with
+ * phases found 95 of 100). If failed entries are withheld, none does.
  */
 import { describe, expect } from 'vitest'
 import { ABSENT } from '../../src/core/belief.ts'

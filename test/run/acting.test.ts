@@ -1,4 +1,4 @@
-/** Acting on a run, with every kind of fault: one thing, many at once, and changing what was planned. */
+/** Acting on a run with every kind of fault: single actions, batches, and edits of scheduled ones. */
 import { describe, expect, test } from 'vitest'
 import { NOT_YET } from '../../src/core/event.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
@@ -30,7 +30,7 @@ function isTrue(run: Run): void {
 }
 
 describe('a node that joins a run', () => {
-  test('may be the next one that is not there yet, and nothing that was seen changes', async () => {
+  test('may be the next unused node, without changing the past', async () => {
     const { run, fleets } = open()
     await run.player.seek(200)
     const before = run.digest()
@@ -49,7 +49,7 @@ describe('a node that joins a run', () => {
     isTrue(run)
   })
 
-  test('in the past leaves what was seen as a branch of its own', async () => {
+  test('in the past keeps the old future as a branch', async () => {
     const { run } = open()
     await run.player.seek(300)
     const before = run.digest()
@@ -63,7 +63,7 @@ describe('a node that joins a run', () => {
     isTrue(run)
   })
 
-  test('may be one that was there from the start, which then was so, but none beyond the next', async () => {
+  test('may be an initial member, which stays one, but no node beyond the next', async () => {
     const { run } = open()
     await run.player.seek(100)
     const before = run.digest()
@@ -80,7 +80,7 @@ describe('a node that joins a run', () => {
     expect(await run.act({ kind: 'join', node: 3, through: 0 })).toMatchObject({ ok: true })
   })
 
-  test('is beyond reach before it is there', async () => {
+  test('cannot be targeted before it joins', async () => {
     const { run } = open()
     await run.player.seek(100)
     await run.act({ at: 200, kind: 'join', node: 6, through: 0 })
@@ -90,7 +90,7 @@ describe('a node that joins a run', () => {
     expect(await run.act({ at: 250, kind: 'kill', node: 6 })).toMatchObject({ ok: true })
   })
 
-  test('is gone again when its joining is taken away, with all that was to befall it', async () => {
+  test('is removed with all its actions when its join is deleted', async () => {
     const { run } = open()
     await run.player.seek(100)
     await run.act({ kind: 'join', node: 6, through: 0 })
@@ -104,8 +104,8 @@ describe('a node that joins a run', () => {
   })
 })
 
-describe('many things at once', () => {
-  test('are done with one fork, or none of them is', async () => {
+describe('several actions at once', () => {
+  test('are applied in one fork, or not at all', async () => {
     const { run } = open()
     await run.player.seek(200)
     const { faults } = WORKER_REGISTRY
@@ -123,7 +123,7 @@ describe('many things at once', () => {
   })
 })
 
-describe('what is planned', () => {
+describe('a scheduled action', () => {
   const spans = scenarioOf({
     ...scenario,
     actions: [
@@ -134,7 +134,7 @@ describe('what is planned', () => {
     ],
   })
 
-  test('can be moved, which forks the run where it began first', async () => {
+  test('can be moved, which forks at the earlier tick', async () => {
     const { run } = open(spans)
     await run.player.seek(300)
     await run.edit(0, { at: 150, kind: 'freeze', node: 2, forTicks: 150 })
@@ -143,7 +143,7 @@ describe('what is planned', () => {
     isTrue(run)
   })
 
-  test('can be ended now, which changes nothing that has been', async () => {
+  test('can be ended now without changing the past', async () => {
     for (const [index, action] of spans.actions.entries()) {
       const { run } = open(spans)
       await run.player.seek(200)
@@ -156,7 +156,7 @@ describe('what is planned', () => {
     }
   })
 
-  test('can be stretched and shortened in the past', async () => {
+  test('can be lengthened and shortened in the past', async () => {
     for (const forTicks of [30, 199, 400, 0])
       for (const [index, action] of spans.actions.entries()) {
         const { run } = open(spans)
@@ -166,7 +166,7 @@ describe('what is planned', () => {
       }
   })
 
-  test('can be taken away', async () => {
+  test('can be removed', async () => {
     for (const index of spans.actions.keys()) {
       const { run } = open(spans)
       await run.player.seek(300)
@@ -176,7 +176,7 @@ describe('what is planned', () => {
     }
   })
 
-  test('cannot be changed into what cannot be, nor where there is nothing', async () => {
+  test('cannot be made invalid, or edited if it does not exist', async () => {
     const { run } = open(spans)
     await run.player.seek(300)
     for (const [index, raw] of [
@@ -190,7 +190,7 @@ describe('what is planned', () => {
 })
 
 describe('a clock', () => {
-  test('of a node reads what was done to it', async () => {
+  test('of a node reflects its faults', async () => {
     const { run } = open()
     await run.player.seek(100)
     await run.act({ kind: 'offset', node: 2, aheadMs: 6000 })

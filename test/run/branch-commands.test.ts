@@ -8,8 +8,8 @@ import { scenarioOf } from '../support/play.ts'
 import { savedText } from '../support/saved.ts'
 import { digestFromStart, openSmallRun, pictureOf, scenario } from '../support/small-run.ts'
 
-describe('a branch that comes back to the page', () => {
-  test('has still been seen as far as it was: an act in what was seen of it makes another', async () => {
+describe('a restored branch', () => {
+  test('remembers how far it was shown: acting before that creates another', async () => {
     const { run } = openSmallRun()
     await run.player.seek(500)
     await run.player.seek(200)
@@ -29,7 +29,7 @@ describe('a branch that comes back to the page', () => {
 })
 
 describe('loading', () => {
-  test('shows the new scenario from its start and lets the old fleet go', async () => {
+  test('shows the new scenario from its start and disposes of the old engine', async () => {
     const { run, fleets } = openSmallRun()
     await run.player.step(5)
     const loaded = await run.load({ nodes: 4, seed: 9 })
@@ -40,7 +40,7 @@ describe('loading', () => {
     expect(run.digest()).toBe(digestFromStart(scenarioOf({ nodes: 4, seed: 9 }), 6))
   })
 
-  test('does not wait for the end of a long way that is being computed', async () => {
+  test('does not wait for a long seek to finish', async () => {
     const { run } = openSmallRun()
     let furthest = 0
     let loaded: Promise<unknown> | undefined
@@ -54,7 +54,7 @@ describe('loading', () => {
     expect(furthest).toBeLessThan(100)
   })
 
-  test('takes the place of a run that nobody has seen anything of, and stands beside any other', async () => {
+  test('replaces an untouched run, and keeps any other as a branch', async () => {
     const { run } = openSmallRun()
     await run.load({ nodes: 4 })
     await run.load({ nodes: 5 })
@@ -67,7 +67,7 @@ describe('loading', () => {
     expect(run.store.get().scenario).toMatchObject({ nodes: 5, actions: [{ kind: 'kill', node: 1 }] })
   })
 
-  test('lets go of what was chosen in the old run, and keeps how one looks and plays', async () => {
+  test('clears the old selection, and keeps the view and playback settings', async () => {
     const { run } = openSmallRun()
     await run.player.step(5)
     run.player.play()
@@ -89,7 +89,7 @@ describe('loading', () => {
     })
   })
 
-  test('of something bad says what is wrong, starts no fleet and leaves the run as it was', async () => {
+  test('invalid input reports the error, starts no engine and leaves the run unchanged', async () => {
     const { run, fleets } = openSmallRun()
     await run.player.step(5)
     const before = pictureOf(run)
@@ -113,11 +113,11 @@ describe('loading', () => {
   })
 })
 
-describe('as many branches as can be saved', () => {
+describe('at the branch limit', () => {
   const branches = Array.from({ length: MAXIMUM_BRANCHES - 1 }, (_, id) => rootBranch(id, scenario))
   const file = savedText({ scenario, tick: 0, looks: {}, digest: null, branches, branch: 0 })
 
-  test('are kept, and no load, file or reset adds one that could not be opened again', async () => {
+  test('no load, file or reset adds a branch', async () => {
     const { run, fleets } = openSmallRun()
     await run.player.step(1)
     expect((await openFile(run, file)).ok).toBe(true)
@@ -132,7 +132,7 @@ describe('as many branches as can be saved', () => {
     expect(readFile(savedText(run), WORKER_REGISTRY).ok).toBe(true)
   })
 
-  test('are kept, and neither an act nor its taking back adds one', async () => {
+  test('neither an action nor an undo adds a branch', async () => {
     const { run } = openSmallRun()
     await run.player.step(2)
     await run.act({ kind: 'kill', node: 1 })
@@ -155,7 +155,7 @@ describe('as many branches as can be saved', () => {
 })
 
 describe('a reset', () => {
-  test('goes back to the start, and keeps what was done', async () => {
+  test('returns to the start and keeps the actions', async () => {
     const { run } = openSmallRun()
     await run.player.step(5)
     await run.act({ kind: 'kill', node: 2 })
@@ -169,7 +169,7 @@ describe('a reset', () => {
   })
 })
 
-test('branches that were made meanwhile can be forgotten, with the steps that led to them', async () => {
+test('later branches can be discarded with the undo steps that led to them', async () => {
   const { run } = openSmallRun()
   await run.player.step(2)
   await run.act({ kind: 'kill', node: 1 })
@@ -187,7 +187,7 @@ test('branches that were made meanwhile can be forgotten, with the steps that le
   expect(run.store.get().history).toEqual(history)
 })
 
-test('a file can take the place of a run to which nothing was done, and of no other', async () => {
+test('a file can replace only a run without actions', async () => {
   const saved = savedText({
     scenario,
     tick: 0,

@@ -17,11 +17,11 @@ const kill = { at: 50, kind: 'kill', node: 3 }
 const later = { at: 90, kind: 'kill', node: 4 }
 
 describe('two scenarios', () => {
-  test('that say the same never part', () => {
+  test('that are equal never diverge', () => {
     expect(divergence(plain, scenarioOf({}), FAULTS)).toBeNull()
   })
 
-  test('part where one of them does something first', () => {
+  test('diverge at the first differing action', () => {
     expect(divergence(plain, withAction(plain, kill), FAULTS)).toBe(50)
     expect(divergence(withAction(plain, later), withAction(plain, kill), FAULTS)).toBe(50)
     expect(divergence(withAction(plain, kill), withAction(withAction(plain, kill), later), FAULTS)).toBe(90)
@@ -33,7 +33,7 @@ describe('two scenarios', () => {
     expect(divergence(plain, scenarioOf({ params: { fanout: 2 } }), FAULTS)).toBe(-1)
   })
 
-  test('part at once where a node that one of them starts with joins the other later', () => {
+  test('diverge at once if an initial node of one joins the other late', () => {
     const joined = withAction(plain, { at: 90, kind: 'join', node: 11, through: 0 })
     expect(divergence(plain, joined, FAULTS)).toBe(0)
     expect(divergence(joined, withAction(joined, kill), FAULTS)).toBe(50)
@@ -41,7 +41,7 @@ describe('two scenarios', () => {
 })
 
 describe('branches', () => {
-  test('keep their tree when they are put behind others', () => {
+  test('keep their tree when renumbered', () => {
     const root = rootBranch(0, plain)
     const child = { ...rootBranch(1, withAction(plain, kill)), parent: 0, cause: kill }
     expect(renumbered([root, child], 5).map(({ id, parent }) => [id, parent])).toEqual([
@@ -50,7 +50,7 @@ describe('branches', () => {
     ])
   })
 
-  test('begin at their start, with nothing seen of them', () => {
+  test('begin at tick 0 with nothing shown', () => {
     expect(rootBranch(3, plain)).toMatchObject({
       id: 3,
       parent: null,
@@ -60,19 +60,19 @@ describe('branches', () => {
     })
   })
 
-  test('can be as many as a file may hold', () => {
+  test('are limited to what a file may hold', () => {
     const branches = Array.from({ length: MAXIMUM_BRANCHES }, (_, id) => rootBranch(id, plain))
     expect(roomFor(branches.slice(1))).toEqual({ ok: true, value: MAXIMUM_BRANCHES })
     expect(roomFor(branches).ok).toBe(false)
     expect(roomFor(branches.slice(1), 2).ok).toBe(false)
   })
 
-  test('change one at a time', () => {
+  test('are updated one at a time', () => {
     const branches = [rootBranch(0, plain), rootBranch(1, plain)]
     expect(updateBranch(branches, 1, { name: 'storm' }).map(({ name }) => name)).toEqual([null, 'storm'])
   })
 
-  test('need not be kept while there is one of which nobody has seen, said or done anything', () => {
+  test('can be discarded if the only one was never shown, named or edited', () => {
     const root = rootBranch(0, plain)
     expect([isUntouched([]), isUntouched([root])]).toEqual([true, true])
     const touched = [{ seenTick: 1 }, { name: 'storm' }, { scenario: withAction(plain, kill) }]

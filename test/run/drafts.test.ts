@@ -13,13 +13,13 @@ beforeEach(() => {
 })
 afterEach(() => vi.unstubAllGlobals())
 
-test('what is made of a text that came by a link leaves what was made of the protocol’s own', () => {
+test('a draft of a linked script leaves the protocol’s own draft intact', () => {
   keepDraft('timestamps', 'mine')
   keepDraft('somebody’s text', 'mine, too')
   expect([readDraft('timestamps'), readDraft('somebody’s text')]).toEqual(['mine', 'mine, too'])
 })
 
-test('of what runs the newest is kept for another day', () => {
+test('the newest running version is kept as the draft', () => {
   keepDraft('timestamps', 'first')
   settleDraft('timestamps', 'timestamps', 'first')
   keepDraft('first', 'second')
@@ -27,20 +27,20 @@ test('of what runs the newest is kept for another day', () => {
   expect([readDraft('timestamps'), readDraft('first')]).toEqual(['second', null])
 })
 
-test('a text of somebody else that runs is not taken for one’s own', () => {
+test('running someone else’s script does not make it the user’s draft', () => {
   keepDraft('timestamps', 'mine')
   keepDraft('somebody’s text', 'mended')
   settleDraft('timestamps', 'somebody’s text', 'mended')
   expect([readDraft('timestamps'), readDraft('somebody’s text')]).toEqual(['mine', null])
 })
 
-test('of texts from elsewhere twenty are kept, the newest, and of protocols all', () => {
+test('the newest twenty imported drafts are kept, and all protocol drafts', () => {
   keepDraft('swim', 'mine')
   for (let i = 0; i < 25; i++) keepDraft(`text ${i}\n`, 'mine')
   expect([readDraft('text 4\n'), readDraft('text 5\n'), readDraft('swim')]).toEqual([null, 'mine', 'mine'])
 })
 
-test('what is written of a protocol is kept beside the others, until it is thrown away', () => {
+test('each protocol’s draft is kept until it is discarded', () => {
   expect(readDraft('swim')).toBe(null)
   keepDraft('swim', 'one')
   keepDraft('phi', 'two')
@@ -50,7 +50,7 @@ test('what is written of a protocol is kept beside the others, until it is throw
   expect([...kept.keys()]).toEqual([KEY])
 })
 
-test('what is kept there and is no text is none, and where nothing can be kept, nothing is lost', () => {
+test('stored values that are not strings are ignored, and missing storage is harmless', () => {
   for (const strange of ['{"swim":7,"phi":"two"}', '7', 'no json', '["a"]', 'null']) {
     kept.set(KEY, strange)
     expect([readDraft('swim'), readDraft('toString')]).toEqual([null, null])

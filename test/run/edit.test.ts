@@ -33,8 +33,8 @@ const digestFromStart = (run: Run): string => {
 }
 const actionsOf = (run: Run): readonly Action[] => run.store.get().scenario.actions
 
-describe('an edit of what is scheduled', () => {
-  test('that was not seen yet changes what comes, and makes no branch', async () => {
+describe('an edit of a scheduled action', () => {
+  test('that has not been shown changes the future without a branch', async () => {
     const run = open()
     await run.player.seek(50)
     const moved = { ...KILL, at: 90 }
@@ -45,7 +45,7 @@ describe('an edit of what is scheduled', () => {
     expect(run.digest()).toBe(digestFromStart(run))
   })
 
-  test('forks at the earlier of the two ticks, and keeps what had been seen as a branch', async () => {
+  test('forks at the earlier of the two ticks, and keeps the old future as a branch', async () => {
     for (const [at, to] of [
       [60, 20],
       [60, 140],
@@ -74,7 +74,7 @@ describe('an edit of what is scheduled', () => {
     }
   })
 
-  test('to nothing takes it out', async () => {
+  test('to null removes it', async () => {
     const run = open()
     await run.player.seek(300)
     await run.edit(0, null)
@@ -84,7 +84,7 @@ describe('an edit of what is scheduled', () => {
     expect(run.store.get().branches[1]).toMatchObject({ change: 'removal', cause: KILL })
   })
 
-  test('stretches what lasts', async () => {
+  test('can extend its duration', async () => {
     const run = open()
     await run.player.seek(300)
     await run.edit(1, { ...PARTITION, forTicks: 150 })
@@ -92,7 +92,7 @@ describe('an edit of what is scheduled', () => {
     expect(run.digest()).toBe(digestFromStart(run))
   })
 
-  test('that changes nothing leaves everything as it is', async () => {
+  test('that changes nothing has no effect', async () => {
     const run = open()
     await run.player.seek(300)
     const before = run.digest()
@@ -101,7 +101,7 @@ describe('an edit of what is scheduled', () => {
     expect(run.digest()).toBe(before)
   })
 
-  test('that cannot be is refused and changes nothing', async () => {
+  test('that is invalid is rejected and changes nothing', async () => {
     const run = open()
     await run.player.seek(120)
     const { problem: _, ...before } = stateOf(run)
@@ -124,7 +124,7 @@ describe('an edit of what is scheduled', () => {
     }
   })
 
-  test('means the action that is there when it is asked for, whatever comes between', async () => {
+  test('targets the action at that index when requested, whatever is inserted meanwhile', async () => {
     const run = open()
     await run.player.seek(50)
     // The first puts an action before the one that the second means.
@@ -139,7 +139,7 @@ describe('an edit of what is scheduled', () => {
 })
 
 describe('several changes', () => {
-  test('are one step: all of them, or none', async () => {
+  test('form one atomic step', async () => {
     const run = open()
     await run.player.seek(50)
     const storm = [1, 2, 3].map((node) => ({ old: null, next: { at: 200 + node, kind: 'kill', node } }))
@@ -153,7 +153,7 @@ describe('several changes', () => {
 })
 
 describe('undo', () => {
-  test('of an act comes back to the moment before it, and loses nothing', async () => {
+  test('of an action returns to the moment before it, and loses nothing', async () => {
     const run = open(scenarioOf({ nodes: 6 }))
     await run.player.seek(100)
     const before = run.digest()
@@ -181,7 +181,7 @@ describe('undo', () => {
     expect(stateOf(run).branches[1]?.change).toBe('edit')
   })
 
-  test('of an act in the past comes back to the branch before, where it was left', async () => {
+  test('of an action in the past returns to the previous branch, where it was left', async () => {
     const run = open(scenarioOf({ nodes: 6 }))
     await run.player.seek(300)
     await run.player.seek(100)
@@ -193,7 +193,7 @@ describe('undo', () => {
     expect(run.frameAtCursor().up[1]).toBe(1)
   })
 
-  test('goes back step by step through acts, edits and loads', async () => {
+  test('goes back step by step through actions, edits and loads', async () => {
     const run = open(scenarioOf({ nodes: 6 }))
     const moments: object[] = []
     const note = () => {
@@ -226,7 +226,7 @@ describe('undo', () => {
 })
 
 describe('a node that joins late', () => {
-  test('makes the cluster larger, and smaller again when its joining is taken out', async () => {
+  test('enlarges the cluster, which shrinks again when the join is removed', async () => {
     const run = open(scenarioOf({ nodes: 5 }))
     await run.player.seek(100)
     const before = run.digest()
@@ -242,7 +242,7 @@ describe('a node that joins late', () => {
     expect(run.digest()).toBe(before)
   })
 
-  test('can be moved in time, but not behind what befalls it', async () => {
+  test('can be moved in time, but not past its other actions', async () => {
     const run = open(scenarioOf({ nodes: 5 }))
     await run.act({ at: 50, kind: 'join', node: 5, through: 0 })
     await run.act({ at: 90, kind: 'kill', node: 5 })
@@ -254,9 +254,9 @@ describe('a node that joins late', () => {
   })
 })
 
-describe('law', () => {
+describe('invariant', () => {
   test(
-    'whatever was edited when, the run is the one that its scenario makes from the start',
+    'after any edits, the run equals a fresh run of its scenario',
     async () => {
       const edits = fc.array(
         fc.record({

@@ -6,7 +6,7 @@ describe('two views side by side', () => {
   const alone = { view: 'graph', beside: null }
   const two = { view: 'graph', beside: 'matrix' }
 
-  test('are never the same: one that is chosen for the other’s place changes places with it', () => {
+  test('are never the same: choosing one for the other’s place swaps them', () => {
     const looks = createLooks(two)
     showView(looks, 'matrix')
     expect(looks.get()).toMatchObject({ view: 'matrix', beside: 'graph' })
@@ -17,7 +17,7 @@ describe('two views side by side', () => {
     expect(one.get()).toMatchObject(alone)
   })
 
-  test('are chosen each on its own', () => {
+  test('are chosen independently', () => {
     const looks = createLooks(two)
     showView(looks, 'table')
     expect(looks.get()).toMatchObject({ view: 'table', beside: 'matrix' })
@@ -28,7 +28,7 @@ describe('two views side by side', () => {
   })
 })
 
-test('whoever is asked about another is chosen, and is asked no more once somebody else is', () => {
+test('selecting a pair selects its observer, and selecting another node clears the pair', () => {
   const looks = createLooks()
   const pair = { observer: 5, subject: 3 }
   askAbout(looks, pair)
@@ -42,7 +42,7 @@ test('whoever is asked about another is chosen, and is asked no more once somebo
   expect(looks.get()).toMatchObject({ pair: null, selected: 3 })
 })
 
-test('what the legend puts out of sight is there once, and comes back', () => {
+test('a hidden legend item is listed once and can be shown again', () => {
   const looks = createLooks()
   for (const what of ['live', 'stale', 'live']) mute(looks, what, true)
   expect(looks.get().muted).toEqual(['stale', 'live'])

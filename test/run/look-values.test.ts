@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readFollowed, readNode, readPair, readSigns, readView } from '../../src/run/look-values.ts'
 
-test('a node is one of those that there are', () => {
+test('a node index must be in range', () => {
   expect([0, 4, 5, -1, 1.5, '2', null].map((raw) => readNode(raw, 5))).toEqual([
     0,
     4,
@@ -15,7 +15,7 @@ test('a node is one of those that there are', () => {
   expect(readPair({ observer: 5, subject: 4 }, 5)).toBeUndefined()
 })
 
-test('the legend has no more than 32 signs, each once, and a view a short name', () => {
+test('at most 32 distinct legend items are accepted, and view names are short', () => {
   const names = Array.from(
     { length: 33 },
     (_, i) => `sign ${'abcdefghijklmnopqrstuvwxyz'[i % 26]}${'-'.repeat(i)}`,
@@ -25,7 +25,7 @@ test('the legend has no more than 32 signs, each once, and a view a short name',
   expect([readView('a'.repeat(20)), readView('a'.repeat(21))]).toEqual(['a'.repeat(20), undefined])
 })
 
-test('what is of another kind means nothing, even if it reads like a name or a number', () => {
+test('a value of the wrong type is rejected, even if it looks like a name or number', () => {
   const strange = [true, ['graph'], { toString: () => 'graph' }, null, undefined, 7]
   expect(strange.map(readView)).toEqual(strange.map(() => undefined))
   expect(readSigns([true, ['live'], 'live'])).toEqual(['live'])

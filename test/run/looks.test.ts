@@ -21,8 +21,8 @@ const chosen: Looks = {
   focus: 2,
 }
 
-describe('the looks', () => {
-  test('are at first what the page says, and else as when nothing is chosen', () => {
+describe('the view state', () => {
+  test('starts with the page’s values, and otherwise the defaults', () => {
     expect(createLooks({ view: 'graph' }).get()).toEqual({
       selected: null,
       view: 'graph',
@@ -43,12 +43,12 @@ describe('the looks', () => {
     })
   })
 
-  test('are read back from what a link or a file says, each by its row', () => {
+  test('is read from a link or file field by field', () => {
     expect(readLooks(JSON.parse(JSON.stringify(chosen)), 5)).toEqual(chosen)
     expect(Object.keys(readLooks(chosen, 5))).toEqual(Object.keys(createLooks().get()))
   })
 
-  test('that mean nothing are left out, and do not spoil the others', () => {
+  test('omits invalid fields and keeps the rest', () => {
     for (const name of Object.keys(chosen) as (keyof Looks)[]) {
       const { [name]: _, ...others } = chosen
       for (const odd of [{}, -1, ' ', [7], undefined, 1.5, null]) {
@@ -59,14 +59,14 @@ describe('the looks', () => {
     }
   })
 
-  test('of a link take the place of all that was chosen', () => {
+  test('from a link replaces the whole selection', () => {
     const looks = createLooks({ view: 'graph' })
     looks.set(chosen)
     looks.open({ observer: 2 })
     expect(looks.get()).toEqual({ ...createLooks({ view: 'graph' }).get(), observer: 2 })
   })
 
-  test('let go of what concerns a run when it is left for another, and of nothing else', () => {
+  test('resets only run-specific fields when another run is opened', () => {
     const looks = createLooks({ view: 'graph' })
     looks.set(chosen)
     looks.leave()
@@ -74,7 +74,7 @@ describe('the looks', () => {
     expect(looks.get()).toEqual({ ...chosen, selected, pair, observer, followed, caption, goal, step, focus })
   })
 
-  test('let go of nodes that are not there any more', () => {
+  test('drops nodes that no longer exist', () => {
     const fitted = (nodes: number) => {
       const looks = createLooks()
       looks.set(chosen)
@@ -94,7 +94,7 @@ describe('the looks', () => {
     })
   })
 
-  test('tell whoever watches them of a change, and of nothing that changes nothing', () => {
+  test('notifies watchers only of real changes', () => {
     const looks = createLooks()
     let told = 0
     looks.watch(() => told++)
@@ -106,7 +106,7 @@ describe('the looks', () => {
     expect(told).toBe(1)
   })
 
-  test('never show one view twice, nor ask somebody who is not chosen', () => {
+  test('never shows one view twice or a pair whose observer is not selected', () => {
     const looks = createLooks({ view: 'graph' })
     looks.open({ beside: 'graph', pair: { observer: 1, subject: 2 } })
     expect(looks.get()).toMatchObject({ beside: null, pair: null })

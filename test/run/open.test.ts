@@ -22,7 +22,7 @@ test('the page opens with the run of its link, at its tick', async () => {
   expect(run.digest()).toBe(shared.digest())
 })
 
-test('a run is looked at and played as its link says, and says when it is not the same here', async () => {
+test('a run takes its view and speed from its link, and reports a digest mismatch', async () => {
   const shared = openLocalRun(scenarioOf({ nodes: 5 }))
   await shared.player.seek(40)
   const link = shared.fragment({ speed: 8, looks: { selected: 2 }, digest: '0'.repeat(16) })
@@ -36,7 +36,7 @@ test('a run is looked at and played as its link says, and says when it is not th
   })
 })
 
-test('the nodes start when what they have to wait for is over, and a step that was asked for before is taken then', async () => {
+test('the nodes start after the awaited promise, and a step requested earlier runs then', async () => {
   const asked: number[] = []
   let goOn = (): void => undefined
   const run = openLocalRun(scenarioOf({ nodes: 5 }), {
@@ -69,12 +69,12 @@ const opening = scenarioOf({
   params: { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 },
 })
 
-test('the page opens with the run that a newcomer meets when the link says nothing of a run', () => {
+test('the page opens the default run if the link has none', () => {
   for (const fragment of ['', '#', '#somewhere'])
     expect(stateOf(open(fragment))).toMatchObject({ scenario: opening, problem: null })
 })
 
-test('whoever is killed in that run is noticed by all within ten seconds, and nobody else is', async () => {
+test('in the default run, all detect a killed node within ten seconds, with no false positive', async () => {
   const run = open('')
   await run.player.seek(95)
   await run.act({ kind: 'kill', node: 4 })
@@ -87,7 +87,7 @@ test('whoever is killed in that run is noticed by all within ten seconds, and no
         expect(BELIEFS[beliefs[observer * nodes + subject] as number]).toBe(subject === 4 ? 'stale' : 'live')
 })
 
-test('the page opens with that run, too, when the link is wrong, and says what is wrong', () => {
+test('the page opens the default run for an invalid link, and shows the error', () => {
   const wrong = `#run=${btoa(JSON.stringify({ scenario: { nodes: 500 } }))}`
   expect(stateOf(open(wrong))).toMatchObject({
     scenario: opening,

@@ -4,7 +4,7 @@ import { type OtherRun, runOthers, withOtherSeeds } from '../../src/run/other-ru
 import { turn, withDummyWorkers } from '../support/dummy-worker.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
-test('other seeds are the next ones, and begin anew behind the last there is', () => {
+test('other seeds are the following ones, wrapping around', () => {
   const scenario = scenarioOf({ nodes: 3, seed: 4_294_967_293 })
   const others = withOtherSeeds(scenario, 4)
   expect(others.map(({ seed }) => seed)).toEqual([4_294_967_294, 4_294_967_295, 0, 1])
@@ -27,7 +27,7 @@ describe('other runs', () => {
     }
   }
 
-  test('are run one after the other, each into its trace, and then the worker ends', async () => {
+  test('run one after another, each into its own trace, and then the worker ends', async () => {
     const { scenarios, told, lost } = open()
     for (const scenario of scenarios) {
       expect([worker().told.splice(0), worker().isEnded]).toEqual([[{ scenario, rounds: 2 }], false])
@@ -43,14 +43,14 @@ describe('other runs', () => {
     expect([lost.mock.calls, worker().isEnded]).toEqual([[], true])
   })
 
-  test('are given up when the worker is lost, which is said once', async () => {
+  test('stop when the worker is lost, which is reported once', async () => {
     const { told, lost } = open()
     worker().throws('lost')
     await turn()
     expect([told, lost.mock.calls, worker().told.length, worker().isEnded]).toEqual([[], [[]], 1, true])
   })
 
-  test('end at once when nobody wants them, and what still comes is not told', async () => {
+  test('stop at once when cancelled, and later results are ignored', async () => {
     const { told, lost, end } = open()
     end()
     expect(worker().isEnded).toBe(true)
@@ -59,7 +59,7 @@ describe('other runs', () => {
     expect([told, lost.mock.calls, worker().told.length]).toEqual([[], [], 1])
   })
 
-  test('may be ended by who is told of the first', async () => {
+  test('can be cancelled from the first callback', async () => {
     const scenario = scenarioOf({ nodes: 3 })
     const end = runOthers([scenario, scenario], LOCAL_REGISTRY, 1, () => end())
     worker().says(play(scenario, 1))

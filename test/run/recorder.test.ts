@@ -4,8 +4,8 @@ import { createLocalRun } from '../../src/fleet/local-run.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { openSmallRun, scenario } from '../support/small-run.ts'
 
-describe('what happened', () => {
-  test('is remembered when the rounds in which it did were let go before all of a batch was there', async () => {
+describe('an event', () => {
+  test('is retained even if its round is evicted before its batch is complete', async () => {
     const killed = { ...scenario, actions: [{ at: 33, kind: 'kill', node: 2 }] }
     const [{ run: roomy }, { run: tight }] = [openSmallRun(killed), openSmallRun(killed, 5_000)]
     for (const run of [roomy, tight]) await run.player.seek(2000)
@@ -15,8 +15,8 @@ describe('what happened', () => {
   })
 })
 
-describe('the news of a fork', () => {
-  test('are those of the new future, also for whoever has read them while it was computed', async () => {
+describe('the events after a fork', () => {
+  test('are those of the new future, even if they were read during the fork', async () => {
     const run = openLocalRun(scenario, {
       startFleet(next) {
         const fleet = createLocalRun(next, WORKER_REGISTRY)
@@ -39,7 +39,7 @@ describe('the news of a fork', () => {
   })
 })
 
-test('news that were cut off are gone before any round takes their place', async () => {
+test('cut events are gone before any round replaces them', async () => {
   const { run } = openSmallRun()
   await run.act({ kind: 'partition', members: '0,1', at: 5, forTicks: 10 })
   await run.act({ kind: 'kill', node: 2, at: 100 })
@@ -50,8 +50,8 @@ test('news that were cut off are gone before any round takes their place', async
   expect(isDown()).toBe(false)
 })
 
-describe('rounds that were let go', () => {
-  test('are computed again when somebody goes back to them, and are as they were', async () => {
+describe('evicted rounds', () => {
+  test('are replayed unchanged when the cursor returns to them', async () => {
     const [{ run: roomy }, { run: tight }] = [openSmallRun(), openSmallRun(scenario, 5_000)]
     for (const run of [roomy, tight]) await run.player.seek(2000)
     expect(tight.trace.missing({ from: 40, to: 41 })).not.toBeNull()
@@ -62,7 +62,7 @@ describe('rounds that were let go', () => {
     }
   })
 
-  test('are not shown when they come back otherwise than they were, which is said', async () => {
+  test('are not shown if their replay differs, and an error is reported', async () => {
     const other = createLocalRun({ ...scenario, seed: scenario.seed + 1 }, WORKER_REGISTRY)
     await other.advance(200)
     const run = openLocalRun(scenario, {
@@ -75,8 +75,8 @@ describe('rounds that were let go', () => {
   })
 })
 
-describe('a node that crashes by itself', () => {
-  test('is written into the scenario, so that the run can be computed again', async () => {
+describe('an unscheduled crash', () => {
+  test('is added to the scenario so that the run can be replayed', async () => {
     const { run, fleets } = openSmallRun()
     await run.player.step(3)
     fleets[0]?.listener.crashed({ nodes: [4], tick: 30, message: 'boom' })
@@ -84,7 +84,7 @@ describe('a node that crashes by itself', () => {
     expect(run.store.get().scenario.actions).toEqual([{ at: 30, kind: 'crash', node: 4 }])
   })
 
-  test('is written there too when it does so while a larger cluster is made for one that joins', async () => {
+  test('is also added if it happens while the cluster is being enlarged for a join', async () => {
     const { run, fleets } = openSmallRun()
     await run.player.step(3)
     // What can be done is fetched when it is first wanted, which takes longer than what is looked at here.
@@ -99,8 +99,8 @@ describe('a node that crashes by itself', () => {
   })
 })
 
-describe('a cluster that is lost', () => {
-  test('is said to be, and a reset starts it anew; what becomes of an old one then is nobody’s business', async () => {
+describe('a lost engine', () => {
+  test('is reported, a reset restarts it, and the old one is then ignored', async () => {
     const { run, fleets } = openSmallRun()
     await run.player.step(3)
     run.player.play()
@@ -115,7 +115,7 @@ describe('a cluster that is lost', () => {
     expect(stateOf(run).status).toBe('ready')
   })
 
-  test('a crash that comes again by itself is told and not written into the scenario', async () => {
+  test('a recurring crash is reported but not added to the scenario', async () => {
     const { run, fleets } = openSmallRun()
     await run.player.step(3)
     fleets[0]?.listener.crashed({ nodes: [4], tick: 30, message: 'boom', recurs: true })

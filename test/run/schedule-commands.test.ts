@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { scenarioOf } from '../support/play.ts'
 import { digestFromStart, openSmallRun, pictureOf, scenario } from '../support/small-run.ts'
 
-describe('an act', () => {
-  test('happens now, and is in the scenario from then on', async () => {
+describe('an action', () => {
+  test('happens now and is added to the scenario', async () => {
     const { run } = openSmallRun()
     await run.player.step(5)
     expect(await run.act({ kind: 'kill', node: 2 })).toEqual({
@@ -16,7 +16,7 @@ describe('an act', () => {
     expect(run.digest()).toBe(digestFromStart(run.store.get().scenario, 15))
   })
 
-  test('in the past gives the run that had it from the start', async () => {
+  test('in the past gives the same run as if scheduled from the start', async () => {
     const { run } = openSmallRun()
     await run.player.seek(300)
     await run.act({ at: 77, kind: 'kill', node: 4 })
@@ -26,7 +26,7 @@ describe('an act', () => {
     expect(run.frameAtCursor().up[4]).toBe(0)
   })
 
-  test('in the past keeps what was seen as a branch of its own, which can be brought back', async () => {
+  test('in the past keeps the old future as a branch that can be restored', async () => {
     const { run } = openSmallRun()
     await run.player.seek(300)
     const before = run.digest()
@@ -44,7 +44,7 @@ describe('an act', () => {
     expect(run.frameAtCursor().up[1]).toBe(0)
   })
 
-  test('in what was not seen of a branch yet makes no other, however far the one before was seen', async () => {
+  test('in a branch’s unshown future creates no branch, however far the previous one was shown', async () => {
     const { run } = openSmallRun()
     await run.player.seek(300)
     await run.player.seek(100)
@@ -53,7 +53,7 @@ describe('an act', () => {
     expect(run.store.get().branches).toHaveLength(2)
   })
 
-  test('that cannot be is refused and changes nothing', async () => {
+  test('that is invalid is rejected and changes nothing', async () => {
     const { run } = openSmallRun()
     await run.player.step(5)
     const before = pictureOf(run)
@@ -74,8 +74,8 @@ describe('an act', () => {
   })
 })
 
-describe('who strikes a run', () => {
-  test('that stands sees it one tick later, and one that plays is not moved', async () => {
+describe('injecting a fault', () => {
+  test('advances a paused run by one tick, and does not move a playing one', async () => {
     const { run } = openSmallRun()
     await run.player.step(5)
     expect(await run.strike({ kind: 'kill', node: 2 })).toMatchObject({ value: { at: 50 } })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { createStore } from '../../src/run/store.ts'
 
 describe('a store', () => {
-  test('tells its watchers of every change, and of nothing else', () => {
+  test('notifies its watchers of every change, and only then', () => {
     const store = createStore({ round: 0, playing: false })
     let told = 0
     const end = store.watch(() => told++)
@@ -19,14 +19,14 @@ describe('a store', () => {
     expect(told).toBe(2)
   })
 
-  test('gives the same object as long as nothing changed', () => {
+  test('returns the same object while nothing changes', () => {
     const store = createStore({ round: 0 })
     const first = store.get()
     store.set({ round: 0 })
     expect(store.get()).toBe(first)
   })
 
-  test('lets a watcher leave while it is being told', () => {
+  test('lets a watcher unsubscribe during a notification', () => {
     const store = createStore({ round: 0 })
     const heard: string[] = []
     const end = store.watch(() => {

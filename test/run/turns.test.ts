@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createTurns } from '../../src/run/turns.ts'
 
-test('what stands in a queue is done one after the other, and what fails holds up nothing', async () => {
+test('queued commands run in order, and a failure does not block the rest', async () => {
   const inTurn = createTurns()
   const done: string[] = []
   const slow = inTurn(async () => {
@@ -20,7 +20,7 @@ test('what stands in a queue is done one after the other, and what fails holds u
   expect(done).toEqual(['slow', 'failing', 'quick'])
 })
 
-test('work can ask whether nobody wanted anything after it', async () => {
+test('a command can check whether it is still the latest', async () => {
   const inTurn = createTurns()
   const first = inTurn(async (isLast) => isLast())
   const second = inTurn(async (isLast) => isLast())

@@ -9,13 +9,13 @@ const at = (branch: number, cursorTick = 0) => ({
   scenario: scenarioOf({}),
 })
 
-test('the last two hundred steps can be taken back', () => {
+test('the last two hundred steps can be undone', () => {
   let history: readonly UndoStep[] = []
   for (let step = 0; step < 205; step++) history = withStep({ ...at(0, step), history }, null)
   expect(history.map(({ cursorTick }) => cursorTick)).toEqual(Array.from({ length: 200 }, (_, i) => 5 + i))
 })
 
-test('after a step back the others lead to the branch that has gone on in the place of theirs', () => {
+test('after an undo, the remaining steps refer to the branch that replaced theirs', () => {
   const history = [0, 1, 0, 1].map((branch) => ({ ...at(branch), change: null }))
   expect(withoutLast(history, 0, 7).map(({ branch }) => branch)).toEqual([7, 1, 7])
 })

@@ -1,4 +1,4 @@
-/** What becomes of wishes that come faster than they can be met. */
+/** Player commands that arrive faster than they can be carried out. */
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
 import type { Run } from '../../src/run/run.ts'
@@ -64,7 +64,7 @@ const insist = (holds: boolean, run: Run, otherwise: string): void => {
   if (!holds) throw new Error(`${otherwise}: ${JSON.stringify({ cursorTick, playing, destinationTick })}`)
 }
 
-describe('however fast somebody changes his mind', () => {
+describe('however fast commands arrive', () => {
   test(
     'nothing moves after a pause',
     async () => {
@@ -87,7 +87,7 @@ describe('however fast somebody changes his mind', () => {
   )
 
   test(
-    'the cursor stands where it was sent last',
+    'the cursor ends at the last requested position',
     async () => {
       await fc.assert(
         fc.asyncProperty(haste, fc.integer({ min: 0, max: 300 }), async (before, tick) => {
@@ -103,7 +103,7 @@ describe('however fast somebody changes his mind', () => {
   )
 
   test(
-    'whoever presses Play on the way to somewhere sees it play from there',
+    'Play during a seek plays from the target',
     async () => {
       await fc.assert(
         fc.asyncProperty(
@@ -132,7 +132,7 @@ describe('however fast somebody changes his mind', () => {
   )
 
   test(
-    'nothing plays on after an arrival at a tick that is held',
+    'playback stops on reaching the limit',
     async () => {
       await fc.assert(
         fc.asyncProperty(haste, fc.boolean(), async (before, isLate) => {

@@ -19,7 +19,7 @@ function bringBack(trace: Trace, span: RoundSpan): boolean {
 }
 
 describe('a trace with a small budget', () => {
-  test('keeps to it, and keeps the newest rounds', () => {
+  test('stays within it and keeps the newest rounds', () => {
     const trace = traceOf(scenario, chunks, BUDGET_BYTES)
     expect(trace.rounds).toBe(ROUNDS)
     expect(trace.bytes).toBeLessThanOrEqual(BUDGET_BYTES)
@@ -29,7 +29,7 @@ describe('a trace with a small budget', () => {
     expect(trace.heldTo(ROUNDS - 3)).toBe(ROUNDS)
   })
 
-  test('shows an old round unchanged once it was computed again', () => {
+  test('shows an old round unchanged after replaying it', () => {
     const whole = traceOf(scenario, chunks)
     const trace = traceOf(scenario, chunks, BUDGET_BYTES)
     const expected = emptyFrame(scenario.nodes)
@@ -43,7 +43,7 @@ describe('a trace with a small budget', () => {
     }
   })
 
-  test('keeps to it when it goes on while old rounds were taken back', () => {
+  test('stays within it when it grows while holding replayed rounds', () => {
     const trace = traceOf(scenario, chunks.slice(0, 300), BUDGET_BYTES)
     expect(bringBack(trace, { from: 60, to: 90 })).toBe(true)
     expect(trace.missing({ from: 60, to: 90 })).toBeNull()
@@ -54,18 +54,18 @@ describe('a trace with a small budget', () => {
     expect(trace.missing({ from: ROUNDS - 3, to: ROUNDS })).toBeNull()
   })
 
-  test('refuses to fold over a round that is not at hand', () => {
+  test('refuses to fold over an evicted round', () => {
     const trace = traceOf(scenario, chunks, BUDGET_BYTES)
     expect(() => trace.seek(emptyFrame(scenario.nodes), 95)).toThrow('let go')
   })
 
-  test('notices when what comes back is not what was let go', () => {
+  test('detects a replayed round that differs', () => {
     const trace = traceOf(scenario, chunks, BUDGET_BYTES)
     const other = play(scenarioOf({ nodes: 6, seed: 8 }), 20)
     expect(trace.recall(other, { from: 0, to: 20 })).toBe(false)
   })
 
-  test('can be cut where its rounds were let go, when those before are back', () => {
+  test('can be cut among evicted rounds once the earlier ones are replayed', () => {
     const trace = traceOf(scenario, chunks, BUDGET_BYTES)
     expect(bringBack(trace, { from: 40, to: 40 })).toBe(true)
     trace.cut(40)
@@ -77,7 +77,7 @@ describe('a trace with a small budget', () => {
     expect(frameDigest(frame)).toBe(frameDigest(expected))
   })
 
-  test('takes back in parts what weighs more than may stay otherwise, and loses none of it on the way', () => {
+  test('restores a range larger than the replay budget in parts, without losing any', () => {
     const trace = traceOf(scenario, chunks, BUDGET_BYTES)
     const wanted = { from: 100, to: 180 }
     let parts = 0

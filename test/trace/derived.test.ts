@@ -6,15 +6,15 @@ import { showAt } from '../../src/trace/questions/horizon.ts'
 import { batteredTrace, blows, budgets, MIDDLE_BUDGET, SMALL_BUDGET } from '../support/battered.ts'
 import { CASES } from '../support/cases.ts'
 
-describe('what is derived from a trace', () => {
-  test('is made once for each trace', () => {
+describe('derived data', () => {
+  test('is created once per trace', () => {
     let made = 0
     const numberOf = perTrace(() => ({ number: ++made, close() {} }))
     const [one, other] = [batteredTrace(SMALL_BUDGET).trace, batteredTrace(SMALL_BUDGET).trace]
     expect([one, other, one].map((trace) => numberOf(trace).number)).toEqual([1, 2, 1])
   })
 
-  test('is kept for so many values; the first that was made is closed when another takes its place', () => {
+  test('is cached for a limited number of keys, closing the oldest', () => {
     const closed: string[] = []
     const of = perKey(2, (_trace, a: number, b: number) => ({ close: () => closed.push(`${a} ${b}`) }))
     const { trace } = batteredTrace(SMALL_BUDGET)
@@ -31,7 +31,7 @@ describe('what is derived from a trace', () => {
 })
 
 describe('the frame at a position', () => {
-  test('is that of the trace as it is, whatever happened to it', () => {
+  test('matches the trace after any change', () => {
     fc.assert(
       fc.property(budgets, blows, (budget, all) => {
         const battered = batteredTrace(budget)
@@ -54,8 +54,8 @@ describe('the frame at a position', () => {
   })
 })
 
-describe('a fact', () => {
-  test('is looked up once, and known when the rounds have been let go', () => {
+describe('a frame value', () => {
+  test('is read once and survives eviction', () => {
     const battered = batteredTrace(SMALL_BUDGET)
     battered.strike({ does: 'append', rounds: 5 })
     let looks = 0
@@ -70,7 +70,7 @@ describe('a fact', () => {
     expect([fact.value(), looks]).toEqual([30, 1])
   })
 
-  test('is not known where the trace has not come, nor where rounds are missing, and is there later', () => {
+  test('is unknown for unsettled or evicted rounds, and available later', () => {
     const battered = batteredTrace(SMALL_BUDGET)
     const fact = createFact(battered.trace, 30, ({ tick }) => tick)
     expect(fact.value()).toBeNull()
@@ -80,7 +80,7 @@ describe('a fact', () => {
     expect(fact.value()).toBe(30)
   })
 
-  test('is looked up again when what came before it has changed, and only then', () => {
+  test('is read again only when earlier rounds change', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     battered.strike({ does: 'append', rounds: 40 })
     let looks = 0
@@ -98,8 +98,8 @@ describe('a fact', () => {
   })
 })
 
-describe('the horizon', () => {
-  test('is the furthest position that was shown, and goes back with what is no more', () => {
+describe('the furthest shown position', () => {
+  test('only grows, except when the trace is cut', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     const { trace } = battered
     battered.strike({ does: 'append', rounds: 60 })

@@ -51,9 +51,9 @@ function insistOn(fold: Fold<Rows>, one: FoldRules<Rows>, { trace, truth }: Batt
   if (one === earliest) expect(from).toBeLessThanOrEqual(now?.from ?? Number.POSITIVE_INFINITY)
 }
 
-describe('whatever happens to a trace', () => {
+describe('after any change to a trace', () => {
   test(
-    'a fold says what is true, and as much as one that begins anew',
+    'a fold is correct and knows as much as a fresh one',
     () => {
       fc.assert(
         fc.property(budgets, blows, (budget, all) => {
@@ -90,7 +90,7 @@ function begunAt(round: number, settled: number, budget = SMALL_BUDGET) {
 }
 
 describe('a fold', () => {
-  test('reads each round once, and none that it need not', () => {
+  test('reads each round once, and only as needed', () => {
     const { fold, read } = begunAt(3, 5)
     fold.upTo(3)
     fold.upTo(1)
@@ -98,13 +98,13 @@ describe('a fold', () => {
     expect(read).toEqual([0, 1, 2, 3])
   })
 
-  test('that has read all goes on with each round that is settled', () => {
+  test('that is up to date follows each appended round', () => {
     const { battered, read } = begunAt(5, 5)
     battered.strike({ does: 'append', rounds: 2 })
     expect(read).toEqual([0, 1, 2, 3, 4, 5, 6])
   })
 
-  test('that has not reads what is about to be let go, and so keeps what it knew of the beginning', () => {
+  test('that is behind reads rounds before their eviction, and so keeps the beginning', () => {
     const { battered, fold, trace } = begunAt(3, 5)
     battered.strike({ does: 'append', rounds: 140 })
     expect(trace.holds(100), 'much was let go').toBe(false)
@@ -112,7 +112,7 @@ describe('a fold', () => {
     insistOn(fold, earliest, battered, 145)
   })
 
-  test('reads a round while those shortly before it are still at hand', () => {
+  test('reads a round while the preceding ones are still in memory', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     battered.strike({ does: 'append', rounds: 5 })
     const { trace } = battered
@@ -127,7 +127,7 @@ describe('a fold', () => {
     expect(alone).toEqual([])
   })
 
-  test('begins anew, and earlier, when what it missed has come back', () => {
+  test('restarts earlier when rounds it missed are replayed', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     battered.strike({ does: 'append', rounds: 120 })
     const { trace } = battered
@@ -148,7 +148,7 @@ describe('a fold', () => {
     insistOn(fold, middle, battered, 120)
   })
 
-  test('begins anew behind a gap', () => {
+  test('restarts after a gap', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     battered.strike({ does: 'append', rounds: 120 })
     const fold = createFold(battered.trace, earliest)
@@ -158,7 +158,7 @@ describe('a fold', () => {
     insistOn(fold, earliest, battered, 120)
   })
 
-  test('steps back at a cut and does not read again what is still so', () => {
+  test('rewinds at a cut without rereading valid rounds', () => {
     const { battered, fold, read } = begunAt(60, 60, MIDDLE_BUDGET)
     battered.strike({ does: 'cut', round: 20, future: 1 })
     battered.strike({ does: 'append', rounds: 10 })
@@ -166,7 +166,7 @@ describe('a fold', () => {
     expect(read.slice(60)).toEqual(Array.from({ length: 10 }, (_, i) => 20 + i))
   })
 
-  test('begins anew when the trace is cut before its beginning', () => {
+  test('restarts when the trace is cut before its start', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     battered.strike({ does: 'append', rounds: 120 })
     const fold = createFold(battered.trace, earliest)
@@ -176,7 +176,7 @@ describe('a fold', () => {
     insistOn(fold, earliest, battered, 20)
   })
 
-  test('that cannot begin so late says that it is not at hand', () => {
+  test('returns null if it cannot start that late', () => {
     const battered = batteredTrace(SMALL_BUDGET)
     battered.strike({ does: 'append', rounds: 120 })
     const fold = createFold(battered.trace, {
@@ -186,7 +186,7 @@ describe('a fold', () => {
     expect(fold.upTo(120)).toBeNull()
   })
 
-  test('hears nothing more once it is closed', () => {
+  test('stops listening once closed', () => {
     const { battered, fold, read } = begunAt(5, 5)
     fold.close()
     battered.strike({ does: 'append', rounds: 2 })

@@ -46,13 +46,13 @@ const at = (tick: number): Frame => {
 }
 
 describe('a frame', () => {
-  test('is empty before anything happened: all are there but those that join later, and nobody knows anybody', () => {
+  test('starts with all but the late joiners up and with empty member lists', () => {
     const frame = at(0)
     expect([frame.tick, of(frame, 0)]).toEqual([0, { ...CALM, ...NOBODY }])
     expect(of(frame, 2)).toEqual({ ...CALM, ...NOBODY, up: 0, reason: NOT_YET })
   })
 
-  test('says of each node what it learned, believes and notes, and since when', () => {
+  test('holds each node’s stamps, beliefs and notes, with their ticks', () => {
     const known = {
       stamps: [5, 6, 3],
       beliefs: [STALE, UNKNOWN, LIVE],
@@ -69,7 +69,7 @@ describe('a frame', () => {
     expect(of(at(8), 1)).toEqual({ ...CALM, since: 2, frozenTick: 5, ...removed })
   })
 
-  test('forgets all that a process knew that has ended, and nothing of the others', () => {
+  test('clears the state of an ended process, and of no other', () => {
     const frame = at(10)
     expect(countUp(frame)).toBe(2)
     expect(of(frame, 1)).toEqual({ up: 0, since: 9, reason: 3, frozen: 0, frozenTick: 8, ...NOBODY })
@@ -89,7 +89,7 @@ describe('a frame', () => {
     })
   })
 
-  test('goes on from where it is, also from between two steps of a tick', () => {
+  test('continues from its position, also between two steps of a tick', () => {
     const frame = at(0)
     for (const tick of [2, 2.5, 4, 6.5, 7, 10]) {
       foldFrame(frame, words, tick)
@@ -98,7 +98,7 @@ describe('a frame', () => {
     expect([at(2.5).sinceTick[0], at(2.5).sinceTick[1], at(6.5).frozen.join()]).toEqual([2, 0, '1,1,0'])
   })
 
-  test('can be made equal to another, and is its own then', () => {
+  test('can be copied without sharing data', () => {
     const [frame, other] = [at(0), at(10)]
     copyFrame(other, frame)
     expect(frame).toEqual(at(10))

@@ -32,7 +32,7 @@ function roundsOf(keyframes: Keyframes): number[] {
 }
 
 describe('keyframes', () => {
-  test('stand at every sixteenth round, and the latest before a tick is found', () => {
+  test('are stored every sixteenth round, and the latest before a tick is found', () => {
     const keyframes = offered(50)
     expect(roundsOf(keyframes)).toEqual([0, 16, 32, 48])
     expect([0, 159, 160, 479, 480, 9999].map((tick) => keyframes.nearest(tick).tick)).toEqual([
@@ -41,11 +41,11 @@ describe('keyframes', () => {
     expect(keyframes.roundAfter(49)).toBe(Number.POSITIVE_INFINITY)
   })
 
-  test('weigh what their arrays do', () => {
+  test('report the size of their arrays', () => {
     expect([offered(0).bytes, offered(50).bytes]).toEqual([EACH, 4 * EACH])
   })
 
-  test('are one in sixteen where the events are gone, and all from there on', () => {
+  test('are thinned to one in sixteen among evicted rounds only', () => {
     const keyframes = offered(560)
     keyframes.thin(15)
     expect(roundsOf(keyframes)).toHaveLength(36)
@@ -53,7 +53,7 @@ describe('keyframes', () => {
     expect(roundsOf(keyframes)).toEqual([0, 256, 512, 528, 544, 560])
   })
 
-  test('are fewer still where they would weigh too much, but the first stays', () => {
+  test('are thinned further when over budget, but the first stays', () => {
     const keyframes = offered(1600, 7 * EACH)
     keyframes.thin(1590)
     expect(roundsOf(keyframes)).toEqual([0, 512, 1024, 1536, 1600])
@@ -62,7 +62,7 @@ describe('keyframes', () => {
     expect(roundsOf(few)).toEqual([0, 1600])
   })
 
-  test('go with the rounds that are cut off, and are thinned anew after them', () => {
+  test('are discarded by a cut and thinned again afterwards', () => {
     const keyframes = offered(320)
     keyframes.thin(300)
     keyframes.cut(256)

@@ -12,7 +12,7 @@ const scenario = scenarioOf({
 const chunks = play(scenario, 6)
 
 describe('positions', () => {
-  test('give every message that ended one of its own, in the trace’s order', () => {
+  test('are unique for every delivered or lost message, in trace order', () => {
     for (const { words } of chunks) {
       const ended: string[] = []
       readEvents(words, {
@@ -39,7 +39,7 @@ describe('positions', () => {
     }
   })
 
-  test('cut the words of a round without losing or doubling one', () => {
+  test('split a round’s words without losing or repeating any', () => {
     for (const { words, round } of chunks) {
       const cuts = [round * 10, ...messagePositions(words), (round + 1) * 10]
       let end = 0
@@ -53,7 +53,7 @@ describe('positions', () => {
     }
   })
 
-  test('lead a frame through a tick message by message to the same end', () => {
+  test('give the same frame when a tick is stepped message by message', () => {
     const trace = traceOf(scenario, chunks)
     const walker = emptyFrame(6)
     const jumper = emptyFrame(6)
@@ -69,7 +69,7 @@ describe('positions', () => {
     expect(walker).toEqual(jumper)
   })
 
-  test('keep the tick and the actor of every event they begin with', () => {
+  test('preserve the tick and actor of the event at which a span starts', () => {
     const learned: string[] = []
     const note = (tick: number, observer: number, subject: number, ms: number, from: number, seq: number) =>
       learned.push([tick, observer, subject, ms, from, seq].join())

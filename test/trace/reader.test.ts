@@ -43,7 +43,7 @@ const words = wordsBy((pen) => {
 })
 
 describe('the reader of a round', () => {
-  test('tells each event with its tick, who acted, and which message made it so', () => {
+  test('reports each event with its tick, actor and causing message', () => {
     expect(heardIn(words, ALL)).toEqual([
       'up 20 1',
       'learn 20 1 1 -7 -1 -1',
@@ -65,13 +65,13 @@ describe('the reader of a round', () => {
     ])
   })
 
-  test('leaves out what is learned, judged and noted of others, where it is asked about one member', () => {
+  test('omits learn, judge and note events about other members when filtered', () => {
     const events = ['learn', 'judge', 'note', 'wake']
     expect(heardIn(words, events, { about: 0 })).toEqual(['wake 29 1', 'learn 29 1 0 9 -1 -1'])
     expect(heardIn(words, events, { about: 1 })).toHaveLength(5)
   })
 
-  test('ends before a tick that nobody wants', () => {
+  test('stops before a tick when the listener returns false', () => {
     const ticks: number[] = []
     const tick = (now: number) => ticks.push(now) < 3
     expect(heardIn(words, ['up', 'moved', 'deliver'], { tick })).toEqual(['up 20 1', 'moved 22 1 5 2 29'])

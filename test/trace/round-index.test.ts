@@ -19,7 +19,7 @@ function countingIndex(rounds: number, most: number) {
 }
 
 describe('an index of rounds', () => {
-  test('says of each round at hand what its events do, whatever happens to the trace, and of others nothing', () => {
+  test('matches each round in memory after any change to the trace, and is empty for others', () => {
     fc.assert(
       fc.property(budgets, blows, (budget, all) => {
         const battered = batteredTrace(budget)
@@ -45,7 +45,7 @@ describe('an index of rounds', () => {
     expect(reads()).toBe(3)
   })
 
-  test('keeps so many and no more: the first that was read is the first to go', () => {
+  test('is bounded and evicts the round read first', () => {
     const { index, reads } = countingIndex(9, 3)
     for (const round of [0, 1, 2, 3]) index.of(round)
     for (const round of [1, 2, 3]) index.of(round)
@@ -54,7 +54,7 @@ describe('an index of rounds', () => {
     expect(reads()).toBe(5)
   })
 
-  test('keeps all of a span that somebody looks at, and leaves out what is before the first round', () => {
+  test('keeps a whole requested span, and omits rounds before the first', () => {
     const { index, reads } = countingIndex(9, 3)
     expect(index.between(-4, 5)).toHaveLength(6)
     index.between(0, 5)
@@ -62,7 +62,7 @@ describe('an index of rounds', () => {
     expect(index.between(3, 2)).toEqual([])
   })
 
-  test('reads anew what is not settled yet, or was let go and came back', () => {
+  test('rereads rounds that were unsettled, or evicted and replayed', () => {
     const battered = batteredTrace(SMALL_BUDGET)
     battered.strike({ does: 'append', rounds: 3 })
     const index = createRoundIndex(battered.trace, (words) => words.length)
@@ -73,7 +73,7 @@ describe('an index of rounds', () => {
     expect(index.of(3)).toBe(battered.truth[3]?.words.length)
   })
 
-  test('hears nothing more once it is closed', () => {
+  test('stops listening once closed', () => {
     const { index, reads, battered } = countingIndex(5, 9)
     index.of(4)
     index.close()
@@ -84,7 +84,7 @@ describe('an index of rounds', () => {
   })
 })
 
-test('a round that was cut off and settled anew says what it says now, and those before it stay decoded', () => {
+test('a round that was cut and settled again is reread, while earlier ones stay cached', () => {
   const trace = createTrace({ nodes: 2, ticksPerRound: 10 })
   const settle = (round: number) => trace.append({ round, words: new Uint32Array(), digest: EMPTY_DIGEST })
   let decoded = 0

@@ -32,14 +32,14 @@ const heldOf = (rounds: Rounds): number[] =>
   Array.from({ length: rounds.count }, (_, round) => round).filter((round) => rounds.wordsOf(round) !== null)
 
 describe('rounds within a budget', () => {
-  test('are let go from the oldest on, each told of while it is still there', () => {
+  test('are evicted oldest first, each announced while still readable', () => {
     const { rounds, left } = fortyRounds()
     expect(left).toEqual(Array.from({ length: 20 }, (_, round) => [round, true]))
     expect(heldOf(rounds)).toEqual(Array.from({ length: 20 }, (_, i) => 20 + i))
     expect(rounds.bytes).toBe(BUDGET)
   })
 
-  test('make room for what else there is, but the last one stays', () => {
+  test('make room for other data, but the last one stays', () => {
     const { rounds } = fortyRounds()
     expect(rounds.letGo(3 * WEIGHT)).toBe(23)
     expect(rounds.letGo(1000 * WEIGHT)).toBe(39)
@@ -47,7 +47,7 @@ describe('rounds within a budget', () => {
     expect(rounds.bytes).toBe(WEIGHT)
   })
 
-  test('that were taken back may weigh a quarter of it; then the first to come back is the first to go', () => {
+  test('that were replayed may use a quarter of it, and the first replayed is evicted first', () => {
     const { rounds, left } = fortyRounds()
     left.splice(0)
     expect(recall(rounds, 2, 5)).toEqual({ back: [2, 3, 4], same: true })
@@ -61,7 +61,7 @@ describe('rounds within a budget', () => {
     expect(rounds.letGo(0), 'they count as any other').toBe(25)
   })
 
-  test('that are wanted stay, however much they weigh', () => {
+  test('that are wanted stay, whatever their size', () => {
     const { rounds } = fortyRounds()
     const wanted = { from: 2, to: 12 }
     recall(rounds, 16, 18)
@@ -71,7 +71,7 @@ describe('rounds within a budget', () => {
     expect(heldOf(rounds).filter((round) => round < 20)).toEqual([2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
   })
 
-  test('come back only if they are the same as they were, and only if they are missing', () => {
+  test('are restored only if they are missing and their digests match', () => {
     const { rounds } = fortyRounds()
     const other = { ...chunkOf(3), digest: digestOf(4) }
     expect(rounds.recall([other], { from: 3, to: 4 })).toEqual({ back: [], same: false })
@@ -80,7 +80,7 @@ describe('rounds within a budget', () => {
     expect(rounds.bytes).toBe(BUDGET)
   })
 
-  test('are missing, and held, as far as they are let go and not taken back', () => {
+  test('are reported missing only while evicted and not replayed', () => {
     const { rounds } = fortyRounds()
     recall(rounds, 17, 20)
     recall(rounds, 8, 10)
@@ -89,7 +89,7 @@ describe('rounds within a budget', () => {
     expect([8, 9, 10, 12, 40].map((round) => rounds.heldFrom(round))).toEqual([8, 8, 8, 12, 17])
   })
 
-  test('weigh nothing any more once they are cut off, taken back or not', () => {
+  test('no longer count once cut, replayed or not', () => {
     const { rounds } = fortyRounds()
     recall(rounds, 8, 12)
     rounds.cut(10)
@@ -102,7 +102,7 @@ describe('rounds within a budget', () => {
   })
 })
 
-test('a round is not the same when either half of its digest differs, or when it was cut off', () => {
+test('a replayed round is rejected if either half of its digest differs or it was cut', () => {
   const { rounds } = fortyRounds()
   rounds.cut(30)
   const others = [
@@ -114,14 +114,14 @@ test('a round is not the same when either half of its digest differs, or when it
     expect(rounds.recall([chunk], { from: 0, to: 31 })).toEqual({ back: [], same: false })
 })
 
-test('the round right behind the wanted ones has to go for them', () => {
+test('the round just after the wanted range is evicted for it', () => {
   const { rounds } = fortyRounds()
   recall(rounds, 5, 6)
   recall(rounds, 0, 5)
   expect(rounds.missing({ from: 0, to: 6 })).toEqual({ from: 5, to: 6 })
 })
 
-test('after a cut among those that were let go, the oldest new round is the first to go', () => {
+test('after a cut among evicted rounds, the oldest new round is evicted first', () => {
   const { rounds } = fortyRounds()
   rounds.cut(5)
   for (let round = 5; round < 26; round++) rounds.append(wordsOf(round), digestOf(round))

@@ -52,7 +52,7 @@ describe('seeking', () => {
 })
 
 describe('the digest', () => {
-  test('is known at every tick, and at a round’s end it is that of the fleet', () => {
+  test('is known at every tick, and matches the engine’s at the end of a round', () => {
     const chunks = play(killed, 40)
     const trace = traceOf(killed, chunks)
     expect(digestHex(trace.digestAt(400))).toBe(digestOf(chunks))
@@ -66,7 +66,7 @@ describe('the digest', () => {
 })
 
 describe('a trace that is cut', () => {
-  test('goes on as if it had never been longer', () => {
+  test('continues as if it had never been longer', () => {
     const chunks = play(killed, 60)
     for (const round of [0, 1, 15, 16, 17, 32, 59]) {
       const trace = traceOf(killed, chunks)
@@ -81,7 +81,7 @@ describe('a trace that is cut', () => {
     }
   })
 
-  test('takes no round but the next', () => {
+  test('accepts only the next round', () => {
     const chunks = play(killed, 3)
     const trace = traceOf(killed, chunks)
     expect(() => trace.append(chunks[1] as (typeof chunks)[1])).toThrow()
@@ -89,7 +89,7 @@ describe('a trace that is cut', () => {
 })
 
 describe('a frame', () => {
-  test('knows who is up, since when and why not', () => {
+  test('records which nodes are up, since when, and why others are down', () => {
     const trace = traceOf(killed, play(killed, 40))
     const frame = emptyFrame(6)
     trace.seek(frame, 95)
@@ -101,7 +101,7 @@ describe('a frame', () => {
     expect([frame.up[2], frame.sinceTick[2]]).toEqual([1, 333])
   })
 
-  test('is cloned whole', () => {
+  test('is cloned completely', () => {
     const trace = traceOf(killed, play(killed, 4))
     const frame = emptyFrame(6)
     trace.seek(frame, 33)
@@ -113,7 +113,7 @@ describe('a frame', () => {
   })
 })
 
-test('a trace weighs what its rounds and keyframes weigh, and is not cut where it has not come yet', () => {
+test('a trace’s size is that of its rounds and keyframes, and a cut beyond its end does nothing', () => {
   const chunks = play(killed, 40)
   const trace = traceOf(killed, chunks)
   expect(trace.bytes).toBeGreaterThan(chunks.reduce((sum, { words }) => sum + words.byteLength, 0))
@@ -127,7 +127,7 @@ test('a trace weighs what its rounds and keyframes weigh, and is not cut where i
 })
 
 test.each([3, 16, 17])(
-  'a trace that is cut at round %i keeps no frame and no weight of the future that was left',
+  'a trace cut at round %i retains no frame or bytes of the discarded future',
   (round) => {
     const goOn = (trace: Trace, node: number): Trace => {
       while (trace.rounds < 36) {
@@ -184,26 +184,26 @@ describe('a trace of forty rounds', () => {
     return { trace, chunks, readIn, readFor }
   }
 
-  test('goes on from where a frame is, or from a keyframe that is nearer', () => {
+  test('seeks from the frame’s position, or from a keyframe if that is nearer', () => {
     const { readFor } = open()
     expect([readFor(185, 195), readFor(5, 175), readFor(185, 185)]).toEqual([[18, 19], [16, 17], []])
   })
 
-  test('goes back by a keyframe, and further back in that round by the round alone', () => {
+  test('seeks back from a keyframe, and further back within that round from the round’s start', () => {
     const { trace, readFor, readIn } = open()
     expect([readFor(300, 187), readFor(187, 183)]).toEqual([[16, 17, 18], [18]])
     expect(readIn(() => trace.cut(34))).toEqual([32, 33])
     expect(readFor(183, 181), 'also when later rounds were cut off').toEqual([18])
   })
 
-  test('has the digest of nothing at its start, and of the first round right after its events', () => {
+  test('has the empty digest at its start, and the first round’s digest right after its events', () => {
     const { trace } = open()
     expect([0, 1].map(trace.digestAt).map(digestHex)).toEqual(
       [EMPTY_DIGEST, foldDigest(EMPTY_DIGEST, trace.wordsOf(0))].map(digestHex),
     )
   })
 
-  test('cannot show a round that it let go, and tells when that is back', () => {
+  test('cannot show an evicted round, and notifies when it is replayed', () => {
     const { trace, chunks, readFor } = open(100)
     expect(() => readFor(0, 5)).toThrow('round 0 has been let go')
     const recall = vi.fn()

@@ -89,7 +89,7 @@ test.each<[string, Scene, string, string]>([
   expect([played.deeds(), played.fates]).toEqual([deeds, fates])
 })
 
-test('what is lost at one tick is told by sender and number, each with its reason', () => {
+test('drops in one tick are recorded by sender and sequence number, each with its reason', () => {
   const delay = (from: number) => ({ at: 3, kind: 'delay', from, seq: 0, ticks: 1 })
   const actions = [at(0, 'kill', { node: 2 }), { at: 0, kind: 'cut', from: 0, to: 1 }, delay(1), delay(0)]
   const lost: number[][] = []
@@ -105,7 +105,7 @@ test('what is lost at one tick is told by sender and number, each with its reaso
   ])
 })
 
-test('a message to who has not joined yet is lost with its copy, though it joins meanwhile', () => {
+test('a message to a node that has not joined is lost with its duplicate, even if the node joins meanwhile', () => {
   const actions = [{ at: 0, kind: 'duplicates', percent: 100 }, at(3, 'join', { through: 1 })]
   expect(act({ sends: [2], actions }).fates).toBe(`3 n0 up, 4 #0 lost, 4 #${LINK_COPY} lost`)
 })

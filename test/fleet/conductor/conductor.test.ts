@@ -29,7 +29,7 @@ function account(node: number, wakeTick: number, posted: readonly number[] = [],
 const three = { nodes: 3, params: { latencyMinTicks: 3, latencyMaxTicks: 3 } }
 
 describe('a window', () => {
-  test('ends before the first message that could be sent in it can arrive', () => {
+  test('ends before any message sent in it can arrive', () => {
     const conductor = conduct(three)
     expect(conductor.plan(100)).toEqual({
       from: 0,
@@ -40,7 +40,7 @@ describe('a window', () => {
     })
   })
 
-  test('reaches further when nobody can send, and names only who has something to do', () => {
+  test('is longer when no node can send, and opens only nodes with work', () => {
     const conductor = conduct(three)
     const first = conductor.plan(100)
     if (first) conductor.settle(first, [account(0, 10, [1, 5]), account(1, 20), account(2, 30)])
@@ -51,14 +51,14 @@ describe('a window', () => {
     })
   })
 
-  test('is shorter when whoever gets a message may answer it', () => {
+  test('is shorter when receivers may reply', () => {
     const conductor = conduct(three, true)
     const first = conductor.plan(100)
     if (first) conductor.settle(first, [account(0, 10, [1, 5]), account(1, 20), account(2, 30)])
     expect(conductor.plan(100)).toMatchObject({ from: 3, until: 8, opens: [{ node: 1 }] })
   })
 
-  test('ends at the limit, and none is left behind it', () => {
+  test('ends at the limit, with no window after it', () => {
     const conductor = conduct(three)
     const window = conductor.plan(2)
     expect(window?.until).toBe(2)
@@ -70,7 +70,7 @@ describe('a window', () => {
     expect(conductor.plan(2)).toBe(null)
   })
 
-  test('ends at an action, which then comes first', () => {
+  test('ends at an action, which then runs first', () => {
     const conductor = conduct({ ...three, actions: [{ at: 2, kind: 'kill', node: 1 }] })
     const first = conductor.plan(100)
     expect(first?.until).toBe(2)
@@ -83,7 +83,7 @@ describe('a window', () => {
     expect(conductor.isUp(1)).toBe(false)
   })
 
-  test('does not open a node that is frozen, and opens it when it goes on', () => {
+  test('skips a paused node and opens it when it resumes', () => {
     const conductor = conduct({ ...three, actions: [{ at: 2, kind: 'freeze', node: 1, forTicks: 10 }] })
     const first = conductor.plan(100)
     if (first) conductor.settle(first, [account(0, 100), account(1, 5), account(2, 100)])
@@ -97,7 +97,7 @@ describe('a window', () => {
     })
   })
 
-  test('is skipped over when nobody will ever do anything', () => {
+  test('is skipped when no node will ever act', () => {
     const conductor = conduct(three)
     const first = conductor.plan(100)
     if (first)
@@ -114,14 +114,14 @@ describe('several actions at one tick', () => {
   const planned = (...kinds: string[]) => conduct({ ...three, actions: at(...kinds) }).plan(10)
   const startsOf1 = (...kinds: string[]) => planned(...kinds)?.starts.filter(({ node }) => node === 1).length
 
-  test('take effect one after the other', () => {
+  test('take effect in order', () => {
     expect(startsOf1('kill')).toBe(0)
     expect(startsOf1('kill', 'restart')).toBe(1)
     expect(startsOf1('restart', 'restart')).toBe(1)
     expect(startsOf1('restart', 'kill')).toBe(0)
   })
 
-  test('bring nobody down who is down', () => {
+  test('do not kill a node that is already down', () => {
     const conductor = conduct({
       ...three,
       actions: at('kill', 'kill', 'crash').map((one) => ({ ...one, at: 2 })),
@@ -135,13 +135,13 @@ describe('several actions at one tick', () => {
     expect(conductor.plan(100)?.downs).toEqual([{ node: 1, crash: false }])
   })
 
-  test('end no process that had not begun', () => {
+  test('do not end a process that has not started', () => {
     expect(planned('kill', 'crash')?.downs).toEqual([])
   })
 })
 
-describe('what is on its way to a node that dies', () => {
-  test('is dropped when it is due, even if another process stands there by then', () => {
+describe('a message in flight to a node that dies', () => {
+  test('is dropped when due, even if the node has restarted', () => {
     const actions = [
       { at: 4, kind: 'kill', node: 1 },
       { at: 6, kind: 'restart', node: 1 },
@@ -163,7 +163,7 @@ describe('what is on its way to a node that dies', () => {
   })
 })
 
-describe('a node that gives no account', () => {
+describe('a node that does not report', () => {
   test('has crashed at the window’s start', () => {
     const conductor = conduct(three)
     const window = conductor.plan(10)
@@ -177,7 +177,7 @@ describe('a node that gives no account', () => {
   })
 })
 
-test('the streams of a node that was lost just before a checkpoint break for whoever goes on from it, too', () => {
+test('the streams of a node lost just before a checkpoint are also dropped after resuming from it', () => {
   const first = conduct(three)
   const settle = (...accounts: readonly Account[]) => {
     const window = first.plan(10)
@@ -201,7 +201,7 @@ test('the streams of a node that was lost just before a checkpoint break for who
 })
 
 describe('rounds', () => {
-  test('have a chunk each, if an empty one, and only when they are whole', () => {
+  test('each get a chunk once complete, even if empty', () => {
     const conductor = conduct(three)
     const first = conductor.plan(35)
     if (first)
@@ -222,7 +222,7 @@ describe('rounds', () => {
   })
 })
 
-test('a checkpoint is taken between two rounds, and never within one', () => {
+test('checkpoints are taken only between rounds', () => {
   const conductor = conduct(three)
   expect(conductor.snapshot().now).toBe(0)
   const window = conductor.plan(100)
@@ -301,7 +301,7 @@ describe('a window in which n0 is slow', () => {
   })
 })
 
-test('who is lost has crashed once, unless it was down, and its next process lives', () => {
+test('a lost node crashes once, unless it was down, and its next process runs', () => {
   const conductor = conduct({
     ...three,
     actions: [
@@ -324,7 +324,7 @@ test('who is lost has crashed once, unless it was down, and its next process liv
   ])
 })
 
-test('the streams of who runs on do not break when another leaves', () => {
+test('a running node’s streams survive when another node leaves', () => {
   expect(act({ sends: [2], transport: 'stream', actions: [{ at: 3, kind: 'leave', node: 2 }] }).deeds()).toBe(
     '6 reads #0',
   )

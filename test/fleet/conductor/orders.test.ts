@@ -9,7 +9,7 @@ import { hear } from '../../support/play.ts'
 const start = (node: number) => ({ node, tick: 0, firstSeq: 0 })
 
 describe('the orders for a window', () => {
-  test('end and start processes, and are given once', () => {
+  test('end and start processes, and are issued once', () => {
     const orders = createOrders()
     orders.start(start(1))
     orders.start(start(2))
@@ -19,7 +19,7 @@ describe('the orders for a window', () => {
     expect(orders.takeProcesses()).toEqual({ downs: [], starts: [] })
   })
 
-  test('say at the opening of a node what was done to it and to its messages', () => {
+  test('include a node’s pause state and inbox edits in its opening', () => {
     const orders = createOrders()
     const edits = [1, 2].map((seq) => ({ from: 0, seq, does: 'drop' as const }))
     expect(orders.isSummoning()).toBe(false)
@@ -35,7 +35,7 @@ describe('the orders for a window', () => {
     expect([orders.isThawed(5), orders.isSummoned(5)]).toEqual([false, true])
   })
 
-  test('are void for a node that has gone, and for all when all were opened', () => {
+  test('are cleared for a node that went down, and for all after opening', () => {
     const orders = createOrders()
     const fill = () => {
       orders.thaw(5)
@@ -70,7 +70,7 @@ describe('a pause', () => {
     return { orders, accounts, pauses: createPauses(accounts, orders, ledger), told, ledger }
   }
 
-  test('lasts until its tick, and one that is frozen again goes on then and not sooner', () => {
+  test('lasts until its tick, and pausing again replaces that tick', () => {
     const { pauses, orders, told } = open()
     expect(pauses.nextEnd()).toBe(NEVER)
     pauses.freeze(1, 30, 5)
@@ -87,7 +87,7 @@ describe('a pause', () => {
     expect(told()).toEqual(['5 froze 1', '6 froze 2', '30 goes on 1', '30 froze 1'])
   })
 
-  test('goes with its node, and ends as the scenario says now', () => {
+  test('ends with its node, and follows a changed scenario', () => {
     const { pauses, accounts, orders, ledger } = open()
     pauses.freeze(1, 30, 5)
     pauses.freeze(2, 30, 5)

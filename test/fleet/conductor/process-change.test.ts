@@ -48,7 +48,7 @@ test.each([
   ['name', true, { self: 1, postedAt: 0 }],
   ['address', true, { self: 0, postedAt: 1 }],
   ['name', false, { self: 0, postedAt: 0 }],
-])('a copied %s outlasts a restart, if members say who they are: %s', (shared, names, who) => {
+])('a copied %s survives a restart if members identify themselves: %s', (shared, names, who) => {
   const { calls } = act({
     actions: [{ ...pose, shared }, at(9, 'restart')],
     protocol: { names: () => names },
@@ -56,6 +56,6 @@ test.each([
   expect(calls.at(-1)).toMatchObject(who)
 })
 
-test('who starts in order to join knows only the member that it joins through', () => {
+test('a node that starts by joining knows only the member it joins through', () => {
   expect(act({ actions: [kill, join] }).calls.at(-1)?.seeds).toEqual([2])
 })

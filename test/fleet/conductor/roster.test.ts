@@ -29,7 +29,7 @@ function open() {
 }
 
 describe('the roster', () => {
-  test('ends and starts processes, each a life of its own, be it one of no length', () => {
+  test('ends and starts processes, counting each life, even one of zero length', () => {
     const { roster, told } = open()
     for (const tick of [5, 6]) changeProcess(roster, { does: 'kill', node: 1 }, tick)
     expect([roster.nodes[1]?.up, roster.isAlive(1, 1), roster.isAlive(0, 1)]).toEqual([false, false, true])
@@ -45,7 +45,7 @@ describe('the roster', () => {
     expect(told()).toEqual([`5 down 1 ${KILLED}`, `8 down 0 ${KILLED}`, '8 up 0', `8 down 0 ${CRASHED}`])
   })
 
-  test('ends who said that it would, when that tick has come, and once', () => {
+  test('ends a quitting node once, at its quit tick', () => {
     const { roster, told } = open()
     const [node] = roster.nodes
     if (node) node.quitTick = 6
@@ -54,7 +54,7 @@ describe('the roster', () => {
     expect(told()).toEqual([`6 down 0 ${QUIT}`])
   })
 
-  test('loses with a process what waited for it, and the streams that it sent', () => {
+  test('drops a process’s waiting messages and sent streams when it ends', () => {
     const { roster, traffic, told } = open()
     traffic.wait({ from: 0, seq: 3, to: 2, life: 1, isStream: 0 }, 4)
     traffic.post(9, { from: 2, seq: 0, to: 0, life: 1, isStream: 1 })
@@ -63,7 +63,7 @@ describe('the roster', () => {
     expect(roster.opening(0).edits).toEqual([{ from: 2, seq: 0, does: 'drop' }])
   })
 
-  test('has a node opened that is to leave or to join another, unless it is frozen', () => {
+  test('opens a node that must leave or join, unless it is paused', () => {
     const { roster } = open()
     const leave = () => changeProcess(roster, { does: 'leave', node: 0 }, 5)
     const join = (node: number) => changeProcess(roster, { does: 'join', node, through: 2 }, 5)
@@ -83,7 +83,7 @@ describe('the roster', () => {
     ])
   })
 
-  test('wakes only who is there', () => {
+  test('wakes only nodes that are up', () => {
     const { roster } = open()
     changeProcess(roster, { does: 'kill', node: 1 }, 5)
     for (const node of [0, 1]) roster.wake(node, 33)

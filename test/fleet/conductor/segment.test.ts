@@ -6,7 +6,7 @@ const tick = (at: number) => [headWord(TICK, 0, 0), at]
 const wake = (node: number) => [headWord(WAKE, node, 0)]
 
 describe('a report', () => {
-  test('is cut at its ticks, however its words look', () => {
+  test('is split at its tick events, whatever its other words hold', () => {
     // Words that are no heads may look like one: here a timestamp, a sequence and a due tick do.
     const first = [...wake(3), headWord(LEARN, 1, 0), headWord(TICK, 0, 0), TICK]
     const second = [headWord(JUDGE, 1, 2), headWord(SEND, 2, 0), TICK, TICK, TICK]
@@ -25,7 +25,7 @@ describe('a report', () => {
 })
 
 describe('the order of a trace', () => {
-  test('is by tick, then the conductor, then the nodes', () => {
+  test('is by tick, then the coordinator, then the nodes', () => {
     const segment = (at: number, node: number) => ({
       tick: at,
       node,

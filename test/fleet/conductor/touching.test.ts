@@ -55,19 +55,19 @@ test.each<[string, Scene, string, string]>([
   expect([played.deeds(), played.fates]).toEqual([deeds, fates])
 })
 
-test('a message that is garbled comes with that one bit turned over', () => {
+test('a corrupted message arrives with exactly that bit flipped', () => {
   const onMessage = vi.fn(() => [])
   act({ sends: [2], actions: [flip], protocol: { onMessage } })
   expect(onMessage.mock.calls).toMatchObject([[{}, { body: [0, 8, 0] }, {}]])
 })
 
-test('what is done to a message holds, though somebody leaves in the same tick', () => {
+test('a message fault applies even if a node leaves in the same tick', () => {
   expect(act({ wakes: [5], sends: [2], actions: [touch('drop'), at(3, 'leave', { node: 2 })] }).deeds()).toBe(
     '5 wakes',
   )
 })
 
-test('a new process is told nothing of what befell messages to the last one', () => {
+test('a new process gets no edits for messages to its predecessor', () => {
   const restart = at(3, 'restart')
   for (const actions of [
     [touch('drop'), restart],
@@ -76,6 +76,6 @@ test('a new process is told nothing of what befell messages to the last one', ()
     expect(act({ sends: [2], transport: 'stream', actions }).deeds()).toBe('3 starts')
 })
 
-test('a copy can be dropped under its own name', () => {
+test('a duplicate can be dropped by its own sequence number', () => {
   expect(act({ sends: [2], actions: [double, touch('drop', { seq: HAND_COPY })] }).deeds()).toBe('4 reads #0')
 })

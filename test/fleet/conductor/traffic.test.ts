@@ -25,8 +25,8 @@ const dueBefore = (traffic: Traffic, until: number) => {
   return rows
 }
 
-describe('the messages under way', () => {
-  test('are told by the tick at which they are due', () => {
+describe('in-flight messages', () => {
+  test('are listed by due tick', () => {
     const traffic = busy()
     expect([...traffic.dueTicks()]).toEqual([7, 9])
     expect(dueBefore(traffic, 7)).toEqual([])
@@ -35,7 +35,7 @@ describe('the messages under way', () => {
     expect(dueBefore(traffic, 99)).toEqual(['9 1/0 2 1'])
   })
 
-  test('can be taken out one by one, and a tick without any is none', () => {
+  test('can be removed one by one, and empty ticks disappear', () => {
     const traffic = busy()
     expect([traffic.has(3, 8), traffic.has(8, 3), traffic.take(8, 3)]).toEqual([true, false, null])
     expect(traffic.take(3, 8)).toEqual({ dueTick: 7, row: row(3, 8, 0, -1) })
@@ -44,7 +44,7 @@ describe('the messages under way', () => {
     expect([...traffic.dueTicks()]).toEqual([9])
   })
 
-  test('can be taken out by their sender, where they are streams', () => {
+  test('can be removed by sender if they are streams', () => {
     const traffic = busy()
     traffic.post(12, row(1, 5, 0, 1, 1))
     traffic.post(12, row(1, 6, 0, 1))
@@ -55,7 +55,7 @@ describe('the messages under way', () => {
     expect(dueBefore(traffic, 99)).toEqual(['7 0/1 2 1', '7 3/8 0 -1', '12 1/6 0 1'])
   })
 
-  test('wait where nobody can read them, until somebody does or ends', () => {
+  test('wait at a node that cannot read, until it reads or ends', () => {
     const traffic = createTraffic()
     expect(traffic.waiters()).toEqual([])
     for (const [from, seq, dueTick] of [
@@ -78,7 +78,7 @@ describe('the messages under way', () => {
     expect(traffic.waiters()).toEqual([])
   })
 
-  test('are the same after a snapshot, which nothing changes that happens later', () => {
+  test('are restored from a snapshot that later changes do not affect', () => {
     const traffic = busy()
     traffic.wait(row(4, 1), 5)
     const snapshot = traffic.snapshot()
@@ -93,7 +93,7 @@ describe('the messages under way', () => {
   })
 })
 
-test('the streams of a node break off in the order of their numbers, but for those that get lost anyway', () => {
+test('a node’s streams are dropped in sequence order, except those already lost', () => {
   const traffic = createTraffic()
   for (const [from, seq, life] of [
     [2, 3, 1],
@@ -106,7 +106,7 @@ test('the streams of a node break off in the order of their numbers, but for tho
   expect([traffic.has(2, 3), traffic.has(0, 3), traffic.has(0, 2)]).toEqual([true, false, true])
 })
 
-test('what comes to wait later does not change the snapshot that one went on from', () => {
+test('messages that wait later do not mutate the restored snapshot', () => {
   const snapshot = { pending: [], waiting: [[1, [0, 0, 4]]] } as const
   createTraffic(snapshot).wait({ from: 0, seq: 1, to: 1, life: 1, isStream: 0 }, 5)
   expect(snapshot.waiting).toEqual([[1, [0, 0, 4]]])

@@ -12,7 +12,7 @@ const read = (nodes: number, actions: readonly object[], rounds: number) => {
   return { fleet, blocks: readBlocks(fleet, { row: 0, column: 1 }) }
 }
 
-test('blocks of pairs count what each observer believes of each member', () => {
+test('blocks count each observer’s belief about each member', () => {
   const { fleet, blocks } = read(16, [{ at: 300, kind: 'kill', node: 2 }], 70)
   const { side, across, asked, counts } = blocks
   expect([side, across, asked]).toEqual([4, 4, 16])
@@ -31,13 +31,13 @@ test('blocks of pairs count what each observer believes of each member', () => {
   expect([...blocks.pairs]).toEqual(pairs)
 })
 
-test('where the last block is not full, nobody is asked who is not there', () => {
+test('a partial last block samples no node beyond the cluster', () => {
   const { counts, across, asked } = read(10, [], 70).blocks
   const live = counts.filter((_, at) => at % KINDS === LIVE)
   expect([...live]).toEqual(Array(across * across).fill(asked))
 })
 
-test('a partition in halves parts the blocks into quarters', () => {
+test('a partition into halves splits the blocks into quadrants', () => {
   const { blocks } = read(64, [{ at: 300, kind: 'partition', members: '0-31' }], 70)
   const shareOf = (row: number, column: number, kind: number): number =>
     (blocks.counts[(row * 8 + column) * KINDS + kind] as number) / blocks.asked
@@ -46,7 +46,7 @@ test('a partition in halves parts the blocks into quarters', () => {
   ])
 })
 
-test('among very many a part of each block is asked, and all of the one that is seen up close', () => {
+test('a large cluster samples part of each block and all of the selected one', () => {
   const host = { glance: (member: number) => ({ belief: member % 2 === 0 ? LIVE : STALE }) }
   const hosts = new Array(10_000).fill(host)
   const { side, across, asked, counts, pairs } = readBlocks({ hosts }, { row: 99, column: 99 })
@@ -65,12 +65,12 @@ function observersAmong(nodes: number): readonly number[] {
   return [...asked].map((node) => node - side).filter((place) => place >= 0 && place < side)
 }
 
-test('of a large block fifteen at most are asked, each from the middle of its part', () => {
+test('a large block is sampled at fifteen evenly spaced members at most', () => {
   expect(observersAmong(256)).toEqual([0, 1, 2, 3, 4, 5, 6, 8, 9, 10, 11, 12, 13, 14, 15])
   expect(observersAmong(3600)).toEqual([3, 11, 18, 26, 33, 41, 48, 56])
 })
 
-test('in a last block that is not full the last member counts for the missing, who are silent up close', () => {
+test('in a partial last block, the last member stands in for the missing ones, which show as down in detail', () => {
   const hosts = Array.from({ length: 10 }, (_, node) => ({
     glance: (member: number) => ({ belief: node === 9 && member === 9 ? STALE : LIVE }),
   }))

@@ -12,9 +12,9 @@ import { play, scenarioOf } from '../../support/play.ts'
 
 const STORMS = share(500)
 
-describe('a crowd', () => {
+describe('a large cluster', () => {
   test(
-    `tells of every member what the trace of the same run says, in ${STORMS} storms upon any protocol`,
+    `agrees with the trace about every member, in ${STORMS} fuzzed runs of any protocol`,
     () => {
       for (let number = 0; number < STORMS; number++) {
         const { scenario, rounds } = drawSchedule(23, number, LOCAL_REGISTRY)
@@ -43,7 +43,7 @@ describe('a crowd', () => {
     PATIENCE_MS,
   )
 
-  test('goes on under what is done to it as if the scenario had said so from the start', async () => {
+  test('handles an injected fault as if it had been scheduled from the start', async () => {
     const calm = scenarioOf({ nodes: 8, seed: 3 })
     const crowd = openCrowdHere(1)
     const order = (scenario: Scenario, rounds: number) => columnFrom(crowd, { scenario, rounds, member: 2 })

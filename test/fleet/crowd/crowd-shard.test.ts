@@ -46,20 +46,20 @@ async function readAfter({ quitTick, kind }: { quitTick?: number; kind?: string 
 }
 
 test.each([{ kind: 'kill' }, { quitTick: 3 }, { quitTick: 6 }])(
-  'a stream from another shard breaks off when its sender ends: %j',
+  'a stream from another shard is dropped when its sender ends: %j',
   async (end) => {
     expect(await readAfter(end)).toEqual(['datagram'])
   },
 )
 
 test.each([{}, { kind: 'freeze' }, { quitTick: 90 }])(
-  'and arrives as long as the sender is there: %j',
+  'a stream from another shard arrives while its sender is up: %j',
   async (end) => {
     expect(await readAfter(end)).toEqual(['datagram', 'stream'])
   },
 )
 
-test('the rows of a later shard say which members have changed, also when they are written down', () => {
+test('a later shard’s rows report which members changed, also when serialised', () => {
   const rows = createRows(40, [0], { first: 20, end: 40 })
   const changed = Array.from({ length: 20 }, (_, i) => 2 * i)
   rows.fill(21, 0, 1)

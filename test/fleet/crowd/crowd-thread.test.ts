@@ -28,7 +28,7 @@ function ask(scenario: Scenario, shards = 1) {
 }
 
 test.each([1, 2])(
-  'a crowd in %i for which there is no memory says for how many there is, and those then run',
+  'a cluster in %i shards that runs out of memory reports a size that fits, and that size runs',
   async (shards) => {
     allow(NODES / 2)
     const { fits } = (await ask(scenarioOf({ nodes: NODES }), shards)) as { readonly fits: number }
@@ -38,7 +38,7 @@ test.each([1, 2])(
   },
 )
 
-test('a browser without WebAssembly runs the same crowd, also when its lists need more room', async () => {
+test('the result is the same without WebAssembly, also when the lists must grow', async () => {
   const scenario = scenarioOf({ nodes: 200, params: { exchange: 'push-pull', fanout: 3 } })
   const run = () => {
     const crowd = openCrowdHere(1)
@@ -51,7 +51,7 @@ test('a browser without WebAssembly runs the same crowd, also when its lists nee
   expect(await run()).toEqual(usual)
 })
 
-test('any other mistake is no lack of memory: it ends the worker', async () => {
+test('any other error is not reported as out of memory, and ends the worker', async () => {
   expect(await ask({ ...scenarioOf({ nodes: 4 }), protocol: 'none' })).toEqual({
     shard: 0,
     shards: 1,
@@ -59,7 +59,7 @@ test('any other mistake is no lack of memory: it ends the worker', async () => {
   })
 })
 
-test('who asks of the same round again hears of the same calls, sender by sender', async () => {
+test('requesting a round again returns the same messages, sorted by sender', async () => {
   const crowd = openCrowdHere(2)
   const order = { scenario: scenarioOf({ nodes: 5, params: { stagger: true } }), rounds: 4 }
   const { calls } = await columnFrom(crowd, order)
@@ -68,13 +68,13 @@ test('who asks of the same round again hears of the same calls, sender by sender
   crowd.dispose()
 })
 
-test('a worker reckons how news should spread', async () => {
+test('a worker computes the theoretical spread', async () => {
   const crowd = openCrowdHere(1)
   expect(await crowd.reckon(9, { exchange: 'pull', fanout: 2 })).toEqual(spreadTheory(9, 'pull', 2))
   crowd.dispose()
 })
 
-test('a later shard asks for the memory of its own nodes, and the first for a list from everybody as well', () => {
+test('a later shard allocates for its own nodes, and the first also for one list from every node', () => {
   const lists = (first: number) =>
     Math.round(((pagesFor(8000, { first, end: first + 2000 }) / pagesFor(8000)) * 16_200) / 100)
   expect([0, 2000, 6000].map(lists), 'in hundreds').toEqual([102, 42, 42])
@@ -84,6 +84,6 @@ test.each([
   ['timestamps', true],
   ['swim', true],
   ['ring', false],
-])('whether a crowd of %s has small lists: %s', (protocol, has) => {
+])('whether a large cluster of %s has compact lists: %s', (protocol, has) => {
   expect([fitsCrowd(protocol), compactOf(scenarioOf({ protocol }), () => []) !== null]).toEqual([has, has])
 })

@@ -5,7 +5,7 @@ import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { PING, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-test('entries of whole lists are counted round by round, and gossip is not', () => {
+test('push/pull entries are counted per round, and gossip is not counted', () => {
   const show = createListLimit(10, 4)
   const body = { updates: [1, 2] }
   for (const sentTick of [0, 9, 10, 19]) show({ kind: PUSH_PULL, body, sentTick })
@@ -13,7 +13,7 @@ test('entries of whole lists are counted round by round, and gossip is not', () 
   expect(() => show({ kind: PUSH_PULL, body, sentTick: 19 })).toThrow(RangeError)
 })
 
-test('members of SWIM that join at once are stopped where those that know each other go on', () => {
+test('a mass SWIM join hits the limit while a converged cluster continues', () => {
   const run = (acquainted: boolean) => () => {
     const scenario = scenarioOf({ protocol: 'swim', nodes: 16, params: { acquainted } })
     const { ticksPerRound } = scenario.params

@@ -12,14 +12,14 @@ import {
   PAGE,
 } from '../../../src/protocols/compact/lists.ts'
 
-test('the code is what the text says', async () => {
+test('the embedded WebAssembly matches its source', async () => {
   const { parseWat } = await wabt()
   const text = readFileSync(inProject('test/fleet/crowd/list-work.wat'), 'utf8')
   const { buffer } = parseWat('list-work.wat', text, { simd: true }).toBinary({})
   expect(LIST_CODE).toBe(Buffer.from(buffer).toString('base64'))
 })
 
-test('eight numbers at a time come to what one after the other does', () => {
+test('the SIMD operations match the scalar ones', () => {
   const width = 24
   const length = 2 * width
   const numbers = fc.array(fc.oneof(fc.nat(3), fc.nat(65_535)), {

@@ -13,7 +13,7 @@ function open() {
   return { follower, answers, ask }
 }
 
-test('of calls and of lines the last that was asked for is answered, and calls come first', async () => {
+test('only the latest call request and line request are answered, calls first', async () => {
   const { answers, ask } = open()
   ask('a')
   ask('b', 1)
@@ -30,7 +30,7 @@ test('of calls and of lines the last that was asked for is answered, and calls c
   ])
 })
 
-test('a follower whose worker throws answers with nothing, and ends it when it is given back', async () => {
+test('a follower resolves to null when its worker throws, and terminates it on dispose', async () => {
   const { follower, answers, ask } = open()
   ask('a')
   worker().throws('lost')

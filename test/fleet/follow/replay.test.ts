@@ -35,12 +35,12 @@ function allCalls(): readonly Call[] {
   return calls
 }
 
-describe('a run that is run once more', () => {
+describe('a replayed run', () => {
   const told = findProtocol(scenario, LOCAL_REGISTRY)
   const protocol = codeProtocol(programOf(TIMESTAMPS, told), told)
   const replay = createReplay({ ...scenario, code: { text: TIMESTAMPS, members: '' } }, LOCAL_REGISTRY)
 
-  test('comes to every call of the trace, in whatever order they are asked for, with the node as it was', () => {
+  test('reaches every call of the trace in any order, with the node’s state at the time', () => {
     const calls = allCalls()
     expect(calls.length).toBeGreaterThan(400)
     const asked = pickSome(calls, Math.max(5, share(250)), openDice(7, 0, 0, 'calls'))
@@ -60,13 +60,13 @@ describe('a run that is run once more', () => {
     }
   })
 
-  test('says so when the scenario never comes to a call, and goes on', () => {
+  test('reports a call that never happens, and continues', () => {
     const never: CallName = { kind: 'deliver', node: 1, tick: 50, from: 2, seq: 9999 }
     expect(replay.meet(never, () => expect.unreachable())).toBe(false)
     expect(replay.meet(allCalls()[70] as Call, () => undefined)).toBe(true)
   })
 
-  test('finds the next call in which a line runs, and none where it does not soon', () => {
+  test('finds the next call that runs a line, or none within the limit', () => {
     const lineOf = (piece: string): number =>
       TIMESTAMPS.split('\n').findIndex((text) => text.includes(piece)) + 1
     const run = followRun(scenario, TIMESTAMPS, LOCAL_REGISTRY)
@@ -81,7 +81,7 @@ describe('a run that is run once more', () => {
     expect(run.find(after, lineOf('memberList[self] = now()'))).toBeNull()
   })
 
-  test('comes to the call that ended a node, which the trace does not know', () => {
+  test('reaches the call that crashed a node, which the trace does not record', () => {
     const text = TIMESTAMPS.replace(
       'function onRound() {',
       'function onRound() {\n  if (self === 3 && now() > 2000) range(1)[1]',
@@ -136,7 +136,7 @@ describe('a replay of a few calls', () => {
   }
   const read = named('deliver', 0, 4, 1, 0)
 
-  test('shows the first call that has all of a name, as often as it is asked', () => {
+  test('visits the first call that matches the whole id, on every request', () => {
     const { shown } = open()
     for (const other of [{ kind: 'wake' as const }, { node: 1 }, { tick: 3 }, { from: 2 }, { seq: 1 }])
       expect(shown({ ...read, ...other })).toEqual([])
@@ -145,7 +145,7 @@ describe('a replay of a few calls', () => {
     ).toEqual([['4 message'], ['4 message'], ['7 remove'], ['12 start'], ['14 resume'], ['0 start']])
   })
 
-  test('shows all calls of a node up to the end of the round in which it went down', () => {
+  test('visits all calls of a node up to the end of the round in which it crashed', () => {
     expect(open().shown(named('down', 0, 2))).toEqual(['4 message', '4 tick', '7 remove', '7 tick', '9 tick'])
   })
 
@@ -165,7 +165,7 @@ describe('a replay of a few calls', () => {
     expect([9, 10].map((limit) => next(named('wake', 2, 8), limit))).toEqual([null, named('wake', 0, 9)])
   })
 
-  test('runs no further than what it finds, and shows nobody what it passes later', () => {
+  test('stops at the call it finds, and does not report later ones', () => {
     const { replay, calls, shown } = open()
     replay.find(read, 20, (_call, _state, { tick }) => tick > 7)
     expect(calls.at(-1)?.tick).toBe(9)
@@ -181,7 +181,7 @@ describe('a replay of a few calls', () => {
     [165, '160 wakes, 165 wakes'],
     [325, '320 wakes, 325 wakes'],
     [326, ''],
-  ])('comes from tick 326 to tick %i by sixteen rounds at most', (tick, again) => {
+  ])('gets from tick 326 to tick %i by replaying at most sixteen rounds', (tick, again) => {
     const { shown, calls, deeds } = open()
     for (const first of [4, 325]) shown(named('wake', 0, first))
     calls.length = 0
@@ -190,7 +190,7 @@ describe('a replay of a few calls', () => {
   })
 })
 
-test('a thread follows each order by its own text, and looks for a line for a hundred rounds', () => {
+test('the thread uses each request’s own script, and searches a hundred rounds for a line', () => {
   const thread = new DummyWorker()
   runFollower(thread)
   const ask = (round: number, order: Partial<FollowOrder>) => {

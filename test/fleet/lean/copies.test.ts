@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createCopies } from '../../../src/fleet/lean/copies.ts'
 
-test('a copy stays what it was, whatever becomes of the list and however many follow', () => {
+test('a copy is unaffected by changes to the list and by later copies', () => {
   const copy = createCopies()
   const list = new Float64Array(700)
   const copies = Array.from({ length: 8 }, (_, i) => copy(list.fill(i)))
@@ -9,7 +9,7 @@ test('a copy stays what it was, whatever becomes of the list and however many fo
   expect(copy(new Float64Array(5000).fill(9)), 'however long it is').toEqual(new Float64Array(5000).fill(9))
 })
 
-test('copies share their room until it is full', () => {
+test('copies share a pool until it is full', () => {
   const copy = createCopies()
   const rooms = [1, 2047, 1].map((length) => copy(new Float64Array(length)).buffer)
   expect(rooms.map((room) => room === rooms[0])).toEqual([true, true, false])

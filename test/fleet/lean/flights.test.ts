@@ -26,8 +26,8 @@ function readAll(flights: Flights, nodes: number): unknown[][] {
   })
 }
 
-describe('messages under way', () => {
-  test('come out as they went in, at their tick', () => {
+describe('in-flight messages', () => {
+  test('come out unchanged at their due tick', () => {
     const flights = createFlights(3, [sent(2, 1, 7, 'stream')])
     expect(flights.nextTick()).toBe(6)
     flights.open(5)
@@ -37,7 +37,7 @@ describe('messages under way', () => {
     expect(flights.nextTick()).toBe(NEVER)
   })
 
-  test('are read by sender and number, whenever they were sent', () => {
+  test('are read by sender and sequence number, whenever they were sent', () => {
     const flights = createFlights(3)
     const copy = LINK_COPY + 1
     for (const [from, to, seq] of [
@@ -53,7 +53,7 @@ describe('messages under way', () => {
     expect(readAll(flights, 3)).toEqual([['1/2', '1/3', `1/${copy}`, '2/5'], [], ['0/9', '1/4']])
   })
 
-  test('are lost with whom they are for, and streams with whom they are from', () => {
+  test('are lost with their receiver, and streams also with their sender', () => {
     const flights = createFlights(3)
     for (const message of [sent(0, 1, 1), sent(1, 0, 1), sent(1, 2, 2, 'stream'), sent(2, 0, 1, 'stream')])
       flights.put(message)
@@ -61,7 +61,7 @@ describe('messages under way', () => {
     expect([...flights.bodies()]).toEqual(['1/1', '2/1'])
   })
 
-  test('are as many as there may be', () => {
+  test('can be of any number', () => {
     const flights = createFlights(2)
     for (let seq = 100; seq > 0; seq--) flights.put(sent(0, 1, seq))
     flights.open(6)

@@ -29,8 +29,8 @@ function open(scene: Scene = {}) {
 
 const message = { seq: 0 } as Message
 
-describe('a lean process', () => {
-  test('is told of each tick once, and once more when it has read in it', () => {
+describe('a fast-engine process', () => {
+  test('sees each tick once, and once more if it read a message in it', () => {
     const { host, diary } = open()
     const process = host.start(0)
     host.elapse(process, 0)
@@ -42,7 +42,7 @@ describe('a lean process', () => {
     expect(diary()).toBe('3 rests, 4 reads #0, 4 reads #0, 4 rests, 5 reads #0, 5 rests, 6 reads #0, 6 wakes')
   })
 
-  test('may begin a round as it starts, and later only after the tick that it is in', () => {
+  test('may begin a round as it starts, and afterwards only after the current tick', () => {
     const { host, calls, record } = open()
     const process = host.start(0, undefined, { tick: 10, nextSeq: 0, memory: null })
     for (const tick of [19, 20]) host.wake(process, tick)
@@ -56,7 +56,7 @@ describe('a lean process', () => {
     ])
   })
 
-  test('has its own seeds, name and time, whoever was at work before', () => {
+  test('has its own seeds, name and time, whichever process ran before', () => {
     const { host, calls } = open()
     const [one, other] = [host.start(0), host.start(1)]
     host.wake(one, 3)
@@ -66,7 +66,7 @@ describe('a lean process', () => {
     expect(host.glance(other, 1).stamp).toBe(7)
   })
 
-  test('goes on from a snapshot as who it was', () => {
+  test('keeps its identity when restored from a snapshot', () => {
     const { host, calls, record, post } = open({ says: [12] })
     const state = { wakeTick: 12, sendTick: 12 }
     const process = host.start(0, { tick: 9, state, inbox: [], nextSeq: 5, seeds: [2], guise: { name: 1 } })
@@ -77,7 +77,7 @@ describe('a lean process', () => {
     expect(post.mock.calls).toMatchObject([[{ from: 0, seq: 5 }]])
   })
 
-  test('sends under the plan that it follows, and what is lost is only heard of', () => {
+  test('sends under the current schedule, and lost messages only reach the listener', () => {
     const { host, post, overhear, record, planUnder } = open({ says: [2, 4] })
     const process = host.start(0)
     host.follow(planUnder([{ at: 3, kind: 'loss', percent: 100 }]))
@@ -90,7 +90,7 @@ describe('a lean process', () => {
   })
 })
 
-test('a lean process that needs no time starts with its seeds, reads, and answers', () => {
+test('a fast-engine process without timers starts with its seeds, reads and replies', () => {
   const onMessage = () => [{ to: 2, kind: 0, body: null, bytes: 1 }]
   const { host, record, post } = open({ protocol: { elapse: undefined, onMessage } })
   const process = host.start(0)
@@ -105,9 +105,19 @@ test('a lean process that needs no time starts with its seeds, reads, and answer
 test.each([
   [9, 10],
   [10, 20],
-])('a lean process from a snapshot of tick %i has its next round at tick %i', (tick, nextRoundTick) => {
-  const members = vi.fn(stage({}).protocol.members)
-  const state = { wakeTick: 12, sendTick: 12 }
-  open({ protocol: { members } }).host.start(0, { tick, state, inbox: [], nextSeq: 0, seeds: [], guise: {} })
-  expect(members.mock.lastCall?.[1]).toMatchObject({ tick, nextRoundTick })
-})
+])(
+  'a fast-engine process from a snapshot of tick %i has its next round at tick %i',
+  (tick, nextRoundTick) => {
+    const members = vi.fn(stage({}).protocol.members)
+    const state = { wakeTick: 12, sendTick: 12 }
+    open({ protocol: { members } }).host.start(0, {
+      tick,
+      state,
+      inbox: [],
+      nextSeq: 0,
+      seeds: [],
+      guise: {},
+    })
+    expect(members.mock.lastCall?.[1]).toMatchObject({ tick, nextRoundTick })
+  },
+)

@@ -31,7 +31,7 @@ test.each<[string, Scene]>([
   ['ends by itself', { wakes: [2, 5, 6], quits: 4 }],
   ['ends by itself while nothing else happens', { wakes: [2], quits: 4 }],
   ['starts again before it would end by itself', { wakes: [2, 28], quits: 4, actions: [at(4, 'restart')] }],
-])('a lean node does what any node does that %s', (_, scene) => {
+])('a fast-engine node matches a traced node that %s', (_, scene) => {
   const [lean, whole] = [actLean(scene), act(scene)].map(({ deeds, fleet }) => [
     deeds(),
     fleet.hosts[0]?.memory(),
@@ -39,19 +39,19 @@ test.each<[string, Scene]>([
   expect(lean).toEqual(whole)
 })
 
-test('a lean node knows no time since it was first frozen, and holds what comes in', () => {
+test('a fast-engine node sees no time pass while paused, and buffers its messages', () => {
   const { diary, fleet } = actLean({ sends: [4, 6], actions: [at(5, 'freeze'), at(9, 'freeze')] })
   expect(diary()).toBe('4 rests')
   expect([...fleet.bodies()]).toHaveLength(2)
 })
 
-test('a lean node counts its messages over all its lives', () => {
+test('a fast-engine node’s sequence numbers continue across restarts', () => {
   expect(
     actLean({ says: [2, 3, 8], actions: [at(0, 'kill'), at(1, 'restart'), at(5, 'restart')] }).sent,
   ).toEqual([0, 1, 2])
 })
 
-test('a lean node wakes when a message has told it to, and knows the time at the end', () => {
+test('a fast-engine node wakes when a message sets its timer, and knows the time at the end', () => {
   const onMessage = (state: { wakeTick: number }) => {
     state.wakeTick = 7
     return []
@@ -59,7 +59,7 @@ test('a lean node wakes when a message has told it to, and knows the time at the
   expect(actLean({ sends: [2], protocol: { onMessage } }).diary()).toBe('3 rests, 7 wakes, 29 rests')
 })
 
-test('from a checkpoint, who was down stays so, and who had made up its mind ends', () => {
+test('after restoring a checkpoint, down nodes stay down and quitting nodes quit', () => {
   const staged = act({ wakes: [28], quits: 5, actions: [at(3, 'kill', { node: 2 })] })
   const fleet = createLeanFleet({ ...staged, from: staged.fleet.checkpoint() })
   const upBefore = (tick: number) => {
@@ -72,7 +72,7 @@ test('from a checkpoint, who was down stays so, and who had made up its mind end
   ])
 })
 
-test('of those that end by themselves each has its own tick', () => {
+test('each quitting node ends at its own tick', () => {
   const quits = createQuits([7, 5].map((quitTick, node) => ({ node, state: { quitTick } }) as LeanProcess))
   expect([4, 5, 7].map(quits.dueAt)).toEqual([[], [1], [0, 1]])
   quits.forget(1)

@@ -36,10 +36,10 @@ const stateOf = (fleet: LeanFleet) => ({
 
 const names = registry.protocols.map(({ name }) => name)
 
-describe.each(names)('the lean fleet, of %s', (protocol) => {
+describe.each(names)('the fast engine, with %s', (protocol) => {
   const scenario = scenarioOf({ nodes: 5, seed: 3, protocol, actions: TROUBLE })
 
-  test('comes to what the whole one comes to, wherever it is looked at', () => {
+  test('matches the traced engine at every point', () => {
     const whole = createLocalFleet({ scenario, registry, records: false })
     const lean = createLeanFleet({ scenario, registry })
     for (const tick of STOPS) {
@@ -48,7 +48,7 @@ describe.each(names)('the lean fleet, of %s', (protocol) => {
     }
   })
 
-  test('goes on under what is added, and from a checkpoint', () => {
+  test('continues with added actions, and from a checkpoint', () => {
     const earlier: Scenario = { ...scenario, actions: scenario.actions.filter(({ at }) => at < 110) }
     const [early, late] = [
       createLeanFleet({ scenario: earlier, registry }),
@@ -67,7 +67,7 @@ describe.each(names)('the lean fleet, of %s', (protocol) => {
   })
 })
 
-test('the lean fleet knows no clocks that are set, nobody who joins or leaves, and no text to live by', () => {
+test('the fast engine does not support clock faults, joins, leaves or scripts', () => {
   const scenario = scenarioOf({ nodes: 5, actions: TROUBLE })
   expect(isLean(scenario, registry)).toBe(true)
   for (const action of [
@@ -80,7 +80,7 @@ test('the lean fleet knows no clocks that are set, nobody who joins or leaves, a
   expect(isLean({ ...scenario, code: { text: '', members: '' } }, registry)).toBe(false)
 })
 
-test('a protocol that does not let a tick end is stopped, and does not run for ever', () => {
+test('a protocol that never lets a tick end is stopped', () => {
   const protocols = registry.protocols.map((protocol) => ({ ...protocol, onTick: () => [] }))
   const fleet = createLeanFleet({ scenario: scenarioOf({ nodes: 1 }), registry: { ...registry, protocols } })
   expect(() => fleet.run(20)).toThrow('node 0 does not let tick 0 end')

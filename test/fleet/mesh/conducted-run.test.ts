@@ -45,7 +45,7 @@ describe.each([
     [64, 64],
     [127, 64],
     [129, 128],
-  ])('computes round %i again from round %i on', async (round, first) => {
+  ])('recomputes round %i starting from round %i', async (round, first) => {
     const { run, calls } = begin()
     const chunks = [...(await run.advance(2)), ...(await run.advance(130))]
     calls.length = 0
@@ -62,7 +62,7 @@ describe.each([
     [66, 12],
     [66, 640],
     [66, 652],
-  ])('of %i rounds that is changed at tick %i is as if it had always been so', async (rounds, tick) => {
+  ])('of %i rounds that is forked at tick %i equals a fresh run', async (rounds, tick) => {
     const before = [at(7, 'kill', { node: 2 }), at(670, 'restart', { node: 2, memory: true })]
     const actions = [...before, at(tick, 'offset')]
     const { run } = begin({ actions: before })
@@ -74,14 +74,14 @@ describe.each([
     for (const again of [63, 67]) expect(await run.recall(again, again + 1)).toEqual([whole[again]])
   })
 
-  test('computes nothing again to be changed where it stands', async () => {
+  test('recomputes nothing when forked at its current position', async () => {
     const { run, scenario, calls } = begin()
     await run.advance(2)
     calls.length = 0
     expect([await run.fork(scenario, 20), calls]).toEqual([2, []])
   })
 
-  test('takes no checkpoint of a future that was left for one of its own', async () => {
+  test('does not reuse checkpoints of an abandoned future', async () => {
     const { run } = begin()
     const actions = [at(12, 'kill')]
     await run.advance(66)
@@ -91,13 +91,13 @@ describe.each([
   })
 })
 
-test('a run in workers goes back only to the round that is changed', async () => {
+test('a run in workers rewinds only to the changed round', async () => {
   const { run, scenario } = open()
   await run.advance(4)
   expect(await run.fork(scenario, 29)).toBe(2)
 })
 
-test('nodes that are lost between two calls remember what they would after a planned crash', async () => {
+test('nodes lost between two calls keep the same state as after a scheduled crash', async () => {
   const actions = [at(33, 'restart', { memory: true })]
   const { run, workers, crashed } = open({ actions })
   await run.advance(2)
@@ -108,7 +108,7 @@ test('nodes that are lost between two calls remember what they would after a pla
   expect(await run.recall(0, 5)).toEqual(whole)
 })
 
-test('a run in workers goes back from the nearest checkpoint', async () => {
+test('a run in workers rewinds from the nearest checkpoint', async () => {
   const { run, scenario, deeds } = open()
   await run.advance(67)
   await run.fork(scenario, 660)
@@ -125,7 +125,7 @@ test('a run on one thread keeps the checkpoints before a change', async () => {
   expect(deeds()).toBe('645 wakes')
 })
 
-test('a node that a text ends does so each time, and leaves behind what it would on one thread', async () => {
+test('a script crashes its node on every run, leaving the same state as on one thread', async () => {
   const list = stage({}).protocol.members
   const members: typeof list = (state, env) => {
     if (env.tick !== 15) return list(state, env)

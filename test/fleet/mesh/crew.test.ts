@@ -39,7 +39,7 @@ const calling = (shard: number, isFirst = true) =>
   packReports([], [{ shard, isFirst }], (length) => new Uint32Array(length))
 
 describe('a worker', () => {
-  test('that is of no use ends with its nodes, which the others and the run hear once', () => {
+  test('that becomes unusable ends with its nodes, and its peers and the run are notified once', () => {
     const { dummies, told, losses, workers, placement } = open()
     dummies[1].says({ type: 'rejected', message: 'why' })
     workers.terminate([1])
@@ -48,7 +48,7 @@ describe('a worker', () => {
     expect([workers.there(), dummies[1].isEnded, placement.nodesIn(1).size]).toEqual([[0, 2], true, 0])
   })
 
-  test('is still waited for when one node has thrown, and ends with the last', async () => {
+  test('is still awaited after one node throws, and ends with its last node', async () => {
     const { dummies, ask, losses } = open()
     const asked = ask([0], vi.fn())
     for (const message of ['a', 'again']) dummies[0].says({ type: 'threw', node: 1, message })
@@ -66,7 +66,7 @@ describe('a worker', () => {
     await asked
   })
 
-  test('that has ended is not taken for the one in its place', () => {
+  test('that has ended is not confused with its replacement', () => {
     const { dummies, workers, spawn } = open()
     dummies[0].says(DONE)
     workers.terminate([0])
@@ -76,7 +76,7 @@ describe('a worker', () => {
     expect([workers.isThere(0), workers.hasAnswered(0)]).toEqual([true, false])
   })
 
-  test('that falls silent is lost after 31 seconds', () => {
+  test('that stops responding is lost after 31 seconds', () => {
     const { dummies, ask, losses } = open()
     dummies[0].says(DONE)
     void ask([0], vi.fn())
@@ -86,13 +86,13 @@ describe('a worker', () => {
     expect(losses()).toEqual([[{ nodes: [0, 1], message: 'no answer' }]])
   })
 
-  test('that never spoke did not start, and the first of them is named', async () => {
+  test('that never responded has failed to start, and the first such is named', async () => {
     const asked = open().ask([1, 2], vi.fn())
     vi.runAllTimers()
     await expect(asked).rejects.toThrow('n2–n3 did not start')
   })
 
-  test('that is lost before its turn is not asked', () => {
+  test('that is lost while queued gets no request', () => {
     const { dummies, ask, setPace } = open()
     const say = vi.fn()
     setPace(true)
@@ -102,7 +102,7 @@ describe('a worker', () => {
     expect(say.mock.calls).toEqual([[0], [1]])
   })
 
-  test('ends with its last nodes, by an exception if any of them crashes, and nobody is lost by that', async () => {
+  test('ends with its last nodes, by an exception if one crashes, without reporting a loss', async () => {
     const { dummies, lifecycle, told, losses, remember } = open()
     void lifecycle.end([0, 1, 2, 3, 4, 4].map((node) => ({ node, crash: node > 2 })))
     expect(told()).toEqual([[0, 1], [2, 3], [4]].map((nodes) => [{ type: 'end', nodes, peers: [0, 1, 2] }]))
@@ -115,8 +115,8 @@ describe('a worker', () => {
   })
 })
 
-describe('the end of a new channel', () => {
-  test('reaches who was called before any worker ends', () => {
+describe('the port of a new channel', () => {
+  test('reaches its target before any worker ends', () => {
     const { dummies, workers } = open()
     const [end, posted] = [{}, vi.spyOn(dummies[1], 'postMessage')]
     dummies[0].says(calling(1), [end])
@@ -124,7 +124,7 @@ describe('the end of a new channel', () => {
     expect(posted.mock.calls).toEqual([[{ type: 'dialled', callers: [0] }, [end]]])
   })
 
-  test('to nobody is closed, and the callers hang up once when somebody is there again', () => {
+  test('to a missing worker is closed, and the callers hang up once when it is back', () => {
     const { dummies, workers, spawn, told } = open()
     const close = vi.fn()
     const renew = (callers: readonly DummyWorker[]) => {
@@ -140,7 +140,7 @@ describe('the end of a new channel', () => {
   })
 })
 
-test('blocks count when their window is over, and copies are taken once', () => {
+test('blocks count once their window is over, and snapshots are taken once', () => {
   const { dummies, answers } = open()
   dummies[0].says(calling(1, false))
   expect(answers.posted(1)).toBe(0)
@@ -151,7 +151,7 @@ test('blocks count when their window is over, and copies are taken once', () => 
   expect([answers.takeCopies(), answers.takeCopies()]).toEqual([hosts, new Map()])
 })
 
-test('only a first call brings a channel, and a block counts once', () => {
+test('only the first block opens a channel, and each block counts once', () => {
   const { dummies, answers, workers, told } = open()
   dummies[0].says(calling(1, false))
   dummies[2].says(calling(1), [{}])

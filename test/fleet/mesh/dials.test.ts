@@ -16,7 +16,7 @@ function dialled() {
   return { dials, posted }
 }
 
-test('the ends of new channels travel once, with the next order to the shard that was called', () => {
+test('new ports travel once, with the next order to their target shard', () => {
   const { dials, posted } = dialled()
   dials.tell(1, packWork(work))
   dials.tell(1, packWork(work))
@@ -26,7 +26,7 @@ test('the ends of new channels travel once, with the next order to the shard tha
   ])
 })
 
-test('before one shard is told to end, all others have their ends, so that they can answer it', () => {
+test('all shards get their ports before one is told to end, so that they can reply', () => {
   const { dials, posted } = dialled()
   dials.tell(8, { type: 'end', nodes: [8], peers: [1, 2] })
   dials.flush()

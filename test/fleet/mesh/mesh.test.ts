@@ -85,7 +85,7 @@ const says = (node: number): void => dummies[node]?.says(report(node))
 const asked = (type: Told): number => dummies.filter((dummy) => dummy.counts(type) > 0).length
 
 describe('a mesh', () => {
-  test('hears of a node that was lost no more, whatever it still says', async () => {
+  test('ignores further messages from a lost node', async () => {
     const { mesh, losses } = open()
     const first = mesh.settle(windowOf(0, all, all), false)
     await vi.advanceTimersByTimeAsync(0)
@@ -107,7 +107,7 @@ describe('a mesh', () => {
   test.each([
     ['never says a word', () => vi.advanceTimersByTimeAsync(60_000)],
     ['has no script', () => dummies[5]?.throws(undefined)],
-  ])('does not begin without a node that %s, and holds none crashed', async (_, wait) => {
+  ])('fails to start if a node %s, and reports no crash', async (_, wait) => {
     const { mesh, losses } = open()
     const settled = expect(mesh.settle(windowOf(0, all, all), false)).rejects.toThrow('n5 did not start')
     await vi.advanceTimersByTimeAsync(0)
@@ -117,7 +117,7 @@ describe('a mesh', () => {
     expect(losses).toEqual([])
   })
 
-  test('tells of all that were lost in a window at once, in the order of the nodes', async () => {
+  test('reports all losses of a window at once, in node order', async () => {
     const { mesh, losses } = open()
     const settled = mesh.settle(windowOf(0, all, all), false)
     await vi.advanceTimersByTimeAsync(0)
@@ -136,7 +136,7 @@ describe('a mesh', () => {
     expect(losses.at(-1)).toEqual([{ nodes: [0], message: 'idle' }])
   })
 
-  test('ends a node only when it has said what it leaves behind, for which it asks those that are there', async () => {
+  test('ends a node only after it reports its final state, having drained to the running peers', async () => {
     const { mesh } = open()
     const first = mesh.settle(windowOf(0, all, all), false)
     await vi.advanceTimersByTimeAsync(0)
@@ -151,7 +151,7 @@ describe('a mesh', () => {
     expect(asked('hangup')).toBe(5)
   })
 
-  test('asks a few nodes at a time where nobody waits, and all at once to go back', async () => {
+  test('runs few nodes at a time in the background, and all at once for a rewind', async () => {
     const { mesh } = open()
     const settled = mesh.settle(windowOf(0, all, all), true)
     await vi.advanceTimersByTimeAsync(0)
@@ -166,7 +166,7 @@ describe('a mesh', () => {
     await restored
   })
 
-  test('of few workers loses one node by its exception, and with a worker all that were in it', async () => {
+  test('with few workers loses one node to its exception, and all of a worker’s nodes with the worker', async () => {
     const { mesh, losses } = open(2)
     const first = mesh.settle(windowOf(0, all, all), false)
     await vi.advanceTimersByTimeAsync(0)
@@ -217,7 +217,7 @@ describe('a mesh of two workers', () => {
   }
   const lastTo = (worker: number) => dummies[worker]?.told.at(-1)
 
-  test('hands a process what the last one left only if it is to remember', () => {
+  test('passes a process its predecessor’s state only on a restart with memory', () => {
     const { mesh } = open(2)
     for (const node of [0, 1]) mesh.remember(node, memory)
     const starts = [0, 1, 2].map((node) => ({ node, tick: 0, firstSeq: 0, memory: node > 0 }))
@@ -225,7 +225,7 @@ describe('a mesh of two workers', () => {
     expect(lastTo(0)).toMatchObject({ opens: [], starts: [{ memory: null }, { memory }, { memory: null }] })
   })
 
-  test('tells those that run of another scenario, and begins a new worker with it and with no block', async () => {
+  test('sends a new scenario to running workers, and starts new ones with it and a zero block count', async () => {
     const { mesh } = await begun()
     const scenario = scenarioOf({ nodes: NODES, seed: 99 })
     mesh.follow(scenario)
@@ -235,7 +235,7 @@ describe('a mesh of two workers', () => {
     expect(dummies[2]?.told).toMatchObject([{ type: 'begin', scenario }, { expect: 0 }])
   })
 
-  test('ends who has left when its window is over', async () => {
+  test('ends a leaving node when its window is over', async () => {
     const { mesh } = await begun()
     void mesh.settle({ ...windowOf(3, []), opens: [{ node: 0 }, { node: 1, leaves: true }] }, false)
     says(0)
@@ -243,7 +243,7 @@ describe('a mesh of two workers', () => {
     expect(lastTo(0)).toMatchObject({ type: 'end', nodes: [1] })
   })
 
-  test('is copied and put back in windows of their own, and keeps only what the checkpoint has', async () => {
+  test('is snapshotted and restored in separate windows, and keeps only what the checkpoint has', async () => {
     const { mesh, losses } = await begun()
     const { window } = lastTo(0) as { window: number }
     void mesh.snapshots()
@@ -261,7 +261,7 @@ describe('a mesh of two workers', () => {
     expect([mesh.memories, losses]).toEqual([[memory], [[{ nodes: [1], message: 'lost' }]]])
   })
 
-  test('keeps the exception of a shard from rising to the page, where it would end the run', async () => {
+  test('stops a shard’s exception from reaching the page, where it would end the run', async () => {
     await begun()
     const preventDefault = vi.fn()
     dummies[0]?.onerror?.({ message: 'lost', preventDefault })

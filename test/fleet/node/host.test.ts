@@ -25,19 +25,19 @@ const dueAt = (dueTick: number) => ({
 })
 
 describe('a host', () => {
-  test('has nothing to run or to leave behind before it starts', () => {
+  test('has nothing to run and no state before it starts', () => {
     const { host } = open()
     expect(host.memory()).toBeNull()
     expect(() => host.members()).toThrow('node 0 has no process')
   })
 
-  test('reports events only where they are recorded', () => {
+  test('reports events only if recording is on', () => {
     const hasEvents = (records: boolean) =>
       started({}, records).host.open({ from: 0, until: 5 }).words.length > 0
     expect([true, false].map(hasEvents)).toEqual([true, false])
   })
 
-  test('goes on from a snapshot as the one does of which it was taken', () => {
+  test('continues from a snapshot like the original', () => {
     const [one, other] = [started({ says: [3, 9] }), open({ says: [3, 9] })]
     one.host.open({ from: 0, until: 5 })
     for (const tick of [8, 6]) one.host.receive(dueAt(tick))
@@ -51,13 +51,13 @@ describe('a host', () => {
   test.each([
     [9, 10],
     [10, 20],
-  ])('that is put back to tick %i has its next round at tick %i', (tick, nextRoundTick) => {
+  ])('restored to tick %i has its next round at tick %i', (tick, nextRoundTick) => {
     const members = vi.fn(stage({}).protocol.members)
     open({ protocol: { members } }).host.restore({ ...started().host.snapshot(), tick })
     expect(members.mock.lastCall?.[1]).toMatchObject({ tick, nextRoundTick })
   })
 
-  test('refuses a message that is due in a window that is over', () => {
+  test('rejects a message that was due in a past window', () => {
     const { host } = started()
     host.open({ from: 0, until: 5 })
     host.receive(dueAt(4))
@@ -70,7 +70,7 @@ describe('a host', () => {
   })
 })
 
-test('a host that is put back where it runs reports what it reported the first time', () => {
+test('a running host that is restored repeats its earlier reports', () => {
   const { host } = started({ says: [1] })
   host.open({ from: 0, until: 1 })
   const snapshot = structuredClone(host.snapshot())

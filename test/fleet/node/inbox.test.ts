@@ -32,7 +32,7 @@ function opened() {
 }
 
 describe('the inbox of a node', () => {
-  test('is read in the order of due tick, sender and number, and no message before it is due', () => {
+  test('is read by due tick, sender and sequence number, and never early', () => {
     const { inbox, read } = opened()
     expect(read(6)).toEqual([])
     expect(inbox.dueTick).toBe(7)
@@ -42,7 +42,7 @@ describe('the inbox of a node', () => {
     expect(inbox.dueTick).toBe(Number.POSITIVE_INFINITY)
   })
 
-  test('knows what was done to a message on its way', () => {
+  test('applies message faults', () => {
     const { inbox, read } = opened()
     const upper = (body: unknown) => String(body).toUpperCase()
     const of1 = { from: 1, seq: 5 }
@@ -56,7 +56,7 @@ describe('the inbox of a node', () => {
   })
 })
 
-test('what comes in the order of its ticks is taken once, when its tick has come, and not what came before', () => {
+test('the event queue yields each item once when due, and skips those before its start', () => {
   const coming = createComing(
     [3, 5, 5, 9].map((at, name) => ({ at, name })),
     5,

@@ -3,7 +3,7 @@ import { LIVE, REMOVED, STALE } from '../../../src/core/belief.ts'
 import type { Env } from '../../../src/core/protocol.ts'
 import { glanceAt } from '../../../src/fleet/node/means.ts'
 
-test('a glance at one member also says how many are held live', () => {
+test('a glance at one member also counts the live members', () => {
   const beliefs = Uint8Array.of(LIVE, STALE, LIVE, REMOVED, LIVE)
   const stamps = Float64Array.of(10, 20, 30, 40, 50)
   const protocol = { members: () => ({ beliefs, stamps }) } as unknown as Parameters<typeof glanceAt>[0]

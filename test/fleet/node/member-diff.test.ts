@@ -44,26 +44,26 @@ function said(words: Uint32Array): string[] {
 }
 
 describe('the diff', () => {
-  test('tells what is new, once, by subject', () => {
+  test('reports each change once, by subject', () => {
     const compare = watched(2)
     expect(compare([5, ABSENT], [LIVE, UNKNOWN])).toEqual(['learn 0 5', `judge 0 ${UNKNOWN} ${LIVE}`])
     expect(compare([5, ABSENT], [LIVE, UNKNOWN])).toEqual([])
     expect(compare([6, 7], [LIVE, LIVE])).toEqual(['learn 0 6', 'learn 1 7', `judge 1 ${UNKNOWN} ${LIVE}`])
   })
 
-  test('tells a timestamp that needs more than 32 bits, and one before 1970', () => {
+  test('reports a timestamp beyond 32 bits, and one before 1970', () => {
     const compare = watched(2)
     const stamps = [2 ** 41 + 3, -(2 ** 33) - 5]
     expect(compare(stamps, [UNKNOWN, UNKNOWN])).toEqual(stamps.map((ms, node) => `learn ${node} ${ms}`))
   })
 
-  test('tells a changed belief of an unchanged timestamp', () => {
+  test('reports a changed belief with an unchanged timestamp', () => {
     const compare = watched(1)
     compare([5], [LIVE])
     expect(compare([5], [STALE])).toEqual([`judge 0 ${LIVE} ${STALE}`])
   })
 
-  test('tells a note that changed, and no other', () => {
+  test('reports only the notes that changed', () => {
     const compare = watched(2)
     const [stamps, beliefs] = [
       [5, 6],
@@ -81,7 +81,7 @@ describe('the diff', () => {
     ).toEqual(['note 1 0 -7'])
   })
 
-  test('learns nothing from a timestamp that went, and learns it again when it comes back', () => {
+  test('reports no learn event for a removed timestamp, and one when it returns', () => {
     const compare = watched(1)
     compare([5], [STALE])
     expect(compare([ABSENT], [REMOVED])).toEqual([`judge 0 ${STALE} ${REMOVED}`])
@@ -89,18 +89,15 @@ describe('the diff', () => {
   })
 })
 
-test.each([0, 2])(
-  'a list of %i notes in which all has changed fills just the words that it asks for',
-  (count) => {
-    const notes = Array.from({ length: count }, () => Int32Array.of(7))
-    const members = { stamps: Float64Array.of(5), beliefs: Uint8Array.of(LIVE), ...(count > 0 && { notes }) }
-    const diff = createMemberDiff(1)
-    const words = new Uint32Array(diff.mostWords(members))
-    diff.compare(members, words, 0)
-    expect(words).toEqual(
-      wordsBy((pen) =>
-        notes.reduce((next, _, note) => next.note(0, note, 7), pen.learn(0, 5).judge(0, UNKNOWN, LIVE)),
-      ),
-    )
-  },
-)
+test.each([0, 2])('a fully changed list with %i notes fills exactly the words it reserves', (count) => {
+  const notes = Array.from({ length: count }, () => Int32Array.of(7))
+  const members = { stamps: Float64Array.of(5), beliefs: Uint8Array.of(LIVE), ...(count > 0 && { notes }) }
+  const diff = createMemberDiff(1)
+  const words = new Uint32Array(diff.mostWords(members))
+  diff.compare(members, words, 0)
+  expect(words).toEqual(
+    wordsBy((pen) =>
+      notes.reduce((next, _, note) => next.note(0, note, 7), pen.learn(0, 5).judge(0, UNKNOWN, LIVE)),
+    ),
+  )
+})

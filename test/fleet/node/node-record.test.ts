@@ -25,7 +25,7 @@ function eventsIn(words: Uint32Array): string[] {
   return events
 }
 
-test('a node’s record opens each tick once, and tells a stream from a datagram and what was garbled', () => {
+test('a node’s recorder opens each tick once, and marks streams and corrupted messages', () => {
   const record = createNodeRecord(0, 3)
   record.began(5, membersOf(100, ABSENT, ABSENT))
   record.sent({ ...message, transport: 'datagram' }, false)
@@ -47,7 +47,7 @@ test('a node’s record opens each tick once, and tells a stream from a datagram
   ])
 })
 
-test('a record that goes on from what the trace knows tells only what is new', () => {
+test('a restarted recorder reports only what the trace does not have', () => {
   const record = createNodeRecord(0, 3)
   record.began(5, membersOf(100, ABSENT, ABSENT))
   record.restart(membersOf(100, 250, ABSENT))

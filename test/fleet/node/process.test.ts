@@ -9,7 +9,7 @@ import { act, at, type Scene, stage } from '../../support/diary.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { type Pen, wordsBy } from '../../support/written.ts'
 
-test('a protocol that wants the same tick again and again is told so, instead of running for ever', () => {
+test('a protocol that keeps waking in the same tick throws instead of looping', () => {
   const restless: typeof timestamps = {
     ...timestamps,
     onTick(state, env) {
@@ -111,7 +111,7 @@ test.each<[string, Scene, string]>([
   expect(act(scene).diary()).toBe(diary)
 })
 
-test.each([9, 10])('whatever a process does at tick %i, its next round is the first after that', (tick) => {
+test.each([9, 10])('whatever a process does at tick %i, its next round is the first after it', (tick) => {
   for (const action of [join, remove, at(0, 'leave'), at(0, 'offset'), at(0, 'freeze', { forTicks: 1 })]) {
     const calls = act({ wakes: [21], actions: [{ ...action, at: tick }] }).calls.slice(1)
     expect(calls.map((call) => call.nextRoundTick)).toEqual(
@@ -120,7 +120,7 @@ test.each([9, 10])('whatever a process does at tick %i, its next round is the fi
   }
 })
 
-test('a process wakes for a command, even if a message has put its timers off', () => {
+test('a process wakes for a command even if a message postponed its timers', () => {
   const onMessage = (state: object) => {
     Object.assign(state, { wakeTick: NEVER, sendTick: NEVER })
     return []
@@ -128,7 +128,7 @@ test('a process wakes for a command, even if a message has put its timers off', 
   expect(act({ sends: [7], actions: [join], protocol: { onMessage } }).deeds()).toBe('9 joins n2, 9 wakes')
 })
 
-test('whom a process is to join through becomes its seed only where it knows no other way', () => {
+test('a join target becomes the seed only if the protocol has no join handler', () => {
   const seedsUnder = (protocol: Scene['protocol']) => act({ actions: [join], protocol }).calls.at(-1)?.seeds
   expect(seedsUnder({ onJoin: undefined })).toEqual([2])
   expect(seedsUnder({})).toEqual(act({}).calls[0]?.seeds)
@@ -138,7 +138,7 @@ test.each([
   ['onJoin', join],
   ['onRemove', remove],
   ['onLeave', at(9, 'leave')],
-])('what a process says in %s is sent, with a trace and without', (call, action) => {
+])('messages returned from %s are sent, with and without a trace', (call, action) => {
   for (const records of [true, false]) {
     const overhear = vi.fn()
     const protocol = { [call]: () => [{ to: 1, kind: 0, body: call, bytes: 1 }] }
@@ -152,7 +152,7 @@ test.each([-1, 0, 3, Number.NaN])('n0 of three cannot send to node %d', (to) => 
   expect(() => act({ actions: [at(9, 'leave')], protocol: { onLeave } })).toThrow(`to node ${to} cannot be`)
 })
 
-test('the trace tells all that a process does, what it answers too, from the tick at which it joins', () => {
+test('the trace records all that a process does, replies included, from the tick it joins', () => {
   const members = () => ({ stamps: new Float64Array(3).fill(ABSENT), beliefs: new Uint8Array(3) })
   const onMessage = () => [{ to: 2, kind: 0, body: null, bytes: 8 }]
   const actions = [at(1, 'join', { through: 1 }), remove, at(9, 'leave')]
@@ -170,7 +170,7 @@ test('the trace tells all that a process does, what it answers too, from the tic
   expect(chunk?.words).toEqual(wordsBy(write))
 })
 
-test('what a process sends as it wakes for a command comes in time', () => {
+test('messages sent on waking for a command arrive in time', () => {
   const { onTick } = stage({}).protocol
   const greeting: typeof onTick = (state, env) => [
     ...onTick(state, env),
@@ -179,6 +179,6 @@ test('what a process sends as it wakes for a command comes in time', () => {
   expect(act({ actions: [{ ...remove, by: 1 }], protocol: { onTick: greeting } }).deeds()).toBe('11 reads #0')
 })
 
-test('a process that is frozen for its first tick wakes at the second', () => {
+test('a process paused for its first tick wakes at the second', () => {
   expect(act({ wakes: [0], actions: [at(0, 'freeze', { forTicks: 1 })] }).deeds()).toBe('1 wakes')
 })

@@ -17,7 +17,7 @@ describe('the gate', () => {
     expect(heldBy(createGate(), 0, 1)()).toBe('')
   })
 
-  test('opens when the last expected block comes, and hands over all of them', () => {
+  test('opens when the last expected block arrives, and passes on all of them', () => {
     const gate: Letters = createGate()
     const held = heldBy(gate, 2, 10)
     gate.arrive(1, 'a')
@@ -26,7 +26,7 @@ describe('the gate', () => {
     expect(held()).toBe('ab')
   })
 
-  test('does not take a quick block of the same window for a slow one of an earlier, and keeps it', () => {
+  test('holds back an early block of the current window instead of counting it for an earlier one', () => {
     const gate: Letters = createGate()
     gate.arrive(10, 'x')
     const held = heldBy(gate, 1, 10)
@@ -37,7 +37,7 @@ describe('the gate', () => {
     expect(heldBy(gate, 3, 11)()).toBe('xy')
   })
 
-  test('counts blocks once their window has passed, even when some windows did not concern the shard', () => {
+  test('counts blocks once their window has passed, even if the shard skipped some windows', () => {
     const gate: Letters = createGate()
     heldBy(gate, 0, 10)
     gate.arrive(10, 'a')
@@ -46,7 +46,7 @@ describe('the gate', () => {
     expect(heldBy(gate, 3, 30)()).toBe(undefined)
   })
 
-  test('that begins anew forgets what was posted in the future that was left, also what is still to come', () => {
+  test('after a reset ignores blocks of the abandoned future, including late ones', () => {
     const gate: Letters = createGate()
     gate.arrive(49, 'old')
     const left = heldBy(gate, 9, 50)
@@ -59,7 +59,7 @@ describe('the gate', () => {
   })
 })
 
-test('a gate that begins anew does not open for who waited before', () => {
+test('a reset gate does not open for an earlier waiter', () => {
   const gate = createGate<string>()
   const held = heldBy(gate, 1, 5)
   gate.reset(3)

@@ -5,7 +5,7 @@ import { runShard } from '../../../src/fleet/shard/shard-thread.ts'
 import type { FromShard, Thread, ToShard } from '../../../src/fleet/thread/wire.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-test('it goes on once when each peer has answered or has ended, and at once when there is none', () => {
+test('a drain completes once when every peer has replied or ended, and at once without peers', () => {
   const lastWords = createLastWords()
   const goOn = vi.fn()
   const asked: number[] = []
@@ -21,7 +21,7 @@ test('it goes on once when each peer has answered or has ended, and at once when
   expect(goOn).toHaveBeenCalledTimes(2)
 })
 
-test('a process says what it leaves behind when its peers hold all that it said, and not before', async () => {
+test('a process reports its final state only after its peers have received its messages', async () => {
   const said: FromShard[] = []
   const thread: Thread<ToShard, FromShard> = { onmessage: null, postMessage: (message) => said.push(message) }
   const tell = (data: ToShard, ports: readonly MessagePort[] = []) =>

@@ -14,7 +14,7 @@ import { packWork, unpackWork } from '../../../src/fleet/shard/work-order.ts'
 import { CASES } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-test('reports read back from their parcel as they were packed, over whatever was packed before', () => {
+test('reports round-trip through a reused buffer', () => {
   const room = createRoom<Uint32Array>(Uint32Array)
   const words = fc.array(fc.nat(), { maxLength: 6 }).map((list) => Uint32Array.from(list))
   const [tick, node] = [fc.nat(), fc.nat()]
@@ -29,7 +29,7 @@ test('reports read back from their parcel as they were packed, over whatever was
   )
 })
 
-test('an order of work is a row of numbers as long as the nodes just go on, and says the same', () => {
+test('a plain work order is packed as numbers and round-trips', () => {
   const work = { window: 7, expect: 3, from: 20, until: 30, starts: [], opens: [{ node: 4 }, { node: 5 }] }
   const order = packWork(work)
   expect('type' in order ? order : unpackWork(order)).toEqual(work)
@@ -40,7 +40,7 @@ test('an order of work is a row of numbers as long as the nodes just go on, and 
   expect(packWork({ ...work, starts: [{ start, memory: null }] })).toHaveProperty('type', 'open')
 })
 
-test('messages read back from their block as they were packed, whatever they carry', () => {
+test('messages round-trip through a block, whatever their bodies', () => {
   const room = createRoom<Float64Array>(Float64Array)
   const body = fc.oneof(
     fc.array(fc.double()).map((list) => Float64Array.from(list)),
@@ -67,7 +67,7 @@ test('messages read back from their block as they were packed, whatever they car
   )
 })
 
-test('a garbled body is a copy with one bit of one stamp turned over', () => {
+test('a corrupted body is a copy with one bit of one stamp flipped', () => {
   const body = Float64Array.of(Number.NEGATIVE_INFINITY, 8, 16)
   expect(garbleStamp({}, body, 1, 3)).toEqual(Float64Array.of(Number.NEGATIVE_INFINITY, 0, 16))
   expect(garbleStamp({}, body, 0, 3), 'nothing is said of that member').toBe(body)
@@ -86,7 +86,7 @@ test('a garbled body is a copy with one bit of one stamp turned over', () => {
   expect(garbleAny({}, body.slice(0, 1), 3, openDice(1, 0, 0, 'garble'))).toEqual(body.slice(0, 1))
 })
 
-test('a node begins its rounds on a phase of its own, and not before the tick that it is told', () => {
+test('a node begins its rounds at its own phase, and not before the given tick', () => {
   const roundsOf = (stagger: boolean, node: number) => {
     const scenario = scenarioOf({ nodes: 8, params: { stagger } })
     const { env, setTick } = createWorld(scenario, node, nodePlanOf(planOf(scenario, []), node))
@@ -104,7 +104,7 @@ test('a node begins its rounds on a phase of its own, and not before the tick th
   expect(Math.max(...phases)).toBeLessThan(10)
 })
 
-test('lists travel as one bare row, out of which a list is copied unless it is alone there', () => {
+test('lists travel in one row and are copied out unless there is only one', () => {
   const message = {
     from: 0,
     to: 1,
@@ -123,7 +123,7 @@ test('lists travel as one bare row, out of which a list is copied unless it is a
   expect([1, 2].map(heldBy)).toEqual([[12], [2, 2]])
 })
 
-test('parcels of about the same length are written into the same row', () => {
+test('reports of similar length reuse the same buffer', () => {
   const room = createRoom<Uint32Array>(Uint32Array)
   const [one, other, long] = [0, 247, 248].map((length) =>
     packReports(
@@ -135,13 +135,13 @@ test('parcels of about the same length are written into the same row', () => {
   expect([one === other, one?.length, long?.length]).toEqual([true, 256, 512])
 })
 
-test('chance garbles the stamp that it falls on, up to bit 41, and only in a list', () => {
+test('random corruption hits the drawn stamp, up to bit 41, and only in a list', () => {
   const highest = { next: () => 0, below: (sides: number) => sides - 1 }
   expect(garbleAny({}, [0, 0, 0], 3, highest)).toEqual([0, 0, 2 ** 41])
   expect(garbleAny({}, null, 3, highest)).toBeNull()
 })
 
-test('an order is no row of numbers when there is more to say of any one node', () => {
+test('a work order stays an object if any opening has extra fields', () => {
   const work = {
     window: 1,
     expect: 0,

@@ -25,7 +25,7 @@ function open() {
   return { peers, arrived, theirs, port1, port2 }
 }
 
-test('a peer is dialled once, and not at all when it has dialled, until it has ended', () => {
+test('a channel to a peer is opened once, and not if the peer opened one, until it ends', () => {
   const { peers, theirs, port1, port2 } = open()
   expect(peers.post(1, block)).toBeNull()
   peers.hangUp(1)
@@ -34,7 +34,7 @@ test('a peer is dialled once, and not at all when it has dialled, until it has e
   expect([theirs.told, port1.told]).toEqual([[block], [block, block]])
 })
 
-test('where both dialled at once, a shard speaks through its own channel and hears both', () => {
+test('if both connect at once, a shard sends on its own channel and listens on both', () => {
   const { peers, arrived, port1 } = open()
   const second = new DummyWorker()
   peers.post(2, block)
@@ -50,7 +50,7 @@ test('where both dialled at once, a shard speaks through its own channel and hea
   ])
 })
 
-test('a shard has been heard when each peer that it has a channel to has said so, or has ended', () => {
+test('a shard is drained when every connected peer has replied or ended', () => {
   const { peers, arrived, theirs } = open()
   const goOn = vi.fn()
   peers.post(2, block)

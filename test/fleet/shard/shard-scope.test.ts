@@ -32,7 +32,7 @@ async function start(name: string) {
 /** A newcomer's protocol need not have a script of its own. */
 const shards = Object.keys(scripts).flatMap((path) => /\/scripts\/(.+)\.worker/.exec(path)?.slice(1) ?? [])
 
-test('the scripts of single protocols are found', () => {
+test('the single-protocol scripts are found', () => {
   expect(shards).toEqual(expect.arrayContaining(['timestamps', 'swim']))
 })
 
@@ -50,7 +50,7 @@ test.each([...shards.map((name) => [name, name]), ['shard', 'swim']])(
   },
 )
 
-test('the script of trials answers with the rounds, and with none where they cannot be run', async () => {
+test('the trial worker responds with the rounds, or with none if they cannot be run', async () => {
   const { thread } = await start('trial')
   const scenario = scenarioOf({ nodes: 3 })
   thread.says({ scenario, rounds: 2 })
@@ -59,13 +59,13 @@ test('the script of trials answers with the rounds, and with none where they can
   expect(thread.told).toEqual([play(scenario, 2), []])
 })
 
-test('the script of the conductor listens, and says that it is there', async () => {
+test('the coordinator worker listens and sends heartbeats', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] })
   const { thread } = await start('conductor')
   expect(thread).toMatchObject({ told: [{ type: 'alive' }], onmessage: expect.any(Function) })
 })
 
-test('the script that follows calls listens, and says nothing unasked', async () => {
+test('the follow worker listens and sends nothing unprompted', async () => {
   const { thread } = await start('follow')
   expect(thread).toMatchObject({ told: [], onmessage: expect.any(Function) })
 })

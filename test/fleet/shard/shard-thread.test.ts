@@ -41,7 +41,7 @@ const blockIn = (window: number) =>
   )
 
 describe('a shard', () => {
-  test('that has to fetch what it runs does then what it was told meanwhile, and goes on', async () => {
+  test('that must load its code handles the queued messages afterwards', async () => {
     const [late, soon] = [open({ wakes: [3] }, async (registry) => registry), open({ wakes: [3] })]
     expect(late.thread.told).toEqual([])
     await turn()
@@ -49,13 +49,13 @@ describe('a shard', () => {
     expect([late.deeds(), late.report()]).toEqual(['3 wakes', soon.report()])
   })
 
-  test('that cannot fetch it says why', async () => {
+  test('that cannot load its code reports why', async () => {
     const { thread } = open({}, () => Promise.reject('gone'))
     await turn()
     expect(thread.told).toEqual([{ type: 'rejected', message: 'gone' }])
   })
 
-  test('waits for what a peer has posted, whose channel comes with the order', () => {
+  test('waits for a peer’s block whose port comes with the order', () => {
     const { thread, peer, deeds } = open({ sends: [0] })
     thread.says([2, 1, 1, 5, 1, 0, 1], [peer])
     expect(deeds()).toBe('')
@@ -63,7 +63,7 @@ describe('a shard', () => {
     expect(deeds()).toBe('2 reads #0, 2 reads #1')
   })
 
-  test('posts a peer one block a window, and hands over the end of a channel that is new', () => {
+  test('posts one block per peer and window, and passes on the port of a new channel', () => {
     const { thread, peer, report } = open({ says: [1, 2, 6] })
     vi.stubGlobal(
       'MessageChannel',
@@ -81,7 +81,7 @@ describe('a shard', () => {
     expect(posted.mock.calls.map((call) => call.slice(1))).toEqual([[['end']], []])
   })
 
-  test('says what a node leaves behind when no peer is waited for any more', () => {
+  test('reports a node’s final state once its channels are drained', () => {
     const { thread, peer } = open({ wakes: [0] })
     thread.says({ type: 'dialled', callers: [1] }, [peer])
     thread.says({ type: 'end', nodes: [0, 2], peers: [1] })
@@ -94,7 +94,7 @@ describe('a shard', () => {
     expect(thread.told.slice(1)).toEqual([{ type: 'memories', memories }])
   })
 
-  test('that is put back has only the nodes that it is given, and nothing that was posted before', () => {
+  test('that is restored has only the given nodes and no earlier blocks', () => {
     const { thread, peer, deeds } = open()
     thread.says({ type: 'dialled', callers: [1] }, [peer])
     peer.says(blockIn(1))
@@ -110,7 +110,7 @@ describe('a shard', () => {
     expect(deeds()).toBe('2 reads #1, 2 reads #4')
   })
 
-  test.each(['start', 'onTick'] as const)('ends the node alone that throws in %s', (call) => {
+  test.each(['start', 'onTick'] as const)('ends only the node that throws in %s', (call) => {
     const fail = vi.fn(stage({}).protocol[call]).mockImplementationOnce(() => {
       throw new Error('oops')
     })

@@ -1,4 +1,4 @@
-/** The workers beside the page's cluster: where their scripts come from, and what becomes of who waits for one. */
+/** The page's auxiliary workers: where their scripts come from, and what callers see when one is lost. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { startCrowdWorkers } from '../../../src/fleet/crowd/crowd.ts'
 import type { CrowdOrder } from '../../../src/fleet/crowd/crowd-thread.ts'
@@ -40,7 +40,7 @@ beforeEach(() => {
 afterEach(() => void vi.unstubAllGlobals())
 
 describe('a worker', () => {
-  test('runs a module of its own page under a name, and no script of another place', () => {
+  test('runs a named module of its own origin, and no foreign script', () => {
     startWorker('assets/a.js', 'trials')
     expect(started()).toMatchObject({
       url: 'https://here.test/page/assets/a.js',
@@ -53,20 +53,20 @@ describe('a worker', () => {
     expect(trustedUrl('file:///a.js')).toBe('file:///a.js')
   })
 
-  test('may get its script itself, which every thread finds where it is', () => {
+  test('can be given its script as a blob, usable from any thread', () => {
     const script = new Blob(['1'])
     expect([portable(script), portable('a.js')]).toEqual([script, 'https://here.test/page/a.js'])
   })
 })
 
-describe('whoever follows calls', () => {
+describe('the follower', () => {
   const order = (seq: number): Parameters<Follower['follow']>[0] => ({
     scenario: scenarioOf({}),
     text: '',
     call: { kind: 'deliver', node: 1, tick: 5, from: 0, seq },
   })
 
-  test('gets an answer to the last that was asked for, and the worker one order at a time', async () => {
+  test('answers the latest request and sends the worker one at a time', async () => {
     const follower = startFollower()
     const answered: unknown[] = []
     for (const seq of [1, 2, 3])
@@ -86,7 +86,7 @@ describe('whoever follows calls', () => {
     expect(started().isEnded).toBe(true)
   })
 
-  test('hears of the call on the page too when a line was looked for meanwhile, and of that first', async () => {
+  test('answers a call request first, even if a line search came in meanwhile', async () => {
     const follower = startFollower()
     const answered: unknown[] = []
     const ask = (seq: number, line?: number): void => {
@@ -114,7 +114,7 @@ describe('whoever follows calls', () => {
   })
 })
 
-test('whoever waits for a trial gets no rounds when its worker is lost', async () => {
+test('a trial resolves to no rounds when its worker is lost', async () => {
   const trials = startTrials()
   const trial = { scenario: scenarioOf({}), rounds: 3 } as Parameters<typeof trials.run>[0]
   const told = trials.run(trial)
@@ -127,7 +127,7 @@ test('whoever waits for a trial gets no rounds when its worker is lost', async (
   expect(started().isEnded).toBe(true)
 })
 
-test('whoever waits for a crowd hears that its worker is lost, and the page has no error of it', async () => {
+test('a large cluster reports its lost worker without raising a page error', async () => {
   const crowd = startCrowdWorkers()
   const order: CrowdOrder = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
   const told = crowd.run(order)
@@ -144,7 +144,7 @@ test('whoever waits for a crowd hears that its worker is lost, and the page has 
   expect(started().isEnded).toBe(true)
 })
 
-test('a shard that is lost between two orders ends the others, and is named to whoever asks next', async () => {
+test('a shard lost between two requests ends the others and is reported on the next', async () => {
   const crowd = startCrowdWorkers(3)
   for (const lost of [1, 2]) Silent.all[lost]?.onerror({ preventDefault: () => undefined })
   expect(Silent.all.map(({ isEnded }) => isEnded)).toEqual([true, true, true])

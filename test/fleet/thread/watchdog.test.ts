@@ -15,7 +15,7 @@ describe('the watchdog', () => {
     return { bite, dog: createWatchdog(10_000, bite) }
   }
 
-  test('bites once when nothing comes any more, not before its patience is over and a little later', () => {
+  test('fires once, shortly after the timeout, when nothing arrives', () => {
     const { bite, dog } = watch()
     dog.feed()
     vi.advanceTimersByTime(20_999)
@@ -26,7 +26,7 @@ describe('the watchdog', () => {
     expect(bite).toHaveBeenCalledTimes(1)
   })
 
-  test('waits as long as something comes within its patience', () => {
+  test('keeps waiting while it is fed within the timeout', () => {
     const { bite, dog } = watch()
     for (let times = 0; times < 20; times++) {
       dog.feed()
@@ -35,7 +35,7 @@ describe('the watchdog', () => {
     expect(bite).not.toHaveBeenCalled()
   })
 
-  test('bites nobody while it rests, or before it was ever fed', () => {
+  test('does not fire when stopped or never fed', () => {
     const { bite, dog } = watch()
     vi.advanceTimersByTime(100_000)
     dog.feed()
@@ -48,7 +48,7 @@ describe('the watchdog', () => {
   })
 })
 
-describe('errands', () => {
+describe('pending requests', () => {
   const open = (gone: readonly number[] = []) => {
     const told: string[] = []
     const errands = createErrands({
@@ -64,7 +64,7 @@ describe('errands', () => {
     return { errands, told, ask }
   }
 
-  test('ask so many at a time, and the next when one has answered', async () => {
+  test('are sent with limited concurrency, the next after each response', async () => {
     const { errands, told, ask } = open([1])
     const asked = ask(2)
     expect([errands.isUnderWay(), ...told]).toEqual([true, 'ask 0', 'ask 2'])
@@ -80,7 +80,7 @@ describe('errands', () => {
     expect(told).toHaveLength(4)
   })
 
-  test('give up those that are silent for too long, and go on without them', async () => {
+  test('give up on shards that time out, and continue without them', async () => {
     const { told, ask, errands } = open()
     const asked = ask(3)
     errands.settle(1)
@@ -89,7 +89,7 @@ describe('errands', () => {
     expect(told).toEqual(['ask 0', 'ask 1', 'ask 2', 'ask 3', 'silent: 0,2,3', 'over'])
   })
 
-  test('give up all, one after the other, where nobody ever answers', async () => {
+  test('give up on all shards in turn if none responds', async () => {
     const { told, ask } = open()
     const asked = ask(2)
     vi.advanceTimersByTime(60_000)
@@ -97,7 +97,7 @@ describe('errands', () => {
     expect(told).toEqual(['ask 0', 'ask 1', 'silent: 0,1', 'ask 2', 'ask 3', 'silent: 2,3', 'over'])
   })
 
-  test('that fail are over, and whoever waits for them hears of it', async () => {
+  test('reject their promise on failure', async () => {
     const { ask, errands } = open()
     const asked = ask(2)
     errands.fail(new Error('lost'))
@@ -105,14 +105,14 @@ describe('errands', () => {
     expect([errands.isUnderWay(), vi.getTimerCount()]).toEqual([false, 0])
   })
 
-  test('are over at once where there is nobody to ask', async () => {
+  test('resolve at once if there are no shards', async () => {
     const { told, ask, errands } = open([0, 1, 2, 3])
     await ask(2)
     expect([errands.isUnderWay(), told, vi.getTimerCount()]).toEqual([false, [], 0])
   })
 })
 
-test('who keeps beating says so at once, and every five seconds', () => {
+test('a heartbeat is sent at once and then every five seconds', () => {
   const say = vi.fn()
   keepBeating(say)
   expect(say).toHaveBeenCalledTimes(1)
@@ -122,7 +122,7 @@ test('who keeps beating says so at once, and every five seconds', () => {
   expect(say).toHaveBeenCalledTimes(4)
 })
 
-test('the watchdog spares who answers in the last second, as after the sleep of a machine', () => {
+test('the watchdog accepts a response in the grace period, as after the machine sleeps', () => {
   const bite = vi.fn()
   const dog = createWatchdog(10_000, bite)
   for (const ms of [20_500, 10_000]) {

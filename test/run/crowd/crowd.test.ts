@@ -71,7 +71,7 @@ async function openStill(nodes = 8) {
 
 afterEach(() => vi.useRealTimers())
 
-test('what is done to a crowd happens after the round that is under way', async () => {
+test('an action on a large cluster takes effect after the running round', async () => {
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   await answers()
@@ -84,7 +84,7 @@ test('what is done to a crowd happens after the round that is under way', async 
   expect(orders.at(-1)?.scenario.actions).toEqual([{ at: 10, kind: 'kill', node: 4 }])
 })
 
-test('who asks for two more rounds while one is under way gets both', async () => {
+test('two steps requested during a running round both happen', async () => {
   const { crowd, orders, answers } = await openStill()
   crowd.step()
   crowd.step()
@@ -92,7 +92,7 @@ test('who asks for two more rounds while one is under way gets both', async () =
   expect(orders.map(({ rounds }) => rounds)).toEqual([0, 1, 2])
 })
 
-test('what is done before another member is told happens, and what was shown stays until then', async () => {
+test('an action before the new focus member’s sample arrives applies, and the old sample stays until then', async () => {
   const { crowd, orders, answers, state } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   await answers()
@@ -104,7 +104,7 @@ test('what is done before another member is told happens, and what was shown sta
   expect(state()).toMatchObject({ columns: [{ member: 2, round: 0 }], shown: 0, playing: true })
 })
 
-test('who waits long for a round hears that it is still being run', async () => {
+test('a slow round is reported as still running', async () => {
   vi.useFakeTimers()
   const { crowd, answers, state } = await openStill()
   crowd.step()
@@ -119,7 +119,7 @@ test('who waits long for a round hears that it is still being run', async () => 
   expect(state()?.slowRound, 'no new round is run for another member').toBe(null)
 })
 
-test('a crowd that plays runs its next round by itself, and one that stands does not', async () => {
+test('a playing cluster runs its next round, and a paused one does not', async () => {
   vi.useFakeTimers()
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
@@ -132,7 +132,7 @@ test('a crowd that plays runs its next round by itself, and one that stands does
   expect(orders).toHaveLength(2)
 })
 
-test('who looks at another member of a crowd that stands still hears of it at once, and then of its past', async () => {
+test('changing the focus of a paused cluster samples it at once and then backfills', async () => {
   const { crowd, orders, answers, state, countWorkers } = await openStill()
   for (let round = 1; round <= 4; round++) {
     crowd.step()
@@ -151,7 +151,7 @@ test('who looks at another member of a crowd that stands still hears of it at on
   expect(state()).toMatchObject({ shown: 4, past: null, isNext: false })
 })
 
-test('who opens a crowd by a link sees it run up to the round that was shown, and stand there', async () => {
+test('a cluster opened from a link runs to the shared round and pauses', async () => {
   const { crowd, orders, answers, state } = open()
   crowd.open({ scenario: scenarioOf({ nodes: 8 }), member: 5, close: null, marks: [0, 2] }, 3, null)
   for (const rounds of [0, 1, 2, 3]) {
@@ -162,7 +162,7 @@ test('who opens a crowd by a link sees it run up to the round that was shown, an
   expect(state()).toMatchObject({ shown: 3, playing: false, awaited: null })
 })
 
-test('what is followed is marked in the order of time, though the crowd still catches up', async () => {
+test('marks stay sorted while the cluster is catching up', async () => {
   const { crowd, answers, state } = open()
   crowd.open({ scenario: scenarioOf({ nodes: 8 }), member: 5, close: null, marks: [0, 2, 9] }, 3, null)
   await answers()
@@ -173,7 +173,7 @@ test('what is followed is marked in the order of time, though the crowd still ca
   expect(state()?.marks).toEqual([0, 2, 3, 9])
 })
 
-test('what no lean fleet knows is done in a crowd that runs again from the start', async () => {
+test('a fault that the fast engine does not support restarts the cluster', async () => {
   const { crowd, orders, answers, state, countWorkers } = await openStill()
   expect(crowd.strike({ kind: 'offset', node: 3 })?.ok).toBe(true)
   crowd.pause()
@@ -183,7 +183,7 @@ test('what no lean fleet knows is done in a crowd that runs again from the start
   expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1])
 })
 
-test('what is scheduled for later stays when something is done now, and what was seen after it does not', async () => {
+test('acting now keeps actions that are still to come, and drops later ones already shown', async () => {
   const { crowd, answers, state } = await openStill()
   crowd.strike({ kind: 'heal' }, 90)
   crowd.pause()
@@ -196,7 +196,7 @@ test('what is scheduled for later stays when something is done now, and what was
   expect(state()?.scenario.actions).toMatchObject([{ at: 0, node: 2 }, { at: 90 }])
 })
 
-test('who looks at all pairs of a crowd that stands still is told at once, and after what is under way', async () => {
+test('the belief matrix of a paused cluster is sampled at once, or after the pending request', async () => {
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   crowd.pause()
@@ -210,7 +210,7 @@ test('who looks at all pairs of a crowd that stands still is told at once, and a
   expect(orders).toHaveLength(3)
 })
 
-test('who sees a node up close while an answer is under way hears of its list after that', async () => {
+test('a node selected during a pending request gets its list afterwards', async () => {
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   crowd.pause()
@@ -219,21 +219,21 @@ test('who sees a node up close while an answer is under way hears of its list af
   expect(orders.at(-1)).toMatchObject({ rounds: 0, close: 3 })
 })
 
-test('a crowd whose worker is lost says so', async () => {
+test('a large cluster reports a lost worker', async () => {
   const { crowd, tell, state } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   await tell({ shard: 1, shards: 2 })
   expect(state()).toMatchObject({ lost: { shard: 1, shards: 2 }, playing: false })
 })
 
-test('a crowd for which there is no memory says how many would fit', async () => {
+test('a cluster that runs out of memory reports a size that fits', async () => {
   const { crowd, tell, state } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   await tell({ fits: 4 })
   expect(state()).toMatchObject({ fits: 4, playing: false, lost: null })
 })
 
-test('who does something in the past of a crowd has it run again up to there, and then on', async () => {
+test('acting in the past replays the cluster to that point and continues', async () => {
   const { crowd, orders, answers, state, countWorkers } = await openStill()
   for (let round = 1; round <= 9; round++) {
     crowd.step()
@@ -257,7 +257,7 @@ test('who does something in the past of a crowd has it run again up to there, an
   expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8])
 })
 
-test('a crowd that plays runs as many rounds a second as are wanted, however long each of them takes', async () => {
+test('a playing cluster keeps the requested speed, however long each round takes', async () => {
   vi.useFakeTimers()
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
@@ -277,7 +277,7 @@ test('a crowd that plays runs as many rounds a second as are wanted, however lon
   }
 })
 
-test('a crowd plays again what was seen of it before it runs on', async () => {
+test('a cluster plays its stored rounds before running new ones', async () => {
   vi.useFakeTimers()
   const { crowd, orders, answers, state } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
@@ -306,7 +306,7 @@ test('a crowd plays again what was seen of it before it runs on', async () => {
   expect(state()).toMatchObject({ shown: 0 })
 })
 
-test('who follows news of a member sees the last round, and the next stamp', async () => {
+test('following a member shows the latest round and its next stamp', async () => {
   const { crowd, answers, state } = await openStill()
   crowd.step()
   await answers()
@@ -321,24 +321,21 @@ test.each([
   { kind: 'partition', members: '0-3' },
   { kind: 'heal' },
   { kind: 'loss', percent: 30 },
-])(
-  'a crowd is struck with $kind at the end of the round that is shown, and stands or plays as before',
-  async (deed) => {
-    const { crowd, orders, answers, state } = await openStill(9)
-    crowd.step()
-    await answers()
-    expect(crowd.strike(deed)?.ok).toBe(true)
-    expect(orders.at(-1)?.scenario.actions).toMatchObject([{ at: 10, ...deed }])
-    expect(state()).toMatchObject({ awaited: null, playing: false })
-    await answers()
-    expect(state(), 'one round later it is seen').toMatchObject({ shown: 2 })
-    crowd.play()
-    expect(crowd.strike(deed)?.ok).toBe(true)
-    expect(state()).toMatchObject({ playing: true })
-  },
-)
+])('$kind is injected at the end of the shown round, and playback stays as it was', async (deed) => {
+  const { crowd, orders, answers, state } = await openStill(9)
+  crowd.step()
+  await answers()
+  expect(crowd.strike(deed)?.ok).toBe(true)
+  expect(orders.at(-1)?.scenario.actions).toMatchObject([{ at: 10, ...deed }])
+  expect(state()).toMatchObject({ awaited: null, playing: false })
+  await answers()
+  expect(state(), 'one round later it is seen').toMatchObject({ shown: 2 })
+  crowd.play()
+  expect(crowd.strike(deed)?.ok).toBe(true)
+  expect(state()).toMatchObject({ playing: true })
+})
 
-test('two things that are done at one past moment are both done', async () => {
+test('two actions at the same past moment both apply', async () => {
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 9 }), null)
   crowd.pause()
@@ -356,13 +353,13 @@ test('two things that are done at one past moment are both done', async () => {
   ])
 })
 
-test('a crowd refuses what cannot be done to it, and says why', async () => {
+test('a large cluster rejects an invalid action with the reason', async () => {
   const { crowd, orders } = await openStill()
   expect(crowd.strike({ kind: 'kill', node: 8 })).toMatchObject({ ok: false })
   expect(orders).toHaveLength(1)
 })
 
-test('nobody asks a crowd for what it has no place for, and the first rumour is the member 0', () => {
+test('commands without a cluster do nothing, and a rumour focuses on member 0', () => {
   const { crowd, orders, state } = open()
   expect(crowd.strike({ kind: 'heal' })).toBe(null)
   crowd.step()
@@ -374,7 +371,7 @@ test('nobody asks a crowd for what it has no place for, and the first rumour is 
   expect(orders).toHaveLength(1)
 })
 
-test('the theory of a crowd is reckoned once, as soon as nearly all are believed live', async () => {
+test('the theory is computed once, as soon as nearly all are believed live', async () => {
   const manner = { exchange: 'push', fanout: 1 } as const
   const doubting = open(0.99)
   doubting.crowd.begin(scenarioOf({ nodes: 8 }), manner)
@@ -392,7 +389,7 @@ test('the theory of a crowd is reckoned once, as soon as nearly all are believed
   expect([countWorkers(), countDisposed()]).toEqual([2, 1])
 })
 
-test('a crowd keeps the last 1200 rounds of what all believed', async () => {
+test('a large cluster keeps the last 1200 round samples', async () => {
   const { crowd, answers, state } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   crowd.pause()
@@ -405,7 +402,7 @@ test('a crowd keeps the last 1200 rounds of what all believed', async () => {
   expect(state()?.shown).toBe(1199)
 })
 
-test('who looks at an earlier round still does when the oldest one is forgotten', async () => {
+test('an earlier round stays shown when the oldest sample is dropped', async () => {
   const { crowd, answers, state } = await openStill()
   for (let round = 1; round < 1200; round++) {
     crowd.step()
@@ -417,7 +414,7 @@ test('who looks at an earlier round still does when the oldest one is forgotten'
   expect([state()?.columns.length, state()?.columns[state()?.shown ?? 0]?.round]).toEqual([1200, 5])
 })
 
-test('what is done before all that is known ends the search for what was before', async () => {
+test('an action before all stored samples cancels the backfill', async () => {
   const { crowd, answers, state, countWorkers, countDisposed } = await openStill()
   for (let round = 1; round < 4; round++) {
     crowd.step()
@@ -430,7 +427,7 @@ test('what is done before all that is known ends the search for what was before'
   expect([state()?.columns, countWorkers() - countDisposed()]).toEqual([[], 1])
 })
 
-test('who looks at the same member again while its answer is under way sees it', async () => {
+test('refocusing on the same member during its pending request still shows it', async () => {
   const { crowd, answers, state } = await openStill()
   crowd.approach(1)
   crowd.look(state()?.member ?? 0)
@@ -438,7 +435,7 @@ test('who looks at the same member again while its answer is under way sees it',
   expect(state()).toMatchObject({ columns: [{ round: 0 }], shown: 0 })
 })
 
-test('a crowd begins as fast as time goes in the cluster itself: four rounds a second', async () => {
+test('a large cluster starts in real time: four rounds per second', async () => {
   vi.useFakeTimers()
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
@@ -450,7 +447,7 @@ test('a crowd begins as fast as time goes in the cluster itself: four rounds a s
 })
 
 test.each([{ shard: 0, shards: 2 }, { fits: 4 }])(
-  'after %j, whoever acts or looks at another member gets new workers',
+  'after %j, acting or changing the focus starts new workers',
   async (end) => {
     for (const acts of [true, false]) {
       const { crowd, tell, answers, state, countWorkers } = await openStill()
@@ -465,7 +462,7 @@ test.each([{ shard: 0, shards: 2 }, { fits: 4 }])(
   },
 )
 
-test('what is told again of the last round takes its place, unless it is of another member', async () => {
+test('a new sample of the last round replaces it, unless it is of another member', async () => {
   const { crowd, tell, state } = await openStill()
   const seen = state()?.columns[0] as Column
   for (const [close, member] of [
@@ -478,7 +475,7 @@ test('what is told again of the last round takes its place, unless it is of anot
   }
 })
 
-test('nothing is done in a round that a worker which catches up is about to pass', async () => {
+test('no action lands in a round that a catching-up worker is about to pass', async () => {
   const { crowd, answers, orders, state } = await openStill()
   for (let round = 0; round < 8; round++) {
     crowd.step()

@@ -20,7 +20,7 @@ async function open() {
   return { crowd, state, comesTo, seen: state()?.columns }
 }
 
-test('the run that an act in the past has put aside comes back at once, and goes on', async () => {
+test('undoing an action in the past restores the old run at once, and it continues', async () => {
   const { crowd, state, comesTo, seen } = await open()
   crowd.show(2)
   crowd.strike({ kind: 'kill', node: 5 })
@@ -33,7 +33,7 @@ test('the run that an act in the past has put aside comes back at once, and goes
   expect([...(state()?.columns.at(-1)?.up ?? [])]).toEqual([1, 1, 1, 0, 1, 1, 1, 1])
 })
 
-test('acts are taken back one after the other, and an older run is computed again as it was', async () => {
+test('actions are undone in order, and an older run is replayed identically', async () => {
   const { crowd, state, comesTo, seen } = await open()
   for (const node of [4, 5]) {
     crowd.strike({ kind: 'kill', node })
@@ -48,7 +48,7 @@ test('acts are taken back one after the other, and an older run is computed agai
   expect(state()?.scenario).toBe(scenario)
 })
 
-test('a new start keeps the crowd that was there, unless it is the same', async () => {
+test('a restart keeps the previous cluster in the history, unless it is the same', async () => {
   const { crowd, state, comesTo } = await open()
   crowd.open({ scenario, member: 3, close: null, marks: [0] }, 9, null)
   expect(state()?.history).toEqual([])
@@ -61,7 +61,7 @@ test('a new start keeps the crowd that was there, unless it is the same', async 
   expect(state()).toMatchObject({ scenario, member: 3 })
 })
 
-test('what was undone can be had again, until something else is done', async () => {
+test('redo works until another action', async () => {
   const { crowd, state, comesTo } = await open()
   crowd.strike({ kind: 'kill', node: 5 })
   await comesTo(10)
@@ -74,7 +74,7 @@ test('what was undone can be had again, until something else is done', async () 
   expect(state()?.undone).toEqual([])
 })
 
-test('what is done right after an undoing is done in the round that is shown, and is seen in the next', async () => {
+test('an action right after undo applies in the shown round and is visible in the next', async () => {
   const { crowd, state, comesTo } = await open()
   crowd.strike({ kind: 'kill', node: 5 })
   await comesTo(10)
@@ -85,7 +85,7 @@ test('what is done right after an undoing is done in the round that is shown, an
   expect([...(state()?.columns.at(-1)?.up ?? [])]).toEqual([1, 1, 1, 1, 1, 1, 1, 1])
 })
 
-test('only so many steps are kept', async () => {
+test('the history is bounded', async () => {
   const { crowd, state } = await open()
   for (let i = 0; i <= MOST_LEFT; i++) crowd.strike({ kind: 'restart', node: 1 })
   expect(state()?.history).toHaveLength(MOST_LEFT)

@@ -7,7 +7,7 @@ import { scenarioOf } from '../../support/play.ts'
 
 const REGISTRY = { protocols: DECLARATIONS, faults: FAULTS, maximumNodes: 10_000 }
 
-test('a link to a crowd leads to the same cluster, member and round', () => {
+test('a large cluster’s link opens the same cluster, member and round', () => {
   const scenario = scenarioOf({ nodes: 12, actions: [{ at: 50, kind: 'partition', members: '0-5' }] })
   const shared = { view: { scenario, member: 7, close: 3, marks: [0, 4] } }
   for (const round of [9, 20_000])
@@ -17,7 +17,7 @@ test('a link to a crowd leads to the same cluster, member and round', () => {
     })
 })
 
-test('what a stranger wrote into a link to a crowd is checked', () => {
+test('a large cluster’s link is validated', () => {
   const read = (raw: unknown) => readCrowd(CROWD_PREFIX + toBase64Url(JSON.stringify(raw)), REGISTRY)
   expect(read(7)).toMatchObject({ ok: false, problem: { code: 'not-json' } })
   expect(read({ scenario: { nodes: 10_001 } }).ok).toBe(false)
@@ -30,7 +30,7 @@ test('what a stranger wrote into a link to a crowd is checked', () => {
   })
 })
 
-test('of more marks than a link can hold the newest are in it', () => {
+test('a link keeps the newest marks if there are too many', () => {
   const marks = Array.from({ length: 150 }, (_, i) => 2 * i)
   const view = { scenario: scenarioOf({ nodes: 12 }), member: 7, close: null, marks }
   expect(readCrowd(writeCrowd({ view, round: 400 }, REGISTRY), REGISTRY)).toMatchObject({

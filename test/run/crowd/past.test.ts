@@ -1,4 +1,4 @@
-/** Whoever does whatever to a crowd, and however late its workers answer: what it shows is what its scenario makes. */
+/** After any commands and any worker delays, a large cluster shows what its scenario produces. */
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Scenario } from '../../../src/core/scenario.ts'
@@ -114,7 +114,7 @@ beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 test(
-  'a crowd comes to rest with each round of its scenario, as all believed of the member that is looked at',
+  'a large cluster settles with the correct sample of the focus member for every round',
   async () => {
     /** What is done, how many answers come after it, and how long a person waits then. */
     const sessions = fc.array(fc.tuple(wishes, fc.nat(4), fc.constantFrom(0, 0, 100, 600)), { maxLength: 14 })
@@ -161,7 +161,7 @@ test(
   PATIENCE_MS,
 )
 
-test('the past of a member is told round by round, with a sign of life now and then', async () => {
+test('a backfill returns every round and reports progress', async () => {
   const { start, waiting } = openWorkers()
   const view = { scenario: scenarioOf({ nodes: NODES }), member: 2, close: null, marks: [] }
   const signs: object[] = []
@@ -178,7 +178,7 @@ test('the past of a member is told round by round, with a sign of life now and t
 })
 
 test.each([[{ shard: 0, shards: 1 }], [{ fits: 4 }]])(
-  'where a worker answers %j there is no past to be told',
+  'a backfill returns nothing if a worker responds with %j',
   async (refusal) => {
     const view = { scenario: scenarioOf({ nodes: NODES }), member: 2, close: null, marks: [] }
     const worker = { run: async () => refusal, reckon: async () => null, dispose: () => undefined }

@@ -4,7 +4,7 @@ import { shardsFor, suggestShards } from '../../../src/run/crowd/shards.ts'
 import { openCrowdHere } from '../../support/crowd.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-test('SWIM is given all cores but one, and four at most; whole lists stay in one worker', () => {
+test('SWIM gets all cores but one, at most four; full-list protocols get one worker', () => {
   expect([1, 2, 3, 5, 16].map((cores) => suggestShards({ protocol: 'swim' }, cores))).toEqual([1, 1, 2, 4, 4])
   expect(suggestShards({ protocol: 'timestamps' }, 16)).toBe(1)
 })
@@ -12,7 +12,7 @@ test('SWIM is given all cores but one, and four at most; whole lists stay in one
 test('no shard is without nodes', () => expect(shardsFor(scenarioOf({ nodes: 3 }), 4)).toBe(3))
 
 test.each([{ kind: 'offset', node: 2, aheadMs: 100 }, { kind: 'garble' }])(
-  'a crowd stays in its shards through a death, goes into one for $kind, and comes back when that is undone',
+  'a cluster stays sharded through a kill, uses one worker for $kind, and is sharded again on undo',
   async (fault) => {
     const started: number[] = []
     const crowd = createCrowd((shards = 1) => {

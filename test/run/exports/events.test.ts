@@ -1,4 +1,4 @@
-/** What exports write of single events, to the letter: other programs read it. */
+/** The exact output of the exports for single events, since other programs parse it. */
 import { expect, test } from 'vitest'
 import { DEAD, LIVE, UNKNOWN } from '../../../src/core/belief.ts'
 import { HAND_COPY, KILLED, reasonOf } from '../../../src/core/event.ts'
@@ -23,7 +23,7 @@ const exported = {
 const linesOf = (to: Export, write: (pen: Pen) => unknown): string[] =>
   to.open(exported).round(wordsBy(write), emptyFrame(3)).trimEnd().split('\n')
 
-test('a JSON line says of an event all that its fields say', () => {
+test('a JSON line holds all fields of its event', () => {
   const lines = linesOf(jsonLines, (pen) => {
     pen.tick(5).up(0).learn(0, 9).froze(1).goesOn(1)
     pen.moved(0, 3, 1, 8).copied(0, 4, 1, 9).garbled(0, 3, 1)
@@ -49,7 +49,7 @@ test('a JSON line says of an event all that its fields say', () => {
   ])
 })
 
-test('the ShiViz log has a clock and a sentence for each event, and a copy knows what its original did', () => {
+test('the ShiViz log has a clock and a description per event, and a duplicate carries its original’s clock', () => {
   const lines = linesOf(shiviz, (pen) => {
     pen.tick(1).up(0).send(1, 0, 4).up(1).send(2, 0, 9).froze(2).copied(0, HAND_COPY, 1, 6)
     pen.tick(4).deliver(0, 0, 1).judge(0, UNKNOWN, DEAD).judge(1, UNKNOWN, LIVE).goesOn(2).down(0, KILLED)

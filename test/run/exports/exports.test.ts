@@ -57,12 +57,12 @@ describe('the ShiViz log', () => {
   const log = written(shiviz)
   const events = shivizEvents(log)
 
-  test('is read whole by its parser expression', () => {
+  test('is fully matched by its parser expression', () => {
     expect(events.length).toBeGreaterThan(500)
     expect(events.length * 2).toBe(log.trimEnd().split('\n').length)
   })
 
-  test('tells of every end and every beginning of a process, and of every message and belief', () => {
+  test('includes every process start and end, message and belief change', () => {
     const told = (text: string) => events.filter((event) => event.text.includes(text)).length
     const ends = events.filter(({ text }) => /killed|crashed/.test(text))
     expect(ends.map(({ host, text }) => `${host} ${text}`)).toEqual([
@@ -82,7 +82,7 @@ describe('the ShiViz log', () => {
     expect({ sends: told('sends'), receives: told('receives'), believes: told('believes') }).toEqual(counts)
   })
 
-  test('counts the events of each host one by one, beginning with 1', () => {
+  test('numbers each host’s events consecutively from 1', () => {
     const counts = new Map<string, number>()
     expectOfEach(events, ({ host, clock }) => {
       counts.set(host, (counts.get(host) ?? 0) + 1)
@@ -90,7 +90,7 @@ describe('the ShiViz log', () => {
     })
   })
 
-  test('never takes a clock back, and never knows of an event that is not in the log', () => {
+  test('never decreases a clock or refers to an event outside the log', () => {
     const last = new Map<string, Readonly<Record<string, number>>>()
     const counts = new Map<string, number>()
     for (const { host, clock } of events) {
@@ -101,7 +101,7 @@ describe('the ShiViz log', () => {
     }
   })
 
-  test('lets a receiver know exactly what it knew before and what the message carried', () => {
+  test('gives a receiver exactly the merge of its clock and the message’s', () => {
     const sent = new Map<string, Readonly<Record<string, number>>>()
     const last = new Map<string, Readonly<Record<string, number>>>()
     let received = 0
@@ -123,7 +123,7 @@ describe('the ShiViz log', () => {
   })
 })
 
-test('the JSON lines are the scenario and an event each, with as many sent as delivered, lost and under way', () => {
+test('JSON Lines holds the scenario and one event per line, and sent equals delivered plus lost plus in flight', () => {
   const lines = written(jsonLines)
     .trimEnd()
     .split('\n')
@@ -138,7 +138,7 @@ test('the JSON lines are the scenario and an event each, with as many sent as de
 })
 
 test.each(['timestamps', 'phi', 'rumour'])(
-  'the JSON lines leave out no event of %s, and the header names the fields of each',
+  'JSON Lines omits no event of %s, and the header names each event’s fields',
   (protocol) => {
     const one = scenarioOf({ protocol, nodes: 5, actions: [{ at: 100, kind: 'kill', node: 2 }] })
     const [head, ...lines] = written(jsonLines, one)
@@ -178,7 +178,7 @@ test.each(['timestamps', 'phi', 'rumour'])(
   },
 )
 
-test('the member lists have a line for each entry, with its age by the observer', () => {
+test('the member lists have one line per entry, with its age at the observer', () => {
   const lines = written(memberLists).trimEnd().split('\n')
   expect(lines[0]).toBe('round,time_ms,observer,member,belief,timestamp_ms,age_ms')
   const entries = lines.slice(1).map((line) => line.split(','))
@@ -191,14 +191,14 @@ test('the member lists have a line for each entry, with its age by the observer'
   expectOfEach(live, ([, , , , , , age]) => Number(age) <= 1500 + 25)
 })
 
-describe('what the member lists call a stamp', () => {
+describe('the stamp in the member lists', () => {
   const entries = (lines: readonly string[]): readonly string[][] => lines.map((line) => line.split(','))
 
   test.each([
     ['heartbeats', 'heartbeat'],
     ['swim', 'incarnation'],
     ['rumour', 'rumour'],
-  ])('is what %s counts, and its age is since when it is known', (protocol, counts) => {
+  ])('is what %s counts, aged from when it was learned', (protocol, counts) => {
     const lines = written(memberLists, scenarioOf({ protocol, nodes: 5 }))
       .trimEnd()
       .split('\n')
@@ -217,7 +217,7 @@ describe('what the member lists call a stamp', () => {
     expect(compared).toBeGreaterThan(0)
   })
 
-  test('is as old as the clock of the observer says, right or wrong', () => {
+  test('is aged by the observer’s clock, even a wrong one', () => {
     const wrong = scenarioOf({ nodes: 3, actions: [{ at: 0, kind: 'offset', node: 1, aheadMs: 700 }] })
     const lines = written(memberLists, wrong).trimEnd().split('\n').slice(1)
     const ages = entries(lines).filter(([, , observer, , , stamp]) => observer === 'n1' && stamp !== '')

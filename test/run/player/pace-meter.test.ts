@@ -7,20 +7,20 @@ function playedAt(perSecond: number, asked: number) {
   return meter
 }
 
-test('a run that is played as fast as was asked for has nothing to say', () => {
+test('nothing is reported while playback keeps up', () => {
   expect(playedAt(2, 2).reachedPerSecond).toBeNull()
   expect(playedAt(1.9, 2).reachedPerSecond).toBeNull()
   expect(playedAt(40, Number.POSITIVE_INFINITY).reachedPerSecond).toBeNull()
 })
 
-test('a run that is slower says how fast it is, until it rests', () => {
+test('slower playback reports its speed until reset', () => {
   const meter = playedAt(0.78, 2)
   expect(meter.reachedPerSecond).toBe(0.8)
   meter.rest()
   expect(meter.reachedPerSecond).toBeNull()
 })
 
-test('a little less than was asked for is not worth a word, and a second is no pause', () => {
+test('a small shortfall is not reported, and a one-second gap still counts', () => {
   const reached = (elapsedMs: number, rounds: number) => {
     const meter = createPaceMeter()
     for (let elapsed = 0; elapsed < 2000; elapsed += elapsedMs) meter.note(elapsedMs, rounds, 4)
@@ -30,19 +30,19 @@ test('a little less than was asked for is not worth a word, and a second is no p
   expect([reached(1000, 1), reached(1001, 1)]).toEqual([1, null])
 })
 
-test('another wish is measured anew', () => {
+test('a new requested speed restarts the measurement', () => {
   const meter = playedAt(0.78, 2)
   meter.note(16, 0.01, 0.5)
   expect(meter.reachedPerSecond).toBeNull()
 })
 
-test('a picture that was kept waiting in a hidden tab makes nothing slower', () => {
+test('a frame delayed in a hidden tab does not lower the speed', () => {
   const meter = createPaceMeter()
   for (let i = 0; i < 9; i++) meter.note(60_000, 0.2, 2)
   expect(meter.reachedPerSecond).toBeNull()
 })
 
-test('a pace is told of two seconds, and of none that were before a rest', () => {
+test('the speed is averaged over two seconds since the last reset', () => {
   const meter = createPaceMeter()
   const note = () => meter.note(500, 0.4, 2)
   for (const _ of [0, 1, 2]) note()

@@ -10,7 +10,7 @@ afterEach(() => {
 
 const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
 
-test('patience is tried by what takes a fifth of a second, and not by what is over before', async () => {
+test('work counts as slow after 200 ms, and not before', async () => {
   const patience = createPatience(() => undefined)
   expect(patience.isTried).toBe(false)
   const work = patience.during(() => pause(300))
@@ -23,7 +23,7 @@ test('patience is tried by what takes a fifth of a second, and not by what is ov
   expect(patience.isTried).toBe(false)
 })
 
-test('patience ends once, with the outermost work, also when that fails', async () => {
+test('the tracker goes idle once, when the outermost work ends or fails', async () => {
   let ends = 0
   const patience = createPatience(() => ends++)
   const failing = patience.during(async () => {

@@ -12,7 +12,7 @@ const playing: Playback = { cursorTick: 40, shownTick: 40, playing: true, backwa
 const still: Playback = { cursorTick: 40, shownTick: 40, playing: false, backward: false }
 
 describe('while playing', () => {
-  test('the picture moves by the time that passed, and the cursor is the whole tick before it', () => {
+  test('the drawn position moves with elapsed time, and the cursor is the whole tick before it', () => {
     expect(movePlayback(playing, pace, 1000)).toEqual({ ...playing, cursorTick: 60, shownTick: 60 })
     expect(movePlayback(playing, pace, 16)).toEqual({ ...playing, shownTick: 40.32 })
   })
@@ -31,7 +31,7 @@ describe('while playing', () => {
 describe('with reduced motion', () => {
   const calm = { ...pace, glides: false }
 
-  test('the picture goes from round to round, forth and back', () => {
+  test('the drawn position jumps from round to round, in both directions', () => {
     const shown = (backward: boolean, ms: number) =>
       movePlayback({ ...playing, shownTick: 40, backward }, calm, ms).shownTick
     expect([499, 500, 999, 1000].map((ms) => shown(false, ms))).toEqual([40, 50, 50, 60])
@@ -48,12 +48,12 @@ describe('with reduced motion', () => {
 describe('while playing backward', () => {
   const back: Playback = { ...playing, backward: true }
 
-  test('the picture moves as fast as forward, and the cursor is the whole tick after it', () => {
+  test('the drawn position moves as fast as forward, and the cursor is the whole tick after it', () => {
     expect(movePlayback(back, pace, 1000)).toEqual({ ...back, cursorTick: 20, shownTick: 20 })
     expect(movePlayback(back, pace, 16)).toEqual({ ...back, cursorTick: 40, shownTick: 39.68 })
   })
 
-  test('it waits where the rounds at hand begin', () => {
+  test('it waits at the first round in memory', () => {
     expect(movePlayback(back, { ...pace, heldFromTick: 35 }, 1000).shownTick).toBe(35)
     expect(movePlayback(back, { ...pace, heldFromTick: 45 }, 1000).shownTick).toBe(40)
   })
@@ -64,11 +64,11 @@ describe('while playing backward', () => {
 })
 
 describe('while paused', () => {
-  test('the picture stays where the cursor is', () => {
+  test('the drawn position stays at the cursor', () => {
     expect(movePlayback(still, pace, 16)).toBe(still)
   })
 
-  test('a step glides, as smoothly back as forth, and ends at the cursor', () => {
+  test('a step is animated in either direction and ends at the cursor', () => {
     for (const cursorTick of [50, 30]) {
       let playback: Playback = { ...still, cursorTick }
       const way = Math.sign(cursorTick - 40)
@@ -83,12 +83,12 @@ describe('while paused', () => {
     }
   })
 
-  test('a round takes six tenths of a second to the eye, and further than one and a half nothing glides', () => {
+  test('a round’s animation takes 600 ms, and jumps beyond one and a half rounds are not animated', () => {
     const shown = (cursorTick: number) => movePlayback({ ...still, cursorTick }, pace, 60).shownTick
     expect([shown(50), shown(55), shown(56), shown(25), shown(24)]).toEqual([41, 41, 56, 39, 24])
   })
 
-  test('a jump, or a person who wants no motion, is there at once', () => {
+  test('a jump, or any move with reduced motion, is immediate', () => {
     expect(movePlayback({ ...still, cursorTick: 200 }, pace, 16).shownTick).toBe(200)
     expect(movePlayback({ ...still, cursorTick: 50 }, { ...pace, glides: false }, 16).shownTick).toBe(50)
   })

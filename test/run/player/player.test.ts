@@ -9,7 +9,7 @@ import { endTick, scenarioOf } from '../../support/play.ts'
 import { digestFromStart, openSmallRun, scenario } from '../../support/small-run.ts'
 
 describe('the cursor', () => {
-  test('steps by whole rounds, forth and back, and stops at the start', async () => {
+  test('steps by whole rounds in both directions, and stops at the start', async () => {
     const { run } = openSmallRun()
     const ticks: number[] = []
     for (const rounds of [1, 4, -2, -9]) {
@@ -25,14 +25,14 @@ describe('the cursor', () => {
     expect(run.player.store.get().cursorTick).toBe(30)
   })
 
-  test('that steps nowhere stands at the start of its round', async () => {
+  test('moves to the start of its round on a step of zero', async () => {
     const { run } = openSmallRun()
     await run.player.seek(33)
     await run.player.step(0)
     expect(run.player.store.get().cursorTick).toBe(30)
   })
 
-  test('goes no further than it is held, until it may again', async () => {
+  test('does not pass its limit until that is lifted', async () => {
     const { run } = openSmallRun()
     run.player.hold(40)
     await run.player.seek(70)
@@ -42,7 +42,7 @@ describe('the cursor', () => {
     expect(run.player.store.get().cursorTick).toBe(70)
   })
 
-  test('finds the same frame and digest wherever it comes from', async () => {
+  test('gives the same frame and digest from any direction', async () => {
     const { run } = openSmallRun()
     const seen = new Map<number, object>()
     for (const tick of [7, 250, 93, 250, 0, 93, 7, 400]) {
@@ -68,7 +68,7 @@ describe('the cursor', () => {
   })
 })
 
-test('where no message is, one stays, or is at the start', async () => {
+test('stays, or goes to the start, if there is no message', async () => {
   const { run } = openSmallRun(scenarioOf({ nodes: 1 }))
   await run.player.seek(33)
   await run.player.stepMessage(1)
@@ -77,8 +77,8 @@ test('where no message is, one stays, or is at the start', async () => {
   expect(run.player.store.get().cursorTick).toBe(0)
 })
 
-describe('the furthest way that a link can lead', () => {
-  test('shows that it is computed, a little at a time, and is broken off by what pauses', async () => {
+describe('the longest seek that a link allows', () => {
+  test('shows progress in batches and is cancelled by pausing', async () => {
     const { run } = openSmallRun()
     let settled = 0
     let most = 0
@@ -98,7 +98,7 @@ describe('the furthest way that a link can lead', () => {
   })
 })
 
-test('whoever presses Play while a run is on its long way to where its link leads is heard, and it plays from there', async () => {
+test('pressing Play during a link’s long seek plays from the target', async () => {
   const scenario = scenarioOf({ nodes: 5 })
   let goOn = (): void => undefined
   const slowly = new Promise<void>((resolve) => {
@@ -141,7 +141,7 @@ test('whoever presses Play while a run is on its long way to where its link lead
 })
 
 describe('playing', () => {
-  test('changes nothing that is run or looked at, so whoever shows only these is not drawn again', async () => {
+  test('changes neither the run state nor the view state, so their watchers do not redraw', async () => {
     const { run } = openSmallRun()
     await run.player.step(4)
     await run.player.seek(0)
@@ -154,7 +154,7 @@ describe('playing', () => {
     expect(told).toBe(0)
   })
 
-  test('moves the cursor with the time that is told, and settles ahead of it', async () => {
+  test('moves the cursor with elapsed time and settles ahead of it', async () => {
     const { run } = openSmallRun()
     await run.player.step(1)
     run.player.play()

@@ -14,8 +14,8 @@ async function openAt(tick: number) {
   return run
 }
 
-describe('a run that plays', () => {
-  test('is heard while what was opened is on its way, and plays from there', async () => {
+describe('playback', () => {
+  test('can start while an opened run is still seeking, and plays from the target', async () => {
     const scenario = scenarioOf({ nodes: 3 })
     const run = openLocalRun(scenario, { shared: { scenario, tick: 300, looks: {}, digest: null } })
     run.player.play()
@@ -30,7 +30,7 @@ describe('a run that plays', () => {
     expect(run.shownTick).toBe(301)
   })
 
-  test('is heard right after a jump, and plays from where that leads', async () => {
+  test('can start right after a jump, and plays from the target', async () => {
     const run = await openAt(100)
     const jump = run.player.seek(200)
     run.player.play()
@@ -38,7 +38,7 @@ describe('a run that plays', () => {
     expect(stateOf(run)).toMatchObject({ playing: true, cursorTick: 200 })
   })
 
-  test('plays a branch when it is there', async () => {
+  test('starts on a branch once it is loaded', async () => {
     const run = await openAt(100)
     await run.player.playAfter(run.load(scenarioOf({ nodes: 4 })))
     expect(stateOf(run)).toMatchObject({ playing: true, cursorTick: 0 })
@@ -47,7 +47,7 @@ describe('a run that plays', () => {
   test.each([
     ['paused', (player: Player) => player.pause()],
     ['went elsewhere', (player: Player) => void player.seek(200)],
-  ])('does not play a branch if somebody has %s before it is there', async (_, meanwhile) => {
+  ])('does not start on a branch if the user has %s before it is loaded', async (_, meanwhile) => {
     const run = await openAt(100)
     const playing = run.player.playAfter(run.load(scenarioOf({ nodes: 4 })))
     meanwhile(run.player)
@@ -55,7 +55,7 @@ describe('a run that plays', () => {
     expect(stateOf(run).playing).toBe(false)
   })
 
-  test('stands still until a jump is over, and is not seen to play from where it was', async () => {
+  test('waits for a jump to finish, without playing from the old position', async () => {
     const run = await openAt(100)
     const jump = run.player.seek(800)
     run.player.play()
@@ -66,7 +66,7 @@ describe('a run that plays', () => {
     expect(stateOf(run)).toMatchObject({ playing: true, cursorTick: 800 })
   })
 
-  test('stands still, too, while a jump has to wait for its turn', async () => {
+  test('also waits while a jump is queued', async () => {
     const run = await openAt(100)
     const deed = run.act({ kind: 'kill', node: 1 })
     const jump = run.player.seek(200)
@@ -81,7 +81,7 @@ describe('a run that plays', () => {
     expect(stateOf(run)).toMatchObject({ playing: true, cursorTick: 200 })
   })
 
-  test('takes an act that says no time for the next tick that is not drawn yet', async () => {
+  test('schedules an action without a time at the next undrawn tick', async () => {
     const run = await openAt(100)
     run.player.setSpeed(1)
     run.player.play()
@@ -90,7 +90,7 @@ describe('a run that plays', () => {
     expect(await run.act({ kind: 'kill', node: 1 })).toMatchObject({ value: { at: 101 } })
   })
 
-  test('goes as fast as was asked for, and at the top speed to the end of what is there', async () => {
+  test('runs at the requested speed, and at top speed to the last settled round', async () => {
     const run = await openAt(100)
     run.player.setSpeed(100)
     run.player.play()
@@ -101,7 +101,7 @@ describe('a run that plays', () => {
     expect(run.shownTick).toBe(400)
   })
 
-  test('goes back by no more than 64 rounds a second, and stops at the start', async () => {
+  test('runs backward at no more than 64 rounds per second, and stops at the start', async () => {
     const run = await openAt(300)
     run.player.setSpeed(Number.POSITIVE_INFINITY)
     run.player.play(true)
@@ -112,7 +112,7 @@ describe('a run that plays', () => {
     expect(stateOf(run)).toMatchObject({ playing: false, cursorTick: 0 })
   })
 
-  test('stands still with reduced motion until the time of a round is over, and then shows the next', async () => {
+  test('with reduced motion waits for a whole round and then shows the next', async () => {
     const run = await openAt(100)
     run.player.setSpeed(4)
     run.player.play()
@@ -123,7 +123,7 @@ describe('a run that plays', () => {
     expect(shown).toEqual([100, 100, 100, 110, 110])
   })
 
-  test('begins from the cursor when the picture still glides to it, whichever way it plays', async () => {
+  test('starts from the cursor during an animation, in either direction', async () => {
     for (const [backward, from, to] of [
       [false, 100, 110],
       [false, 110, 100],
@@ -137,7 +137,7 @@ describe('a run that plays', () => {
     }
   })
 
-  test('stops where it is held, and may play back from there', async () => {
+  test('stops at its limit and can play backward from there', async () => {
     const run = await openAt(100)
     run.player.hold(110)
     run.player.setSpeed(10)
@@ -151,7 +151,7 @@ describe('a run that plays', () => {
     expect(stateOf(run).playing).toBe(true)
   })
 
-  test('says how fast it really is while it plays on, and nothing of that when it stands or plays back', async () => {
+  test('reports its actual speed only while playing forward', async () => {
     const run = await openAt(300)
     const reachedAfter = () => {
       for (let frame = 0; frame < 25; frame++) run.player.draw(100, true)
@@ -167,7 +167,7 @@ describe('a run that plays', () => {
     expect(reachedAfter()).toBe(null)
   })
 
-  test('goes on from where it was after a picture that waited, as in a hidden tab', async () => {
+  test('continues where it was after a delayed frame, as in a hidden tab', async () => {
     const run = await openAt(100)
     run.player.setSpeed(10)
     run.player.play()
@@ -176,7 +176,7 @@ describe('a run that plays', () => {
   })
 })
 
-test('what was only played is kept as a branch, too, when it is changed in the past', async () => {
+test('rounds that were only played are also kept as a branch after a change in the past', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 3 }))
   while (run.trace.rounds === 0) await Promise.resolve()
   run.player.setSpeed(2)
@@ -188,7 +188,7 @@ test('what was only played is kept as a branch, too, when it is changed in the p
   expect(stateOf(run).branches[0]?.seenTick).toBe(2)
 })
 
-test('the same branch is chosen again without a trace', async () => {
+test('switching to the current branch has no effect', async () => {
   const run = await openAt(30)
   await run.choose(stateOf(run).branch)
   expect(stateOf(run).history).toEqual([])
@@ -224,7 +224,7 @@ async function openWatched(round: number) {
   return { run, asked, recalled }
 }
 
-describe('a run that plays at a speed', () => {
+describe('playback at', () => {
   test.each([
     [1, 13, true],
     [4, 13, true],
@@ -232,7 +232,7 @@ describe('a run that plays at a speed', () => {
     [20, 17, false],
     [Number.POSITIVE_INFINITY, 26, false],
   ])(
-    '%s rounds a second has the rounds up to the %sth made ready, calmly: %s',
+    '%s rounds per second prefetches up to round %s, in the background: %s',
     async (speed, round, calmly) => {
       const { run, asked } = await openWatched(10)
       run.player.setSpeed(speed)
@@ -244,7 +244,7 @@ describe('a run that plays at a speed', () => {
     },
   )
 
-  test('asks for nothing while all that comes next is there, or while it stands', async () => {
+  test('any speed requests nothing while the coming rounds are ready or it is paused', async () => {
     const { run, asked } = await openWatched(40)
     run.player.draw(0, true)
     await run.player.seek(100)
@@ -256,7 +256,7 @@ describe('a run that plays at a speed', () => {
     expect(asked).toEqual([])
   })
 
-  test('back passes the rounds that were let go, which are computed again', async () => {
+  test('a backward speed replays evicted rounds', async () => {
     const { run, recalled } = await openWatched(600)
     const held = run.trace.heldFrom(599)
     expect(held).toBeGreaterThan(100)

@@ -12,8 +12,8 @@ const deaths = scenarioOf({
   ],
 })
 
-describe('whoever runs on to news', () => {
-  test('stops right behind the first of the wanted kind, the tick of the cursor included', async () => {
+describe('running to the next event', () => {
+  test('stops just after the first match, including one at the cursor’s tick', async () => {
     const run = openLocalRun(deaths)
     run.player.want('first-noticed')
     const first = await run.player.runToNews()
@@ -29,7 +29,7 @@ describe('whoever runs on to news', () => {
     expect(stateOf(run)).toMatchObject({ cursorTick: (last?.tick ?? 0) + 1, playing: false, problem: null })
   })
 
-  test('is told of the very next, of whatever kind, when any will do', async () => {
+  test('finds the very next event if any kind is accepted', async () => {
     const run = openLocalRun(deaths)
     run.player.want('any')
     await run.player.seek(35)
@@ -39,7 +39,7 @@ describe('whoever runs on to news', () => {
     expect((await run.player.runToNews())?.kind).not.toBe('down')
   })
 
-  test('stays where it is and is told so when there is none for 2000 rounds', async () => {
+  test('stays and reports an error if there is none in 2000 rounds', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 1, params: { ticksPerRound: 2, roundMs: 1000 } }))
     run.player.want('first-noticed')
     await run.player.seek(7)
@@ -52,7 +52,7 @@ describe('whoever runs on to news', () => {
     expect(run.trace.rounds).toBeLessThan(2040)
   })
 
-  test('need not wait for it when it wants something else', async () => {
+  test('is cancelled by another command', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 1 }))
     run.player.want('first-noticed')
     const searching = run.player.runToNews()
@@ -64,8 +64,8 @@ describe('whoever runs on to news', () => {
   })
 })
 
-describe('whoever goes back to news', () => {
-  test('stops right behind the last of the wanted kind before this moment, and else at the start', async () => {
+describe('going back to an event', () => {
+  test('stops just after the last earlier match, or at the start', async () => {
     const run = openLocalRun(deaths)
     run.player.want('first-noticed')
     await run.player.seek(1400)
@@ -80,7 +80,7 @@ describe('whoever goes back to news', () => {
     expect(stateOf(run).cursorTick).toBe(0)
   })
 
-  test('comes by all that happened at different ticks when any will do', async () => {
+  test('visits all events at distinct ticks if any kind is accepted', async () => {
     const run = openLocalRun(deaths)
     await run.player.seek(200)
     const ticks = [...new Set(run.news.map(({ tick }) => tick).filter((tick) => tick < 199))].toReversed()
@@ -88,8 +88,8 @@ describe('whoever goes back to news', () => {
   })
 })
 
-describe('whoever goes from message to message', () => {
-  test('comes by all of them, and back by the same', async () => {
+describe('stepping by message', () => {
+  test('visits every message, and the same ones backward', async () => {
     const run = openLocalRun(deaths)
     const all = play(deaths, 4).flatMap(({ words }) => messagePositions(words))
     const at = () => stateOf(run).cursorTick
@@ -107,7 +107,7 @@ describe('whoever goes from message to message', () => {
     expect(back).toEqual([0, ...all.slice(0, -1)].reverse())
   })
 
-  test('stays where it is when there is none near', async () => {
+  test('stays in place if none is near', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 1 }))
     await run.player.seek(15)
     await run.player.stepMessage(1)

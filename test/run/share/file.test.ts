@@ -9,7 +9,7 @@ import { savedText } from '../../support/saved.ts'
 import { cases } from '../../support/scenarios.ts'
 
 describe('a saved file', () => {
-  test('reads back as what was saved, whatever the scenario', () => {
+  test('round-trips for any scenario', () => {
     fc.assert(
       fc.property(cases(), fc.nat(5000), ({ scenario }, tick) => {
         const two = { ...rootBranch(1, scenario), parent: 0, name: 'two', change: 'removal' } as const
@@ -33,7 +33,7 @@ describe('a saved file', () => {
     )
   })
 
-  test('brings its branches back to where they were left, however far that was', () => {
+  test('restores its branches to their positions, however far', () => {
     const scenario = scenarioOf({})
     const left = (cursorTick: number, seenTick: number) => {
       const branches = [{ ...rootBranch(0, scenario), cursorTick, seenTick }]
@@ -48,7 +48,7 @@ describe('a saved file', () => {
     })
   })
 
-  test('is refused before it is written when it would be too long to be opened, however many branches there are', () => {
+  test('is rejected before writing if it would be too long to open, for any number of branches', () => {
     const actions = Array.from({ length: 1000 }, (_, at) => ({ at, kind: 'kill', node: 1 }))
     const scenario = scenarioOf({ actions })
     const withBranches = (count: number): Saved => ({
@@ -74,7 +74,7 @@ describe('a saved file', () => {
     })
   })
 
-  test('may have twenty million characters, and not one more', () => {
+  test('may have at most twenty million characters', () => {
     const scenario = scenarioOf({})
     const named = (length: number): Saved => ({
       scenario,
@@ -99,12 +99,12 @@ describe('a saved file', () => {
     expect(read).toMatchObject({ value: { branches: [{ name: 'n'.repeat(80) }] } })
   })
 
-  test('may be a scenario alone', () => {
+  test('may be a bare scenario', () => {
     const read = readFile('{ "version": 1, "nodes": 5 }', LOCAL_REGISTRY)
     expect(read.ok && read.value.scenario.nodes).toBe(5)
   })
 
-  test('that is none is refused with what is wrong', () => {
+  test('that is invalid is rejected with the reason', () => {
     const codeOf = (text: string): string => {
       const read = readFile(text, LOCAL_REGISTRY)
       return read.ok ? 'ok' : read.problem.code
@@ -125,7 +125,7 @@ describe('a saved file', () => {
     return readFile(JSON.stringify({ ...file, ...change }), LOCAL_REGISTRY)
   }
 
-  test('says of each branch where it comes from, and where it was left', () => {
+  test('records each branch’s parent and position', () => {
     const left = { name: 7, cursorTick: 5, seenTick: 0 }
     const strange = { ...child, parent: 5, change: 'none', ...left }
     const read = readBack({ takes: [{ ...child, parent: null, cause: null }, child, strange], take: 1 })
@@ -150,11 +150,11 @@ describe('a saved file', () => {
     ['out-of-range', { scenario: { nodes: 1e9 } }],
     ['unknown-action', { takes: [{ ...child, cause: { kind: 'none' } }] }],
     ['too-many-branches', { takes: Array(1001).fill(child) }],
-  ])('is refused as %s for what is wrong with one of its branches', (code, change) => {
+  ])('is rejected as %s if one of its branches is invalid', (code, change) => {
     expect(readBack(change)).toMatchObject({ ok: false, problem: { code } })
   })
 
-  test('never throws, whatever is in it', () => {
+  test('never throws, whatever it contains', () => {
     fc.assert(
       fc.property(fc.json(), (text) => {
         expect(() => readFile(text, LOCAL_REGISTRY)).not.toThrow()

@@ -23,7 +23,7 @@ const encode = (text: string) => `#run=${Buffer.from(text).toString('base64url')
 const scenario = scenarioOf({})
 
 describe('a link', () => {
-  test('brings back what was put into it', () => {
+  test('round-trips', () => {
     const digest = fc.option(fc.stringMatching(/^[0-9a-f]{16}$/))
     const hidden = fc.subarray(['live', 'stale', 'down', 'message list', 'message ping-req'])
     const stamps = { member: fc.nat(255), stamp: fc.maxSafeInteger(), next: fc.constant(true as const) }
@@ -65,7 +65,7 @@ describe('a link', () => {
     )
   })
 
-  test('leads as far as the door does; one that would lead further says nothing of a digest there', () => {
+  test('reaches as far as the API does, and drops the digest if clamped', () => {
     const digest = '0123456789abcdef'
     const at = (tick: unknown) => read(encode(JSON.stringify({ scenario: {}, tick, digest })))
     for (const tick of [0, 1_000_000, 2_345_678.5, 10_000_000])
@@ -74,7 +74,7 @@ describe('a link', () => {
     for (const tick of [-1, '70', null]) expect(at(tick)).toMatchObject({ value: { tick: 0, digest: null } })
   })
 
-  test('from before anything could be followed still opens', () => {
+  test('from before stamps could be followed still opens', () => {
     expect(read(encode('{"scenario":{},"tick":40,"view":"graph"}'))).toMatchObject({
       value: { tick: 40, looks: { view: 'graph' } },
     })
@@ -90,17 +90,17 @@ describe('a link', () => {
     expect(Buffer.from(fragment.slice(5), 'base64url').toString()).not.toContain('null')
   })
 
-  test('that says no tick leads to the start', () => {
+  test('without a tick opens at the start', () => {
     expect(read(encode('{"scenario":{}}'))).toMatchObject({ value: { tick: 0 } })
   })
 
-  test('is told from the other fragments of a page', () => {
+  test('is distinguished from the page’s other fragments', () => {
     for (const fragment of ['', '#', '#help', '#run', 'run=x']) expect(isRunFragment(fragment)).toBe(false)
   })
 })
 
 describe('a hostile link', () => {
-  test('is refused with a problem and never throws', () => {
+  test('is rejected with an error and never throws', () => {
     const units = fc.array(fc.nat(0xffff)).map((codes) => String.fromCharCode(...codes))
     const texts = fc.oneof(fc.string(), units, fc.base64String())
     fc.assert(
@@ -120,7 +120,7 @@ describe('a hostile link', () => {
     )
   })
 
-  test('is refused for what is wrong with it', () => {
+  test('is rejected with the right reason', () => {
     expect(codeOf('#run=%%%')).toBe('not-json')
     expect(codeOf(encode('{'))).toBe('not-json')
     expect(codeOf(encode('3'))).toBe('not-json')
@@ -136,7 +136,7 @@ describe('a hostile link', () => {
     expect(codeOf(encode('['.repeat(60_000)))).toBe('not-json')
   })
 
-  test('has no say about what is beside the scenario', () => {
+  test('cannot affect anything outside the scenario', () => {
     const odd = {
       scenario: {},
       tick: -5,

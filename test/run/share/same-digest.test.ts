@@ -6,7 +6,7 @@ import { scenarioOf } from '../../support/play.ts'
 const [here, there] = ['0123456789abcdef', 'fedcba9876543210']
 const shared: Shared = { scenario: scenarioOf({}), tick: 40, looks: {}, digest: here }
 
-test('a run that has another digest where it was shared is told of, and no other', () => {
+test('a digest mismatch is reported only at the shared position of the shared run', () => {
   expect(sameDigest(shared, { ...shared, digest: there })).toEqual({
     ok: false,
     problem: { code: 'other-digest', values: { digest: here, expected: there } },

@@ -5,7 +5,7 @@ import { savedText } from '../../support/saved.ts'
 import { openSmallRun } from '../../support/small-run.ts'
 
 describe('opening a file', () => {
-  test('that is broken off on the way says nothing of a digest, for it was taken further on', async () => {
+  test('does not check the digest if the seek is cancelled', async () => {
     const { run } = openSmallRun()
     await run.player.seek(2000)
     const saved = savedText(run)
@@ -17,7 +17,7 @@ describe('opening a file', () => {
     expect(stateOf(other)).toMatchObject({ cursorTick: 0, problem: null })
   })
 
-  test('with a digest that the run does not have says so', async () => {
+  test('reports a digest mismatch', async () => {
     const { run } = openSmallRun()
     await run.player.seek(200)
     const forged = { ...JSON.parse(savedText(run)), digest: '0123456789abcdef' }
@@ -25,7 +25,7 @@ describe('opening a file', () => {
     expect(run.store.get().problem?.code).toBe('other-digest')
   })
 
-  test('from before the rules became truer says that they did', async () => {
+  test('from an older rules edition reports that the rules changed', async () => {
     const { run } = openSmallRun()
     await run.player.seek(200)
     const { rules: _, ...older } = { ...JSON.parse(savedText(run)), digest: '0123456789abcdef' }
@@ -35,7 +35,7 @@ describe('opening a file', () => {
 })
 
 describe('a run that is too long for a file', () => {
-  test('is not saved, and says so, before a file is written that nobody could open', () => {
+  test('is not saved, and reports an error instead of writing an unreadable file', () => {
     const { run } = openSmallRun()
     run.rename(0, 'n'.repeat(20_000_000))
     const refused = { code: 'too-long-for-file', values: { maximum: 20_000_000 } }

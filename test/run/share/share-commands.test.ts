@@ -4,8 +4,8 @@ import { memberLists } from '../../../src/run/exports/member-lists.ts'
 import type { Frame } from '../../../src/trace/frame.ts'
 import { openSmallRun } from '../../support/small-run.ts'
 
-describe('what is exported', () => {
-  test('is what stands on top, and then each round', async () => {
+describe('an export', () => {
+  test('is the header followed by each round', async () => {
     const { run } = openSmallRun()
     await run.player.seek(30)
     const scribe = { head: 'top', round: (_words: Uint32Array, frame: Frame) => String(frame.tick) }
@@ -13,7 +13,7 @@ describe('what is exported', () => {
     expect(await run.export(plain)).toEqual(['top', '10', '20', '30'])
   })
 
-  test('ends where the cursor is, also within a round', async () => {
+  test('ends at the cursor, also within a round', async () => {
     const { run } = openSmallRun()
     await run.player.seek(60)
     await run.player.seek(33)

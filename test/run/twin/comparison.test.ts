@@ -4,7 +4,7 @@ import { afterRevision, comparisonOf, readComparison } from '../../../src/run/tw
 import { NO_DIFFERENCE } from '../../../src/run/twin/difference.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-test('of what a stranger says of a twin, what means nothing is left out', () => {
+test('invalid parts of an untrusted comparison are omitted', () => {
   const changes = [
     null,
     7,
@@ -39,7 +39,7 @@ test('of what a stranger says of a twin, what means nothing is left out', () => 
   expect(read?.also).toHaveLength(1)
 })
 
-test('an act that both runs have is changed in both', () => {
+test('an action that both runs have is edited in both', () => {
   const [killed, later] = [40, 90].map((at) => scenarioOf({ actions: [{ at, kind: 'kill', node: 1 }] }))
   if (!killed || !later) throw new Error('no scenarios')
   const [old = null] = killed.actions
@@ -51,12 +51,12 @@ test('an act that both runs have is changed in both', () => {
   expect([apart.without, apart.also]).toEqual([later.actions, killed.actions])
 })
 
-test('a stranger may name a hundred changes', () => {
+test('an untrusted comparison may hold a hundred changes', () => {
   const changes = Array.from({ length: 101 }, (_, value) => ({ name: 'seed', value }))
   expect(readComparison({ changes }, scenarioOf({}), LOCAL_REGISTRY)?.changes).toEqual(changes.slice(0, 100))
 })
 
-test('what the twin does without stays away from it when it is changed, and what is put in comes to both', () => {
+test('an action that the twin omits stays omitted when edited, and new actions go to both', () => {
   const [nothing, killed, later] = [
     [],
     [{ at: 40, kind: 'kill', node: 1 }],

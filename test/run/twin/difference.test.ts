@@ -22,7 +22,7 @@ const changed = (raw: object, name: string, value: ParameterValue): Scenario =>
   twinWith(scenarioOf(raw), { changes: [{ name, value }] })
 const KILLED = { actions: [{ at: 200, kind: 'kill', node: 4 }] }
 
-test('in the twin a node dies at the same time, also where a tick is of another length', () => {
+test('a node dies at the same time in the twin, even with another tick length', () => {
   const own = { ...KILLED, params: { exchange: 'push-pull', tFailMs: 2000 } }
   for (const protocol of ['timestamps', 'swim', 'phi']) {
     const twin = changed(own, 'protocol', protocol)
@@ -32,7 +32,7 @@ test('in the twin a node dies at the same time, also where a tick is of another 
   expect(changed(KILLED, 'ticksPerRound', 20).actions[0]?.at).toBe(400)
 })
 
-test('a twin to which nothing is done has only those who were there from the start', () => {
+test('a twin without actions has only the initial nodes', () => {
   const joined = scenarioOf({
     nodes: 6,
     actions: [{ at: 50, kind: 'join', node: 5, through: 0 }, ...KILLED.actions],
@@ -41,12 +41,12 @@ test('a twin to which nothing is done has only those who were there from the sta
   expect(twinWith(joined, { without: joined.actions })).toMatchObject({ nodes: 5, actions: [] })
 })
 
-test('a twin that is no scenario is refused', () => {
+test('a twin with an invalid scenario is rejected', () => {
   expect(() => changed({}, 'tFailMs', 0)).toThrow('out-of-range')
   expect(() => changed({}, 'preset', 'none such')).toThrow('not-a-choice')
 })
 
-test('what is different between any two scenarios makes the one of the other', () => {
+test('the difference between any two scenarios turns one into the other', () => {
   for (let number = 0; number < CASES.plain; number++) {
     const [{ scenario }, other] = [drawScenario(number), drawScenario(number + 1)]
     const near = scenarioOf({ ...scenario, params: { ...scenario.params, fanout: 4 }, seed: 5 })
@@ -56,7 +56,7 @@ test('what is different between any two scenarios makes the one of the other', (
   }
 })
 
-test('only what is different is named, so that all else is as in the run, whatever is done to that', () => {
+test('only differences are stored, so everything else follows the main run’s edits', () => {
   const scenario = scenarioOf(KILLED)
   const twin = scenarioOf({ params: { tFailMs: 1000 } })
   const difference = differenceOf(scenario, twin, LOCAL_REGISTRY)

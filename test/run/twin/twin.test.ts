@@ -37,7 +37,7 @@ function twinNow(run: Run): Scenario {
   return twin.value
 }
 
-test('a run and its twin are each what they would be alone, wherever the cursor goes', async () => {
+test('a run and its twin each match a standalone run at any cursor position', async () => {
   for (let number = 0; number < CASES.costly; number++) {
     const { scenario, rounds } = drawScenario(number)
     const made = twinOf(
@@ -58,7 +58,7 @@ test('a run and its twin are each what they would be alone, wherever the cursor 
   }
 })
 
-test('a twin with rounds of another length stands at the same time', async () => {
+test('a twin with another round length shows the same time', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
   const twin = twinOn(run, scenarioOf({ nodes: 5, params: { ticksPerRound: 20 } }))
   await drawAt(run, 50)
@@ -66,7 +66,7 @@ test('a twin with rounds of another length stands at the same time', async () =>
   expect(twin.run.frame.tick).toBe(100)
 })
 
-test('a run that plays waits for its twin, and does no more when that has ended', async () => {
+test('a playing run waits for its twin until that is closed', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
   const twin = twinOn(run, scenarioOf({ nodes: 5, seed: 8 }))
   twin.follow()
@@ -87,7 +87,7 @@ async function openCompared(both: boolean) {
   return { run, twin, hands: withTwinCommands(run, twin.run) }
 }
 
-test('what is done in the picture of either is done to both', async () => {
+test('an action in either view applies to both runs', async () => {
   const { run, hands } = await openCompared(true)
   await run.act({ kind: 'kill', node: 2 })
   await hands.act({ kind: 'kill', node: 3 })
@@ -99,7 +99,7 @@ test('what is done in the picture of either is done to both', async () => {
   expect(twinNow(run)).toMatchObject({ seed: 8, actions: killed })
 })
 
-test('or to one alone, as one likes, and can be taken back step by step', async () => {
+test('an action can apply to one run only, and be undone step by step', async () => {
   const { run, twin, hands } = await openCompared(false)
   await run.act({ kind: 'kill', node: 2 })
   await hands.act({ kind: 'kill', node: 3 })
@@ -114,7 +114,7 @@ test('or to one alone, as one likes, and can be taken back step by step', async 
   twin.end()
 })
 
-test('a twin goes on under what is done to it, and is the run of that scenario from its start', async () => {
+test('a twin continues after an action and matches a fresh run of that scenario', async () => {
   const { run, twin } = await openCompared(true)
   await run.act({ kind: 'kill', node: 2 })
   expect(await twin.become(twinNow(run))).toBe(true)
@@ -123,7 +123,7 @@ test('a twin goes on under what is done to it, and is the run of that scenario f
   expect(twin.run.digest()).toBe(digestFromStart(twinNow(run), 20))
 })
 
-test('the first links, which knew of one change only, mean the same as ever', () => {
+test('links in the original single-change format keep their meaning', () => {
   const scenario = scenarioOf({ actions: [{ at: 20, kind: 'kill', node: 2 }] })
   const read = (raw: object) => readComparison(raw, scenario, LOCAL_REGISTRY)
   expect(read({ name: 'tFailMs', value: 1000 })?.changes).toEqual([{ name: 'tFailMs', value: 1000 }])
@@ -133,7 +133,7 @@ test('the first links, which knew of one change only, mean the same as ever', ()
   )
 })
 
-describe('a twin of a run that plays', () => {
+describe('the twin of a playing run', () => {
   /** Both have been seen for forty rounds and stand at the tenth; the twin's are of twice as many ticks. */
   async function openPlaying(speed: number, backward = false, frames: readonly number[] = [50, 100, 70]) {
     const run = openLocalRun(scenarioOf({ nodes: 5 }))
@@ -156,7 +156,7 @@ describe('a twin of a run that plays', () => {
     [2, false, [101, 103, 104.4]],
     [2, true, [99, 97, 95.6]],
     [8, false, [104, 112, 117.6]],
-  ])('glides with it, at %s rounds a second, backward: %s', async (speed, backward, ticks) => {
+  ])('moves with it at %s rounds per second, backward: %s', async (speed, backward, ticks) => {
     const { twin, shown } = await openPlaying(speed, backward)
     shown.forEach(([here = 0, there = 0], at) => {
       expect(here).toBeCloseTo(ticks[at] ?? 0, 9)
@@ -167,13 +167,13 @@ describe('a twin of a run that plays', () => {
     twin.end()
   })
 
-  test('is ready for 64 rounds a second at most', async () => {
+  test('prefetches for at most 64 rounds per second', async () => {
     const { twin } = await openPlaying(100, false, [5])
     expect(twin.run.player.store.get().roundsPerSecond).toBe(64)
     twin.end()
   })
 
-  test('stands as soon as it does, at the same place', async () => {
+  test('pauses with it at the same position', async () => {
     const { run, twin } = await openPlaying(2)
     run.player.pause()
     run.player.draw(1000, true)
@@ -182,7 +182,7 @@ describe('a twin of a run that plays', () => {
     twin.end()
   })
 
-  test('holds it up where it has not come further, and not where it has failed', async () => {
+  test('makes it wait while behind, but not after failing', async () => {
     const { run, twin } = await openPlaying(2)
     expect(run.player.store.get().awaitedTick).toBe(400)
     twin.end()
@@ -190,8 +190,8 @@ describe('a twin of a run that plays', () => {
   })
 })
 
-describe('what is chosen in a run or in its twin', () => {
-  test('is chosen in the other, if it is there', () => {
+describe('the selection in a run or its twin', () => {
+  test('is copied to the other if the node exists there', () => {
     const run = openLocalRun(scenarioOf({ nodes: 6 }))
     const twin = twinOn(run, scenarioOf({ nodes: 4 }))
     run.looks.set({ selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } })
@@ -207,7 +207,7 @@ describe('what is chosen in a run or in its twin', () => {
   })
 })
 
-test('an act in the picture of a twin that stands is seen in both, at the same time', async () => {
+test('an action in a paused twin’s view shows in both at the same time', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
   const slower = { ...NO_DIFFERENCE, changes: [{ name: 'ticksPerRound', value: 20 }] }
   await run.compare(comparisonOf(slower))

@@ -4,7 +4,7 @@ import { type Call, callBefore, findCall, lastCall, nextCall } from '../../../sr
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { type Pen, traceBy } from '../../support/written.ts'
 
-test('a node is called when it comes up, wakes and hears, and last where it crashed; who is killed is not asked', () => {
+test('a node is called when it starts, wakes, receives or crashes, but not when it is killed', () => {
   const scenario = scenarioOf({
     nodes: 3,
     actions: [
@@ -29,7 +29,7 @@ test('a node is called when it comes up, wakes and hears, and last where it cras
   for (const { from, seq } of heard) expect([from >= 0, seq >= 0]).toEqual([true, true])
 })
 
-test('calls share their tick evenly, and each is found by its position and by all of its name', () => {
+test('calls divide their tick evenly and are found by position and by id', () => {
   const trace = traceBy(
     (pen) => pen.tick(0).up(0).up(1),
     (pen) => pen.tick(12).down(1, CRASHED).deliver(1, 4, 0).wake(0).wake(0),
@@ -54,7 +54,7 @@ test('calls share their tick evenly, and each is found by its position and by al
     expect(findCall(trace, { ...read, ...other })).toBeNull()
 })
 
-test('a call is looked for some three hundred rounds back or ahead, and no further', () => {
+test('the search for a call covers three hundred rounds in either direction', () => {
   const trace = traceBy(
     ...Array.from(
       { length: 603 },

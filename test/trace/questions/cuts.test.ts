@@ -16,7 +16,7 @@ import { traceBy, wordsBy } from '../../support/written.ts'
 const planUnder = (...actions: readonly object[]) => planOf(scenarioOf({ nodes: 3, actions }), FAULTS)
 
 describe('a link is cut', () => {
-  test('where nothing gets through whatever the dice say, and only as long as that is in force', () => {
+  test('where every message is dropped regardless of the RNG, and only while the fault is active', () => {
     const { isCut, any } = createCuts(planUnder({ at: 10, kind: 'loss', percent: 99, forTicks: 10 }))
     expect([any(9), any(10), any(19), any(20)]).toEqual([false, true, true, false])
     expect(isCut(0, 1, 15)).toBe(false)
@@ -24,7 +24,7 @@ describe('a link is cut', () => {
     expect([9, 10, 19, 20].map((tick) => whole.isCut(0, 1, tick))).toEqual([false, true, true, false])
   })
 
-  test('and drawn by itself where it was cut by itself, with the lower end first', () => {
+  test('and drawn individually if it was cut individually, lower node first', () => {
     const cuts = createCuts(
       planUnder(
         { at: 0, kind: 'cut', from: 2, to: 1, forTicks: 10 },
@@ -35,7 +35,7 @@ describe('a link is cut', () => {
   })
 })
 
-describe('a fault that cuts other links as it goes on', () => {
+describe('a fault whose cut links change over time', () => {
   /** Whether it does so in any of some actions that are drawn. */
   const changes = (one: Fault): boolean =>
     drawStorm({ faults: [one], nodes: 3, seed: 1, from: 0, until: 200, count: 12 }).some((action) => {
@@ -49,12 +49,12 @@ describe('a fault that cuts other links as it goes on', () => {
       })
     })
 
-  test('says that it unfolds, or the page would show its first tick for ever', () => {
+  test('declares that it unfolds, or the page would show its first tick forever', () => {
     const steady = FAULTS.filter(({ question, unfolds }) => question === 'passage' && !unfolds)
     expect(steady.filter(changes).map(({ kind }) => kind)).toEqual([])
   })
 
-  test('is found out', () => {
+  test('is detected', () => {
     const flap = fault({
       kind: 'flap',
       strikes: 'cluster',
@@ -66,7 +66,7 @@ describe('a fault that cuts other links as it goes on', () => {
   })
 })
 
-test('who has not joined yet stands on no side of a cut', () => {
+test('a node that has not joined is on no side of a cut', () => {
   const plan = planUnder(
     { at: 0, kind: 'partition', members: '0', forTicks: 30 },
     { at: 20, kind: 'join', node: 2, through: 0 },
@@ -76,7 +76,7 @@ test('who has not joined yet stands on no side of a cut', () => {
   expect([...sidesAt(20)]).toEqual([0, 1, 1])
 })
 
-test('a cluster that is cut is told to have converged when the cut ends, if it is still so, in the order of the ticks', () => {
+test('a partitioned cluster converges when the cut ends, if it still agrees, in tick order', () => {
   const trace = traceBy(
     (pen) => {
       pen.tick(0)
@@ -99,14 +99,14 @@ test('a cluster that is cut is told to have converged when the cut ends, if it i
   expect(toldUnder(17), 'by then somebody had died').toEqual(['17 down', '25 down'])
 })
 
-test('nothing is cut by what only delays, or strikes streams alone', () => {
+test('faults that only delay, or only affect streams, cut nothing', () => {
   const cuts = createCuts(
     planUnder({ at: 0, kind: 'latency' }, { at: 0, kind: 'cut', from: 0, to: 1, transport: 'streams' }),
   )
   expect([cuts.any(5), cuts.linksAt(5)]).toEqual([false, []])
 })
 
-describe('that a cluster has converged at tick 5', () => {
+describe('convergence at tick 5', () => {
   const agreeing = () =>
     traceBy((pen) => {
       pen.tick(0).up(0).up(1).up(2).tick(5)
@@ -126,12 +126,12 @@ describe('that a cluster has converged at tick 5', () => {
     ['not again when losses end that parted nobody', [loss], [5]],
     ['when the last cut ends', [loss, cut(0, 9)], [9]],
     ['not before the end of the cut is settled', [cut(0, 10)], []],
-  ])('is told %s', (_, actions, ticks) => {
+  ])('is reported %s', (_, actions, ticks) => {
     const news = createRunNews(agreeing(), timestampsDeclaration)(planUnder(...actions))
     expect(news.map(({ tick }) => tick)).toEqual(ticks)
   })
 
-  test('is found out again only for another round or plan, and never where nobody can doubt', () => {
+  test('is recomputed only for a new round or schedule, and never for protocols without failure detection', () => {
     const trace = agreeing()
     const tell = createRunNews(trace, timestampsDeclaration)
     const plan = planUnder(cut(0, 10))
@@ -142,7 +142,7 @@ describe('that a cluster has converged at tick 5', () => {
   })
 })
 
-test('during a cut all other news is told, and a cut may end with the first tick', () => {
+test('all other events are reported during a cut, and a cut may end at the first tick', () => {
   const trace = traceBy((pen) => {
     pen.tick(0)
     for (const node of [0, 1, 2])

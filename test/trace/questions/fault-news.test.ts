@@ -11,8 +11,8 @@ const newsOf = (...actions: Action[]): string[] =>
 const spanOf = (action: Action): Span => spansOf([action], FAULTS)[0] as Span
 const everyone = { from: '', to: '' }
 
-describe('news of faults', () => {
-  test('say when one begins, and when it is over by itself', () => {
+describe('fault events', () => {
+  test('mark when a fault begins and when it expires', () => {
     expect(newsOf({ at: 30, kind: 'partition', members: '0-2', forTicks: 50 })).toEqual([
       '30 partition',
       '80 partition over',
@@ -20,14 +20,14 @@ describe('news of faults', () => {
     expect(newsOf({ at: 30, kind: 'slow', node: 1, every: 10, forTicks: 0 })).toEqual(['30 slow'])
   })
 
-  test('leave it to what ends a fault to say that it is over', () => {
+  test('have no end event if another action ends the fault', () => {
     const loss = { at: 10, kind: 'loss', percent: 20, ...everyone, forTicks: 90 }
     expect(newsOf(loss, { at: 40, kind: 'heal' })).toEqual(['10 loss', '40 heal'])
     const offset = { at: 10, kind: 'offset', node: 1, aheadMs: 500, forTicks: 0 }
     expect(newsOf(offset, { at: 40, kind: 'sync', node: 1 })).toEqual(['10 offset', '40 sync'])
   })
 
-  test('stand in the order of their ticks, and what is over stands before what begins', () => {
+  test('are in tick order, with ends before starts', () => {
     const long = { at: 10, kind: 'swizzle', percent: 50, forTicks: 50 }
     const brief = { at: 20, kind: 'cut', from: 1, to: 2, forTicks: 10 }
     const last = { at: 30, kind: 'region', members: '0-2', minTicks: 9, maxTicks: 9, forTicks: 0 }
@@ -40,7 +40,7 @@ describe('news of faults', () => {
     ])
   })
 
-  test('do not repeat what the trace tells of processes and of single messages', () => {
+  test('do not repeat the trace’s process and message faults', () => {
     expect(
       newsOf(
         { at: 1, kind: 'kill', node: 1 },
@@ -50,7 +50,7 @@ describe('news of faults', () => {
     ).toEqual([])
   })
 
-  test('come before whatever else happens at their tick', () => {
+  test('come before other events of their tick', () => {
     const faults = faultNewsOf(spansOf([{ at: 5, kind: 'partition', members: '0-2', forTicks: 4 }], FAULTS))
     const news = [1, 5, 7, 12].map((tick) => ({ kind: 'agreed', tick }) as const)
     expect(merged(faults, news).map(({ kind, tick }) => `${tick} ${kind}`)).toEqual([
@@ -65,7 +65,7 @@ describe('news of faults', () => {
   })
 })
 
-describe('a fault strikes', () => {
+describe('a fault affects', () => {
   test('the node or the ends of the link that it names', () => {
     const slow = spanOf({ at: 1, kind: 'slow', node: 3, every: 10, forTicks: 0 })
     expect([2, 3].map((node) => strikes(slow, node))).toEqual([false, true])
@@ -75,7 +75,7 @@ describe('a fault strikes', () => {
     expect([0, 1, 2].map((node) => strikes(loss, node))).toEqual([false, true, true])
   })
 
-  test('everyone where it names nobody or divides all', () => {
+  test('every node if it names none or partitions all', () => {
     expect(strikes(spanOf({ at: 1, kind: 'heal' }), 9)).toBe(true)
     expect(strikes(spanOf({ at: 1, kind: 'partition', members: '0-2', forTicks: 0 }), 9)).toBe(true)
     expect(strikes(spanOf({ at: 1, kind: 'loss', percent: 20, ...everyone, forTicks: 0 }), 9)).toBe(true)

@@ -26,7 +26,7 @@ describe('a message', () => {
     frozenTick: new Int32Array(3).fill(tick),
   })
 
-  test('goes straight from when it is sent to when it is read', () => {
+  test('moves steadily from sending to delivery', () => {
     const flight = find(windowOf([]), from, seq)
     expect([0, 2, 4, 8, 20].map((ticks) => progressOf(flight, sentTick + ticks))).toEqual([
       0, 0.25, 0.5, 1, 1,
@@ -35,19 +35,19 @@ describe('a message', () => {
     expect(under).toEqual([false, true, true, false])
   })
 
-  test('that is delayed by hand goes on from where it is, more slowly', () => {
+  test('that is delayed by a fault continues more slowly from where it is', () => {
     const flight = find(windowOf([{ at, kind: 'delay', from, seq, ticks: 20 }]), from, seq)
     expect([at, at + 12].map((tick) => progressOf(flight, tick))).toEqual([0.5, 0.75])
     expect([dueAt(flight, at), dueAt(flight, at + 1)]).toEqual([sentTick + 8, sentTick + 28])
   })
 
-  test('that is delivered by hand is there at once', () => {
+  test('that is delivered by a fault arrives at once', () => {
     const flight = find(windowOf([{ at, kind: 'deliver', from, seq }]), from, seq)
     expect(isUnderWay(flight, nobodyFrozen, at)).toBe(true)
     expect(isUnderWay(flight, nobodyFrozen, at + 0.5)).toBe(false)
   })
 
-  test('that is dropped by hand ends where it is, and says by what', () => {
+  test('that is dropped by a fault stops where it is and records the reason', () => {
     const flight = find(windowOf([{ at, kind: 'drop', from, seq }]), from, seq)
     expect(flight.loss).toEqual({ tick: at, reason: reasonOf('drop') })
     expect([at, at + 3].map((tick) => progressOf(flight, tick))).toEqual([0.5, 0.5])
@@ -55,7 +55,7 @@ describe('a message', () => {
     expect(isUnderWay(flight, nobodyFrozen, at + 1)).toBe(false)
   })
 
-  test('that is duplicated by hand has a copy, which appears then', () => {
+  test('that is duplicated by a fault has a copy from then on', () => {
     const copies = windowOf([{ at, kind: 'duplicate', from, seq, ticks: 5 }]).filter(
       (flight) => flight.from === from && flight.sentTick === sentTick && flight.to === to,
     )
@@ -66,7 +66,7 @@ describe('a message', () => {
     ])
   })
 
-  test('to a frozen node waits in its port, but not one that came before it was frozen', () => {
+  test('to a paused node waits there, unless it arrived before the pause', () => {
     const flight = find(windowOf([{ at, kind: 'freeze', node: to, forTicks: 30 }]), from, seq)
     expect(isUnderWay(flight, frozenSince(at), at + 20)).toBe(true)
     expect(isUnderWay(flight, frozenSince(at + 15), at + 20)).toBe(false)
@@ -75,7 +75,7 @@ describe('a message', () => {
     expect(since, 'what is due in the tick in which it is frozen is not read').toEqual([true, false])
   })
 
-  test('that is moved again and again is due when the last of that says', () => {
+  test('that is rescheduled repeatedly is due at the last tick given', () => {
     const moves = [
       { tick: at, dueTick: at + 20 },
       { tick: at + 3, dueTick: at + 9 },

@@ -14,7 +14,7 @@ const trace = traceBy(
 )
 const ofNode0 = (from: number, to: number, until: number) => silencesOf(trace, { from, to }, 0, until)
 
-test('between two heartbeats an observer is silent, and so it is between two notes', () => {
+test('a silent interval runs between two heartbeats or two notes', () => {
   expect(ofNode0(0, 2, 15).get(1)).toEqual([
     { fromTick: 3, heardTick: 3, notes: [8, 70] },
     { fromTick: 7, heardTick: 3, notes: [8, 71] },
@@ -23,13 +23,13 @@ test('between two heartbeats an observer is silent, and so it is between two not
   ])
 })
 
-test('whoever ended has heard nothing, and what comes at a position has not been heard there', () => {
+test('an ended observer has no intervals, and a heartbeat at the position itself is excluded', () => {
   expect([...ofNode0(0, 3, 100).keys()]).toEqual([0, 2])
   expect(ofNode0(0, 3, 25).has(2)).toBe(false)
   expect(ofNode0(0, 2, 26).has(2), 'that is in a later round').toBe(false)
   expect(ofNode0(0, 3, 12).get(1)).toHaveLength(3)
 })
 
-test('what was noted before the rounds that are read is not known', () => {
+test('notes from before the rounds read are unknown', () => {
   expect(ofNode0(1, 2, 15).get(1)).toEqual([{ fromTick: 12, heardTick: 12, notes: [] }])
 })

@@ -23,7 +23,7 @@ const trace = traceBy(
 const nameOf = (placed: PlacedStep | null) => placed && `${placed.round}.${placed.order} ${placed.step.kind}`
 
 describe('the lanes of a round', () => {
-  test('are the steps of the nodes, with all that each did at once', () => {
+  test('list the nodes’ steps with their effects', () => {
     const { steps } = lanesOf(trace, 0)
     expect(steps.map(({ kind, node, tick, order }) => `${order} ${tick} ${kind} ${node}`)).toEqual([
       '0 0 up 0',
@@ -45,7 +45,7 @@ describe('the lanes of a round', () => {
     expect(ended).toMatchObject({ kind: 'down', node: 2, reason: 1 })
   })
 
-  test('have beside them what was lost, moved and copied on its way', () => {
+  test('also list lost, rescheduled and duplicated messages', () => {
     const { losses, diversions } = lanesOf(trace, 0)
     expect(losses).toEqual([{ tick: 8, from: 1, seq: 0, to: 2, reason: 17 }])
     expect(diversions).toEqual([
@@ -55,8 +55,8 @@ describe('the lanes of a round', () => {
   })
 })
 
-describe('on a lane one comes', () => {
-  test('to the step before and the step after, also over rounds in which nothing happened', () => {
+describe('moving along a lane finds', () => {
+  test('the previous and the next step, also across empty rounds', () => {
     const read = { round: 1, order: 0 }
     expect(stepOf(trace, read)).toBe(lanesOf(trace, 1).steps[0])
     expect([-1, 1].map((way) => nameOf(stepBeside(trace, read, way as -1 | 1)))).toEqual([
@@ -66,13 +66,13 @@ describe('on a lane one comes', () => {
     expect(nameOf(stepBeside(trace, { round: 0, order: 3 }, -1))).toBe('0.1 up')
   })
 
-  test('to no step before the first and after the last', () => {
+  test('no step before the first or after the last', () => {
     expect(stepBeside(trace, { round: 0, order: 0 }, -1)).toBeNull()
     expect(stepBeside(trace, { round: 3, order: 1 }, 1)).toBeNull()
     expect(stepOf(trace, { round: 2, order: 0 })).toBeNull()
   })
 
-  test('to the step that is nearest to a tick, be it in the round before or after, and not beyond what is shown', () => {
+  test('the step nearest to a tick, also in an adjacent round, but not beyond the shown position', () => {
     const near = (node: number, tick: number, before = 100) => nameOf(stepNear(trace, node, tick, before))
     expect([0, 7, 9, 25, 90].map((tick) => near(1, tick))).toEqual([
       '0.1 up',
@@ -86,7 +86,7 @@ describe('on a lane one comes', () => {
     expect(near(0, 29)).toBe('3.1 wake')
   })
 
-  test('to where the message was sent that was read, or of which it was a copy', () => {
+  test('the sending of the message that was read, or of its original', () => {
     const sending = {
       tick: 0,
       posted: { to: 1, seq: 0, dueTick: 3, kind: 2, bytes: WRITTEN_BYTES, isStream: false },

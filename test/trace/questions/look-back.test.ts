@@ -12,19 +12,19 @@ const trace = traceBy(
 )
 const later = { round: 1, at: 0 }
 
-describe('looking back one finds', () => {
-  test('how a message was sent, also by a copy of it, and where', () => {
+describe('a backward search finds', () => {
+  test('the sending of a message, also from its duplicate', () => {
     const sent = { tick: 0, place: { round: 0, at: 6 }, kind: 2 }
     expect([findSent(trace, 0, 0, later), findSent(trace, 0, LINK_COPY, later)]).toEqual([sent, sent])
     expect(findSent(trace, 0, 1, later)).toEqual({ tick: 0, place: { round: 0, at: 10 }, kind: 0 })
   })
 
-  test('no message that was never sent, or not yet', () => {
+  test('no message that has not been sent', () => {
     expect([findSent(trace, 0, 7, later), findSent(trace, 1, 0, later)]).toEqual([null, null])
     expect(findSent(trace, 0, 0, { round: 0, at: 6 })).toBeNull()
   })
 
-  test('how a node learned a stamp in the life that it lives', () => {
+  test('how a node learned a stamp in its current life', () => {
     const learned = { tick: 12, place: { round: 1, at: 5 }, from: 0, seq: 0 }
     expect(findLearned(trace, 1, 0, 5, { round: 1, at: 10 })).toEqual(learned)
     expect(findLearned(trace, 1, 0, 6, { round: 1, at: 10 }), 'another stamp').toBeNull()
@@ -33,7 +33,7 @@ describe('looking back one finds', () => {
   })
 })
 
-test('the steps of a node are what it did itself, each up to the next step of anybody', () => {
+test('a node’s steps are its own actions, each ending at the next step of any node', () => {
   const steps = traceBy((pen) => {
     pen.tick(0).up(0).learn(0, 5).up(1)
     pen.tick(3).drop(0, 0, 1).froze(1).goesOn(1).wake(1).learn(1, 5).down(0)
@@ -49,7 +49,7 @@ test('the steps of a node are what it did itself, each up to the next step of an
   expect(nodeStepsOf(steps, 1, 1)).toEqual([])
 })
 
-test('a place is before another in a later round, or further on in its own', () => {
+test('offsets are ordered by round and then by word', () => {
   const places = [
     [0, 9],
     [1, 2],

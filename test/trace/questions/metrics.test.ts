@@ -31,7 +31,7 @@ function doubtsBetween(a: readonly number[], b: readonly number[]): [number, num
 describe('a cluster is', () => {
   const conditionOf = (frame: Frame) => metricsOf(frame).condition
 
-  test('converged when all that are up believe live exactly the others that are', () => {
+  test('converged when every node that is up believes exactly the other such nodes live', () => {
     expect(conditionOf(frameOf(4))).toBe('converged')
     const one = frameOf(
       4,
@@ -43,7 +43,7 @@ describe('a cluster is', () => {
     expect(conditionOf(frameOf(1))).toBe('converged')
   })
 
-  test('meeting while a member is not known, and overlooks a death until all have noticed', () => {
+  test('meeting while a member is unknown, and overlooks a failure until all have detected it', () => {
     expect(conditionOf(frameOf(4, [[0, 1, UNKNOWN]]))).toBe('meeting')
     const dead = frameOf(4)
     dead.up[2] = 0
@@ -55,7 +55,7 @@ describe('a cluster is', () => {
     expect(conditionOf(emptyFrame(4))).toBe('meeting')
   })
 
-  test('almost together when one does not know another, and these are the last', () => {
+  test('one pair short of converged when a single node does not know another', () => {
     expect(lastStrangers(frameOf(4, [[0, 1, UNKNOWN]]))).toEqual([0, 1])
     expect(lastStrangers(frameOf(4))).toBe(null)
     const two = frameOf(4, [
@@ -67,19 +67,19 @@ describe('a cluster is', () => {
     expect(lastStrangers(two), 'of one that is down nobody need know').toEqual([0, 1])
   })
 
-  test('healing when somebody is wrongly doubted, and yet nobody is cut off', () => {
+  test('healing when there is a false positive but no partition', () => {
     expect(conditionOf(frameOf(4, [[0, 1, STALE]]))).toBe('healing')
     expect(conditionOf(frameOf(4, doubtsBetween([0], [1])))).toBe('healing')
   })
 
-  test('split when sides have given each other up, be it one node against the rest', () => {
+  test('split when its sides have declared each other dead, even one node against the rest', () => {
     expect(conditionOf(frameOf(5, doubtsBetween([0, 3], [1, 2, 4])))).toBe('split')
     expect(conditionOf(frameOf(5, doubtsBetween([4], [0, 1, 2, 3])))).toBe('split')
     const [, ...allButOne] = doubtsBetween([0, 3], [1, 2, 4])
     expect(conditionOf(frameOf(5, allButOne)), 'one still hopes').toBe('healing')
   })
 
-  test('not converged while it is cut, or overlooks or buries one that is frozen', () => {
+  test('not converged while it is cut, or believes a paused node live or dead', () => {
     expect(metricsOf(frameOf(4), Int32Array.of(0, 0, 1, 1)).condition).toBe('split')
     const frozen = frameOf(4)
     frozen.frozen[2] = 1
@@ -96,14 +96,14 @@ describe('a cluster is', () => {
     ])
   })
 
-  test('nothing when nobody is up', () => {
+  test('in no condition when no node is up', () => {
     const frame = frameOf(2)
     frame.up.fill(0)
     expect(conditionOf(frame)).toBe(null)
   })
 })
 
-test('a death is unnoticed while nobody doubts and somebody still believes', () => {
+test('a failure is undetected while nobody suspects it and somebody believes it live', () => {
   const frame = frameOf(3)
   frame.up[2] = 0
   expect(metricsOf(frame)).toMatchObject({
@@ -120,7 +120,7 @@ test('a death is unnoticed while nobody doubts and somebody still believes', () 
   })
 })
 
-test('false alarms are counted by pair, and what the dead believe counts for nothing', () => {
+test('false positives are counted by pair, ignoring the beliefs of dead nodes', () => {
   const frame = frameOf(4, [
     [0, 1, STALE],
     [2, 1, DEAD],
@@ -146,7 +146,7 @@ test('the sides are those of the nodes that are up, in the order of their first 
   expect(sizesOf(sidesOf(frame))).toEqual([2, 3])
 })
 
-test('the oldest stamp that anyone trusts is that of a live belief of a node that is up', () => {
+test('the oldest trusted stamp comes from a live belief of a node that is up', () => {
   const frame = frameOf(3, [[0, 1, STALE]])
   const ages = [99, 90, 5, 7, 99, 30, 80, 8, 99]
   frame.up[2] = 0
@@ -167,8 +167,8 @@ const MOST_TICKS = 400
 /** More than there are steps in a tick. */
 const PARTS = 200
 
-describe('whatever the scenario', () => {
-  test('the news say that all agree exactly when the cluster becomes converged', () => {
+describe('in any scenario', () => {
+  test('the agreed event occurs exactly when the cluster converges', () => {
     let agreements = 0
     fc.assert(
       fc.property(cases(), ({ scenario, rounds }) => {
@@ -196,7 +196,7 @@ describe('whatever the scenario', () => {
   })
 })
 
-test('a false alarm across a cut is counted for itself, and is nobody’s alarm', () => {
+test('a false positive across a cut is counted separately and raises no alarm', () => {
   const frame = frameOf(4, [
     [0, 3, STALE],
     [1, 3, STALE],

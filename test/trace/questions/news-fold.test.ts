@@ -136,7 +136,7 @@ test.each<[string, readonly Step[], string]>([
   expect(said(after(steps))).toBe(['0–10 agreed', news].filter(Boolean).join(', '))
 })
 
-test('an agreement goes on when what ended it is cut off, and no other', () => {
+test('convergence is reopened when the event that ended it is cut off, and only that one', () => {
   const trace = traceBy(
     begin,
     (pen) => pen.tick(18).froze(0).tick(19).goesOn(0),
@@ -147,11 +147,11 @@ test('an agreement goes on when what ended it is cut off, and no other', () => {
   expect(newsOf(trace)).toEqual([...before, { kind: 'agreed', tick: 19, untilTick: NEVER }])
 })
 
-test('who comes up at tick 1 was not there from the start', () => {
+test('a node that comes up at tick 1 is reported as joining', () => {
   expect(said(traceBy((pen) => pen.tick(1).up(0)))).toBe('1 up')
 })
 
-test('of more than twenty thousand news the false alarms of the older half are dropped', () => {
+test('beyond twenty thousand events, the false positives of the older half are dropped', () => {
   const flapping = (count: number) => (pen: Pen) => {
     for (let i = 0; i < count; i++) (i % 2 === 0 ? suspects(1) : holds(1, SUSPECT, LIVE))(pen)
   }
@@ -162,7 +162,7 @@ test('of more than twenty thousand news the false alarms of the older half are d
   ])
 })
 
-test('what was told in a future that was cut off is told again in the next', () => {
+test('events of a discarded future are reported again in the new one', () => {
   const doubt = (pen: Pen) => stages.map((step) => step(pen.tick(10)))
   const trace = traceBy(begin, doubt)
   const first = said(trace)
@@ -172,7 +172,7 @@ test('what was told in a future that was cut off is told again in the next', () 
   expect(newsOf(trace).at(-1)).toMatchObject({ kind: 'declared', stages: 0b10 })
 })
 
-test('there is no news of a trace that let its first round go before anybody asked', () => {
+test('a trace that evicted its first round before any query has no events', () => {
   const scenario = scenarioOf({ nodes: 3, actions: [{ at: 390, kind: 'kill', node: 1 }] })
   expect(newsOf(traceOf(scenario, play(scenario, 40), 5000))).toEqual([])
 })

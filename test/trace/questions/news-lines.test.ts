@@ -7,7 +7,7 @@ import { linesOf } from '../../../src/trace/questions/news-lines.ts'
 const alarms = (...pairs: readonly (readonly [observer: number, node: number])[]): readonly News[] =>
   pairs.map(([observer, node]) => ({ kind: 'false-alarm', tick: 5, observer, node, to: SUSPECT }))
 
-test('alarms of one tick are told in the order in which they were raised', () => {
+test('false positives of one tick keep their order', () => {
   const news = alarms([3, 1], [0, 2], [1, 2], [4, 1], [5, 2])
   expect(linesOf(news).map((line) => line.map((item) => news.indexOf(item as News)))).toEqual([
     [0, 3],

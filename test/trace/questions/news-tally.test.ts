@@ -18,7 +18,7 @@ function fourLive() {
   return frame
 }
 
-test('a tally counts on from a frame, which stays as it is', () => {
+test('a tally continues from a frame without mutating it', () => {
   const frame = fourLive()
   const tally = tallyOf(frame, [])
   noteFrozen(tally, 1, true)
@@ -28,7 +28,7 @@ test('a tally counts on from a frame, which stays as it is', () => {
   expect([...tally.beliefs].slice(8, 12), 'who has ended believes nothing').toEqual(Array(4).fill(UNKNOWN))
 })
 
-test('the others share a belief of a node only when all that run hold the same', () => {
+test('a belief is shared only if all running nodes hold it', () => {
   const tally = tallyOf(fourLive(), [])
   const believe = (observer: number) => noteBelief(tally, observer, 3, LIVE, DEAD)
   expect(sharedBelief(tally, 3)).toBe(LIVE)
@@ -39,7 +39,7 @@ test('the others share a belief of a node only when all that run hold the same',
   expect(sharedBelief(tally, 3)).toBe(DEAD)
 })
 
-test('a cluster ceases to agree with the first mistake, and agrees again with the last one mended', () => {
+test('convergence ends with the first wrong belief and returns when the last is corrected', () => {
   const tally = tallyOf(fourLive(), [])
   expect([tally.agreed, updateAgreed(tally)]).toEqual([true, null])
   for (const observer of [0, 1]) noteBelief(tally, observer, 3, LIVE, DEAD)

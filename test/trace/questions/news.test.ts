@@ -27,8 +27,8 @@ function newsIn(raw: object, rounds: number): readonly News[] {
   return newsOf(traceOf(one, play(one, rounds)))
 }
 
-describe('the news', () => {
-  test('of a death are: it happened, the first and all noticed, the first and all forgot it, it came back', () => {
+describe('the events', () => {
+  test('of a failure are: down, first and full detection, first and full removal, restart', () => {
     const news = newsOf(traceOf(scenario, chunks))
     const lines = news.flatMap((item) => (item.kind === 'agreed' ? [] : [`${item.kind} ${item.node}`]))
     expect(lines).toEqual([
@@ -48,14 +48,14 @@ describe('the news', () => {
     expect(all?.tick).toBeLessThanOrEqual(251)
   })
 
-  test('tell a false alarm, and that it is over', () => {
+  test('report a false positive and its recovery', () => {
     const news = newsIn({ nodes: 12, params: { tFailMs: 1500 } }, 60)
     const alarms = news.filter(({ kind }) => kind === 'false-alarm')
     expect(alarms.length).toBeGreaterThan(10)
     expect(news.some(({ kind }) => kind === 'recovered')).toBe(true)
   })
 
-  test('of a quiet cluster are only that all have found each other, and from when on', () => {
+  test('of a quiet cluster are only its convergence', () => {
     const news = newsIn({ nodes: 8 }, 60)
     expect(news.map(({ kind }) => kind)).toEqual(['agreed'])
     const quiet = scenarioOf({ nodes: 8 })
@@ -69,14 +69,14 @@ describe('the news', () => {
     expect([agreedBefore(tick), agreedBefore(tick + 1)]).toEqual([false, true])
   })
 
-  test('tell when all agree again after a death, and after a return', () => {
+  test('report convergence after a failure and after a restart', () => {
     const kinds = newsOf(traceOf(scenario, chunks)).map(({ kind }) => kind)
     expect(kinds.filter((kind) => kind === 'agreed')).toHaveLength(3)
     expect(kinds[kinds.indexOf('all-noticed') + 1]).toBe('agreed')
     expect(kinds.at(-1)).toBe('agreed')
   })
 
-  test('agree with the lab’s own count', () => {
+  test('match the experiments’ own count', () => {
     const raw = { nodes: 10, params: { tFailMs: 2500 }, actions: [{ at: 100, kind: 'kill', node: 3 }] }
     const one = scenarioOf(raw)
     const watch = createDeathWatch(emptyFrame(one.nodes))
@@ -91,7 +91,7 @@ describe('the news', () => {
     expect(watch.deaths[0]?.allSuspicionTick).toBe(news.find(({ kind }) => kind === 'all-noticed')?.tick)
   })
 
-  test('come in pieces or at once, and are the same after a cut', () => {
+  test('are the same in batches, at once, and after a cut', () => {
     const whole = newsOf(traceOf(scenario, chunks))
     const trace = traceOf(scenario, [])
     for (const chunk of chunks) {
@@ -114,7 +114,7 @@ describe('the news', () => {
   })
 })
 
-test('the news of suspicions, pauses and returns are the same, wherever the trace was cut and written anew', () => {
+test('events of suspicions, pauses and restarts are the same wherever the trace is cut and rewritten', () => {
   const eventful = scenarioOf({
     protocol: 'swim',
     nodes: 5,
@@ -137,7 +137,7 @@ test('the news of suspicions, pauses and returns are the same, wherever the trac
   }
 })
 
-test('too many false alarms make room for newer ones, and for nothing else', () => {
+test('excess false positives displace only older false positives', () => {
   const trace = traceBy((pen) => {
     pen.tick(0).up(0).up(1).up(2).tick(1).down(1).up(1).wake(0)
     for (let times = 0; times < 10_001; times++) pen.judge(2, LIVE, SUSPECT).judge(2, SUSPECT, LIVE)
@@ -168,14 +168,14 @@ function traceSaying(
   return trace
 }
 
-describe('the news of a protocol that suspects and declares', () => {
+describe('the events of a protocol with suspicion', () => {
   const told = (said: Parameters<typeof traceSaying>[1]) => {
     return newsOf(traceSaying(3, said)).map((item) =>
       'to' in item ? `${item.kind} ${item.to === null ? 'mixed' : BELIEFS[item.to]}` : item.kind,
     )
   }
 
-  test('say who suspects a dead node first, who first declares it dead, and when all have noticed', () => {
+  test('name the first to suspect a dead node, the first to declare it dead, and the full detection', () => {
     expect(
       told([
         [0, 2, UNKNOWN, LIVE],
@@ -188,13 +188,13 @@ describe('the news of a protocol that suspects and declares', () => {
     ).toEqual(['down', 'first-noticed suspect', 'declared dead', 'all-noticed dead'])
   })
 
-  test('do not say twice what was said at once', () => {
+  test('do not report simultaneous stages twice', () => {
     expect(
       told([[0, 2, UNKNOWN, LIVE], [1, 2, UNKNOWN, LIVE], 'kill 2', [0, 2, LIVE, DEAD], [1, 2, LIVE, DEAD]]),
     ).toEqual(['down', 'first-noticed dead', 'all-noticed dead'])
   })
 
-  test('say that a node which is up was declared dead, and once more after it was believed again', () => {
+  test('report that a running node was declared dead, and again after it recovered', () => {
     const wolf = [
       [0, 2, LIVE, SUSPECT],
       [0, 2, SUSPECT, DEAD],

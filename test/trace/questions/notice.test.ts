@@ -24,8 +24,8 @@ function frameOf(...believed: readonly number[]): Frame {
   return frame
 }
 
-describe('how the others stand to a node', () => {
-  test('is counted over those that run, each in one of four ways', () => {
+describe('the beliefs about a node', () => {
+  test('are counted over running nodes, in four categories', () => {
     const frame = frameOf(LIVE, SUSPECT, DEAD, REMOVED, UNKNOWN, STALE, LIVE, DEAD)
     frame.up[8] = 0
     frame.up[6] = 0
@@ -43,7 +43,7 @@ describe('how the others stand to a node', () => {
     })
   })
 
-  test('is a mistake when it is doubted wrongly, or believed alive and does not answer', () => {
+  test('are wrong for a false positive, or for a live belief about an unresponsive node', () => {
     const frame = frameOf(LIVE, SUSPECT, DEAD, UNKNOWN)
     const mistaken = () => [0, 1, 2, 3].map((observer) => isMistaken(frame, observer, 4))
     expect(mistaken()).toEqual([false, true, true, false])
@@ -54,7 +54,7 @@ describe('how the others stand to a node', () => {
   })
 })
 
-test('a cluster has converged when whoever runs is right about every other, and somebody runs', () => {
+test('a cluster has converged when some node runs and every running node is right about every other', () => {
   expect(isConverged(frameOf(LIVE, LIVE))).toBe(true)
   expect(isConverged(frameOf(LIVE, UNKNOWN))).toBe(false)
   const dead = frameOf(DEAD, UNKNOWN)
@@ -70,20 +70,20 @@ test('a cluster has converged when whoever runs is right about every other, and 
   expect(isConverged(dead), 'nobody is there').toBe(false)
 })
 
-test('a cluster has not converged while a node is frozen, even if all hold it dead', () => {
+test('a cluster has not converged while a node is paused, even if all believe it dead', () => {
   const frozen = frameOf(DEAD, DEAD)
   frozen.frozen[2] = 1
   expect(isConverged(frozen)).toBe(false)
 })
 
-test('a node that is to join is awaited until it is there', () => {
+test('a late joiner counts as not joined until it is up', () => {
   const frame = emptyFrame(2, 0, [1])
   expect([isAwaited(frame, 0), isAwaited(frame, 1), frame.reason[1]]).toEqual([false, true, NOT_YET])
   frame.up[1] = 1
   expect(isAwaited(frame, 1)).toBe(false)
 })
 
-test('an outage has been noticed by those who doubt the node at a position, or did when it ended', () => {
+test('an outage is detected by those that suspect the node at a position, or did when it ended', () => {
   const trace = traceBy((pen) => {
     pen.tick(0)
     for (const node of [0, 1, 2]) {
@@ -115,7 +115,7 @@ test('an outage has been noticed by those who doubt the node at a position, or d
   ])
 })
 
-test('a node that is frozen as it starts does not answer until it goes on', () => {
+test('a node that is paused as it starts is out until it resumes', () => {
   const scenario = scenarioOf({ nodes: 3, actions: [{ at: 0, kind: 'freeze', node: 0, forTicks: 30 }] })
   const trace = traceOf(scenario, play(scenario, 5))
   const told = (tick: number) =>

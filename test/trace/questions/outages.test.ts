@@ -48,12 +48,12 @@ test.each([
     [death, doubts(1), holds(1, SUSPECT, LIVE), doubts(1), pause, end],
     'n1 40',
   ],
-])('an outage is noticed %s', (_, steps, noticed) => {
+])('an outage is detected %s', (_, steps, noticed) => {
   const outage = outagesAt(after(steps), 99).find(({ node }) => node === 0)
   expect(outage && [...outage.noticed].map(([by, tick]) => `n${by} ${tick}`).join(', ')).toBe(noticed)
 })
 
-test('who falls silent again has another outage, in the same round or a later one', () => {
+test('a node that fails again has another outage, in the same round or a later one', () => {
   const trace = after([(pen) => pen.down(0).tick(12).up(0).tick(14).down(0).tick(16).up(0), death])
   expect(outagesAt(trace, 30).map(({ tick, endTick }) => `${tick}–${endTick}`)).toEqual([
     '10–12',
@@ -65,7 +65,7 @@ test('who falls silent again has another outage, in the same round or a later on
 const told = (trace: Trace) => [outagesAt(trace, 999), historyOf(trace, 99)]
 
 test.each([0, 1, 2, 3, 4, 5, 6, 7])(
-  'outages and figures keep nothing of what was cut off after %i steps',
+  'outages and statistics retain nothing from a cut after %i steps',
   (count) => {
     const steps = [
       death,
@@ -88,7 +88,7 @@ test.each([0, 1, 2, 3, 4, 5, 6, 7])(
   },
 )
 
-test('figures count what those believe that run, be it one or none, and to forget is no doubt', () => {
+test('statistics count the beliefs of running nodes, even one or none, and removal is no false positive', () => {
   const trace = after([holds(2, LIVE, UNKNOWN), death, pause, does('down', 2)])
   expect(
     historyOf(trace, 5)
@@ -98,7 +98,7 @@ test('figures count what those believe that run, be it one or none, and to forge
   expect(historyOf(trace, 0)).toEqual([])
 })
 
-test('outages and figures begin with what is at hand, and are whole when the rest is back', () => {
+test('outages and statistics start with the rounds in memory, and are complete once the rest is replayed', () => {
   const scenario = scenarioOf({ nodes: 3, actions: [{ at: 15, kind: 'kill', node: 1 }] })
   const chunks = play(scenario, 60)
   const [trace, whole] = [traceOf(scenario, chunks, 5000), traceOf(scenario, chunks)]

@@ -9,7 +9,7 @@ import { drawScenario } from '../../support/drawn.ts'
 import { digestOf, endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { type Pen, traceBy, wordsBy } from '../../support/written.ts'
 
-test('runs that part are alike up to the tick that is told, and not a tick longer', () => {
+test('diverging runs are equal exactly up to the reported tick', () => {
   let parted = 0
   for (let number = 0; number < share(60) + 4; number++) {
     const { scenario, rounds } = drawScenario(number)
@@ -30,7 +30,7 @@ test('runs that part are alike up to the tick that is told, and not a tick longe
   expect(parted).toBeGreaterThan(2)
 })
 
-test('who calls somebody else is told by name', () => {
+test('a node that picks another peer is named', () => {
   const scenarios = [7, 8].map((seed) => scenarioOf({ nodes: 6, seed }))
   const chunks = scenarios.map((scenario) => play(scenario, 4))
   const [one, other] = chunks.map((all, i) => traceOf(scenarios[i] ?? scenarioOf({}), all))
@@ -53,12 +53,12 @@ describe('where no event can be named', () => {
   const first = scenarioOf({ nodes: 6, seed: 7 })
   const nobody = { first: null, second: null }
 
-  test('runs with rounds of other lengths part at once', () => {
+  test('runs with different round lengths diverge at once', () => {
     const other = scenarioOf({ nodes: 6, seed: 7, params: { ticksPerRound: 20 } })
     expect(partingOf(traceIn(first, 4), traceIn(other, 4), 40)).toEqual({ tick: 0, alike: 0, ...nobody })
   })
 
-  test('runs part with the round in which they do, once that was let go', () => {
+  test('runs diverge at the start of the differing round if it was evicted', () => {
     const killed = scenarioOf({ nodes: 6, seed: 7, actions: [{ at: 34, kind: 'kill', node: 2 }] })
     expect(partingOf(traceIn(first, 40), traceIn(killed, 40), 400)).toMatchObject({ tick: 34 })
     const tight = traceIn(killed, 40, 5000)
@@ -100,7 +100,7 @@ describe('two runs that began with three events', () => {
       null,
       3,
     ],
-  ])('part where %s', (_, here, there, tick, node, itsNode, alike) => {
+  ])('diverge where %s', (_, here, there, tick, node, itsNode, alike) => {
     const [one, other] = [written(...here), written(...there)]
     const [own, its] = [{ node }, itsNode === null ? null : { node: itsNode }]
     expect(partingOf(one, other, tick + 1)).toMatchObject({ tick, first: own, second: its, alike })
@@ -108,14 +108,14 @@ describe('two runs that began with three events', () => {
     expect(partingOf(one, other, tick)).toBeNull()
   })
 
-  test('do not part in a round that only one of them has', () => {
+  test('do not diverge in a round that only one of them has', () => {
     for (const second of [idle, quiet])
       expect(partingOf(written(second, ends(22, 0)), written(quiet), 99)).toBeNull()
   })
 })
 
 test.each([0, 1, 2, 3, 38])(
-  'runs that part in round %i say so, but not after how many events, once the first are let go',
+  'runs that diverge in round %i report no count of common events once the first rounds are evicted',
   (round) => {
     const [one, other] = [[], [{ at: 10 * round, kind: 'kill', node: 1 }]].map((actions) => {
       const scenario = scenarioOf({ nodes: 3, actions })

@@ -1,4 +1,4 @@
-/** Traces written by hand, for what the fleets of today do not do. */
+/** Synthetic traces, for cases that the current engines do not produce. */
 import { describe, expect, test } from 'vitest'
 import { spreadOf } from '../../../src/trace/questions/infection.ts'
 import { pathTo } from '../../../src/trace/questions/path.ts'
@@ -7,7 +7,7 @@ import { type Pen, traceBy } from '../../support/written.ts'
 const begin = (pen: Pen): unknown => pen.tick(0).up(0).learn(0, 5).send(1, 0, 3).up(1).up(2)
 
 describe('the chain of messages', () => {
-  test('ends unexplained where a message says what this life of its sender never knew', () => {
+  test('ends unexplained at a message with a stamp that the sending process never had', () => {
     const trace = traceBy((pen) => {
       begin(pen)
       pen.tick(3).deliver(0, 0, 1).learn(0, 5)
@@ -18,7 +18,7 @@ describe('the chain of messages', () => {
     expect(pathTo(trace, 2, 0, 10)?.hops).toHaveLength(1)
   })
 
-  test('ends unexplained where a message was read that nobody had sent', () => {
+  test('ends unexplained at a message that was read but never sent', () => {
     const trace = traceBy((pen) => {
       begin(pen)
       pen.tick(3).deliver(0, 4, 1).learn(0, 5)
@@ -40,7 +40,7 @@ describe('the chain of messages', () => {
     })
   })
 
-  test('names the delivery that taught something, when a message comes twice', () => {
+  test('names the delivery that brought the stamp when a message arrives twice', () => {
     const trace = traceBy((pen) => {
       begin(pen)
       pen.tick(3).deliver(0, 0, 1).learn(0, 5)
@@ -51,7 +51,7 @@ describe('the chain of messages', () => {
     ])
   })
 
-  test('says when a message was read, however long its receiver was frozen', () => {
+  test('gives the tick at which a message was read, however long its receiver was paused', () => {
     const late = traceBy(
       begin,
       () => {},
@@ -63,7 +63,7 @@ describe('the chain of messages', () => {
     expect(spreadOf(late, 0, 5, 37).infections[1], 'not before it was read').toBeNull()
   })
 
-  test('begins where a node knew the member by itself', () => {
+  test('begins where a node knew the member without a message', () => {
     const given = traceBy((pen) =>
       pen.tick(0).up(0).up(1).learn(0, 5).send(2, 0, 3).tick(3).deliver(1, 0, 2).learn(0, 5),
     )
@@ -81,7 +81,7 @@ describe('the chain of messages', () => {
 })
 
 describe('the spread of a stamp', () => {
-  test('counts a node that was told a newer one, and from whom', () => {
+  test('counts a node that received a newer one, and names the sender', () => {
     const trace = traceBy((pen) => {
       begin(pen)
       pen.tick(2).wake(0).learn(0, 9).send(2, 1, 4)
@@ -93,7 +93,7 @@ describe('the spread of a stamp', () => {
     expect(infections[1], 'its message is lost').toBeNull()
   })
 
-  test('is told of the next stamp before it is made', () => {
+  test('can be queried for the next stamp before it exists', () => {
     const trace = traceBy(begin, (pen) => pen.tick(10).wake(0).learn(0, 15))
     expect(spreadOf(trace, 0, 6, 10).first).toBeNull()
     expect(spreadOf(trace, 0, 6, 11).first).toMatchObject({ node: 0, tick: 10, stamp: 15 })

@@ -5,7 +5,7 @@ import { type Pen, traceBy } from '../../support/written.ts'
 
 const begin = (pen: Pen): Pen => pen.tick(0).up(0).send(1, 0, 3).up(1).up(2)
 
-test('a message is in both runs when the same node sends the same other one at the same tick', () => {
+test('a message is in both runs if sender, receiver and tick match', () => {
   const trace = traceBy(
     (pen) => begin(pen),
     (pen) => pen.tick(14).wake(2).send(0, 0, 17),
@@ -17,7 +17,7 @@ test('a message is in both runs when the same node sends the same other one at t
   )
 })
 
-test('of the deliveries of two runs the share is told that both have, each counted once', () => {
+test('the shared fraction of two runs’ deliveries counts each once', () => {
   const one = traceBy(
     (pen) => begin(pen).tick(3).deliver(0, 0, 1).tick(5).deliver(0, 1, 2),
     (pen) => pen.tick(12).deliver(1, 0, 0),
@@ -38,7 +38,7 @@ test('of the deliveries of two runs the share is told that both have, each count
   expect(share(7, 12), 'nothing was read').toEqual([null, null])
 })
 
-test('deliveries that are alike count one by one, in as many of the last rounds as are indexed', () => {
+test('equal deliveries are matched one to one, within the indexed rounds', () => {
   const reading = (seqs: readonly number[]) =>
     traceBy((pen) => seqs.reduce((next, seq) => next.deliver(0, seq, 1), pen.tick(3)))
   const shareAt = (position: number) => sharedDeliveries(reading([0, 1, 2]), reading([0, 1]), 0, position)

@@ -29,7 +29,7 @@ function open(quietBefore = 0) {
   return { rules, readTo }
 }
 
-test('a node has a stamp until it removes the member or ends, and passes on what it got last', () => {
+test('a node has a stamp until it removes the member or ends, and passes on its latest', () => {
   expect(open().readTo(5).byNode).toMatchObject([
     [{ infection: { hops: 2, parent: { tick: 30 } } }],
     [{ untilTick: NEVER }],
@@ -37,7 +37,7 @@ test('a node has a stamp until it removes the member or ends, and passes on what
   ])
 })
 
-test.each([0, 1, 2, 3, 4])('spells that are taken back to round %i are what they were then', (round) => {
+test.each([0, 1, 2, 3, 4])('infection intervals rewound to round %i are as they were then', (round) => {
   const { rules, readTo } = open()
   const state = readTo(5)
   rules.back(state, round)
@@ -49,11 +49,11 @@ test.each([
   [16, 50, 16],
   [40, 32, 16],
   [40, 33, 32],
-])('a stamp of round %i that is asked for before round %i is read from round %i on', (made, last, round) => {
+])('a stamp of round %i queried before round %i is read from round %i on', (made, last, round) => {
   expect(open(made).rules.start(0, last)).toMatchObject({ round, late: false })
 })
 
-test('of who had a stamp before the first round at hand it is not known how, but for the member itself', () => {
+test('infections before the first round in memory have no known cause, except the member’s own', () => {
   const unknown = {
     tick: -1,
     from: -1,

@@ -5,7 +5,7 @@ import { summaryOf } from '../../../src/trace/questions/summary.ts'
 import { endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { traceBy } from '../../support/written.ts'
 
-test('a run is summed up as its events say', () => {
+test('a run’s summary matches its events', () => {
   const scenario = scenarioOf({
     nodes: 8,
     params: { tFailMs: 1500 },
@@ -35,7 +35,7 @@ test('a run is summed up as its events say', () => {
   expect(roundAfter(summary.noticingTicks)).toBe(killed[0]?.allSuspicionRound)
 })
 
-test('a run in which nobody was up sent nothing for each of them', () => {
+test('a run with no node up has zero traffic per node', () => {
   const scenario = scenarioOf({ nodes: 3 })
   const summary = summaryOf(traceOf(scenario, play(scenario, 2)), 0)
   expect(summary).toEqual({
@@ -50,7 +50,7 @@ test('a run in which nobody was up sent nothing for each of them', () => {
   })
 })
 
-test('who has just died, and whom nobody misses yet, makes no notice sooner or later', () => {
+test('a fresh, undetected failure does not affect the detection times', () => {
   const kill = { at: 100, kind: 'kill', node: 3 }
   const summaries = [[kill], [kill, { at: 298, kind: 'kill', node: 4 }]].map((actions) => {
     const scenario = scenarioOf({ nodes: 8, params: { tFailMs: 1500 }, actions })
@@ -61,7 +61,7 @@ test('who has just died, and whom nobody misses yet, makes no notice sooner or l
   expect(two?.firstTicks).toBe(one?.firstTicks)
 })
 
-test('a failure counts as noticed when all that run doubt, be it one, and not when nobody is left', () => {
+test('a failure is detected when all running nodes suspect it, even one, but not when none is left', () => {
   const trace = traceBy(
     (pen) => {
       pen.tick(0)
@@ -96,7 +96,7 @@ test('a failure counts as noticed when all that run doubt, be it one, and not wh
   expect(summaryOf(trace, 30)).toMatchObject({ failures: 3, noticed: 0 })
 })
 
-test('a failure is not noticed while one still believes, and a round counts when it is over', () => {
+test('a failure is not detected while one node believes it live, and only completed rounds count', () => {
   const trace = traceBy(
     (pen) => pen.tick(0).up(0).up(1).judge(0, UNKNOWN, LIVE).up(2).judge(0, UNKNOWN, LIVE),
     (pen) => pen.tick(10).down(0).tick(12).wake(2).judge(0, LIVE, SUSPECT).send(1, 0, 14),

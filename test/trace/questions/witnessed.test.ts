@@ -1,4 +1,6 @@
-/** What is derived from a trace is what a witness finds who reads it word by word, after every round of eventful runs. */
+/**
+ * Derived data matches an independent word-by-word reader (the witness) after every round of eventful runs.
+ */
 import { describe, expect, test } from 'vitest'
 import { absentNodes } from '../../../src/core/absent.ts'
 import { NEVER } from '../../../src/core/clock.ts'
@@ -111,7 +113,7 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
     witness: new Witness(NODES, absentNodes(scenario.actions, FAULTS)),
   })
 
-  test('the news, the outages and the figures are those of the witness, then and ever after', () => {
+  test('events, outages and statistics match the witness, then and later', () => {
     const { trace, witness } = open()
     const frame = trace.firstFrame()
     const outages: ReturnType<typeof silencesOf>[] = []
@@ -137,7 +139,7 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
     expect(historyOf(trace, ROUNDS).reduce((sum, { doubts }) => sum + doubts, 0)).toBe(alarms)
   })
 
-  test('what is believed is counted as the witness counts it, and who answered last', () => {
+  test('belief counts and last acks match the witness', () => {
     const { trace, witness } = open()
     const frame = trace.firstFrame()
     for (const chunk of chunks) {
