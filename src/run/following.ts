@@ -1,6 +1,5 @@
 /** Re-exports the engine's line-by-line script stepping for the views, which may not import the engine. */
 
-/** A call of the run, followed line by line beside the page. */
 export type { FollowedInvocation } from '../code/follow.ts'
 export type { FollowedCall } from '../fleet/follow/follow-thread.ts'
 export { type Follower, startFollower } from '../fleet/follow/follower.ts'

@@ -7,7 +7,7 @@ import type { Traffic } from './traffic.ts'
 
 /** In all methods, `now` is the first unsettled tick. */
 export interface Lookahead {
-  /** The first tick from `tick` on at which a node can act; NEVER while it is frozen. */
+  /** The first tick from `tick` on at which a node can act; NEVER while it is paused. */
   firstActive(node: number, tick: number, now: number): number
   /** The first tick at which anything can happen, and the first at which a message can be sent. */
   horizon(now: number): { readonly active: number; readonly sends: number }

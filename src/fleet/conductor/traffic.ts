@@ -3,10 +3,6 @@
  * message waits while its receiver is paused or slow.
  */
 
-/**
- * The messages under way, as the coordinator counts them: rows of numbers by due tick, and no message itself. A message
- * whose receiver cannot read it when it is due, because it is frozen or slow, waits.
- */
 /** A message that has not been read yet. */
 export interface Unread {
   readonly from: number

@@ -4,11 +4,6 @@
  * they were sent.
  */
 
-/**
- * The gate of a shard in a worker: it lets the shard run a window once all blocks of messages have come in that were
- * posted in the windows before it. Peers that run the same window already may be quicker than an old block on another
- * port, so what counts is not how many blocks came but when they were posted.
- */
 export interface Gate<Block> {
   /** Adds a block that was sent in `window`. */
   arrive(window: number, block: Block): void

@@ -4,11 +4,6 @@
  * reply to a final query proves that everything has arrived.
  */
 
-/**
- * A process may only end when all that it has said has come in. Firefox loses what was posted through a new channel when the
- * worker that opened it ends a moment later, and then the receiver waits for ever. So whoever is about to end asks each of
- * its peers; since a channel keeps the order, an answer means that nothing is under way any more.
- */
 export interface LastWords {
   /** Queries the peers and calls `done` when all have settled. */
   ask(peers: Iterable<number>, send: (peer: number) => void, done: () => void): void

@@ -3,10 +3,6 @@
  * forbids both, but a policy in a meta tag does not apply to workers, and some hosts send no headers.
  */
 
-/**
- * Takes from a worker what no node needs: a way to the network, and to run a text as a script. The server's policy forbids
- * both, but a policy that stands in the page does not bind workers, and some hosts send no headers.
- */
 const BLOCKED_GLOBALS = [
   'fetch',
   'XMLHttpRequest',

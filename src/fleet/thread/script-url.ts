@@ -3,10 +3,6 @@
  * from a policy; this one accepts only scripts of the page's own origin.
  */
 
-/**
- * Where a worker's script comes from. Under `require-trusted-types-for 'script'` a worker starts only from a URL that
- * a policy has vouched for; this one vouches for scripts of the page's own origin and nothing else.
- */
 interface TrustedTypes {
   createPolicy(
     name: string,

@@ -1,6 +1,5 @@
 /** The types of the event log: failures, pauses, detections, false positives and convergence. */
 
-/** News is what a class should not miss: who ended or froze, who noticed, false alarms. */
 export type News =
   | (Staged & {
       readonly kind: 'down'
