@@ -3,35 +3,36 @@ import type { Fault, ProcessChange } from './fault.ts'
 import { isAmong } from './members.ts'
 
 /**
- * The nodes that are not there from the start: they join before anything else befalls them or their links. An action that
- * lets a node join may also say that it runs already.
+ * Returns the nodes that are absent at the start: those whose first action is a join. A join marked `running`
+ * does not count, since that node is already up.
  */
 export function absentNodes(actions: readonly Action[], faults: readonly Fault[]): ReadonlySet<number> {
   const absent = new Set<number>()
   const known = new Set<number>()
-  const struck: Action[] = []
+  const otherFaults: Action[] = []
   for (const action of actions) {
     const fault = faults.find(({ kind }) => kind === action.kind)
     if (fault?.question !== 'life') {
-      if (fault) struck.push(action)
+      if (fault) otherFaults.push(action)
       continue
     }
     const change = fault.change(action)
     const { node } = change
-    const isBorn = bringsNode(change) && action.running !== true
-    if (isBorn && !known.has(node) && !struck.some((earlier) => names(earlier, node))) absent.add(node)
+    const startsNode = bringsNode(change) && action.running !== true
+    if (startsNode && !known.has(node) && !otherFaults.some((earlier) => mentions(earlier, node)))
+      absent.add(node)
     known.add(node)
   }
   return absent
 }
 
-/** Whether a process may come up by it that was not there before. */
+/** Whether the change can start a node that did not exist before. */
 export function bringsNode({ does }: ProcessChange): boolean {
   return does === 'join' || does === 'pose'
 }
 
-/** Whether an action that strikes links, clocks or messages names a node. */
-function names({ node, members, from, to }: Action, member: number): boolean {
+/** Whether a link, clock or message action mentions the member. */
+function mentions({ node, members, from, to }: Action, member: number): boolean {
   if (node === member || from === member || to === member) return true
   return [members, from, to].some((some) => typeof some === 'string' && some !== '' && isAmong(some, member))
 }

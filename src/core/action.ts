@@ -1,20 +1,20 @@
-/** What a person does to the run, and the tick at which it happens, before anything else of that tick. */
+/** A user's action on the run. It takes effect at tick `at`, before anything else in that tick. */
 export interface Action {
   readonly at: number
   readonly kind: string
   readonly [field: string]: number | string | boolean
 }
 
-/** An action and when it is in force; one that does not last is in force at no tick. */
+/** An action and the ticks in which it is active. The interval is empty for an instantaneous action. */
 export interface ActionSpan<Asked = Action> {
   readonly action: Asked
   readonly from: number
   /** Exclusive. */
   readonly until: number
   /**
-   * What its dice are keyed by. It depends on what is struck and since when, not on the action's place in the list, how
-   * long it lasts or how hard it strikes: so another action moves none of its dice, and who raises a loss from 10 to
-   * 20 % loses the same messages and some more.
+   * The action's RNG key. It depends only on the target and the start tick, not on list position, duration or
+   * intensity. Adding another action therefore leaves its draws unchanged, and raising a loss from 10 to 20 %
+   * drops the same messages plus some more.
    */
   readonly key: number
 }

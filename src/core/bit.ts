@@ -1,4 +1,4 @@
-/** A whole number with one of its bits turned over; bits count from the lowest, and from zero. */
+/** Flips one bit of an integer, which may be wider than 32 bits. Bit 0 is the least significant. */
 export function turnBit(value: number, bit: number): number {
   let weight = 1
   for (let i = 0; i < bit; i++) weight *= 2

@@ -1,4 +1,4 @@
-/** What can be different from one run to another, and how the one becomes the other. */
+/** Derives a scenario from another by changing one setting, for comparison runs and sweeps. */
 import type { Action } from './action.ts'
 import { CLUSTER_PARAMETERS } from './cluster-parameters.ts'
 import type { Fault } from './fault.ts'
@@ -6,20 +6,20 @@ import type { ParameterValue } from './parameter.ts'
 import type { Registry } from './scenario.ts'
 import { LOSS, withLoss } from './steady-loss.ts'
 
-/** The one thing in which two runs differ. */
+/** The one setting in which two runs differ. */
 export interface Variation {
-  /** What `withValue` changes. */
+  /** The setting, as `withValue` names it. */
   readonly name: string
-  /** What it is instead. */
+  /** Its value in the second run. */
   readonly value: ParameterValue
 }
 
-/** A scenario as it is written, before it was read. */
+/** A scenario before validation. */
 export type Written = Readonly<Record<string, unknown>>
 
 /**
- * The same scenario with one thing changed: its nodes, protocol or seed, the `loss` in percent that lasts from the start, or a
- * parameter. Whether it can be is found out when it is read.
+ * Returns the scenario with one setting changed: `nodes`, `protocol`, `seed`, the steady `loss` in percent,
+ * or a parameter. The result is not validated.
  */
 export function withValue(scenario: Written, name: string, value: ParameterValue): Written {
   const params = scenario.params ?? {}
@@ -28,7 +28,7 @@ export function withValue(scenario: Written, name: string, value: ParameterValue
     case 'seed':
       return { ...scenario, [name]: value }
     case 'protocol': {
-      // Another protocol knows the cluster's parameters, and none that the first one had of its own.
+      // Only the shared cluster parameters carry over to another protocol.
       const shared = Object.entries(params).filter(([own]) =>
         CLUSTER_PARAMETERS.some((one) => one.name === own),
       )
@@ -44,7 +44,9 @@ export function withValue(scenario: Written, name: string, value: ParameterValue
   }
 }
 
-/** The same scenario with the parameters of one of its protocol's presets; null where there is none of that name. */
+/**
+ * Returns the scenario with the parameters of the named preset, or null if its protocol has no such preset.
+ */
 export function withPreset(
   scenario: Written,
   preset: ParameterValue,
@@ -55,7 +57,7 @@ export function withPreset(
   return found ? { ...scenario, params: found.params } : null
 }
 
-/** An action whose times are measured in ticks of another length. */
+/** Returns the action with all its tick values multiplied by `scale`. */
 export function inTicks(action: Action, { fields }: Fault, scale: number): Action {
   const scaled = (ticks: unknown): number => Math.round(Number(ticks) * scale)
   const times = fields.filter((field) => field.kind === 'number' && field.unit === 'ticks')

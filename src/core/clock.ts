@@ -1,13 +1,13 @@
 /**
- * Virtual time. A run counts whole ticks; a node's clock reads whole milliseconds, as a computer's does. Ages over
- * whole rounds are therefore exact, and "older than" has one answer in every engine.
+ * Virtual time. A run counts whole ticks and a node's clock reads whole milliseconds, so ages over whole
+ * rounds are exact and "older than" gives the same result in every JavaScript engine.
  */
 export interface Pace {
   readonly roundMs: number
   readonly ticksPerRound: number
 }
 
-/** A tick that never comes. It fits 31 bits, because ticks travel in 32-bit words. */
+/** A tick that is never reached. It fits 31 bits because ticks are stored in 32-bit words. */
 export const NEVER = 2147483647
 
 /** The clock's reading at a tick, in whole virtual ms. */

@@ -1,3 +1,5 @@
+/** The parameters that all protocols share. */
+
 import { number, onOrOff, type Parameter, type Read, valueIn } from './parameter.ts'
 
 const MAXIMUM_LATENCY_TICKS = 10_000
@@ -27,7 +29,7 @@ export const LATENCY_MAX_TICKS = number('latencyMaxTicks', {
   maximum: MAXIMUM_LATENCY_TICKS,
 })
 
-/** The parameters that every protocol shares: the pace of the rounds, the seeds and the network between the nodes. */
+/** Round timing, network latency and the number of seeds. */
 export const CLUSTER_PARAMETERS = [
   ROUND_MS,
   TICKS_PER_ROUND,
@@ -37,19 +39,19 @@ export const CLUSTER_PARAMETERS = [
   number('seeds', { unit: 'count', default: 3, minimum: 2, maximum: 16 }),
 ]
 
-/** The parameters of a protocol, and the shared ones. */
+/** A protocol's own parameters plus the shared ones. */
 type AllOf<Parameters extends readonly Parameter[]> = readonly (
   | Parameters[number]
   | (typeof CLUSTER_PARAMETERS)[number]
 )[]
 
-/** The values of all parameters of a protocol that declares these. */
+/** The parameter values of a protocol that declares `Parameters`. */
 export type SettingsOf<Parameters extends readonly Parameter[]> = Read<AllOf<Parameters>>
 
-/** The same of a protocol of which nothing is known: the shared ones are there, the others by name. */
+/** The parameter values of any protocol; only the shared ones are typed. */
 export type ScenarioParams = SettingsOf<readonly Parameter[]>
 
-/** All parameters of a protocol, the shared ones last, but for those that it declares itself with other defaults. */
+/** Returns a protocol's own parameters followed by the shared ones that it does not override. */
 export function parametersOf<Parameters extends readonly Parameter[]>({
   parameters,
 }: {

@@ -1,4 +1,4 @@
-/** A text by which nodes live instead of what their protocol does: a change to it, or one of somebody's own. */
+/** The script that a scenario can carry to replace its protocol's built-in behaviour. */
 import { MAXIMUM_MEMBERS } from './event.ts'
 import { isAmong } from './members.ts'
 import { type OwnDeclaration, readOwn } from './own-protocol.ts'
@@ -7,27 +7,27 @@ import { bad, good, type Result } from './problem.ts'
 
 export interface Code {
   readonly text: string
-  /** Which nodes live by it, written as in `members.ts`, those too that join later; the empty text means all. */
+  /** The nodes that run the script, including later joiners, as a member set ("0-5,8"). Empty means all. */
   readonly members: string
-  /** What there is to say of the protocol, where that is somebody's own too. */
+  /** The protocol's declaration, if the script defines a custom protocol. */
   readonly declares?: OwnDeclaration
 }
 
-/** The characters of a text; a longer one is no protocol that anybody would read. */
+/** The maximum length of a script, in characters. */
 export const LONGEST_CODE = 20_000
 
-/** Reads the text of a scenario from a stranger's data. Whether it is a program is found out by whoever runs it. */
+/** Validates a scenario's untrusted `code` field. The script itself is only checked when it is compiled. */
 export function readCode(raw: unknown): Result<Code> {
   const { text, declares, ...rest } = Object(raw) as Partial<Code>
   if (typeof text !== 'string' || text.length > LONGEST_CODE) return bad('not-a-scenario')
   const read = readParams([{ ...memberSet('members'), nodes: MAXIMUM_MEMBERS }], rest)
   if (!read.ok || declares === undefined) return read.ok ? good({ text, ...read.value }) : read
   const declared = readOwn(declares)
-  // Nobody but the text knows what a node of such a protocol does.
+  // A custom protocol has no built-in behaviour, so every node runs the script.
   return declared.ok ? good({ text, members: '', declares: declared.value }) : declared
 }
 
-/** The text that a node lives by; none when it does as its protocol always does. */
+/** Returns the script that the node runs, or undefined if it runs the built-in protocol. */
 export function textOf({ code }: { readonly code?: Code }, node: number): string | undefined {
   return code && isAmong(code.members, node) ? code.text : undefined
 }

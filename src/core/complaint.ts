@@ -1,22 +1,22 @@
 /**
- * What is wrong with a program that somebody wrote, and where. It is a value: a code that the message tables turn into a
- * sentence, and the values that the sentence needs.
+ * A compile-time or run-time error in a user's script, with its position. The locales turn `code` and
+ * `values` into a sentence.
  */
 export interface Complaint {
   readonly code: ComplaintCode
-  /** From 1. */
+  /** 1-based. */
   readonly line: number
-  /** From 1. */
+  /** 1-based. */
   readonly column: number
-  /** How many characters it is about. */
+  /** The length of the offending source range, in characters. */
   readonly length: number
-  /** The beginning of these characters. */
+  /** The beginning of that range. */
   readonly piece: string
   readonly values: Readonly<Record<string, string | number>>
 }
 
 export type ComplaintCode =
-  // Of a text that cannot be run.
+  // Compile-time errors.
   | 'syntax'
   | 'no-end'
   | 'too-long'
@@ -34,7 +34,7 @@ export type ComplaintCode =
   | 'constant'
   | 'arguments'
   | 'missing-name'
-  // Of one that runs.
+  // Run-time errors.
   | 'wrong-kind'
   | 'no-number'
   | 'not-whole'
@@ -48,17 +48,17 @@ export type ComplaintCode =
   | 'unknown-transport'
   | 'not-per-member'
   | 'not-to-be-shown'
-  // Of a node that lives by none, among others that do.
+  // A built-in node failed on a message from a scripted one.
   | 'no-sense'
 
 const MARK = 'code:'
 
-/** A complaint as the message of an exception: a worker that throws it has nothing else to say of its end. */
+/** Encodes a diagnostic as an exception message, which is all that a crashing worker can report. */
 export function packComplaint(complaint: Complaint): string {
   return MARK + JSON.stringify(complaint)
 }
 
-/** The complaint that such a message holds, whatever an engine put before it; null when it holds none. */
+/** Decodes a diagnostic from an exception message, skipping any prefix. Returns null if there is none. */
 export function unpackComplaint(message: string): Complaint | null {
   const start = message.indexOf(MARK)
   try {

@@ -1,23 +1,23 @@
 /**
- * Keyed dice: every random choice of a run comes from a stream that is keyed by (seed, node, tick, purpose),
- * so a changed fault or parameter changes what it touches and no other choice.
+ * Keyed random number generator. Every random choice comes from a stream keyed by (seed, node, tick,
+ * purpose), so changing a fault or parameter does not disturb unrelated choices.
  *
- * The generator is xoroshiro64** (Blackman and Vigna 2018), the key is mixed by the finalizer of MurmurHash3
- * (Appleby 2011). Both use 32-bit integers only: the same bits in every engine.
+ * The generator is xoroshiro64** (Blackman and Vigna 2018) and the key is mixed by the MurmurHash3 finalizer
+ * (Appleby 2011). Both use only 32-bit integers, so every JavaScript engine gives the same bits.
  */
 export interface Dice {
   /** The next 32 bits, 0 … 2³²−1. */
   next(): number
-  /** A whole number from 0 to `count − 1`, each as likely as any other; `count` from 1 to 2³². */
+  /** A uniform integer from 0 to `count − 1`, for `count` from 1 to 2³². */
   below(count: number): number
 }
 
 const TWO_32 = 4294967296
-/** To pick so few, one looks back through all throws sooner than into a table. */
+/** Up to this many picks, scanning the earlier draws is faster than a Map. */
 const FEW = 8
 const purposeKeys = new Map<string, number>()
 
-/** Opens the stream of one purpose; `salt` tells apart several streams of one purpose at one tick. */
+/** Opens the stream for a purpose. `salt` distinguishes streams with the same purpose and tick. */
 export function openDice(seed: number, node: number, tick: number, purpose: string, salt = 0): Dice {
   const key = keyOf(seed, node, tick, purpose, salt)
   let s0 = mix(key, 1)
@@ -34,8 +34,8 @@ export function openDice(seed: number, node: number, tick: number, purpose: stri
 }
 
 /**
- * What `below(count)` of such a stream says first, for whoever asks nothing else: a network asks for every message, and so
- * need not open a stream for each.
+ * Returns the stream's first `below(count)` without allocating the stream. The network calls this for every
+ * message.
  */
 export function throwOnce(
   count: number,
@@ -51,30 +51,30 @@ export function throwOnce(
 
 /** Picks `count` different items by a partial shuffle (Fisher and Yates 1938); all of them when there are fewer. */
 export function pickSome<T>(items: readonly T[], count: number, dice: Dice): T[] {
-  return pickPlaces(items.length, count, dice).map((place) => items[place] as T)
+  return pickPlaces(items.length, count, dice).map((index) => items[index] as T)
 }
 
-/** The same for items that are only counted: which places, from 0 on, are picked among so many. */
+/** Like `pickSome`, but returns distinct indexes below `length`. */
 export function pickPlaces(length: number, count: number, dice: Dice): number[] {
-  // The first of a shuffle needs none.
+  // A single pick needs no shuffle.
   if (count === 1 && length > 0) return [dice.below(length)]
-  const most = Math.min(count, length)
-  if (most > FEW) return pickMany(length, most, dice)
-  const thrown: number[] = []
+  const max = Math.min(count, length)
+  if (max > FEW) return pickMany(length, max, dice)
+  const draws: number[] = []
   const picked: number[] = []
-  for (let i = 0; i < most; i++) {
+  for (let i = 0; i < max; i++) {
     const j = i + dice.below(length - i)
-    // Who stands there now came from the place whose throw it was, and there perhaps from an earlier one.
-    let place = j
-    for (let k = i - 1; k >= 0; k--) if (thrown[k] === place) place = k
-    thrown.push(j)
-    picked.push(place)
+    // Undo the earlier swaps to find the item that is now at j.
+    let index = j
+    for (let k = i - 1; k >= 0; k--) if (draws[k] === index) index = k
+    draws.push(j)
+    picked.push(index)
   }
   return picked
 }
 
 function pickMany(length: number, count: number, dice: Dice): number[] {
-  /** Who has changed places; all others stand where they stood. */
+  /** The swapped positions; all others still hold their own index. */
   const moved = new Map<number, number>()
   return Array.from({ length: count }, (_, i) => {
     const j = i + dice.below(length - i)
@@ -92,8 +92,8 @@ function below(next: () => number, count: number): number {
 }
 
 /**
- * What lies above the last whole multiple of `count` is thrown again, otherwise small numbers would come more often.
- * (2³² − count) mod count is 2³² mod count, in whole numbers of 32 bits, which are quicker to divide.
+ * Draws at or above the last multiple of `count` are rejected to avoid modulo bias. (2³² − count) mod count
+ * equals 2³² mod count and stays within 32 bits, which divide faster.
  */
 function limitFor(count: number): number {
   return TWO_32 - ((-count >>> 0) % count)
@@ -103,7 +103,7 @@ function keyOf(seed: number, node: number, tick: number, purpose: string, salt: 
   return mix(mix(mix(mix(mix(0x67_6f_73_73, seed), node), tick), purposeKey(purpose)), salt)
 }
 
-/** The number that the generator says when its state begins with this one. */
+/** The generator's output function. */
 function scramble(s0: number): number {
   const product = Math.imul(s0, 0x9e3779bb)
   return Math.imul((product << 5) | (product >>> 27), 5) >>> 0
@@ -116,7 +116,7 @@ function mix(hash: number, value: number): number {
   return h ^ (h >>> 16)
 }
 
-/** A number that stands for a text, so that it can be part of a key. */
+/** Hashes a string to 32 bits for use in a key. */
 export function textKey(text: string): number {
   let key = 0
   for (let i = 0; i < text.length; i++) key = mix(key, text.charCodeAt(i))

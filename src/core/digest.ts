@@ -1,6 +1,6 @@
 /**
- * The running digest of a trace: 64 bits, folded word by word in the trace's one fixed order. Two runs with the
- * same digest had the same events. It guards against mistakes and differing engines, not against a forger.
+ * The running 64-bit digest of a trace, folded word by word in the trace's canonical order. Equal digests
+ * mean equal events. It detects bugs and differences between JavaScript engines; it is not cryptographic.
  */
 export interface Digest {
   readonly high: number
@@ -8,8 +8,8 @@ export interface Digest {
 }
 
 /**
- * The edition of the rules by which digests come out. It grows when a protocol or a fault becomes truer to the real system
- * on purpose, so that an old link which goes another way says why.
+ * The rules edition. It is raised when a protocol or fault is corrected in a way that changes digests, so
+ * that an older link can explain why its result differs.
  */
 export const RULES = 4
 

@@ -1,10 +1,10 @@
 import { textKey } from './dice.ts'
 
 /**
- * The trace's alphabet, packed into 32-bit words; no object an event. The first word of each event holds its kind
- * (4 bits), a node (14 bits) and a detail (14 bits). Learn, judge, note and send belong to the up, deliver or wake before
- * them, which names the node that acted and, for deliver, the message that caused it. A touch is what a fault did to a
- * message under way.
+ * Trace events, packed into 32-bit words to avoid an object per event. The first word holds the kind (4
+ * bits), a node (14 bits) and a detail (14 bits). Learn, judge, note and send belong to the preceding up,
+ * deliver or wake, which names the acting node and, for deliver, the causing message. A touch records what a
+ * fault did to an in-flight message.
  *
  * | kind    | node     | detail           | further words         |
  * | ------- | -------- | ---------------- | --------------------- |
@@ -38,12 +38,12 @@ export const TOUCH = 12
 export const FROZE = 0
 export const GOES_ON = 1
 
-/** What a fault can do to a message under way: give it another due tick, make a copy of it, or garble it. */
+/** What a fault can do to an in-flight message: reschedule, duplicate or corrupt it. */
 export const MOVED = 0
 export const COPIED = 1
 export const GARBLED = 2
 
-/** Why a node is down, or why a message was dropped; the reasons beyond these name faults. */
+/** Why a node is down or a message was dropped. Higher reason codes identify faults. */
 export const REASONS = ['killed', 'crashed', 'gone', 'left', 'absent', 'quit'] as const
 export const KILLED = 0
 export const CRASHED = 1
@@ -52,29 +52,31 @@ export const LEFT = 3
 export const NOT_YET = 4
 export const QUIT = 5
 
-/** What is added to the kind of a message that is sent by a stream. */
+/** Added to the kind of a message that is sent over a stream. */
 export const BY_STREAM = 8192
 
 const FIRST_FAULT_REASON = 16
 
-/** The reason that names a fault. It follows from the fault's name alone, so that the registry may grow anywhere. */
+/**
+ * Returns a fault's reason code. It is a hash of the kind, so adding a fault does not renumber the others.
+ */
 export function reasonOf(kind: string): number {
   return FIRST_FAULT_REASON + ((textKey(kind) >>> 0) % (MAXIMUM_REASON - FIRST_FAULT_REASON))
 }
 
-/** What a reason is called: one of REASONS, or the kind of one of these faults. */
+/** Returns the name of a reason code: one of REASONS, or a fault's kind. */
 export function reasonName(reason: number, faults: readonly { readonly kind: string }[]): string {
   return REASONS[reason] ?? faults.find(({ kind }) => reasonOf(kind) === reason)?.kind ?? 'unknown'
 }
 
-/** A copy bears its original's number, and one of these more: so it uses up none of the sender's. */
+/** A duplicate has its original's sequence number plus one of these, so it uses none of the sender's. */
 export const LINK_COPY = 0x40000000
 export const HAND_COPY = 0x80000000
 
 /** How many words an event takes, by kind. */
 export const EVENT_WORDS: readonly number[] = [0, 2, 1, 3, 1, 3, 1, 3, 1, 4, 2, 1, 4]
 
-/** More members than this do not fit an event. */
+/** The most members that an event's node field can address. */
 export const MAXIMUM_MEMBERS = 16384
 const MAXIMUM_REASON = 8191
 
@@ -99,7 +101,7 @@ export function detailOf(head: number): number {
   return head >>> 18
 }
 
-/** The low and high word of a whole number of ms, which may be negative or larger than 32 bits. */
+/** The low word of an integer that may be negative or wider than 32 bits. */
 export function lowWord(ms: number): number {
   return ms >>> 0
 }
@@ -112,7 +114,7 @@ export function fromWords(low: number, high: number): number {
   return (high | 0) * 4294967296 + low
 }
 
-/** A growing row of words. */
+/** A growable buffer of event words. */
 export interface EventWriter {
   readonly length: number
   write1(head: number): void
@@ -120,19 +122,18 @@ export interface EventWriter {
   write3(head: number, a: number, b: number): void
   write4(head: number, a: number, b: number, c: number): void
   append(words: Uint32Array, start: number, end: number): void
-  /** Lets others write: they get room for so many words, from `at` on, and answer with where they stopped. */
-  fill(most: number, write: (words: Uint32Array, at: number) => number): void
-  /** Hands over all words written so far, in an array of exactly their length, and begins anew. */
+  /** Reserves `most` words and calls `write`, which fills them from `at` and returns the end index. */
+  fill(max: number, write: (words: Uint32Array, at: number) => number): void
+  /** Returns a copy of the words written so far and empties the buffer. */
   take(): Uint32Array<ArrayBuffer>
-  /** The same without a copy: what it answers with holds until the next word is written. */
+  /** Like `take`, but returns a view that is only valid until the next write. */
   lend(): Uint32Array<ArrayBuffer>
 }
 
 const LEAST_WORDS = 256
 
-/** An empty writer. */
 export function createEventWriter(): EventWriter {
-  // Most writers of a large cluster that nobody records never write a word.
+  // Allocated on first use: in a large, unrecorded cluster most writers stay empty.
   let words = new Uint32Array(0)
   let length = 0
   const reserve = (more: number): number => {
@@ -150,7 +151,7 @@ export function createEventWriter(): EventWriter {
       return length
     },
     write1(head) {
-      // Reserving may replace the array, so it must come before the array is named.
+      // `reserve` may replace the array, so call it before reading `words`.
       const at = reserve(1)
       words[at] = head
     },
@@ -173,12 +174,12 @@ export function createEventWriter(): EventWriter {
       words[at + 3] = c
     },
     append(source, start, end) {
-      // Most parts are of a few words, for which a view of the source would cost more than they do.
+      // Most ranges are a few words long, and copying them is cheaper than creating a subarray.
       let at = reserve(end - start)
       for (let i = start; i < end; i++) words[at++] = source[i] as number
     },
-    fill(most, write) {
-      const at = reserve(most)
+    fill(max, write) {
+      const at = reserve(max)
       length = write(words, at)
     },
     take() {

@@ -1,148 +1,153 @@
+/** The types and shared fields with which faults are declared. */
+
 import type { Action, ActionSpan } from './action.ts'
 import type { Dice } from './dice.ts'
 import { choice, type NumberParameter, number, type Parameter, type Read } from './parameter.ts'
 import type { Transport } from './protocol.ts'
 
 /**
- * A fault is data and one pure function: it answers one question, and nothing else of the run asks it anything. Its
- * action's fields are declared as parameters are. An action that has the field `forTicks` lasts: it is in force for so
- * many ticks, or, with 0, until another ends it.
+ * A fault is data plus pure functions for one aspect of the run, named by `question`. Its action's fields are
+ * declared like parameters. An action with a `forTicks` field stays active for that many ticks or, with 0,
+ * until another action ends it.
  */
 export type Fault<Fields extends AnyFields = AnyFields> = Declared<Fields> &
   (
-    | LifeFault<ActionOf<Fields>>
-    | PaceFault<ActionOf<Fields>>
+    | ProcessFault<ActionOf<Fields>>
+    | SlowdownFault<ActionOf<Fields>>
     | ClockFault<ActionOf<Fields>>
     | PassageFault<ActionOf<Fields>>
     | DelayFault<ActionOf<Fields>>
     | CopyFault<ActionOf<Fields>>
     | ContentFault<ActionOf<Fields>>
-    | FlightFault<ActionOf<Fields>>
-    | Remedy
+    | MessageFault<ActionOf<Fields>>
+    | RecoveryFault
   )
 
 type AnyFields = readonly Parameter[]
 
-/** An action that asks for a fault with these fields. */
+/** The action of a fault with these fields. */
 export type ActionOf<Fields extends AnyFields> = Pick<Action, 'at' | 'kind'> & Read<Fields>
 
-/** Declares a fault, so that its functions know the fields of its action by their names and kinds. */
+/** Declares a fault, inferring its action's type from `fields`. */
 export function fault<Fields extends AnyFields>(declared: Fault<Fields>): Fault {
   return declared
 }
 
 interface Declared<Fields extends AnyFields> {
   readonly kind: string
-  /** What a person points at to do it. */
+  /** What the user selects to inject it. */
   readonly strikes: 'node' | 'link' | 'message' | 'cluster'
   readonly fields: Fields
   /** Two fields that must differ. */
   readonly apart?: readonly [string, string]
-  /** Two fields of which the first must not be larger. */
+  /** Two fields of which the first must not exceed the second. */
   readonly ordered?: readonly [string, string]
-  /** Whether what it does changes while it lasts. The page then asks it anew at each tick, and runs it anew when its end moves. */
+  /**
+   * Whether the effect varies while the fault is active. The page then evaluates it at every tick, and reruns
+   * it when its end moves.
+   */
   readonly unfolds?: boolean
-  /** The field that may name a node which is not there yet: the next one. */
+  /** The field that may name the next, not yet existing node. */
   readonly newcomer?: string
-  /** Whether its action ends another's that began before it. */
+  /** Whether this action ends an earlier one. */
   ends?(action: ActionOf<Fields>, earlier: Action, of: Fault): boolean
 }
 
-/** Is the process there? */
-interface LifeFault<Asked> {
+/** Starts, stops or pauses a process. */
+interface ProcessFault<A> {
   readonly question: 'life'
-  change(action: Asked): ProcessChange
+  change(action: A): ProcessChange
 }
 
-/** Which ticks does the node use? Every so many. */
-interface PaceFault<Asked> {
+/** Slows a node down: it runs only on every `every`-th tick. */
+interface SlowdownFault<A> {
   readonly question: 'pace'
-  node(action: Asked): number
-  every(action: Asked): number
+  node(action: A): number
+  every(action: A): number
 }
 
-/** How far ahead of the true time is the node's wall clock, `elapsedMs` after the fault began? */
-interface ClockFault<Asked> {
+/** Skews a node's wall clock by `aheadMs`, given the time since the fault began. */
+interface ClockFault<A> {
   readonly question: 'clock'
-  node(action: Asked): number
-  aheadMs(action: Asked, elapsedMs: number): number
-  /** By how many thousandths its monotonic clock runs too fast; left out, that one is right. */
-  drift?(action: Asked): number
+  node(action: A): number
+  aheadMs(action: A, elapsedMs: number): number
+  /** How much too fast the monotonic clock runs, in parts per thousand. Defaults to 0. */
+  drift?(action: A): number
 }
 
-/** Does the message get through? */
-interface PassageFault<Asked> {
+/** Decides whether a message gets through. */
+interface PassageFault<A> {
   readonly question: 'passage'
-  passes(span: ActionSpan<Asked>, flight: FlightPlan, dice: Dice): boolean
+  passes(span: ActionSpan<A>, flight: FlightPlan, dice: Dice): boolean
 }
 
-/** How many ticks is the message under way? Null leaves it as it is. */
-interface DelayFault<Asked> {
+/** Overrides a message's latency in ticks; null leaves it unchanged. */
+interface DelayFault<A> {
   readonly question: 'delay'
-  ticks(span: ActionSpan<Asked>, flight: FlightPlan, dice: Dice): number | null
-  /** The bounds of what it answers, where `most` is the longest that a message takes without it. */
-  least(action: Asked): number
-  most(action: Asked, most: number): number
+  ticks(span: ActionSpan<A>, flight: FlightPlan, dice: Dice): number | null
+  /** Bounds on `ticks`. The `most` argument is the maximum latency without this fault. */
+  least(action: A): number
+  most(action: A, max: number): number
 }
 
-/** Does the message come twice? */
-interface CopyFault<Asked> {
+/** Decides whether a message is duplicated. */
+interface CopyFault<A> {
   readonly question: 'copies'
-  doubles(span: ActionSpan<Asked>, flight: FlightPlan, dice: Dice): boolean
+  doubles(span: ActionSpan<A>, flight: FlightPlan, dice: Dice): boolean
 }
 
-/** Is one bit of what the message says turned over? */
-interface ContentFault<Asked> {
+/** Decides whether a bit of a message is flipped. */
+interface ContentFault<A> {
   readonly question: 'content'
-  garbles(span: ActionSpan<Asked>, flight: FlightPlan, dice: Dice): boolean
+  garbles(span: ActionSpan<A>, flight: FlightPlan, dice: Dice): boolean
 }
 
-/** What is done to one message under way? */
-interface FlightFault<Asked> {
+/** Acts on one in-flight message. */
+interface MessageFault<A> {
   readonly question: 'flight'
-  touch(action: Asked): Touch
+  touch(action: A): Touch
 }
 
-/** It only ends others. */
-interface Remedy {
+/** Has no effect except to end other faults. */
+interface RecoveryFault {
   readonly question: 'none'
 }
 
-/** What becomes of a process. */
+/** The effect of a process fault. */
 export type ProcessChange =
   | { readonly does: 'kill' | 'crash' | 'leave' | 'thaw'; readonly node: number }
-  /** Of a node that runs it takes the place; with `memory` it goes on from what the last process left behind. */
+  /** Replaces the process, even a running one. With `memory` it resumes from the last process's state. */
   | { readonly does: 'restart'; readonly node: number; readonly memory: boolean }
-  /** A new process knows one member only; one that runs asks that member for its list, as an operator tells it to. */
+  /** A new process joins knowing only `through`; a running one is told by an operator to contact it. */
   | { readonly does: 'join'; readonly node: number; readonly through: number; readonly running?: boolean }
-  /** A new process with something of another member's, in place of its own if one runs. */
+  /** Starts or replaces a process with another member's name or address. */
   | { readonly does: 'pose'; readonly node: number; readonly as: Guise }
   | { readonly does: 'freeze'; readonly node: number; readonly forTicks: number }
-  /** An operator tells a node that runs that a member is gone for good. */
+  /** An operator tells a running node to remove a member permanently. */
   | { readonly does: 'remove'; readonly node: number; readonly member: number }
 
-/** What the configuration of a process says wrongly: that it is called, or is to be reached, as another member is. */
+/** The member whose name or address a misconfigured process claims. */
 export interface Guise {
   readonly name?: number
   readonly address?: number
 }
 
-/** A message as a link sees it, before it travels. */
+/** A message as link faults see it when it is sent. */
 export interface FlightPlan {
   readonly from: number
   readonly to: number
   readonly seq: number
-  /** Index into the protocol's kinds of messages. */
+  /** Index into the protocol's `messageKinds`. */
   readonly kind: number
   readonly sentTick: number
   readonly transport: Transport
-  /** How long it would be under way. */
+  /** Its latency without faults. */
   readonly ticks: number
-  /** The scenario's. */
+  /** The scenario's seed. */
   readonly seed: number
 }
 
-/** What is done to a message under way; it is named by its sender and number. */
+/** An operation on one in-flight message, identified by its sender and sequence number. */
 export type Touch = { readonly from: number; readonly seq: number } & (
   | { readonly does: 'drop' }
   | { readonly does: 'delay'; readonly ticks: number }
@@ -156,29 +161,34 @@ export function memberField<Name extends string>(name: Name): NumberParameter<Na
   return number(name, { unit: 'member', default: 0, minimum: 0, maximum: 0 })
 }
 
-/** The field that names the node a fault strikes. */
+/** The node that a fault targets. */
 export const NODE_FIELD = memberField('node')
 
-/** A span longer than any run. */
-const LONGEST_TICKS = 1_000_000_000
+/** Longer than any run. */
+const MAX_DURATION_TICKS = 1_000_000_000
 
-/** How long a fault is in force; 0 until something ends it. */
-export const FOR_TICKS = number('forTicks', { unit: 'ticks', default: 0, minimum: 0, maximum: LONGEST_TICKS })
+/** How long a fault stays active; 0 means until another action ends it. */
+export const FOR_TICKS = number('forTicks', {
+  unit: 'ticks',
+  default: 0,
+  minimum: 0,
+  maximum: MAX_DURATION_TICKS,
+})
 
 const TRANSPORTS = ['both', 'datagrams', 'streams'] as const
 
-/** What a fault of links strikes, by how it travels; a fault without this field strikes both. */
-export function transportField(usual: (typeof TRANSPORTS)[number]) {
-  return choice('transport', TRANSPORTS, { default: usual, rare: true })
+/** The transports that a link fault affects. A fault without this field affects both. */
+export function transportField(defaultValue: (typeof TRANSPORTS)[number]) {
+  return choice('transport', TRANSPORTS, { default: defaultValue, rare: true })
 }
 
-/** Whether an action strikes what travels so. */
+/** Whether the action affects this transport. */
 export function strikesTransport(action: Action, transport: Transport): boolean {
-  const { transport: struck = 'both' } = action
-  return struck === 'both' || struck === `${transport}s`
+  const { transport: selected = 'both' } = action
+  return selected === 'both' || selected === `${transport}s`
 }
 
-/** Whether a fault lasts. */
+/** Whether the fault has a duration. */
 export function isSpan(fault: Fault): boolean {
   return fault.fields.some(({ name }) => name === FOR_TICKS.name)
 }

@@ -1,25 +1,25 @@
-/** What the conductor itself has to see to when its tick comes: all that does not last, and clocks that turn. */
+/** The scheduled events that the coordinator must apply itself: instantaneous faults and clock changes. */
 import { NEVER } from './clock.ts'
 import type { ProcessChange, Touch } from './fault.ts'
 import type { Plan } from './plan.ts'
 import { endOf, type Span } from './span.ts'
 
-/** What happens to a process, or to a message under way. */
+/** A change to a process or to an in-flight message. */
 export interface Incident {
   readonly at: number
-  /** The fault's name. */
+  /** The fault's kind. */
   readonly kind: string
   readonly change: ProcessChange | null
   readonly touch: Touch | null
 }
 
-/** A tick at which a node must be woken, because its clock begins or ceases to be wrong. */
+/** A tick at which a node must be woken because a clock fault starts or ends. */
 export interface ClockTurn {
   readonly at: number
   readonly node: number
 }
 
-/** What happens to processes and messages, in the order of the actions. */
+/** Returns the process and message events, in action order. */
 export function incidentsOf({ spans }: Plan): readonly Incident[] {
   return spans.flatMap(({ action, fault }): readonly Incident[] => {
     const { at, kind } = action
@@ -29,18 +29,18 @@ export function incidentsOf({ spans }: Plan): readonly Incident[] {
   })
 }
 
-/** When clocks turn, in the order of the ticks. */
+/** Returns the clock changes, in tick order. */
 export function clockTurnsOf({ spans }: Plan): readonly ClockTurn[] {
-  return spans.flatMap(turnsOf).sort((a, b) => a.at - b.at)
+  return spans.flatMap(changesOf).sort((a, b) => a.at - b.at)
 }
 
-/** When a node that is frozen at a tick goes on by itself; NEVER if it does not. */
+/** Returns the tick at which a node that is frozen at `tick` resumes by itself, or NEVER. */
 export function thawTick({ spans }: Plan, node: number, tick: number): number {
   const last = spans.findLast((span) => span.from < tick && isFreezeOf(span, node))
   return last ? endOf(last.action, last.fault) : NEVER
 }
 
-function turnsOf({ action, fault, from, until }: Span): readonly ClockTurn[] {
+function changesOf({ action, fault, from, until }: Span): readonly ClockTurn[] {
   if (fault.question !== 'clock' || until <= from) return []
   const node = fault.node(action)
   return [from, until].filter((tick) => tick < NEVER).map((at) => ({ at, node }))

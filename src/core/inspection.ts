@@ -13,7 +13,7 @@ export interface MessageEntry {
   readonly belief: number
 }
 
-/** The timer that turns a suspicion into a verdict. */
+/** The timer after which a suspected member is declared dead. */
 export interface SuspicionTimer {
   readonly member: number
   readonly startTick: number

@@ -1,18 +1,18 @@
-/** How long messages are under way, whatever a scenario's faults do to them. */
+/** Message latency, and its bounds under a scenario's faults. */
 import { throwOnce } from './dice.ts'
 import type { Scenario } from './scenario.ts'
 import type { Span } from './span.ts'
 
 /** In ticks. */
 export interface LatencyBounds {
-  /** At least one, since nothing arrives at the tick at which it was sent. */
+  /** At least 1, since no message arrives in the tick in which it was sent. */
   readonly least: number
   readonly most: number
 }
 
 /**
- * For how many ticks a message is under way, which `from` sends to `to` at a tick. Its dice are keyed by the message
- * itself, so that no other message moves them.
+ * Returns a message's latency in ticks, before faults. The draw is keyed by the message, so other messages do
+ * not affect it.
  */
 export function latencyTicks(
   { params, seed }: Scenario,
@@ -21,20 +21,20 @@ export function latencyTicks(
   to: number,
   seq: number,
 ): number {
-  const { latencyMinTicks: least, latencyMaxTicks: most } = params
-  if (least === most) return least
-  return least + throwOnce(most - least + 1, seed, from, tick, 'latency', to ^ (seq << 14))
+  const { latencyMinTicks: min, latencyMaxTicks: max } = params
+  if (min === max) return min
+  return min + throwOnce(max - min + 1, seed, from, tick, 'latency', to ^ (seq << 14))
 }
 
-/** The bounds of that, when all that is scheduled for the links is heeded. */
+/** Returns the latency bounds, taking all scheduled link faults into account. */
 export function latencyBounds({ params }: Scenario, spans: readonly Span[]): LatencyBounds {
-  const usual = params.latencyMaxTicks
-  let least = params.latencyMinTicks
-  let most = usual
+  const baseMax = params.latencyMaxTicks
+  let min = params.latencyMinTicks
+  let max = baseMax
   for (const { action, fault } of spans)
     if (fault.question === 'delay') {
-      least = Math.min(least, fault.least(action))
-      most = Math.max(most, fault.most(action, usual))
+      min = Math.min(min, fault.least(action))
+      max = Math.max(max, fault.most(action, baseMax))
     }
-  return { least: Math.max(1, least), most }
+  return { least: Math.max(1, min), most: max }
 }

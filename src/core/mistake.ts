@@ -1,25 +1,25 @@
 /**
- * How likely gossip fails a healthy member: the recursion of van Renesse, Minsky and Hayden 1998, section 3. One member's
- * new heartbeat is known to one member at first. In each step one random member gossips to one other; it makes one more
- * know the heartbeat if it knew it itself, the other did not, was not failed, and the message arrived. Whoever does not
- * know it after T_fail takes its member for failed.
+ * The probability that gossip falsely declares a healthy member failed, by the recurrence of van Renesse,
+ * Minsky and Hayden 1998, section 3. A new heartbeat starts at one member. In each step a random member
+ * gossips to another, which infects it if the sender has the heartbeat, the receiver is healthy and lacks it,
+ * and the message arrives. A member that still lacks it after T_fail reports a false positive.
  */
 export interface Gossipers {
   readonly members: number
-  /** How many of them have failed: they are gossiped to and never gossip. */
+  /** How many members have failed: they are gossiped to but never gossip. */
   readonly failed?: number
   /** The probability that a message arrives. */
   readonly arrival?: number
 }
 
-/** Below this nobody tells the difference, and the recursion is not carried further. */
+/** The recurrence stops below this probability. */
 export const SMALLEST_MISTAKE = 1e-15
-/** So small a part of it changes none of its digits; numbers that are much smaller still would only be slow. */
+/** Terms below this do not affect the result, and much smaller (subnormal) ones would be slow. */
 const NEGLIGIBLE = 1e-40
 
 /**
- * An upper bound of the probability that somebody healthy does not know a heartbeat after so many single gossips; of
- * them, a cluster makes as many in each round as it has members. No more than 1, and 0 below SMALLEST_MISTAKE.
+ * Returns an upper bound on the probability that some healthy member lacks a heartbeat after `gossips`
+ * messages (a round has one per member). Capped at 1, and 0 below MIN_FALSE_POSITIVE.
  */
 export function mistakeProbability(gossipers: Gossipers, gossips: number): number {
   const spread = startSpread(gossipers)
@@ -27,12 +27,14 @@ export function mistakeProbability(gossipers: Gossipers, gossips: number): numbe
   return spread.mistake < SMALLEST_MISTAKE ? 0 : Math.min(1, spread.mistake)
 }
 
-/** The same of a cluster in which nobody has failed and each member gossips to `fanout` others a round. */
+/** The false positive probability after `rounds` rounds with the given fanout and no failed members. */
 export function gossipMistake(members: number, fanout: number, rounds: number): number {
   return mistakeProbability({ members }, Math.floor(members * fanout * rounds))
 }
 
-/** How many single gossips make a mistake no more likely than `wanted`, which is at least SMALLEST_MISTAKE. */
+/**
+ * Returns how many gossip messages bring the probability down to `wanted`, or at most to MIN_FALSE_POSITIVE.
+ */
 export function gossipsNeeded(gossipers: Gossipers, wanted: number): number {
   const spread = startSpread(gossipers)
   let gossips = 0
@@ -48,16 +50,16 @@ interface Spread {
 function startSpread({ members, failed = 0, arrival = 1 }: Gossipers): Spread {
   const healthy = members - failed
   if (healthy < 2) return { mistake: 0, gossip: nothing }
-  /** The probability that one gossip makes k members k + 1 (equation 1). */
+  /** The probability that one gossip takes the infected count from k to k + 1 (equation 1). */
   const grows = Float64Array.from(
     { length: healthy },
     (_, k) => ((k / members) * (healthy - k) * arrival) / (members - 1),
   )
-  /** The probability that exactly k members know it, for all k that are not all (equation 2). */
+  /** The probability that exactly k members are infected, for k < healthy (equation 2). */
   const known = new Float64Array(healthy)
   known[1] = 1
-  let most = 1
-  // The sum of what is left, for 1 − P(all) would lose all its digits (equation 3).
+  let max = 1
+  // Sum the remaining states, because 1 − P(all) would lose its precision (equation 3).
   let left = 1
   return {
     get mistake() {
@@ -65,7 +67,7 @@ function startSpread({ members, failed = 0, arrival = 1 }: Gossipers): Spread {
     },
     gossip() {
       left = 0
-      const last = Math.min(most + 1, healthy - 1)
+      const last = Math.min(max + 1, healthy - 1)
       let before = known[last] as number
       let growing = (grows[last] as number) * before
       for (let k = last; k >= 1; k--) {
@@ -78,11 +80,11 @@ function startSpread({ members, failed = 0, arrival = 1 }: Gossipers): Spread {
         growing = grown
       }
       if ((known[last] as number) < NEGLIGIBLE) known[last] = 0
-      else most = last
+      else max = last
     },
   }
 }
 
 function nothing(): void {
-  // Where there is nobody else, there is nobody to be mistaken.
+  // A single member cannot have a false positive.
 }

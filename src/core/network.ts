@@ -1,7 +1,6 @@
 /**
- * What the network between the nodes does to a message, judged where it is sent: the links' faults are part of the
- * scenario, which the sender's host knows. A fault answers one question, and of those in force the first that has
- * something to say decides, in the order of their actions.
+ * Applies link faults to a message. The faults are part of the scenario, so the sender's host decides the
+ * outcome at send time. Among the active faults of one type, the first applicable one in action order wins.
  */
 import type { ActionSpan } from './action.ts'
 import { type Dice, openDice } from './dice.ts'
@@ -12,45 +11,45 @@ import type { Transport } from './protocol.ts'
 import type { Scenario } from './scenario.ts'
 import type { Span } from './span.ts'
 
-/** What becomes of a message on its way. */
+/** What happens to a message in transit. */
 export interface Transit {
-  /** How long it is under way. */
+  /** Its latency. */
   readonly ticks: number
-  /** Why it gets lost on the way; −1 when it does not. */
+  /** The reason code if it is lost, otherwise −1. */
   readonly lost: number
-  /** How long a copy of it is under way; −1 when there is none. */
+  /** The latency of its duplicate, or −1 if there is none. */
   readonly copyTicks: number
-  /** For turning a bit over, when one is. */
+  /** The RNG that picks the bit to flip, if the message is corrupted. */
   readonly garbling: Dice | null
 }
 
-/** Judges messages. */
+/** Decides the outcome of each message. */
 export interface Network {
   judge(from: number, to: number, seq: number, kind: number, sentTick: number, transport?: Transport): Transit
 }
 
-type Question = 'passage' | 'delay' | 'copies' | 'content'
-type Asked<Q extends Question> = Fault & { readonly question: Q }
+type FaultType = 'passage' | 'delay' | 'copies' | 'content'
+type FaultOfType<Q extends FaultType> = Fault & { readonly question: Q }
 
-/** One fault that may have something to say about a message. */
-interface Asking<Q extends Question> {
+/** An active fault, narrowed to one type. */
+interface ActiveOfType<Q extends FaultType> {
   readonly span: Span
-  readonly fault: Asked<Q>
+  readonly fault: FaultOfType<Q>
 }
 
-/** Opening a stream takes as long as a message by it. */
+/** Opening a stream costs one extra one-way latency. */
 export const HANDSHAKE = 1
-/** What was lost of a stream is sent again; after so many times it is given up. */
+/** A stream retransmits lost data, and gives up after this many attempts. */
 const MOST_TRIES = 6
 
-/** The network that all nodes meet. */
+/** Creates the network that all nodes of a scenario share. */
 export function createNetwork(scenario: Scenario, spans: readonly Span[]): Network {
   const { seed } = scenario
-  const passages = asking(spans, 'passage')
-  const delays = asking(spans, 'delay')
-  const copies = asking(spans, 'copies')
-  const contents = asking(spans, 'content')
-  // Where no link ever has a fault, nothing is asked.
+  const passages = activeOfType(spans, 'passage')
+  const delays = activeOfType(spans, 'delay')
+  const copies = activeOfType(spans, 'copies')
+  const contents = activeOfType(spans, 'content')
+  // Fast path for scenarios without link faults.
   if (passages.length + delays.length + copies.length + contents.length === 0)
     return {
       judge: (from, to, seq, _kind, sentTick, transport) => ({
@@ -62,9 +61,10 @@ export function createNetwork(scenario: Scenario, spans: readonly Span[]): Netwo
     }
 
   const ticksOf = (flight: FlightPlan): number =>
-    firstOf(delays, flight, ({ fault, span }, dice) => fault.ticks(span, flight, dice)) ?? flight.ticks
+    firstApplicable(delays, flight, ({ fault, span }, dice) => fault.ticks(span, flight, dice)) ??
+    flight.ticks
   const copyTicksOf = (flight: FlightPlan): number => {
-    const isDoubled = firstOf(copies, flight, ({ fault, span }, dice) =>
+    const isDoubled = firstApplicable(copies, flight, ({ fault, span }, dice) =>
       fault.doubles(span, flight, dice) ? true : null,
     )
     if (isDoubled === null) return -1
@@ -76,16 +76,16 @@ export function createNetwork(scenario: Scenario, spans: readonly Span[]): Netwo
     })
   }
 
-  /** A stream is not lost: what is, is sent again. But it needs both ways, and where one is cut it is never opened. */
-  const judgeStream = (flight: FlightPlan): Transit => {
-    const wayTicks = ticksOf(flight)
-    // The other side's answer, by which the stream is open, comes by the way back.
-    let ticks = wayTicks + HANDSHAKE * ticksOf({ ...flight, from: flight.to, to: flight.from })
+  /** A stream retransmits, so loss only delays it. It needs both directions and fails if either is cut. */
+  const streamTransit = (flight: FlightPlan): Transit => {
+    const oneWayTicks = ticksOf(flight)
+    // The handshake's reply travels in the reverse direction.
+    let ticks = oneWayTicks + HANDSHAKE * ticksOf({ ...flight, from: flight.to, to: flight.from })
     for (const { span } of passages) {
-      const losses = isIn(span, flight) ? lossesOfStream(span, flight) : 0
+      const losses = isActiveFor(span, flight) ? lossesOfStream(span, flight) : 0
       if (losses === Number.POSITIVE_INFINITY)
         return { ticks, lost: reasonOf(span.fault.kind), copyTicks: -1, garbling: null }
-      ticks += losses * wayTicks
+      ticks += losses * oneWayTicks
     }
     return { ticks, lost: -1, copyTicks: -1, garbling: null }
   }
@@ -102,13 +102,13 @@ export function createNetwork(scenario: Scenario, spans: readonly Span[]): Netwo
         transport,
         ticks: latencyTicks(scenario, from, sentTick, to, seq),
       }
-      if (transport === 'stream') return judgeStream(flight)
+      if (transport === 'stream') return streamTransit(flight)
       const ticks = ticksOf(flight)
-      const lost = firstOf(passages, flight, ({ fault, span }, dice) =>
+      const lost = firstApplicable(passages, flight, ({ fault, span }, dice) =>
         fault.passes(span, flight, dice) ? null : reasonOf(fault.kind),
       )
       if (lost !== null) return { ticks, lost, copyTicks: -1, garbling: null }
-      const garbling = firstOf(contents, flight, ({ fault, span }, dice) =>
+      const garbling = firstApplicable(contents, flight, ({ fault, span }, dice) =>
         fault.garbles(span, flight, dice) ? dice : null,
       )
       return { ticks, lost: -1, copyTicks: copyTicksOf(flight), garbling }
@@ -116,7 +116,9 @@ export function createNetwork(scenario: Scenario, spans: readonly Span[]): Netwo
   }
 }
 
-/** How often a fault lets a part of a stream get lost, on either way; infinity when it lets nothing through. */
+/**
+ * Returns how many retransmissions a fault causes on a stream, in both directions; Infinity if it blocks it.
+ */
 export function lossesOfStream(span: Span, flight: FlightPlan): number {
   const { fault } = span
   if (fault.question !== 'passage') return 0
@@ -130,32 +132,32 @@ export function lossesOfStream(span: Span, flight: FlightPlan): number {
   return all
 }
 
-/** The first answer among those in force that is not null. */
-function firstOf<Q extends Question, Answer>(
-  those: readonly Asking<Q>[],
+/** Returns the first non-null result among the faults that are active for the message. */
+function firstApplicable<Q extends FaultType, T>(
+  candidates: readonly ActiveOfType<Q>[],
   flight: FlightPlan,
-  answer: (one: Asking<Q>, dice: Dice) => Answer | null,
-): Answer | null {
-  for (const one of those) {
-    const said = isIn(one.span, flight) ? answer(one, diceOf(one.span, flight)) : null
-    if (said !== null) return said
+  evaluate: (one: ActiveOfType<Q>, dice: Dice) => T | null,
+): T | null {
+  for (const one of candidates) {
+    const result = isActiveFor(one.span, flight) ? evaluate(one, diceOf(one.span, flight)) : null
+    if (result !== null) return result
   }
   return null
 }
 
-function asking<Q extends Question>(spans: readonly Span[], question: Q): Asking<Q>[] {
+function activeOfType<Q extends FaultType>(spans: readonly Span[], question: Q): ActiveOfType<Q>[] {
   return spans.flatMap((span) =>
     span.fault.question === question && span.until > span.from
-      ? [{ span, fault: span.fault as Asked<Q> }]
+      ? [{ span, fault: span.fault as FaultOfType<Q> }]
       : [],
   )
 }
 
-function isIn({ action, from, until }: ActionSpan, { sentTick, transport }: FlightPlan): boolean {
+function isActiveFor({ action, from, until }: ActionSpan, { sentTick, transport }: FlightPlan): boolean {
   return sentTick >= from && sentTick < until && strikesTransport(action, transport)
 }
 
-/** A fault's own dice for a message: no other fault moves them, and no other message. */
+/** Returns the RNG for one fault and one message, independent of all other faults and messages. */
 export function diceOf({ fault, key }: Span, { seed, from, to, seq, sentTick }: FlightPlan): Dice {
   return openDice(seed, from, sentTick, fault.kind, key ^ to ^ (seq << 14))
 }

@@ -1,4 +1,4 @@
-/** What a scenario holds in store for one node, for the thread on which it lives; a page that only draws needs none of it. */
+/** One node's part of the schedule. It is a separate module because only workers need it. */
 import type { MonotonicClock } from './monotonic-clock.ts'
 import { createNetwork, type Network } from './network.ts'
 import type { NodeClock } from './node-clock.ts'
@@ -9,28 +9,27 @@ export interface NodePlan {
   readonly clock: NodeClock
   readonly monotonic: MonotonicClock
   readonly stride: Stride | null
-  /** What becomes of messages. */
   readonly network: Network
-  /** Whom it knows before it starts: the first few of the others that are there from the beginning. */
+  /** The node's initial contacts: the first few other nodes that are present from the start. */
   readonly seeds: readonly number[]
-  /** Who is not there from the beginning. */
+  /** The nodes that are absent at the start. */
   readonly absent: ReadonlySet<number>
 }
 
-/** The part of a plan that one node lives through. */
-export function nodePlanOf(plan: Plan, node: number): NodePlan {
-  const { scenario, spans, absent } = plan
+/** Returns the node's part of the schedule. */
+export function nodePlanOf(schedule: Plan, node: number): NodePlan {
+  const { scenario, spans, absent } = schedule
   return {
-    clock: plan.clockOf(node),
-    monotonic: plan.monotonicOf(node),
-    stride: plan.strideOf(node),
+    clock: schedule.clockOf(node),
+    monotonic: schedule.monotonicOf(node),
+    stride: schedule.strideOf(node),
     network: createNetwork(scenario, spans),
-    seeds: seedsOf(plan, node),
+    seeds: seedsOf(schedule, node),
     absent,
   }
 }
 
-/** Whom a node knows before it starts. */
+/** Returns the node's initial contacts. */
 export function seedsOf({ scenario, absent }: Plan, node: number): readonly number[] {
   const { nodes, params } = scenario
   const first: number[] = []

@@ -1,6 +1,6 @@
 /**
- * A protocol of somebody's own. What there is to say of it without running it is data that the scenario carries, and a text
- * says what its nodes do; forms, links, faults and views take it like any other.
+ * Custom protocols. The scenario carries the declaration as data and the behaviour as a script; forms, links,
+ * faults and views treat the result like any other protocol.
  */
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT } from './belief.ts'
 import { CLUSTER_PARAMETERS } from './cluster-parameters.ts'
@@ -8,10 +8,10 @@ import { number, readWhole } from './parameter.ts'
 import { bad, good, inBrief, type Result } from './problem.ts'
 import { type Declaration, findProtocol } from './protocol.ts'
 
-/** What a scenario calls it. */
+/** The protocol name of a custom protocol in a scenario. */
 export const OWN = 'own'
 
-/** A whole number that can be set. */
+/** An integer parameter. */
 export interface OwnSetting {
   readonly name: string
   readonly default: number
@@ -20,21 +20,21 @@ export interface OwnSetting {
 }
 
 export interface OwnDeclaration {
-  /** What its lists hold of a member. */
+  /** What its member lists hold. */
   readonly stamp: 'timestamp' | 'heartbeat'
   readonly settings: readonly OwnSetting[]
-  /** What its kinds of messages are called. */
+  /** The names of its message kinds. */
   readonly messages: readonly string[]
 }
 
 export const MOST_SETTINGS = 12
 export const MOST_KINDS = 8
-const LARGEST = 1_000_000_000
+const MAX_SETTING_VALUE = 1_000_000_000
 const NAME = /^[a-z]\w{0,29}$/i
 
-const made = new WeakMap<OwnDeclaration, Declaration>()
+const cache = new WeakMap<OwnDeclaration, Declaration>()
 
-/** The declaration of what a scenario runs. */
+/** Returns the declaration of the scenario's protocol, built-in or custom. */
 export function declarationIn<Found extends Declaration>(
   scenario: { readonly protocol: string; readonly code?: { readonly declares?: OwnDeclaration } },
   registry: { readonly protocols: readonly Found[] },
@@ -44,14 +44,14 @@ export function declarationIn<Found extends Declaration>(
   return declarationOf(declares)
 }
 
-/** The same declaration as others have it, and the same object each time. */
+/** Converts a custom declaration to an ordinary one. Memoised, so the result has a stable identity. */
 export function declarationOf(declares: OwnDeclaration): Declaration {
-  const declaration = made.get(declares) ?? declare(declares)
-  made.set(declares, declaration)
+  const declaration = cache.get(declares) ?? declare(declares)
+  cache.set(declares, declaration)
   return declaration
 }
 
-/** Reads a declaration from a stranger's data. */
+/** Validates an untrusted custom declaration. */
 export function readOwn(raw: unknown): Result<OwnDeclaration> {
   const {
     stamp = 'timestamp',
@@ -59,9 +59,9 @@ export function readOwn(raw: unknown): Result<OwnDeclaration> {
     messages = [],
     ...rest
   } = Object(raw) as Partial<OwnDeclaration>
-  const isWhole = Object.keys(rest).length === 0 && (stamp === 'timestamp' || stamp === 'heartbeat')
+  const isWellFormed = Object.keys(rest).length === 0 && (stamp === 'timestamp' || stamp === 'heartbeat')
   const isSmall = settings.length <= MOST_SETTINGS && messages.length <= MOST_KINDS
-  if (!isWhole || !isSmall || !Array.isArray(settings) || !Array.isArray(messages))
+  if (!isWellFormed || !isSmall || !Array.isArray(settings) || !Array.isArray(messages))
     return bad('not-a-scenario')
   const read: OwnSetting[] = []
   for (const one of settings) {
@@ -70,26 +70,31 @@ export function readOwn(raw: unknown): Result<OwnDeclaration> {
     read.push(setting.value)
   }
   const shared = CLUSTER_PARAMETERS.map(({ name }) => name)
-  const wrong = wrongName([...shared, ...read.map(({ name }) => name)]) ?? wrongName(messages)
-  return wrong === null ? good({ stamp, settings: read, messages }) : bad('not-a-name', { name: wrong })
+  const invalid = invalidName([...shared, ...read.map(({ name }) => name)]) ?? invalidName(messages)
+  return invalid === null ? good({ stamp, settings: read, messages }) : bad('not-a-name', { name: invalid })
 }
 
 function readSetting({ name, ...given }: Partial<OwnSetting>): Result<OwnSetting> {
-  const minimum = readWhole('minimum', given.minimum ?? 0, 0, LARGEST)
+  const minimum = readWhole('minimum', given.minimum ?? 0, 0, MAX_SETTING_VALUE)
   if (!minimum.ok) return minimum
-  const maximum = readWhole('maximum', given.maximum ?? LARGEST, minimum.value, LARGEST)
+  const maximum = readWhole('maximum', given.maximum ?? MAX_SETTING_VALUE, minimum.value, MAX_SETTING_VALUE)
   if (!maximum.ok) return maximum
-  const usual = readWhole('default', given.default ?? minimum.value, minimum.value, maximum.value)
-  if (!usual.ok) return usual
-  return good({ name: String(name), default: usual.value, minimum: minimum.value, maximum: maximum.value })
+  const defaultValue = readWhole('default', given.default ?? minimum.value, minimum.value, maximum.value)
+  if (!defaultValue.ok) return defaultValue
+  return good({
+    name: String(name),
+    default: defaultValue.value,
+    minimum: minimum.value,
+    maximum: maximum.value,
+  })
 }
 
-/** The first that is no name, or stands there twice. */
-function wrongName(names: readonly unknown[]): string | null {
-  const wrong = names.find(
+/** Returns the first invalid or duplicate name, or null. */
+function invalidName(names: readonly unknown[]): string | null {
+  const invalid = names.find(
     (name, i) => typeof name !== 'string' || !NAME.test(name) || names.indexOf(name) < i,
   )
-  return wrong === undefined ? null : inBrief(wrong)
+  return invalid === undefined ? null : inBrief(invalid)
 }
 
 function declare({ stamp, settings, messages }: OwnDeclaration): Declaration {

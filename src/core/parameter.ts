@@ -1,31 +1,33 @@
+/** Parameter declarations and their validation. */
+
 import { parseMembers, writeMembers } from './members.ts'
 import { bad, good, type Result } from './problem.ts'
 
 /**
- * A parameter is declared once. The declaration drives its form on the page, its check, its default, its place in
- * links and files, and the random scenarios of the law tests.
+ * A parameter is declared once. The declaration drives its form field, validation, default and encoding in
+ * links and files, and the random scenarios of the invariant tests.
  */
 export type Parameter = NumberParameter | ChoiceParameter | SwitchParameter | MembersParameter
 
-/** `ppt` is parts per thousand; `message` is the number that a sender gave a message. */
+/** `ppt` is parts per thousand; `message` is a sequence number. */
 export type Unit = 'count' | 'ms' | 'ticks' | 'member' | 'percent' | 'ppt' | 'bit' | 'message'
 
-/** What every declaration may say. */
+/** Fields common to all kinds of parameter. */
 interface Declared<Name extends string, Value extends ParameterValue> {
   readonly name: Name
-  /** What it takes when it is left out; it may be computed from the values declared before it. */
+  /** May be computed from the parameters declared earlier. */
   readonly default: Value | Computed<Value>
-  /** What it took in links and files of the first edition of the rules, if that was something else. */
+  /** The default in the first rules edition, if it differed. */
   readonly first?: Computed<Value>
-  /** Whether it means anything under the values declared before it; a form leaves it out where it does not. */
+  /** Whether the parameter has any effect, given the earlier ones. Forms hide it if not. */
   applies?(earlier: Params): boolean
-  /** Few people turn it, and a form keeps it behind one click. */
+  /** An advanced parameter, which forms show only on request. */
   readonly rare?: boolean
 }
 
 type Computed<Value> = (earlier: Params) => Value
 
-/** A whole number. */
+/** An integer. */
 export interface NumberParameter<Name extends string = string> extends Declared<Name, number> {
   readonly kind: 'number'
   readonly unit: Unit
@@ -43,12 +45,12 @@ export interface SwitchParameter<Name extends string = string> extends Declared<
   readonly kind: 'switch'
 }
 
-/** A set of members, written as in `members.ts`. */
+/** A member set such as "0-5,8". */
 export interface MembersParameter<Name extends string = string> extends Declared<Name, string> {
   readonly kind: 'members'
-  /** How many members there are; whoever knows better says so before the value is read. */
+  /** The cluster size. The caller overrides it before validating a value. */
   readonly nodes: number
-  /** Whether it must name some, but not all. */
+  /** Whether it must be a non-empty proper subset. */
   readonly proper: boolean
 }
 
@@ -60,17 +62,17 @@ export type Read<Parameters extends readonly Parameter[]> = {
   readonly [P in Parameters[number] as P['name']]: ValueOf<P>
 }
 
-/** A value is of the type of its default. */
+/** A parameter's value type, taken from its default. */
 export type ValueOf<P extends Parameter> = Exclude<P['default'], Computed<unknown>>
 
 type Rest<P extends Parameter> = Omit<P, 'kind' | 'name' | 'choices'>
 
-/** Declares a number, so that the compiler knows by which name it is read. */
+/** Declares an integer parameter, keeping its name as a literal type. */
 export function number<Name extends string>(name: Name, rest: Rest<NumberParameter>): NumberParameter<Name> {
   return { kind: 'number', name, ...rest }
 }
 
-/** Declares a choice, so that the compiler knows what can be read. */
+/** Declares a choice, keeping its name and options as literal types. */
 export function choice<Name extends string, Choice extends string>(
   name: Name,
   choices: readonly Choice[],
@@ -79,19 +81,19 @@ export function choice<Name extends string, Choice extends string>(
   return { kind: 'choice', name, choices, ...rest }
 }
 
-/** Declares a switch. */
+/** Declares a boolean parameter. */
 export function onOrOff<Name extends string>(name: Name, rest: Rest<SwitchParameter>): SwitchParameter<Name> {
   return { kind: 'switch', name, ...rest }
 }
 
-/** Declares a set of members, as a rule any; a proper one names some, but not all. */
+/** Declares a member set. A `proper` one must include some members but not all. */
 export function memberSet<Name extends string>(name: Name, proper = false): MembersParameter<Name> {
   return { kind: 'members', name, default: '', nodes: 0, proper }
 }
 
 /**
- * Checks what was given against the declarations and fills in the defaults, in the order of declaration; those of the first
- * edition of the rules where that is asked for.
+ * Validates the given values and fills in defaults, in declaration order. With `isFirst`, uses the defaults
+ * of the first rules edition.
  */
 export function readParams<Parameters extends readonly Parameter[]>(
   declared: Parameters,
@@ -108,18 +110,17 @@ export function readParams<Parameters extends readonly Parameter[]>(
     if (!result.ok) return result
     params[parameter.name] = result.value
   }
-  // An engine reads what was copied at once several times faster than what has grown name by name. The compiler does not follow
-  // the loop: each declared name now has the value that its declaration allows.
+  // A copied object is several times faster to read than one built key by key. The cast is safe because the
+  // loop validated every declared name.
   return good({ ...params } as Read<Parameters>)
 }
 
-/** The value of one parameter among those that were read; it must be one of them. */
+/** Returns the typed value of a parameter, which must be among the validated `params`. */
 export function valueIn<P extends Parameter>(params: Params, { name }: P): ValueOf<P> {
-  // What was read under a name is what was declared under it.
   return params[name] as ValueOf<P>
 }
 
-/** Whether all that these declare is among the values, as another list of declarations may have it too. */
+/** Whether `params` has a valid value for each declared parameter, even if it was read with another list. */
 export function isReadBy<Parameters extends readonly Parameter[]>(
   params: Params,
   declared: Parameters,
@@ -144,19 +145,19 @@ export function readValue(parameter: Parameter, value: unknown): Result<Paramete
   }
 }
 
-/** A text longer than this is no set of members, however it is written. */
-const LONGEST_MEMBERS = 100_000
+/** Longer strings are rejected without parsing. */
+const MAX_MEMBER_SET_LENGTH = 100_000
 
 function readMembers({ name, nodes, proper }: MembersParameter, value: unknown): Result<string> {
   const members =
-    typeof value === 'string' && value.length <= LONGEST_MEMBERS ? parseMembers(value, nodes) : null
+    typeof value === 'string' && value.length <= MAX_MEMBER_SET_LENGTH ? parseMembers(value, nodes) : null
   if (members === null) return bad('not-members', { name, maximum: nodes - 1 })
   if (proper && (members.length === 0 || members.length === nodes)) return bad('not-some', { name })
-  // All members are nobody in particular.
+  // The full set is written as the empty string.
   return good(members.length === nodes ? '' : writeMembers(members))
 }
 
-/** Checks a whole number and its bounds. */
+/** Validates an integer within inclusive bounds. */
 export function readWhole(name: string, value: unknown, minimum: number, maximum: number): Result<number> {
   if (typeof value !== 'number' || Number.isNaN(value)) return bad('not-a-number', { name })
   if (value < minimum || value > maximum) return bad('out-of-range', { name, value, minimum, maximum })
@@ -164,7 +165,7 @@ export function readWhole(name: string, value: unknown, minimum: number, maximum
   return good(value)
 }
 
-/** The value that a parameter takes when it is left out. */
+/** Returns a parameter's default, given the earlier parameters. */
 export function defaultOf(parameter: NumberParameter, earlier: Params): number
 export function defaultOf(parameter: Parameter, earlier: Params): ParameterValue
 export function defaultOf(parameter: Parameter, earlier: Params): ParameterValue {

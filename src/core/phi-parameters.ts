@@ -1,24 +1,23 @@
-/** What φ depends on besides the intervals between the heartbeats; phi.ts says how it is computed. */
+/** The parameters of the φ accrual formula in phi.ts. */
 import { choice, number, type Params, type Read, type ValueOf, valueIn } from './parameter.ts'
 
 export const FORM = choice('form', ['pekko', 'cassandra', 'chitchat'], { default: 'pekko' })
 export type PhiForm = ValueOf<typeof FORM>
 
 const FIRST_ESTIMATE_MS: Readonly<Record<PhiForm, number>> = { pekko: 1000, cassandra: 2000, chitchat: 5000 }
-/** Pekko learns from an interval of any length. */
+/** Unused by Pekko, which records intervals of any length. */
 const LONGEST_INTERVAL_MS: Readonly<Record<PhiForm, number>> = {
   pekko: 2000,
   cassandra: 2000,
   chitchat: 10_000,
 }
 
-/** What the form makes of the intervals; times in ms. */
+/** The numeric parameters; times are in ms. */
 export const PHI_BOUNDS = [
   number('threshold', { unit: 'count', default: 8, minimum: 1, maximum: 100 }),
-  // How many intervals are kept. The systems keep 1000 or 200; a hundred are as good in a run that one watches, and
-  // weigh less.
+  // Sampling window size. Real systems use 1000 or 200; 100 is as good in a short run and uses less memory.
   number('window', { unit: 'count', default: 100, minimum: 2, maximum: 1000, rare: true }),
-  // What the mean is taken for before there is an interval.
+  // The assumed mean before any interval is recorded.
   number('estimateMs', {
     unit: 'ms',
     default: (earlier) => FIRST_ESTIMATE_MS[valueIn(earlier, FORM)],
@@ -33,7 +32,7 @@ export const PHI_BOUNDS = [
     maximum: 1_000_000,
     applies: (earlier) => !isPekko(earlier),
   }),
-  // Pekko: the sd is taken to be at least this, and the mean to be so much longer.
+  // Pekko: the minimum standard deviation, and the acceptable pause that is added to the mean.
   number('minSdMs', { unit: 'ms', default: 100, minimum: 1, maximum: 1_000_000, applies: isPekko }),
   number('pauseMs', { unit: 'ms', default: 3000, minimum: 0, maximum: 1_000_000, applies: isPekko }),
 ]

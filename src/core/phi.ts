@@ -1,8 +1,8 @@
 /**
- * Phi accrual (Hayashibara, Défago, Yared, Katayama 2004): a detector that does not say whether somebody is gone but how
- * sure one may be. From the intervals between the heartbeats of the past it makes a distribution, and φ is −log₁₀ of the
- * probability that the next heartbeat is still to come. So much for the paper; the systems that run it differ, and the
- * same threshold of 8 means three things:
+ * The φ accrual formula (Hayashibara, Défago, Yared, Katayama 2004). An accrual detector outputs a suspicion
+ * level instead of a boolean: it fits a distribution to past heartbeat intervals, and φ is −log₁₀ of the
+ * probability that the next heartbeat is still to come. Real systems differ, so a threshold of 8 means three
+ * things:
  *
  * | form      | distribution | φ | gone when |
  * | --------- | ------------ | - | --------- |
@@ -17,23 +17,23 @@ import { exp } from './exponential.ts'
 import { ln, log10 } from './logarithm.ts'
 import type { PhiForm, PhiRules } from './phi-parameters.ts'
 
-/** Cassandra's φ is a natural logarithm, its threshold is for one to base 10. */
+/** Cassandra's φ is a natural logarithm, but its threshold is in base 10. */
 const CASSANDRA_FACTOR = 1 / ln(10)
 
-/** What the form calls φ, for a mean and sd of the intervals; null where it can say nothing yet. */
+/** Returns φ as the form defines it, given the intervals' mean and sd, or null if there is no data yet. */
 export function phiOf(elapsedMs: number, mean: number, sd: number, rules: PhiRules): number | null {
   if (rules.form === 'pekko') return normalPhi(elapsedMs, mean + rules.pauseMs, Math.max(sd, rules.minSdMs))
   return mean > 0 ? elapsedMs / mean : null
 }
 
-/** φ as it is compared with the threshold. */
+/** Scales φ to the unit of the threshold. */
 export function weighed(phi: number, form: PhiForm): number {
   return form === 'cassandra' ? CASSANDRA_FACTOR * phi : phi
 }
 
-/** Whether this φ means that the member is gone. */
+/** Whether this φ marks the member as failed. */
 export function isGone(phi: number | null, { form, threshold }: PhiRules): boolean {
-  // Before chitchat has seen an interval, it takes nobody for alive; the others begin with trust.
+  // chitchat treats a member as dead until it has seen an interval; the others start out trusting it.
   if (phi === null) return form === 'chitchat'
   return form === 'pekko' ? phi >= threshold : weighed(phi, form) > threshold
 }
@@ -44,7 +44,7 @@ export function normalPhi(elapsedMs: number, mean: number, sd: number): number {
   return elapsedMs > mean ? -log10(e / (1 + e)) : -log10(1 - 1 / (1 + e))
 }
 
-/** The same approximation of the normal distribution itself: how likely an interval is no longer than this. */
+/** The normal CDF by the same approximation: the probability that an interval is at most `elapsedMs`. */
 export function normalCdf(elapsedMs: number, mean: number, sd: number): number {
   return 1 / (1 + logistic(elapsedMs, mean, sd))
 }

@@ -1,6 +1,6 @@
 /**
- * What a scenario holds in store: read once, for the nodes that live through it, the conductor that has to know what
- * comes, and the pictures that show it before it has come.
+ * The schedule: a scenario's actions resolved into active faults, clocks and latency bounds. It is computed
+ * once and shared by the nodes, the coordinator and the views that show upcoming faults.
  */
 import { absentNodes } from './absent.ts'
 import type { Pace } from './clock.ts'
@@ -14,40 +14,40 @@ import { createStride, type Stride } from './stride.ts'
 
 export interface Plan {
   readonly scenario: Scenario
-  /** All faults that there are. */
+  /** The fault registry. */
   readonly faults: readonly Fault[]
   readonly pace: Pace
-  /** All that is scheduled, with when it begins and when it ends, in the order of the actions. */
+  /** Every action with its start and end, in action order. */
   readonly spans: readonly Span[]
-  /** The nodes that are not there from the start. */
+  /** The nodes that are absent at the start. */
   readonly absent: ReadonlySet<number>
-  /** How long a message can be under way, if nobody touches it there. */
+  /** Latency bounds, not counting actions on single messages. */
   readonly latency: LatencyBounds
-  /** For how many rounds at most a message can be under way; one that takes longer is not drawn to its end. */
+  /** The most rounds that a message can be in flight. A slower one is not drawn to its end. */
   readonly flightRounds: number
-  /** A node's own wall clock. */
+  /** Returns the node's wall clock. */
   clockOf(node: number): NodeClock
-  /** The one by which it measures how long something takes. */
+  /** Returns the node's monotonic clock. */
   monotonicOf(node: number): MonotonicClock
-  /** Which ticks a node uses; null for one that is never slow. */
+  /** Returns the node's slowdown, or null if it is never slow. */
   strideOf(node: number): Stride | null
 }
 
 const MOST_FLIGHT_ROUNDS = 256
 const NOBODY = -1
 
-const known = new WeakMap<Scenario, Plan>()
+const cache = new WeakMap<Scenario, Plan>()
 
-/** The plan of a scenario that was checked, under the faults that there are: one object for all who ask. */
+/** Returns the schedule of a validated scenario. Memoised per scenario and fault registry. */
 export function planOf(scenario: Scenario, faults: readonly Fault[]): Plan {
-  const found = known.get(scenario)
+  const found = cache.get(scenario)
   if (found?.faults === faults) return found
-  const plan = createPlan(scenario, faults)
-  known.set(scenario, plan)
-  return plan
+  const schedule = createSchedule(scenario, faults)
+  cache.set(scenario, schedule)
+  return schedule
 }
 
-function createPlan(scenario: Scenario, faults: readonly Fault[]): Plan {
+function createSchedule(scenario: Scenario, faults: readonly Fault[]): Plan {
   const { params, actions } = scenario
   const pace: Pace = params
   const spans = spansOf(actions, faults)
@@ -55,20 +55,20 @@ function createPlan(scenario: Scenario, faults: readonly Fault[]): Plan {
   const latency = latencyBounds(scenario, spans)
   const clocks: NodeClock[] = []
   const monotonics: MonotonicClock[] = []
-  // All whose clocks are right have one and the same: thousands of them would take longer to read.
-  const struck = new Set(
+  // Nodes without clock faults share one clock object, which is faster to read than thousands.
+  const faultyNodes = new Set(
     spans.map(({ fault, action }) => (fault.question === 'clock' ? fault.node(action) : NOBODY)),
   )
-  const keeperOf = (node: number): number => (struck.has(node) ? node : NOBODY)
+  const clockOwner = (node: number): number => (faultyNodes.has(node) ? node : NOBODY)
   const clockOf = (node: number): NodeClock => {
-    const keeper = keeperOf(node) + 1
-    clocks[keeper] ??= createNodeClock(spans, node, pace)
-    return clocks[keeper]
+    const slot = clockOwner(node) + 1
+    clocks[slot] ??= createNodeClock(spans, node, pace)
+    return clocks[slot]
   }
   const monotonicOf = (node: number): MonotonicClock => {
-    const keeper = keeperOf(node) + 1
-    monotonics[keeper] ??= createMonotonicClock(spans, node, pace)
-    return monotonics[keeper]
+    const slot = clockOwner(node) + 1
+    monotonics[slot] ??= createMonotonicClock(spans, node, pace)
+    return monotonics[slot]
   }
   const strideOf = (node: number): Stride | null => createStride(spans, node)
   return {
@@ -88,7 +88,7 @@ function createPlan(scenario: Scenario, faults: readonly Fault[]): Plan {
   }
 }
 
-/** By how much a person holds messages up that are under way, all in all. */
+/** The total delay that actions on single messages add, in ticks. */
 function ticksAdded(spans: readonly Span[]): number {
   let ticks = 0
   for (const { action, fault } of spans) {

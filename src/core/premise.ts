@@ -1,15 +1,15 @@
-/** What protocols take for granted of the time that a message needs. A form says so where the settings break it. */
+/** Timing assumptions that protocols make about latency. The settings form warns when one is violated. */
 import type { ScenarioParams } from './cluster-parameters.ts'
 import { bad, type Problem } from './problem.ts'
 
-/** The longest time that a message is under way, in ms. */
+/** The maximum one-way latency, in ms. */
 export function latencyMs({ latencyMaxTicks, roundMs, ticksPerRound }: ScenarioParams): number {
   return Math.ceil((latencyMaxTicks * roundMs) / ticksPerRound)
 }
 
 /**
- * Who is heard of once a round must be allowed to be silent for a round, and for as long as a message takes: otherwise
- * everybody is given up again and again, though nobody has failed.
+ * With one heartbeat per round, T_fail must exceed a round plus the latency. Otherwise healthy members time
+ * out again and again.
  */
 export function silencePremise(params: ScenarioParams & { readonly tFailMs: number }): Problem | null {
   const neededMs = params.roundMs + latencyMs(params)

@@ -1,6 +1,6 @@
 /**
- * What is wrong with something that came from outside. It is a value, not an exception: a code that the message
- * tables turn into a sentence, and the values that the sentence needs.
+ * Validation errors and the Result type. An error is a value, not an exception: the locales turn its `code`
+ * and `values` into a sentence.
  */
 export interface Problem {
   readonly code: ProblemCode
@@ -44,22 +44,23 @@ export type ProblemCode =
   | 'no-news'
   | 'no-cluster'
 
-/** Either a value or what is wrong. */
+/** A value or a validation error. */
 export type Result<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: Problem }
 
-/** A result that went well. */
 export function good<T>(value: T): Result<T> {
   return { ok: true, value }
 }
 
-/** A result that did not. */
 export function bad(code: ProblemCode, values: Problem['values'] = {}): { ok: false; problem: Problem } {
   return { ok: false, problem: { code, values } }
 }
 
-/** A stranger's value in a few characters. An object is only named: its own `toString` could be anything. */
+/**
+ * Shortens an untrusted value for an error message. Objects are not stringified, since their `toString` could
+ * do anything.
+ */
 export function inBrief(value: unknown): string {
   return typeof value === 'object' ? 'object' : String(value).slice(0, 40)
 }

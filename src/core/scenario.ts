@@ -1,3 +1,5 @@
+/** The scenario type, and its validation from untrusted input. */
+
 import type { Action } from './action.ts'
 import { NEVER } from './clock.ts'
 import { parametersOf, type ScenarioParams } from './cluster-parameters.ts'
@@ -18,13 +20,13 @@ export interface Scenario {
   readonly nodes: number
   readonly seed: number
   readonly params: ScenarioParams
-  /** In the order of their ticks. */
+  /** In tick order. */
   readonly actions: readonly Action[]
-  /** A text that some or all nodes live by; there is none where the protocol does as it always does. */
+  /** A script that some or all nodes run instead of the built-in protocol. */
   readonly code?: Code
 }
 
-/** What a scenario may speak of. */
+/** The protocols, faults and cluster size that a scenario may use. */
 export interface Registry {
   readonly protocols: readonly Declaration[]
   readonly faults: readonly Fault[]
@@ -37,8 +39,8 @@ export const MAXIMUM_ACTIONS = 10_000
 const KEYS = ['version', 'protocol', 'nodes', 'seed', 'params', 'actions', 'code']
 
 /**
- * Reads a scenario from a stranger's data: checks every part of it and fills in what was left out, as the first edition of
- * the rules did where that is asked for.
+ * Validates an untrusted scenario and fills in defaults. With `isFirst`, uses those of the first rules
+ * edition.
  */
 export function readScenario(raw: unknown, registry: Registry, isFirst = false): Result<Scenario> {
   if (!isRecord(raw)) return bad('not-a-scenario')
@@ -50,8 +52,8 @@ export function readScenario(raw: unknown, registry: Registry, isFirst = false):
   const name = own(raw, 'protocol', registry.protocols[0]?.name)
   const protocol = knownProtocol(name, code?.value, registry)
   if (protocol === undefined) return bad('unknown-protocol', { value: inBrief(name) })
-  const most = Math.min(registry.maximumNodes, MAXIMUM_MEMBERS)
-  const nodes = readWhole('nodes', own(raw, 'nodes', DEFAULT_NODES), 1, most)
+  const max = Math.min(registry.maximumNodes, MAXIMUM_MEMBERS)
+  const nodes = readWhole('nodes', own(raw, 'nodes', DEFAULT_NODES), 1, max)
   if (!nodes.ok) return nodes
   const seed = readWhole('seed', own(raw, 'seed', DEFAULT_SEED), 0, 4294967295)
   if (!seed.ok) return seed
@@ -74,17 +76,17 @@ export function readScenario(raw: unknown, registry: Registry, isFirst = false):
   })
 }
 
-/** What is known when an action is read. */
+/** What an action is validated against. */
 export interface ActionContext {
   readonly faults: readonly Fault[]
   readonly nodes: number
-  /** What `at` is when it is left out. */
+  /** The default for `at`. */
   readonly now?: number
-  /** How many nodes there may be, when the action may bring a new one. */
+  /** The maximum cluster size, if the action may add a node. */
   readonly mostNodes?: number
 }
 
-/** Reads one action. Who is struck must be said; whatever else is left out takes its default. */
+/** Validates one action. Its target is required; other fields have defaults. */
 export function readAction(raw: unknown, context: ActionContext): Result<Action> {
   const { faults, now } = context
   if (!isRecord(raw)) return unknownAction(raw, faults)
@@ -93,7 +95,7 @@ export function readAction(raw: unknown, context: ActionContext): Result<Action>
   const { at: givenAt, kind: _, ...fields } = raw
   const at = readWhole('at', givenAt ?? now, 0, NEVER - 1)
   if (!at.ok) return at
-  const missing = fault.fields.find((field) => namesStruck(field) && !Object.hasOwn(fields, field.name))
+  const missing = fault.fields.find((field) => isTargetField(field) && !Object.hasOwn(fields, field.name))
   if (missing !== undefined) return bad('missing', { name: missing.name })
   const bounded = fault.fields.map((field) => boundField(field, fault, context))
   const params = readParams(bounded, fields)
@@ -106,15 +108,15 @@ export function readAction(raw: unknown, context: ActionContext): Result<Action>
   return good({ ...params.value, at: at.value, kind: fault.kind })
 }
 
-/** Puts an action into a scenario, behind those of the same tick. The action may bring the next node. */
+/** Returns the scenario with the action added after those of the same tick. The action may add a node. */
 export function withAction(scenario: Scenario, action: Action): Scenario {
   const nodes = typeof action.node === 'number' ? Math.max(scenario.nodes, action.node + 1) : scenario.nodes
   return { ...scenario, nodes, actions: inOrder([...scenario.actions, action]) }
 }
 
 /**
- * The scenario without the parameters that stand at their default, for links. It reads back as the same scenario as
- * long as the defaults of version 1 never change, which a test pins.
+ * Returns the scenario without default values, for links. It round-trips as long as the defaults of version 1
+ * never change, which a test checks.
  */
 export function leanScenario(scenario: Scenario, registry: Registry): object {
   const protocol = knownProtocol(scenario.protocol, scenario.code, registry)
@@ -125,11 +127,11 @@ export function leanScenario(scenario: Scenario, registry: Registry): object {
     if (value !== defaultOf(parameter, scenario.params)) params[parameter.name] = value
   }
   const { actions, ...rest } = scenario
-  const lean = actions.map((action) => leanAction(action, registry.faults))
-  return { ...rest, params, ...(actions.length > 0 ? { actions: lean } : {}) }
+  const compact = actions.map((action) => actionWithoutDefaults(action, registry.faults))
+  return { ...rest, params, ...(actions.length > 0 ? { actions: compact } : {}) }
 }
 
-/** What a scenario may name: a protocol of the registry, or the one that it brings along. */
+/** Resolves a protocol name against the registry or the scenario's custom protocol. */
 function knownProtocol(
   name: unknown,
   code: Code | undefined,
@@ -139,10 +141,12 @@ function knownProtocol(
   return protocols.find((candidate) => candidate.name === name)
 }
 
-function leanAction(action: Action, faults: readonly Fault[]): object {
+function actionWithoutDefaults(action: Action, faults: readonly Fault[]): object {
   const fields = faults.find(({ kind }) => kind === action.kind)?.fields ?? []
-  const usual = fields.filter((field) => !namesStruck(field) && action[field.name] === field.default)
-  return Object.fromEntries(Object.entries(action).filter(([key]) => !usual.some(({ name }) => name === key)))
+  const defaulted = fields.filter((field) => !isTargetField(field) && action[field.name] === field.default)
+  return Object.fromEntries(
+    Object.entries(action).filter(([key]) => !defaulted.some(({ name }) => name === key)),
+  )
 }
 
 function readActions(raw: unknown, faults: readonly Fault[], nodes: number): Result<readonly Action[]> {
@@ -164,8 +168,8 @@ function checkParams(params: ScenarioParams, protocol: Declaration): Result<Scen
   return protocol.check(params)
 }
 
-/** Whether a field says who is struck, which no default can. */
-function namesStruck(field: Parameter): boolean {
+/** Whether the field names the action's target, and so has no default. */
+function isTargetField(field: Parameter): boolean {
   if (field.kind === 'members') return field.proper
   return field.kind === 'number' && (field.unit === 'member' || field.unit === 'message')
 }
@@ -190,7 +194,7 @@ function inOrder(actions: readonly Action[]): readonly Action[] {
   return [...actions].sort((a, b) => a.at - b.at)
 }
 
-/** Whether a stranger's value is an object with keys. */
+/** Whether a value is a non-null object other than an array. */
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

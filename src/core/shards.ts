@@ -1,37 +1,40 @@
-/** Which nodes share a worker: a number of nodes says it all, so that the page knows it without asking the fleet. */
+/**
+ * Assigns nodes to workers. The assignment depends only on the node count, so the page need not ask the
+ * engine.
+ */
 
-/** Above so many nodes, a worker for each would take long to start. */
+/** Above this many nodes, a worker per node takes too long to start. */
 const MOST_WORKERS = 64
 const SHARDS = 4
 
-/** In how many workers so many nodes run as a rule: each in its own, or, when they are many, in a few together. */
+/** Returns the default number of workers: one per node, or a few shards for a large cluster. */
 export function workersFor(nodes: number): number {
   return nodes > MOST_WORKERS ? SHARDS : nodes
 }
 
-/** The name of the worker in which a node runs as a rule. */
+/** Returns the name of the worker that hosts the node by default. */
 export function workerName(node: number, nodes: number): string {
   const shards = workersFor(nodes)
   return shardName(shardOf(node, nodes, shards), nodes, shards)
 }
 
-/** Which of so many shards hosts a node: each has a row of neighbours, and all rows are about as long. */
+/** Returns the shard that hosts a node. Shards are contiguous ranges of about equal size. */
 export function shardOf(node: number, nodes: number, shards: number): number {
   return Math.floor((node * shards) / nodes)
 }
 
-/** The nodes of a shard: from the first on, and before the end. */
+/** The nodes of a shard; `end` is exclusive. */
 export interface NodeRange {
   readonly first: number
   readonly end: number
 }
 
-/** Which nodes one of so many shards hosts. */
+/** Returns the nodes that a shard hosts. */
 export function rangeOf(shard: number, nodes: number, shards: number): NodeRange {
   return { first: Math.ceil((shard * nodes) / shards), end: Math.ceil(((shard + 1) * nodes) / shards) }
 }
 
-/** A shard as one names it: by its only node, or by the first and the last. */
+/** Returns a shard's display name, such as "n3" or "n0–n63". */
 export function shardName(shard: number, nodes: number, shards: number): string {
   const { first, end } = rangeOf(shard, nodes, shards)
   return first === end - 1 ? `n${first}` : `n${first}–n${end - 1}`

@@ -1,21 +1,23 @@
+/** Resolves actions into active faults, each with a start tick and an end tick. */
+
 import type { Action, ActionSpan } from './action.ts'
 import { NEVER } from './clock.ts'
 import { textKey } from './dice.ts'
 import { type Fault, FOR_TICKS, isSpan } from './fault.ts'
 import { valueIn } from './parameter.ts'
 
-/** An action in force, and the fault that it asks for. */
+/** An action, its fault and the ticks in which it is active. */
 export interface Span extends ActionSpan {
   readonly fault: Fault
 }
 
-/** The actions as spans, in their order. */
+/** Returns the active fault of each action, in action order. */
 export function spansOf(actions: readonly Action[], faults: readonly Fault[]): readonly Span[] {
   type Draft = { -readonly [key in keyof Span]: Span[key] }
   const spans: Draft[] = []
-  /** Those that are in force. */
+  /** The faults that have not ended yet. */
   let open: Draft[] = []
-  const alike = new Map<string, number>()
+  const occurrences = new Map<string, number>()
   for (const action of actions) {
     const fault = faults.find(({ kind }) => kind === action.kind)
     if (fault === undefined) continue
@@ -27,8 +29,8 @@ export function spansOf(actions: readonly Action[], faults: readonly Fault[]): r
         return !ends
       })
     const name = nameOf(action, fault)
-    const before = alike.get(name) ?? 0
-    alike.set(name, before + 1)
+    const before = occurrences.get(name) ?? 0
+    occurrences.set(name, before + 1)
     const until = endOf(action, fault)
     const span = { action, fault, from: action.at, until, key: textKey(`${name} ${before}`) }
     spans.push(span)
@@ -37,19 +39,19 @@ export function spansOf(actions: readonly Action[], faults: readonly Fault[]): r
   return spans
 }
 
-/** When an action ends by itself. */
+/** Returns the tick at which an action ends unless another ends it first. */
 export function endOf(action: Action, fault: Fault): number {
   if (!isSpan(fault)) return action.at
   const forTicks = valueIn(action, FOR_TICKS)
   return forTicks === 0 ? NEVER : Math.min(NEVER, action.at + forTicks)
 }
 
-/** What an action is and whom it strikes. */
+/** Identifies an action by its kind, tick and target. */
 function nameOf(action: Action, { kind, fields }: Fault): string {
-  const struck = fields.flatMap((field) =>
+  const targets = fields.flatMap((field) =>
     field.kind === 'members' || (field.kind === 'number' && field.unit === 'member')
       ? [`${field.name}=${action[field.name]}`]
       : [],
   )
-  return [kind, action.at, ...struck].join(' ')
+  return [kind, action.at, ...targets].join(' ')
 }

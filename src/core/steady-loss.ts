@@ -1,16 +1,18 @@
-/** Loss that lasts from the start to the end of a run: a fault like others, and yet what one sets of a network first. */
+/** Message loss that lasts for the whole run. It is an ordinary fault, but forms offer it as a setting. */
 import { number } from './parameter.ts'
 
 export const LOSS = number('loss', { unit: 'percent', default: 0, minimum: 0, maximum: 100 })
 
 type Written = Readonly<Record<string, unknown>>
 
-/** How many messages in a hundred get lost all the time. */
+/** Returns the steady loss, in percent. */
 export function steadyLoss({ actions }: { readonly actions: readonly Written[] }): number {
   return Number(actions.find(isSteady)?.percent ?? 0)
 }
 
-/** The actions with another such loss among them; they may be written leanly, or be no actions yet. */
+/**
+ * Returns the actions with the steady loss replaced. They need not be validated or have defaults filled in.
+ */
 export function withLoss(actions: readonly unknown[], percent: unknown): readonly unknown[] {
   const others = actions.filter((action) => !isSteady((action ?? {}) as Written))
   return percent === 0 ? others : [{ at: 0, kind: LOSS.name, percent }, ...others]

@@ -1,4 +1,7 @@
-/** A storm: a seeded schedule of faults, drawn from their declarations. A new fault is in it without a line here. */
+/**
+ * Generates a seeded random schedule of faults from their declarations, so new faults are fuzzed
+ * automatically.
+ */
 import { type Dice, openDice } from './dice.ts'
 import type { Fault } from './fault.ts'
 import { writeMembers } from './members.ts'
@@ -9,20 +12,20 @@ export interface StormPlan {
   readonly faults: readonly Fault[]
   readonly nodes: number
   readonly seed: number
-  /** The faults begin in these ticks; the last is exclusive. */
+  /** Faults start in these ticks; `until` is exclusive. */
   readonly from: number
   readonly until: number
-  /** How many faults. */
+  /** The number of faults to draw. */
   readonly count: number
 }
 
-/** Every so many spans last until something ends them. */
+/** One in this many lasting faults has no end of its own. */
 const ENDLESS = 6
-/** Messages are named by small numbers, so that some of them are under way. */
+/** Sequence numbers are kept small so that some of them match in-flight messages. */
 const SMALL_SEQ = 60
-const USUAL_MS = 12_000
+const MAX_OFFSET_MS = 12_000
 
-/** The storm of a plan; the same wherever it is drawn. */
+/** Returns the random actions, in tick order. Deterministic. */
 export function drawStorm({ faults, nodes, seed, from, until, count }: StormPlan): Action[] {
   const actions: Action[] = []
   for (let i = 0; i < count; i++) {
@@ -31,7 +34,7 @@ export function drawStorm({ faults, nodes, seed, from, until, count }: StormPlan
     const raw: Record<string, ParameterValue> = { at: from + dice.below(until - from), kind: fault.kind }
     for (const field of fault.fields) raw[field.name] = drawField(field, nodes, until - from, dice)
     const read = readAction(raw, { faults, nodes })
-    // What contradicts itself, as a cut from a node to itself does, is left out.
+    // Skip invalid draws, such as a cut from a node to itself.
     if (read.ok) actions.push(read.value)
   }
   return actions.sort((a, b) => a.at - b.at)
@@ -50,7 +53,7 @@ function drawField(field: Parameter, nodes: number, ticks: number, dice: Dice): 
   }
 }
 
-/** Half of the sets that may name all of them do. */
+/** A set that may include all members does so half of the time. */
 function drawMembers(proper: boolean, nodes: number, dice: Dice): string {
   if (!proper && dice.below(2) === 0) return ''
   const members = Array.from({ length: nodes }, (_, member) => member)
@@ -59,7 +62,7 @@ function drawMembers(proper: boolean, nodes: number, dice: Dice): string {
 
 function drawNumber(field: NumberParameter, nodes: number, ticks: number, dice: Dice): number {
   const { minimum, maximum, unit, name } = field
-  const usual = defaultOf(field, {})
+  const defaultValue = defaultOf(field, {})
   switch (unit) {
     case 'member':
       return dice.below(nodes)
@@ -68,9 +71,9 @@ function drawNumber(field: NumberParameter, nodes: number, ticks: number, dice: 
     case 'ticks':
       if (name === 'forTicks')
         return minimum === 0 && dice.below(ENDLESS) === 0 ? 0 : Math.max(minimum, 1 + dice.below(ticks))
-      return Math.min(maximum, minimum + dice.below(2 * usual + 1))
+      return Math.min(maximum, minimum + dice.below(2 * defaultValue + 1))
     case 'ms':
-      return Math.max(minimum, Math.min(maximum, dice.below(2 * USUAL_MS + 1) - USUAL_MS))
+      return Math.max(minimum, Math.min(maximum, dice.below(2 * MAX_OFFSET_MS + 1) - MAX_OFFSET_MS))
     default:
       return minimum + dice.below(maximum - minimum + 1)
   }

@@ -1,9 +1,11 @@
+/** Slow nodes, which run only on some ticks. */
+
 import type { Span } from './span.ts'
 
-/** The first tick from a tick on that a node uses. */
+/** Returns the first tick at or after `tick` on which the node runs. */
 export type Stride = (tick: number) => number
 
-/** How a node that is slow at times strides through time; null for one that never is. */
+/** Creates a node's slowdown from the `slow` faults, or returns null if it has none. */
 export function createStride(spans: readonly Span[], node: number): Stride | null {
   const slow: { readonly from: number; readonly until: number; readonly every: number }[] = []
   for (const { fault, action, from, until } of spans)

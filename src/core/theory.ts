@@ -1,65 +1,65 @@
 /**
- * What arithmetic says about the spread of one new stamp, when all nodes gossip at once, round by round, and tell what
- * they knew at the round's start: the number of nodes that have it is then a Markov chain, and its distribution is
- * computed exactly, not simulated. Frieze and Grimmett (1985) and Pittel (1987) study push, Demers et al. (1987) pull,
+ * The exact distribution of the spread of one update under synchronous gossip, where nodes send what they
+ * knew at the start of the round. The number of infected nodes is then a Markov chain, which is computed
+ * rather than simulated. Frieze and Grimmett (1985) and Pittel (1987) study push, Demers et al. (1987) pull,
  * Karp et al. (2000) both.
  *
- * One round, from k nodes that have it to more. Which of the other n − k hear of it is left to chance, so that the case of
- * k + 1 follows from that of k. One of the n − k is left out, and as likely as any other it had heard of it. One more sender
- * picks `fanout` different ones of the n − 1 others. And whoever pulls has one more to be lucky with. There are only sums and
- * products of positive numbers, so nothing cancels.
+ * The transition from k + 1 infected nodes is derived from that for k, because the newly infected are a
+ * uniform subset of the other n − k: remove one of those at random, let one more sender pick `fanout`
+ * distinct targets among its n − 1 peers, and give each puller one more source. Only sums and products of
+ * positive numbers occur, so there is no cancellation.
  */
 export const EXCHANGES = ['push', 'pull', 'push-pull'] as const
 export type Exchange = (typeof EXCHANGES)[number]
 
-/** How the nodes gossip: with how many others a round, and in which direction. */
+/** The gossip mode: direction, and partners per round. */
 export interface Manner {
   readonly exchange: Exchange
   readonly fanout: number
 }
 
-/** How a stamp spreads through a number of nodes. */
+/** The predicted spread of one update. */
 export interface SpreadTheory {
   readonly nodes: number
   readonly exchange: Exchange
   readonly fanout: number
-  /** By round: the probability that all have it by its end; round 0 is before any message. */
+  /** By round: the probability that all nodes are infected by its end. Round 0 is before any message. */
   readonly done: readonly number[]
-  /** By round: how many have it, on average. */
+  /** By round: the expected number of infected nodes. */
   readonly expected: readonly number[]
-  /** By round: at most this many have it with a probability of at least 5 %, and of at least 95 %. */
+  /** By round: the 5 % and 95 % quantiles of that number. */
   readonly low: readonly number[]
   readonly high: readonly number[]
-  /** The rounds until all have it. */
+  /** Statistics of the number of rounds until all nodes are infected. */
   readonly mean: number
   readonly sd: number
   readonly quantiles: { readonly p05: number; readonly p50: number; readonly p95: number }
   readonly band: EndBand
 }
 
-/** Rounds between which a spread ends, both included, and how likely it does. */
+/** An inclusive range of rounds, and the probability that the spread ends within it. */
 export interface EndBand {
   readonly from: number
   readonly to: number
   readonly coverage: number
 }
 
-/** What a band from the 5 % to the 95 % quantile encloses. */
+/** The target coverage: from the 5 % to the 95 % quantile. */
 const COVERAGE = 0.9
-/** The chain is followed until hardly any run is left that has not ended. */
-const REST = 1e-13
-/** What is less likely than this beside the likeliest does not change a figure's last digit. */
-const NOTHING = 1e-16
+/** The chain stops when the probability of not having finished falls below this. */
+const MIN_REMAINING = 1e-13
+/** Terms this small relative to the largest do not affect the result. */
+const NEGLIGIBLE = 1e-16
 
 /** A distribution over whole numbers: `weights[i]` belongs to `from + i`. */
-interface Spectrum {
+interface Distribution {
   readonly from: number
   readonly weights: Float64Array
 }
 
 const computed = new Map<string, SpreadTheory>()
 
-/** The chain of a cluster of at least one node; computed once. */
+/** Computes the spread for a cluster of at least one node. Memoised. */
 export function spreadTheory(nodes: number, exchange: Exchange, fanout: number): SpreadTheory {
   const calls = Math.min(fanout, nodes - 1)
   const key = `${nodes} ${exchange} ${calls}`
@@ -83,7 +83,7 @@ function followChain(nodes: number, exchange: Exchange, fanout: number): SpreadT
     low.push(quantile(now, 0.05))
     high.push(quantile(now, 0.95))
     const left = now.weights.reduce((sum, weight, i) => (now.from + i < nodes ? sum + weight : sum), 0)
-    if (left < REST) break
+    if (left < MIN_REMAINING) break
     now = mix(now, next)
   }
   const ends = { from: 0, weights: Float64Array.from(done, (by, round) => by - (done[round - 1] ?? 0)) }
@@ -97,44 +97,45 @@ function followChain(nodes: number, exchange: Exchange, fanout: number): SpreadT
   return { nodes, exchange, fanout, done, expected, low, high, ...moments }
 }
 
-/** How many have it after a round, for a number that have it before; each row follows from the one before it. */
-function oneRound(nodes: number, exchange: Exchange, fanout: number): (have: number) => Spectrum {
+/** Returns the transition function: the infected count after a round, given the count before it. */
+function oneRound(nodes: number, exchange: Exchange, fanout: number): (have: number) => Distribution {
   const others = nodes - 1
-  /** By number that have it: how many of the others hear of it. Where nobody has it, nobody does. */
-  const heard: Spectrum[] = [certain(0)]
+  /** By infected count: the distribution of new infections. Each row is derived from the previous one. */
+  const infected: Distribution[] = [certain(0)]
   return (have) => {
-    while (heard.length <= have) {
-      const without = nodes - heard.length
-      let now = withoutOne(heard.at(-1) as Spectrum, without + 1)
+    while (infected.length <= have) {
+      const susceptible = nodes - infected.length
+      let now = withoutOne(infected.at(-1) as Distribution, susceptible + 1)
       if (exchange !== 'pull')
-        for (let pick = 0; pick < fanout; pick++) now = afterPick(now, without, others - pick)
-      // Whoever asked only others without it would have to find the new one among these.
-      if (exchange !== 'push' && without > 0) now = afterPull(now, without, Math.min(1, fanout / without))
-      heard.push(trimmed(now))
+        for (let pick = 0; pick < fanout; pick++) now = afterPick(now, susceptible, others - pick)
+      // A puller that reached only uninfected nodes succeeds if the new source is among them.
+      if (exchange !== 'push' && susceptible > 0)
+        now = afterPull(now, susceptible, Math.min(1, fanout / susceptible))
+      infected.push(trimmed(now))
     }
-    return shifted(heard[have] as Spectrum, have)
+    return shifted(infected[have] as Distribution, have)
   }
 }
 
-/** How many of all but one have heard of it, when it is known how many of `all` have. */
-function withoutOne({ from, weights }: Spectrum, all: number): Spectrum {
+/** The distribution of new infections after removing one of `all` nodes at random. */
+function withoutOne({ from, weights }: Distribution, all: number): Distribution {
   const start = Math.max(0, from - 1)
   const next = new Float64Array(Math.min(all - 1, from + weights.length - 1) - start + 1)
   for (let i = 0; i < weights.length; i++) {
-    const heard = from + i
+    const infected = from + i
     const weight = weights[i] as number
-    const at = heard - start
-    if (heard > 0) next[at - 1] = (next[at - 1] as number) + (weight * heard) / all
-    if (heard < all) next[at] = (next[at] as number) + (weight * (all - heard)) / all
+    const at = infected - start
+    if (infected > 0) next[at - 1] = (next[at - 1] as number) + (weight * infected) / all
+    if (infected < all) next[at] = (next[at] as number) + (weight * (all - infected)) / all
   }
   return { from: start, weights: next }
 }
 
-/** One more of so many places is picked, of which `without` have not had it before. */
-function afterPick({ from, weights }: Spectrum, without: number, places: number): Spectrum {
-  const next = new Float64Array(Math.min(without, from + weights.length) - from + 1)
+/** The distribution after one more push to one of `places` nodes, `without` of which began uninfected. */
+function afterPick({ from, weights }: Distribution, susceptible: number, places: number): Distribution {
+  const next = new Float64Array(Math.min(susceptible, from + weights.length) - from + 1)
   for (let i = 0; i < weights.length; i++) {
-    const left = without - from - i
+    const left = susceptible - from - i
     const weight = weights[i] as number
     next[i] = (next[i] as number) + (weight * (places - left)) / places
     if (left > 0) next[i + 1] = (weight * left) / places
@@ -142,13 +143,12 @@ function afterPick({ from, weights }: Spectrum, without: number, places: number)
   return { from, weights: next }
 }
 
-/** Each of those that have not heard of it does with a probability. */
-function afterPull(heard: Spectrum, without: number, chance: number): Spectrum {
-  return mix(heard, (some) => shifted(binomial(without - some, chance), some))
+/** The distribution after each uninfected node pulls successfully with probability `chance`. */
+function afterPull(infected: Distribution, susceptible: number, chance: number): Distribution {
+  return mix(infected, (some) => shifted(binomial(susceptible - some, chance), some))
 }
 
-/** How many of `count` succeed. */
-function binomial(count: number, success: number): Spectrum {
+function binomial(count: number, success: number): Distribution {
   if (success >= 1) return certain(count)
   const odds = success / (1 - success)
   const mode = Math.min(count, Math.floor((count + 1) * success))
@@ -156,26 +156,26 @@ function binomial(count: number, success: number): Spectrum {
 }
 
 /**
- * A distribution with one peak, from the ratio of each term to the one before it. It is built from its largest term
- * outward, because the first may be too small for a number to hold.
+ * Builds a unimodal distribution from the ratio of consecutive terms. It works outward from the mode, because
+ * the first term may underflow.
  */
-function fromMode(least: number, most: number, mode: number, ratio: (i: number) => number): Spectrum {
-  // Written from the middle of a row that is used again and again, for there are very many of these.
-  if (scratch.length < 2 * (most - least + 1)) scratch = new Float64Array(4 * (most - least + 1))
+function fromMode(min: number, max: number, mode: number, ratio: (i: number) => number): Distribution {
+  // This is called very often, so it fills a shared scratch array from the middle.
+  if (scratch.length < 2 * (max - min + 1)) scratch = new Float64Array(4 * (max - min + 1))
   const middle = scratch.length >> 1
   let total = 1
   let end = mode
   let start = mode
   scratch[middle] = 1
-  for (let weight = 1; end < most; end++) {
+  for (let weight = 1; end < max; end++) {
     weight *= ratio(end)
-    if (weight < NOTHING) break
+    if (weight < NEGLIGIBLE) break
     scratch[middle + end + 1 - mode] = weight
     total += weight
   }
-  for (let weight = 1; start > least; start--) {
+  for (let weight = 1; start > min; start--) {
     weight /= ratio(start - 1)
-    if (weight < NOTHING) break
+    if (weight < NEGLIGIBLE) break
     scratch[middle + start - 1 - mode] = weight
     total += weight
   }
@@ -187,9 +187,9 @@ function fromMode(least: number, most: number, mode: number, ratio: (i: number) 
 
 let scratch = new Float64Array(64)
 
-/** What follows from each number, weighed by how likely that number is. */
-function mix({ from, weights }: Spectrum, next: (value: number) => Spectrum): Spectrum {
-  const parts: Spectrum[] = []
+/** The mixture of `next(value)`, weighted by the probability of each value. */
+function mix({ from, weights }: Distribution, next: (value: number) => Distribution): Distribution {
+  const parts: Distribution[] = []
   let start = Number.POSITIVE_INFINITY
   let end = 0
   for (let i = 0; i < weights.length; i++) {
@@ -200,7 +200,7 @@ function mix({ from, weights }: Spectrum, next: (value: number) => Spectrum): Sp
   }
   const sum = new Float64Array(end - start)
   for (let i = 0; i < parts.length; i++) {
-    const part = parts[i] as Spectrum
+    const part = parts[i] as Distribution
     const weight = weights[i] as number
     const offset = part.from - start
     for (let j = 0; j < part.weights.length; j++)
@@ -209,29 +209,29 @@ function mix({ from, weights }: Spectrum, next: (value: number) => Spectrum): Sp
   return trimmed({ from: start, weights: sum })
 }
 
-function certain(value: number): Spectrum {
+function certain(value: number): Distribution {
   return { from: value, weights: Float64Array.of(1) }
 }
 
-function shifted({ from, weights }: Spectrum, by: number): Spectrum {
+function shifted({ from, weights }: Distribution, by: number): Distribution {
   return { from: from + by, weights }
 }
 
-/** Without the ends that are as good as impossible. */
-function trimmed({ from, weights }: Spectrum): Spectrum {
+/** Drops the negligible tails. */
+function trimmed({ from, weights }: Distribution): Distribution {
   let start = 0
   let end = weights.length
-  while (start < end - 1 && (weights[start] as number) < NOTHING) start++
-  while (end > start + 1 && (weights[end - 1] as number) < NOTHING) end--
+  while (start < end - 1 && (weights[start] as number) < NEGLIGIBLE) start++
+  while (end > start + 1 && (weights[end - 1] as number) < NEGLIGIBLE) end--
   return { from: from + start, weights: weights.subarray(start, end) }
 }
 
-function weightOf({ from, weights }: Spectrum, value: number): number {
+function weightOf({ from, weights }: Distribution, value: number): number {
   return weights[value - from] ?? 0
 }
 
-/** The smallest number that is not exceeded with at least this probability. */
-function quantile({ from, weights }: Spectrum, probability: number): number {
+/** The smallest value whose cumulative probability reaches `probability`. */
+function quantile({ from, weights }: Distribution, probability: number): number {
   let sum = 0
   for (let i = 0; i < weights.length; i++) {
     sum += weights[i] as number
@@ -241,18 +241,18 @@ function quantile({ from, weights }: Spectrum, probability: number): number {
 }
 
 /**
- * A spread ends after a whole number of rounds, so hardly ever do two rounds enclose exactly 90 %: the two quantiles
- * themselves may enclose 99 %. Of all pairs this is the one that comes closest to 90 %, in whole per cent, and among
- * equals the shortest and then the most even one.
+ * Returns the range of rounds whose coverage is closest to 90 % in whole percent; ties go to the shortest,
+ * then the most symmetric. Rounds are discrete, so the plain 5 % and 95 % quantiles may cover as much as 99
+ * %.
  */
 function bandOf(done: readonly number[]): EndBand {
   let best: EndBand = { from: 0, to: done.length - 1, coverage: 1 }
-  let least = costOf(done, best)
+  let min = costOf(done, best)
   for (let from = 0; from < done.length; from++)
     for (let to = from; to < done.length; to++) {
       const band = { from, to, coverage: (done[to] as number) - (done[from - 1] ?? 0) }
       const cost = costOf(done, band)
-      if (cost < least) [best, least] = [band, cost]
+      if (cost < min) [best, min] = [band, cost]
     }
   return best
 }

@@ -1,18 +1,17 @@
+/** A node's actual state, and whether a belief about it is correct. */
+
 import { isDoubt, isGivenUp, LIVE, SUSPECT, UNKNOWN } from './belief.ts'
 import type { ProcessChange } from './fault.ts'
 
-/** What a node is. One that is frozen is there, and cannot answer. */
+/** A node's actual state. A frozen node exists but cannot respond. */
 export type Truth = 'up' | 'frozen' | 'down'
 
-/**
- * How a belief of a node stands to what the node is: right; behind, because the truth has not come through yet; a false
- * alarm; or none, where there is nothing to believe.
- */
+/** How a belief compares with the actual state: right, out of date, a false positive, or not applicable. */
 export type Verdict = 'right' | 'behind' | 'false-alarm' | 'none'
 
 /**
- * The one table by which a belief is judged. Of a frozen node it is right that it may be dead, and not that it is; to
- * suspect a dead one is a beginning.
+ * Classifies a belief. Suspecting a frozen node is right but declaring it dead is not; merely suspecting a
+ * dead node is still behind.
  *
  * | node   | unknown | live   | stale       | suspect     | dead, removed |
  * | ------ | ------- | ------ | ----------- | ----------- | ------------- |
@@ -30,7 +29,7 @@ export function verdictOn(truth: Truth, belief: number): Verdict {
   return truth === 'frozen' && belief === LIVE ? 'behind' : 'right'
 }
 
-/** What a node is right after something befell it. */
+/** Returns a node's actual state after a process fault. */
 export function truthAfter(before: Truth, { does }: ProcessChange): Truth {
   switch (does) {
     case 'kill':
