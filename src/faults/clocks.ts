@@ -1,27 +1,24 @@
-/**
- * What is wrong with the clocks of one node, and what sets them right. Each has two: a wall clock, which can be set, and a
- * monotonic one, which nobody can set.
- */
+/** Clock faults. A node has a wall clock, which can be set, and a monotonic clock, which can only drift. */
 import { type Fault, FOR_TICKS, fault, NODE_FIELD } from '../core/fault.ts'
 import { number } from '../core/parameter.ts'
 
-const FARTHEST_MS = 1_000_000_000
+const MAX_OFFSET_MS = 1_000_000_000
 
 export const CLOCKS: readonly Fault[] = [
-  // A wall clock that was set wrong: so much ahead of the true time, or behind it when negative.
+  // Sets the wall clock ahead of the true time, or behind it if negative.
   fault({
     kind: 'offset',
     strikes: 'node',
     fields: [
       NODE_FIELD,
-      number('aheadMs', { unit: 'ms', default: 6000, minimum: -FARTHEST_MS, maximum: FARTHEST_MS }),
+      number('aheadMs', { unit: 'ms', default: 6000, minimum: -MAX_OFFSET_MS, maximum: MAX_OFFSET_MS }),
       FOR_TICKS,
     ],
     question: 'clock',
     node: ({ node }) => node,
     aheadMs: ({ aheadMs }) => aheadMs,
   }),
-  // Both clocks run too fast, or too slowly when negative, by so many parts in a thousand.
+  // Makes both clocks run fast, or slow if negative, in parts per thousand.
   fault({
     kind: 'drift',
     strikes: 'node',
@@ -35,7 +32,7 @@ export const CLOCKS: readonly Fault[] = [
     aheadMs: ({ ppt }, elapsedMs) => Math.floor((ppt * elapsedMs) / 1000),
     drift: ({ ppt }) => ppt,
   }),
-  // The node's wall clock is set right, as by NTP: whatever was wrong with it ends.
+  // Corrects the wall clock, as NTP would, and ends the node's clock faults.
   fault({
     kind: 'sync',
     strikes: 'node',

@@ -1,9 +1,9 @@
-/** What links do to the messages that go by them. */
+/** Link faults: loss, latency, reordering, duplication, corruption and cuts. */
 import { type Fault, FOR_TICKS, fault, memberField, transportField } from '../core/fault.ts'
 import { goesBy, LINK_FIELDS, percentField, ticksField, ticksWithin } from './link-fields.ts'
 
 export const LINKS: readonly Fault[] = [
-  // Some messages in a hundred get lost. Of a stream what is lost is sent again, so that it only takes longer.
+  // Drops a percentage of messages. Streams retransmit, so they are only delayed.
   fault({
     kind: 'loss',
     strikes: 'link',
@@ -11,7 +11,7 @@ export const LINKS: readonly Fault[] = [
     question: 'passage',
     passes: ({ action }, flight, dice) => !goesBy(action, flight) || dice.below(100) >= action.percent,
   }),
-  // Messages take another time than the scenario says: a fixed one, or one of a range.
+  // Replaces the scenario's latency with a fixed value or a range.
   fault({
     kind: 'latency',
     strikes: 'link',
@@ -20,9 +20,9 @@ export const LINKS: readonly Fault[] = [
     question: 'delay',
     ticks: ({ action }, flight, dice) => (goesBy(action, flight) ? ticksWithin(action, dice) : null),
     least: ({ minTicks }) => minTicks,
-    most: ({ maxTicks }, most) => Math.max(maxTicks, most),
+    most: ({ maxTicks }, max) => Math.max(maxTicks, max),
   }),
-  // Some messages in a hundred take very long, the others as long as ever.
+  // Gives a percentage of messages a very high latency.
   fault({
     kind: 'spikes',
     strikes: 'link',
@@ -31,9 +31,9 @@ export const LINKS: readonly Fault[] = [
     ticks: ({ action }, flight, dice) =>
       goesBy(action, flight) && dice.below(100) < action.percent ? action.ticks : null,
     least: ({ ticks }) => ticks,
-    most: ({ ticks }, most) => Math.max(ticks, most),
+    most: ({ ticks }, max) => Math.max(ticks, max),
   }),
-  // Some datagrams in a hundred are held up on the way, so that later ones overtake them; streams keep their order.
+  // Delays a percentage of datagrams so that later ones overtake them. Streams keep their order.
   fault({
     kind: 'reorder',
     strikes: 'link',
@@ -44,11 +44,11 @@ export const LINKS: readonly Fault[] = [
       if (dice.below(100) >= action.percent) return null
       return flight.ticks + 1 + dice.below(action.ticks)
     },
-    // A message only ever takes longer.
+    // It never lowers the latency.
     least: () => Number.POSITIVE_INFINITY,
-    most: ({ ticks }, most) => most + ticks,
+    most: ({ ticks }, max) => max + ticks,
   }),
-  // Some datagrams in a hundred come twice, the copy at a time of its own.
+  // Duplicates a percentage of datagrams. The copy has its own latency.
   fault({
     kind: 'duplicates',
     strikes: 'link',
@@ -56,7 +56,7 @@ export const LINKS: readonly Fault[] = [
     question: 'copies',
     doubles: ({ action }, flight, dice) => goesBy(action, flight) && dice.below(100) < action.percent,
   }),
-  // In some datagrams in a hundred one bit of one timestamp is turned over on the way.
+  // Flips one bit of one stamp in a percentage of datagrams.
   fault({
     kind: 'garble',
     strikes: 'link',
@@ -64,7 +64,7 @@ export const LINKS: readonly Fault[] = [
     question: 'content',
     garbles: ({ action }, flight, dice) => goesBy(action, flight) && dice.below(100) < action.percent,
   }),
-  // The link between two nodes is cut: nothing gets through, either way.
+  // Cuts the link between two nodes in both directions.
   fault({
     kind: 'cut',
     strikes: 'link',
@@ -74,8 +74,7 @@ export const LINKS: readonly Fault[] = [
     passes: ({ action: { from, to } }, flight) =>
       !(flight.from === from && flight.to === to) && !(flight.from === to && flight.to === from),
   }),
-  // Nothing gets through from one node to another, while the way back is open: each believes something else. No stream
-  // can be opened in either direction.
+  // Cuts one direction only, so the two nodes disagree. No stream can be opened either way.
   fault({
     kind: 'one-way',
     strikes: 'link',

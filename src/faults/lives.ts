@@ -1,57 +1,57 @@
-/** What befalls the process of one node. */
+/** Process faults: kill, restart, crash, freeze, slow, leave, join, conflict and remove. */
 import type { Action } from '../core/action.ts'
 import { type Fault, FOR_TICKS, fault, memberField, NODE_FIELD } from '../core/fault.ts'
 import { choice, number, onOrOff } from '../core/parameter.ts'
 
 export const LIVES: readonly Fault[] = [
-  // The process ends at once: its worker is terminated, and what is on its way to it is lost.
+  // Ends the process at once: its worker is terminated and messages in flight to it are lost.
   fault({
     kind: 'kill',
     strikes: 'node',
     fields: [NODE_FIELD],
     question: 'life',
     change: ({ node }) => ({ does: 'kill', node }),
-    ends: endsLife,
+    ends: endsFreeze,
   }),
-  // A process takes the place of the old one. As a rule it remembers nothing and joins through its seeds; with memory
-  // it goes on from what the old one knew when it ended, as one that keeps its state on a disk does.
+  // Replaces the process. By default it starts empty and joins through its seeds; with `memory` it resumes
+  // from the old state, as if that had been kept on disk.
   fault({
     kind: 'restart',
     strikes: 'node',
     fields: [NODE_FIELD, onOrOff('memory', { default: false })],
     question: 'life',
     change: ({ node, memory }) => ({ does: 'restart', node, memory }),
-    ends: endsLife,
+    ends: endsFreeze,
   }),
-  // The process ends by an exception that is really thrown inside its worker.
+  // Ends the process by throwing a real exception in its worker.
   fault({
     kind: 'crash',
     strikes: 'node',
     fields: [NODE_FIELD],
     question: 'life',
     change: ({ node }) => ({ does: 'crash', node }),
-    ends: endsLife,
+    ends: endsFreeze,
   }),
-  // The process stops, as by SIGSTOP, a long collection of garbage or a laptop's lid. Messages wait in its port. When
-  // it goes on its timers are overdue, so it sweeps its list before it reads what has waited.
+  // Pauses the process, like SIGSTOP, a long GC pause or a closed laptop. Messages queue in its port. On
+  // resuming, its overdue timers run before it reads them.
   fault({
     kind: 'freeze',
     strikes: 'node',
     fields: [NODE_FIELD, FOR_TICKS],
     question: 'life',
     change: ({ node, forTicks }) => ({ does: 'freeze', node, forTicks }),
-    ends: endsLife,
+    ends: endsFreeze,
   }),
-  // A frozen process goes on.
+  // Resumes a frozen process.
   fault({
     kind: 'thaw',
     strikes: 'node',
     fields: [NODE_FIELD],
     question: 'life',
     change: ({ node }) => ({ does: 'thaw', node }),
-    ends: endsLife,
+    ends: endsFreeze,
   }),
-  // An overloaded node uses only every so many ticks: what comes in between, and its own rounds, wait.
+  // An overloaded node runs only on every `every`-th tick; its messages and rounds wait until then.
   fault({
     kind: 'slow',
     strikes: 'node',
@@ -65,7 +65,7 @@ export const LIVES: readonly Fault[] = [
     every: ({ every }) => every,
     ends: ({ node }, earlier, of) => of.kind === 'slow' && earlier.node === node,
   }),
-  // The process takes its leave: it says what its protocol says on leaving, if anything, and ends.
+  // Graceful leave: the process sends its protocol's leave messages, if any, and exits.
   fault({
     kind: 'leave',
     strikes: 'node',
@@ -73,8 +73,8 @@ export const LIVES: readonly Fault[] = [
     question: 'life',
     change: ({ node }) => ({ does: 'leave', node }),
   }),
-  // A fresh process joins, and knows one member only: the one that it joins through. A node that joins before anything
-  // else befalls it was not there from the start, unless the action says that it runs: then an operator tells it to join.
+  // A new process joins, knowing only `through`. If this is the node's first action it is absent until then,
+  // unless `running` is set: then an operator tells the running node to join.
   fault({
     kind: 'join',
     strikes: 'cluster',
@@ -84,8 +84,8 @@ export const LIVES: readonly Fault[] = [
     question: 'life',
     change: ({ node, through, running }) => ({ does: 'join', node, through, running }),
   }),
-  // A process comes up with a copied configuration: it bears the name of another member, or says that it is reached where
-  // that one is. Where members are known by where they are, it is itself all the same.
+  // Starts a process with a copied configuration, so that it claims another member's name or address.
+  // Protocols that identify members by node index ignore the claim.
   fault({
     kind: 'conflict',
     strikes: 'cluster',
@@ -99,10 +99,10 @@ export const LIVES: readonly Fault[] = [
     newcomer: 'node',
     question: 'life',
     change: ({ node, other, shared }) => ({ does: 'pose', node, as: { [shared]: other } }),
-    ends: endsLife,
+    ends: endsFreeze,
   }),
-  // An operator says at one member that another is gone for good: Serf's force-leave, Cassandra's removenode, Redis'
-  // CLUSTER FORGET. What comes of it is the protocol's.
+  // An operator tells one member to remove another: Serf's force-leave, Cassandra's removenode, Redis's
+  // CLUSTER FORGET. The effect depends on the protocol.
   fault({
     kind: 'remove',
     strikes: 'node',
@@ -113,7 +113,7 @@ export const LIVES: readonly Fault[] = [
   }),
 ]
 
-/** What ends a process ends its pause, too. */
-function endsLife({ node }: { readonly node: number }, earlier: Action, of: Fault): boolean {
+/** A process fault ends the node's earlier freeze. */
+function endsFreeze({ node }: { readonly node: number }, earlier: Action, of: Fault): boolean {
   return of.question === 'life' && earlier.node === node
 }

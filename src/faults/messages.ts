@@ -1,4 +1,4 @@
-/** What is done to one message under way, which is named by its sender and number. */
+/** Faults on one in-flight message, identified by its sender and sequence number. */
 import { type Fault, fault, memberField } from '../core/fault.ts'
 import { number } from '../core/parameter.ts'
 import { ticksField } from './link-fields.ts'
@@ -9,7 +9,6 @@ const MESSAGE_FIELDS = [
 ]
 
 export const MESSAGES: readonly Fault[] = [
-  // It is lost.
   fault({
     kind: 'drop',
     strikes: 'message',
@@ -17,7 +16,6 @@ export const MESSAGES: readonly Fault[] = [
     question: 'flight',
     touch: ({ from, seq }) => ({ does: 'drop', from, seq }),
   }),
-  // It arrives so much later.
   fault({
     kind: 'delay',
     strikes: 'message',
@@ -25,7 +23,7 @@ export const MESSAGES: readonly Fault[] = [
     question: 'flight',
     touch: ({ from, seq, ticks }) => ({ does: 'delay', from, seq, ticks }),
   }),
-  // It arrives now.
+  // Delivers the message immediately.
   fault({
     kind: 'deliver',
     strikes: 'message',
@@ -33,7 +31,7 @@ export const MESSAGES: readonly Fault[] = [
     question: 'flight',
     touch: ({ from, seq }) => ({ does: 'deliver', from, seq }),
   }),
-  // It arrives twice, the copy so much later.
+  // The copy arrives `ticks` later.
   fault({
     kind: 'duplicate',
     strikes: 'message',
@@ -41,7 +39,7 @@ export const MESSAGES: readonly Fault[] = [
     question: 'flight',
     touch: ({ from, seq, ticks }) => ({ does: 'duplicate', from, seq, ticks }),
   }),
-  // A bit of one member's timestamp in it is turned over.
+  // Flips one bit of the subject's stamp.
   fault({
     kind: 'flip',
     strikes: 'message',

@@ -1,9 +1,9 @@
-/** What parts the cluster's network, and what makes it whole again. */
+/** Cluster-wide network faults, and the heal that ends all network faults. */
 import { openDice } from '../core/dice.ts'
 import { type Fault, FOR_TICKS, fault, transportField } from '../core/fault.ts'
 import { crosses, percentField, SIDE_FIELD, ticksField, ticksWithin } from './link-fields.ts'
 
-/** What the faults of the network answer, all of which a healing ends. */
+/** The fault types that `heal` ends. */
 export const LINK_QUESTIONS: ReadonlySet<Fault['question']> = new Set([
   'passage',
   'delay',
@@ -12,7 +12,7 @@ export const LINK_QUESTIONS: ReadonlySet<Fault['question']> = new Set([
 ])
 
 export const NETWORK: readonly Fault[] = [
-  // Nothing gets through between some members and the rest. Two partitions at once make up to four groups.
+  // Blocks all traffic between some members and the rest. Two partitions make up to four groups.
   fault({
     kind: 'partition',
     strikes: 'cluster',
@@ -20,7 +20,7 @@ export const NETWORK: readonly Fault[] = [
     question: 'passage',
     passes: ({ action }, flight) => !crosses(action, flight),
   }),
-  // The network is whole again: everything that was wrong with any link ends.
+  // Ends every network fault.
   fault({
     kind: 'heal',
     strikes: 'cluster',
@@ -28,7 +28,7 @@ export const NETWORK: readonly Fault[] = [
     question: 'none',
     ends: (_action, _earlier, of) => LINK_QUESTIONS.has(of.question),
   }),
-  // Some members stand in a region of their own: messages to and from the rest take long.
+  // Puts some members in a remote region, with high latency to and from the rest.
   fault({
     kind: 'region',
     strikes: 'cluster',
@@ -37,11 +37,11 @@ export const NETWORK: readonly Fault[] = [
     question: 'delay',
     ticks: ({ action }, flight, dice) => (crosses(action, flight) ? ticksWithin(action, dice) : null),
     least: ({ minTicks }) => minTicks,
-    most: ({ maxTicks }, most) => Math.max(maxTicks, most),
+    most: ({ maxTicks }, max) => Math.max(maxTicks, max),
   }),
-  // Some links in a hundred are cut one by one, and then restored in another order (FoundationDB's swizzle-clogging,
-  // which finds what a clean partition does not). Each is cut at a moment of its own in the first half of the time, and
-  // restored at one in the second.
+  // Cuts a percentage of links one by one, then restores them in another order (FoundationDB's
+  // swizzle-clogging, which finds bugs that a clean partition does not). Each link is cut at a random tick in
+  // the first half of the duration and restored in the second.
   fault({
     kind: 'swizzle',
     strikes: 'cluster',
@@ -49,7 +49,7 @@ export const NETWORK: readonly Fault[] = [
     unfolds: true,
     question: 'passage',
     passes({ action: { percent, forTicks }, from, key }, flight) {
-      // The dice are the link's, not the message's: all messages must find it cut, or none.
+      // Key the RNG by link, not by message, so that all messages agree on whether it is cut.
       const [low, high] = flight.from < flight.to ? [flight.from, flight.to] : [flight.to, flight.from]
       const dice = openDice(flight.seed, low, from, 'swizzle', key ^ high)
       if (dice.below(100) >= percent) return true

@@ -5,5 +5,5 @@ import { LIVES } from './lives.ts'
 import { MESSAGES } from './messages.ts'
 import { NETWORK } from './network.ts'
 
-/** Every fault there is. */
+/** The fault registry. */
 export const FAULTS: readonly Fault[] = [...LIVES, ...CLOCKS, ...LINKS, ...NETWORK, ...MESSAGES]
