@@ -1,16 +1,17 @@
 /**
- * All to all: each round every process sends its heartbeat to every other, and whoever has not been heard of for more
- * than T_fail is stale. The baseline of failure detectors (van Renesse, Minsky and Hayden 1998 begin with it): nobody
- * depends on anybody, a death is noticed by all at once, within T_fail and the time that a message takes, and a message
- * that gets lost costs one observer one heartbeat.
+ * All-to-all heartbeating: each round every process sends its heartbeat to every other, and a member that has
+ * been silent for more than T_fail is stale. This is the baseline that van Renesse, Minsky and Hayden 1998
+ * start from. Nodes are independent: all detect a failure within T_fail plus the latency, and a lost message
+ * costs one observer one heartbeat.
  *
- * The price is n (n − 1) messages a round. The addresses of all are known beforehand, as in a configuration file.
+ * It takes n (n − 1) messages per round. All addresses are known in advance, as from a configuration file.
+ * Counters start at the process's generation, so a restart is not mistaken for old heartbeats. A leaving node
+ * notifies everyone.
  *
- * Taken for granted: that T_fail is longer than a round and a message together.
+ * Assumes that T_fail exceeds a round plus the latency.
  *
- * Not promised: anything about members that cannot reach each other. Two halves of a network that is cut hold each other
- * stale, and two whose link is cut hold each other stale although all others see both; there is nobody who could tell
- * them. A counter begins at its generation, so that a restart is not taken for old news. Who leaves says so to everyone.
+ * Not guaranteed: anything about members that cannot reach each other. The two sides of a partition mark each
+ * other stale, and so do the two ends of a cut link, even if all other nodes see both.
  */
 import { LIVE, STALE } from '../core/belief.ts'
 import { silencePremise } from '../core/premise.ts'

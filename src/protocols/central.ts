@@ -1,15 +1,15 @@
 /**
- * A central monitor: each round every process calls the monitor, node 0, which answers with its list. The monitor alone
- * decides: whoever has not called for more than T_fail is dead, and everyone else believes what the list says. So do
- * load balancers and the masters of many systems. The price is 2 (n − 1) messages a round, all of them at one node, and a
- * death is known to all within T_fail, a round and the time of three messages; what a lost message failed to tell, the
- * next round tells.
+ * Centralised heartbeating, as in load balancers and the masters of many systems. Each round every process
+ * calls the monitor, node 0, which replies with its list. The monitor alone declares a member dead, after
+ * more than T_fail of silence, and the others adopt its list. It takes 2 (n − 1) messages per round, all
+ * through one node. Everyone learns of a failure within T_fail plus a round plus three latencies; the next
+ * round makes up for a lost message.
  *
- * Taken for granted: that T_fail is longer than a round and a message together.
+ * Assumes that T_fail exceeds a round plus the latency.
  *
- * Not promised: anything once the monitor has ended, for nobody watches it. Its own death is noticed by nobody, nor is any
- * other after it, and a fresh monitor knows nothing of those who died before it came. A member that only the monitor
- * cannot reach is dead to all.
+ * Not guaranteed: anything after the monitor fails. Neither its failure nor any later one is detected, and a
+ * restarted monitor knows nothing of earlier failures. A member that only the monitor cannot reach is dead to
+ * all.
  */
 import { ABSENT, DEAD, LIVE, STALE } from '../core/belief.ts'
 import { stampEntries } from '../core/inspection.ts'
@@ -29,7 +29,7 @@ import {
   sweep,
 } from './parts/counters.ts'
 
-/** Who decides. */
+/** The monitor's node index. */
 export const MONITOR = 0
 const REQUEST = 0
 const REPLY = 1
@@ -61,8 +61,8 @@ export const central: Protocol<Beating, typeof BASELINE_PARAMETERS> = {
   resume: (memory, env) => resumeBeating(memory, env, env.generation()),
 
   onTick(state, env) {
-    // Only the monitor hears anybody's heartbeat, and so only it ever has a deadline.
-    if (env.monotonicMs > state.deadlineMs) bury(state, env)
+    // Only the monitor receives heartbeats, so only it has a deadline.
+    if (env.monotonicMs > state.deadlineMs) declareDead(state, env)
     const outgoing = env.tick >= state.roundTick ? beginRound(state, env) : []
     planBeat(state, env)
     return outgoing
@@ -70,12 +70,12 @@ export const central: Protocol<Beating, typeof BASELINE_PARAMETERS> = {
 
   onMessage(state, { from, kind, body }, env) {
     const list = body as Float64Array
-    if (kind === REPLY) obey(state, list, env)
+    if (kind === REPLY) adoptList(state, list, env)
     else hear(state, from, list[from] as number, env.params, env)
     if (kind === FAREWELL && dismiss(state, from, list[from] as number, env.params, env))
       state.beliefs[from] = DEAD
     planBeat(state, env)
-    return kind === REQUEST ? [answer(state, from)] : []
+    return kind === REQUEST ? [reply(state, from)] : []
   },
 
   onLeave: (state, env) => (env.self === MONITOR ? [] : [call(state, FAREWELL, env)]),
@@ -91,8 +91,8 @@ export const central: Protocol<Beating, typeof BASELINE_PARAMETERS> = {
   members: (state) => state,
 }
 
-/** What the monitor finds stale it declares dead. */
-function bury(state: Beating, env: BaselineEnv): void {
+/** Declares the timed-out members dead. */
+function declareDead(state: Beating, env: BaselineEnv): void {
   sweep(state, env.params, env)
   state.beliefs.forEach((belief, member) => {
     if (belief === STALE) state.beliefs[member] = DEAD
@@ -104,13 +104,13 @@ function beginRound(state: Beating, env: Env): Outgoing[] {
   return env.self === MONITOR ? [] : [call(state, REQUEST, env)]
 }
 
-/** Tells the monitor the own count. */
+/** Sends the node's counter to the monitor. */
 function call(state: Beating, kind: number, { self }: Env): Outgoing {
   return { to: MONITOR, kind, body: countOf(self, state), bytes: BEAT_BYTES }
 }
 
-/** The monitor's list: the counters, and behind them what it believes. */
-function answer({ stamps, beliefs }: Beating, to: number): Outgoing {
+/** The monitor's reply: all counters, followed by its beliefs. */
+function reply({ stamps, beliefs }: Beating, to: number): Outgoing {
   const nodes = stamps.length
   const body = new Float64Array(2 * nodes)
   body.set(stamps)
@@ -119,8 +119,8 @@ function answer({ stamps, beliefs }: Beating, to: number): Outgoing {
   return { to, kind: REPLY, body, bytes: entries * BYTES_PER_ENTRY }
 }
 
-/** Believes the monitor in all but of oneself. A list that is older than one that came before it is overtaken. */
-function obey(state: Beating, list: Float64Array, { self }: Env): void {
+/** Adopts the monitor's list, except the node's own entry. A reordered, older list is ignored. */
+function adoptList(state: Beating, list: Float64Array, { self }: Env): void {
   const { stamps, beliefs } = state
   const nodes = stamps.length
   if ((list[MONITOR] as number) < (stamps[MONITOR] as number)) return

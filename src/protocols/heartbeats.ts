@@ -105,7 +105,7 @@ function firstCount(env: Env<Settings>): number {
   return env.params.generation ? env.generation() : 0
 }
 
-/** Counts the own heartbeat up and tells some others. */
+/** Increments the node's heartbeat and gossips its list. */
 function beginRound(state: Beating, settings: Settings, env: Env): Outgoing[] {
   const { stamps, beliefs } = state
   beat(state, env)

@@ -1,28 +1,27 @@
 /**
- * Phi accrual over heartbeats (Hayashibara and others 2004), in the forms of Apache Pekko, Apache Cassandra and chitchat:
- * see core/phi.ts for what φ is in each. A node counts its own heartbeat up each round. Its counter reaches the others in
- * one of two ways:
+ * The φ accrual failure detector (Hayashibara et al. 2004) as in Apache Pekko, Apache Cassandra and chitchat;
+ * core/phi.ts defines φ for each. A node increments its heartbeat each round, and the counter travels in one
+ * of two ways:
+ * - By gossip (Cassandra, chitchat). Lists are exchanged with random members, and a counter that grew counts
+ *   as an arrival, so φ learns gossip's irregular intervals. With Cassandra's probability, a round also
+ *   contacts a failed member.
+ * - Directly (Pekko), to every known member each round; gossip then only spreads membership. Pekko has at
+ *   most nine monitors per member and gossips their findings. That is not modelled: everyone monitors
+ *   everyone.
  *
- * - by gossip, as in Cassandra and chitchat: lists of counters are exchanged with random members, and a counter that grew
- *   is a heartbeat that arrived now. The intervals are as irregular as gossip is, and φ learns just that. With the
- *   probability that Cassandra gives it, a round also goes to somebody who is taken for gone.
- * - directly, as in Pekko: each round to everyone known. Gossip then only says who there is. Pekko has each member
- *   monitored by nine others at most and gossips what they found, which is not built: here everyone monitors everyone.
+ * φ depends on the time, so a node exposes the mean and sd of the intervals instead. It evaluates φ once per
+ * round, like the real systems' periodic tasks, and on each arrival. phi/removal.ts covers how failed members
+ * are forgotten. As in Cassandra, a counter starts at the process's generation, so a restart is not mistaken
+ * for old heartbeats. Cassandra rejects a generation more than a year ahead unless the member is unknown:
+ * such a member is admitted and then convicted, because its later heartbeats are rejected.
  *
- * φ itself is a function of time, so a node notes what it is computed from, the mean and the sd of the intervals. It looks
- * once a round whether somebody is gone, as the systems' own periodic tasks do, and at once when a heartbeat arrives.
- * phi/gone.ts says how those are forgotten. A process counts on from its generation, as Cassandra has it, so that a restart
- * is not taken for old news. Cassandra refuses one that is more than a year ahead, but not of whom it has never heard: whoever
- * starts with such a clock is let in, and then found to be gone, for nothing more is believed of it.
+ * In the Cassandra and Pekko forms, a node that was paused for more than five rounds convicts no one for five
+ * rounds, and a leaving node says so. In Cassandra's, a member is live only after answering an echo. In
+ * chitchat's, the first counter seen is not an arrival, and a failed member's window is cleared.
  *
- * In Cassandra's and Pekko's forms a node that finds that it had itself been stopped for more than five rounds accuses
- * nobody for so long, and who leaves says so. In Cassandra's, nobody is live before he has answered an echo. As in
- * chitchat, the first sight of a counter is no sign of life, and who was gone begins with an empty window.
+ * Assumes that the normal heartbeat interval is short enough to be recorded.
  *
- * Taken for granted: that the interval between two heartbeats is one that is recorded.
- *
- * Not promised: that anybody is found to be gone within a fixed time, or that nobody healthy is: the threshold trades the
- * one for the other.
+ * Not guaranteed: a bound on detection time, or no false positives. The threshold trades one for the other.
  */
 
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
@@ -55,9 +54,9 @@ import {
 } from './phi/wire.ts'
 
 const US_PER_MS = 1000
-const LARGEST_NOTE = 2_147_483_647
+const MAX_NOTE = 2_147_483_647
 /** Cassandra's five seconds, at its one gossip a second. */
-const LONGEST_STOP_ROUNDS = 5
+const MAX_LOCAL_PAUSE_ROUNDS = 5
 
 export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   name: 'phi',
@@ -95,7 +94,7 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
   start: freshState,
 
   resume(memory, env) {
-    // The time in which it was not there counts for nobody's silence.
+    // The downtime does not count as anyone's silence.
     const awayMs = env.monotonicMs - memory.lookedMs
     for (const arrivals of memory.arrivals) if (arrivals.lastMs !== null) arrivals.lastMs += awayMs
     for (const times of [memory.goneMs, memory.removedMs])
@@ -108,20 +107,20 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
     stamps[env.self] = Math.max(env.generation(), stamps[env.self] as number)
     const roundTick = env.nextRoundTick
     Object.assign(memory, { lookedMs: env.monotonicMs, stoppedMs: Number.NEGATIVE_INFINITY, roundTick })
-    plan(memory)
+    scheduleWake(memory)
     return memory
   },
 
   onTick(state, env) {
     if (env.tick < state.roundTick) {
-      plan(state)
+      scheduleWake(state)
       return []
     }
     state.roundTick = env.nextRoundTick
-    plan(state)
+    scheduleWake(state)
     state.stamps[env.self] = (state.stamps[env.self] as number) + 1
-    look(state, env)
-    return tell(state, env)
+    checkMembers(state, env)
+    return sendRound(state, env)
   },
 
   onMessage(state, message, env) {
@@ -131,11 +130,11 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
     if (kind === ECHO) return [echoTo(from, ECHO_REPLY)]
     if (kind === ECHO_REPLY && state.stamps[from] !== ABSENT) state.beliefs[from] = LIVE
     if (kind === REMOVAL) {
-      hearRemovals(state, list, env)
+      applyRemovals(state, list, env)
       return []
     }
     const newest = newestStamp(env.params, env)
-    const answers: Outgoing[] = []
+    const replies: Outgoing[] = []
     let isOutdated = false
     for (let member = 0; member < list.length; member++) {
       const count = list[member] as number
@@ -143,20 +142,20 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
         isOutdated = true
         continue
       }
-      const isStranger = state.stamps[member] === ABSENT
-      const isBelievable = count <= newest || (form === 'cassandra' && isStranger)
-      const grown = count > (state.stamps[member] as number) && isBelievable
-      // Where heartbeats come directly, what others say of them only makes a member known.
+      const isUnknown = state.stamps[member] === ABSENT
+      const isAcceptable = count <= newest || (form === 'cassandra' && isUnknown)
+      const grown = count > (state.stamps[member] as number) && isAcceptable
+      // With direct heartbeats, a gossiped counter only introduces a member.
       const counts = carrier === 'gossip' || kind === BEAT || kind === FAREWELL
-      if (member === env.self || !grown || !(counts || isStranger)) continue
+      if (member === env.self || !grown || !(counts || isUnknown)) continue
       if (isQuarantined(state, member, env)) continue
-      hear(state, member, count, env)
-      if (form === 'cassandra' && state.beliefs[member] !== LIVE) answers.push(echoTo(member, ECHO))
+      recordHeartbeat(state, member, count, env)
+      if (form === 'cassandra' && state.beliefs[member] !== LIVE) replies.push(echoTo(member, ECHO))
     }
-    // A process that has begun since then has not left.
+    // Ignore the leave message if a newer process is known.
     if (kind === FAREWELL && list[from] === state.stamps[from]) noteGone(state, from, env)
-    if (isOutdated) answers.push(removalsFor(from, state))
-    return kind === REQUEST ? [...answers, listFor(from, REPLY, state, env)] : answers
+    if (isOutdated) replies.push(removalsFor(from, state))
+    return kind === REQUEST ? [...replies, listFor(from, REPLY, state, env)] : replies
   },
 
   onLeave(state, env) {
@@ -179,75 +178,75 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
   members: (state) => state,
 }
 
-/** All that a node does of its own accord it does once a round. */
-function plan(state: PhiState): void {
+/** The node only acts unprompted once per round. */
+function scheduleWake(state: PhiState): void {
   state.wakeTick = state.roundTick
   state.sendTick = state.roundTick
 }
 
-/** A member's counter has grown: its heartbeat arrived now. */
-function hear(state: PhiState, member: number, count: number, env: PhiEnv): void {
+/** Records an arrival for a member whose counter has grown. */
+function recordHeartbeat(state: PhiState, member: number, count: number, env: PhiEnv): void {
   const arrivals = state.arrivals[member] as Arrivals
   const isFirst = state.stamps[member] === ABSENT
   state.stamps[member] = count
   if (!isFirst || env.params.form !== 'chitchat') arrive(arrivals, env.monotonicMs, env.params)
-  judge(state, member, env)
-  note(state, member, env)
+  evaluatePhi(state, member, env)
+  updateNotes(state, member, env)
 }
 
-/** Others have it from an operator that these were removed; of oneself nobody believes that. */
-function hearRemovals(state: PhiState, removals: Float64Array, env: PhiEnv): void {
+/** Applies gossiped removals, except the node's own. */
+function applyRemovals(state: PhiState, removals: Float64Array, env: PhiEnv): void {
   const newest = newestStamp(env.params, env)
   removals.forEach((upTo, member) => {
     if (member !== env.self && upTo <= newest) remove(state, member, upTo, env)
   })
 }
 
-function judge(state: PhiState, member: number, env: PhiEnv): void {
+function evaluatePhi(state: PhiState, member: number, env: PhiEnv): void {
   const { form } = env.params
   const arrivals = state.arrivals[member] as Arrivals
   if (isGone(phiAt(arrivals, env.monotonicMs, env.params), env.params)) {
     if (form === 'chitchat') forgetIntervals(arrivals)
     noteGone(state, member, env)
   }
-  // Only an answer to an echo makes anybody live.
+  // In Cassandra only an echo reply makes a member live.
   else if (form !== 'cassandra') state.beliefs[member] = LIVE
 }
 
-function note({ arrivals, notes }: PhiState, member: number, { params }: PhiEnv): void {
+function updateNotes({ arrivals, notes }: PhiState, member: number, { params }: PhiEnv): void {
   const of = arrivals[member] as Arrivals
-  const inUs = (ms: number): number => Math.min(LARGEST_NOTE, Math.floor(ms * US_PER_MS + 0.5))
+  const inUs = (ms: number): number => Math.min(MAX_NOTE, Math.floor(ms * US_PER_MS + 0.5))
   notes[0][member] = inUs(meanMs(of, params))
   if (params.form === 'pekko') notes[1][member] = inUs(sdMs(of))
 }
 
-/** Looks whether somebody is gone, unless the node had itself been stopped a moment ago. */
-function look(state: PhiState, env: PhiEnv): void {
+/** Evaluates φ for all members, unless the node itself was just paused. */
+function checkMembers(state: PhiState, env: PhiEnv): void {
   const { form, roundMs } = env.params
-  const isCalm = mayAccuse(state, env.monotonicMs, LONGEST_STOP_ROUNDS * roundMs)
-  if (form !== 'chitchat' && !isCalm) return
+  const canConvict = mayAccuse(state, env.monotonicMs, MAX_LOCAL_PAUSE_ROUNDS * roundMs)
+  if (form !== 'chitchat' && !canConvict) return
   for (let member = 0; member < state.stamps.length; member++) {
     if (member === env.self || state.stamps[member] === ABSENT) continue
-    // Silence makes nobody live.
-    if (state.beliefs[member] === LIVE) judge(state, member, env)
+    // Only an arrival can bring a failed member back.
+    if (state.beliefs[member] === LIVE) evaluatePhi(state, member, env)
     forgetInTime(state, member, env)
-    note(state, member, env)
+    updateNotes(state, member, env)
   }
 }
 
-function tell(state: PhiState, env: PhiEnv): Outgoing[] {
+function sendRound(state: PhiState, env: PhiEnv): Outgoing[] {
   const { carrier, exchange, fanout } = env.params
   const kind = exchange === 'push' ? LIST : REQUEST
-  // Whoever was removed is no seed any more.
+  // A removed member no longer counts as a seed.
   const callees = callable(state.beliefs, env).filter((member) => !isRemoved(state, member))
   const partners = pickPartners(callees, fanout, env)
-  const lists = [...partners, ...pickGone(state, env)].map((to) => listFor(to, kind, state, env))
+  const lists = [...partners, ...pickFailed(state, env)].map((to) => listFor(to, kind, state, env))
   return carrier === 'direct' ? [...lists, ...beats(state, env)] : lists
 }
 
-/** Somebody who is taken for gone, the likelier the more of them there are: a partition must find together again. */
-function pickGone({ beliefs }: PhiState, env: PhiEnv): readonly number[] {
-  const gone = [...beliefs.keys()].filter((member) => beliefs[member] === STALE)
+/** Sometimes picks a failed member, more often the more there are, so that a partition can heal. */
+function pickFailed({ beliefs }: PhiState, env: PhiEnv): readonly number[] {
+  const failed = [...beliefs.keys()].filter((member) => beliefs[member] === STALE)
   const live = beliefs.reduce((sum, belief) => sum + (belief === LIVE ? 1 : 0), 0)
-  return env.dice('gone').below(live + 1) < gone.length ? pickSome(gone, 1, env.dice('which')) : []
+  return env.dice('gone').below(live + 1) < failed.length ? pickSome(failed, 1, env.dice('which')) : []
 }

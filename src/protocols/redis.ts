@@ -1,27 +1,26 @@
 /**
- * Redis Cluster (Sanfilippo 2011–; as in redis-server 7.0): the one widespread failure detector that votes. Each second a
- * node pings somebody, and besides whoever has been silent for half of cluster-node-timeout. A ping that stays unanswered
- * for all of it makes a member *possibly failing* (PFAIL), which is one node's doubt and decides nothing. Doubts travel
- * with every ping and answer; whoever doubts a member itself and has heard the same of it from so many masters that they
- * are most of them, takes it for *failing* (FAIL) and tells everyone at once.
+ * Redis Cluster's failure detector (Sanfilippo 2011–; as in redis-server 7.0), the one widespread detector
+ * that votes. Each second a node pings a random member, and also any that has been silent for half of
+ * cluster-node-timeout. A ping that stays unanswered for the whole timeout flags the member PFAIL, which is
+ * only a local suspicion. Pings and pongs carry these flags as failure reports. A node that has flagged a
+ * member PFAIL and has reports from a majority of masters flags it FAIL and broadcasts that.
  *
- * So a minority that is cut off doubts everybody and condemns nobody, while most of the cluster goes on without it: two
- * halves can never both decide. The price is that without most masters nobody is ever found dead.
+ * So a minority partition suspects everyone but fails no one, and two sides can never both decide. The cost
+ * is that without a majority no failure is ever declared.
  *
- * Every node here is a master that serves slots, and so has a vote. Its epoch, which makes its word on slots newer than
- * another's, changes in failovers only; there are none here. Whoever is in the list is believed in whom it names, with
- * what it says of them: so a newcomer knows at once who has failed. A stranger gets in by introducing itself (CLUSTER
- * MEET) or by the word of a member, and by nothing else that it says. Its bus runs over TCP; here each message opens a
- * stream of its own, while Redis keeps one for each pair of nodes, so that ours are a little slower. All times are
- * readings of the time of day, as in Redis itself: who sets a clock forward by more than the time-out makes its node
- * doubt everybody for a moment.
+ * Every node here is a master that serves slots and so has a vote. Configuration epochs change only in
+ * failovers, which are not modelled. Gossip from a known member is trusted, flags included, so a newcomer
+ * learns at once who has failed. An unknown node is added only by CLUSTER MEET or by a member's gossip. The
+ * cluster bus uses TCP: Redis keeps a connection per pair, while here each message opens a stream and is a
+ * little slower. As in Redis, all times are wall clock times, so setting a clock forward by more than the
+ * timeout makes that node briefly suspect everyone.
  *
- * Not built: a new name for a process that has lost its nodes.conf, under which the old one stays failed for good; two
- * processes with one name, which a copied nodes.conf makes. To the others of five servers they were one member whose
- * address changed about once a second, so that the death of one was noticed by nobody.
+ * Not modelled: the new name of a process that lost its nodes.conf, whose old name stays failed for good; and
+ * two processes with one name from a copied nodes.conf. Among five real servers the others saw those as one
+ * member whose address changed about once a second, and did not detect the death of one.
  *
- * Not promised: that all hold the same verdict at any time; that one who answers again is taken back before two time-outs
- * have passed since the verdict; that a node which found nobody within its first time-out ever calls again by itself.
+ * Not guaranteed: that all nodes agree at any moment; that a member that responds again is cleared within two
+ * timeouts of its FAIL; that a node that reached no one within its first timeout ever retries.
  */
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
 import { good } from '../core/problem.ts'
@@ -50,7 +49,7 @@ import {
   type RedisBody,
 } from './redis/wire.ts'
 
-/** A clock may be so much ahead and its owner's word still be taken. */
+/** A gossiped pong time is accepted if it is at most this far in the future. */
 const TOLERANCE_MS = 500
 
 export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
@@ -77,7 +76,7 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
   resume: recallNodes,
 
   onTick(state, env) {
-    // Redis reads its sockets before it runs its timers: whoever was stopped hears first what came meanwhile.
+    // Redis reads its sockets before it runs its timers, so a paused node first handles what has queued.
     if (!state.isBehind && isLate(state, env)) {
       Object.assign(state, { isBehind: true, wakeTick: env.tick + 1, sendTick: env.tick + 1 })
       return []
@@ -89,22 +88,22 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
     }
     outgoing.push(...lookAfterLinks(state, env))
     Object.assign(state, { isBehind: false, lookedMs: env.clockMs })
-    plan(state, env.tick + lookTicks(env))
+    scheduleWake(state, env.tick + lookTicks(env))
     return outgoing
   },
 
   onMessage(state, message, env) {
     const { sender, epoch, entries } = message.body as RedisBody
-    const answers =
+    const replies =
       message.kind === PONG || message.kind === FAIL ? [] : [heartbeat(state, sender, PONG, env)]
     if (!isListed(state, sender)) {
-      greet(state, message, env)
-      return answers
+      handleHandshake(state, message, env)
+      return replies
     }
-    if (message.kind === PONG) welcome(state, sender, env)
+    if (message.kind === PONG) recordPong(state, sender, env)
     hearAgain(state, sender, env)
     state.stamps[sender] = Math.max(epoch, state.stamps[sender] as number)
-    return [...answers, ...entries.flatMap((entry) => hear(state, sender, entry, message, env))]
+    return [...replies, ...entries.flatMap((entry) => processGossipEntry(state, sender, entry, message, env))]
   },
 
   onRemove(state, member, env) {
@@ -112,7 +111,7 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
     return []
   },
 
-  // CLUSTER MEET: the next look at its links finds one to a stranger.
+  // CLUSTER MEET: the next cron run starts the handshake.
   onJoin(state, through) {
     if (!isListed(state, through)) state.met[through] = TO_MEET
     return []
@@ -125,26 +124,26 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
 }
 
 /**
- * A stranger calls or answers. Who introduces itself is called back, whatever an operator has said before; who was called
- * and answers is in the list. What it says of itself and others counts from its next word on.
+ * Handles the handshake with an unknown node. A MEET is called back even if the node is blacklisted, and a
+ * PONG to our call adds it. Its gossip only counts from its next message on.
  */
-function greet(state: RedisState, { kind, body }: Message, env: RedisEnv): void {
+function handleHandshake(state: RedisState, { kind, body }: Message, env: RedisEnv): void {
   const { sender } = body as RedisBody
   if (kind === MEET && state.met[sender] === 0) state.met[sender] = CALLED
   if (kind !== PONG || state.met[sender] === 0) return
   enlist(state, sender, LIVE)
-  welcome(state, sender, env)
+  recordPong(state, sender, env)
 }
 
-/** A member has answered. */
-function welcome(state: RedisState, member: number, env: RedisEnv): void {
+/** Records a pong. */
+function recordPong(state: RedisState, member: number, env: RedisEnv): void {
   state.answeredMs[member] = env.clockMs
   state.pingedMs[member] = Number.NEGATIVE_INFINITY
   acquit(state, member, env)
 }
 
-/** What one in the list says of somebody. */
-function hear(
+/** Processes one gossip entry from a known member. */
+function processGossipEntry(
   state: RedisState,
   by: number,
   { member, belief, answeredMs }: GossipEntry,
@@ -163,7 +162,7 @@ function hear(
   const fails = belief !== LIVE
   const isTrusted =
     !fails && state.pingedMs[member] === Number.NEGATIVE_INFINITY && state.reports[member]?.length === 0
-  // Whoever answered somebody else a moment ago need not be asked again so soon.
+  // A member that just answered another node need not be pinged so soon.
   if (isTrusted && answeredMs <= env.clockMs + TOLERANCE_MS)
     state.answeredMs[member] = Math.max(answeredMs, state.answeredMs[member] as number)
   return hearReport(state, member, by, fails, env)
@@ -174,7 +173,7 @@ function isLate({ lookedMs }: RedisState, env: RedisEnv): boolean {
   return env.clockMs - lookedMs > (2 * lookTicks(env) * roundMs) / ticksPerRound
 }
 
-function plan(state: RedisState, tick: number): void {
+function scheduleWake(state: RedisState, tick: number): void {
   state.wakeTick = Math.min(tick, state.roundTick)
   state.sendTick = state.wakeTick
 }

@@ -1,3 +1,5 @@
+/** The protocol registry. */
+
 import type { Declaration, Protocol } from '../core/protocol.ts'
 import { allToAll, allToAllDeclaration } from './all-to-all.ts'
 import { central, centralDeclaration } from './central.ts'
@@ -10,8 +12,8 @@ import { swim, swimDeclaration } from './swim.ts'
 import { timestamps, timestampsDeclaration } from './timestamps.ts'
 
 /**
- * What there is to say of every protocol; the first is the default. The page's thread runs none of them: it takes this
- * list, and so is spared what the other one brings with it.
+ * Every protocol's declaration; the first is the default. The main thread runs no protocol and imports only
+ * this list, which keeps the implementations out of its bundle.
  */
 export const DECLARATIONS: readonly Declaration[] = [
   timestampsDeclaration,
@@ -25,7 +27,7 @@ export const DECLARATIONS: readonly Declaration[] = [
   centralDeclaration,
 ]
 
-/** Every protocol there is, in the same order. */
+/** Every protocol, in the same order. */
 // biome-ignore lint/suspicious/noExplicitAny: each protocol has a state of its own, and nobody else looks inside.
 export const PROTOCOLS: readonly Protocol<any>[] = [
   timestamps,

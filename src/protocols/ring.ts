@@ -1,21 +1,22 @@
 /**
- * A ring: each round every process sends its heartbeat to its successor, the next member by id that it believes live, and
- * watches its predecessor alike. When the predecessor has been silent for more than T_fail, the successor declares it
- * dead and tells everyone, the accused too; then it watches the one before. The price is n messages a round, and n more
- * for each death.
+ * Ring heartbeating: each round every process sends its heartbeat to its successor (the next live member by
+ * id) and monitors its predecessor. After more than T_fail of silence it declares the predecessor dead, tells
+ * everyone including the accused, and monitors the one before. It takes n messages per round, plus n per
+ * failure.
  *
- * Who starts, or hears that it is said to be dead, greets everyone: all believe it live again, and its successor tells it
- * who is dead. Whoever hears a heartbeat of one that it believes dead, and is its successor, tells everyone that it lives.
- * The addresses of all are known beforehand, and everyone is believed live until somebody says otherwise. Counters begin
- * at the process's generation, so that a restart is not taken for old news. Who leaves tells everyone that it is gone.
+ * A node that starts, or hears that it was declared dead, sends a hello to everyone: all mark it live, and
+ * its successor tells it who is dead. A successor that gets a heartbeat from a dead member announces that it
+ * is back. All addresses are known in advance, and members are live until declared dead. Counters start at
+ * the process's generation, so a restart is not mistaken for old heartbeats. A leaving node announces itself
+ * dead.
  *
- * Taken for granted: that T_fail is longer than a round and a message together.
+ * Assumes that T_fail exceeds a round plus the latency.
  *
- * Not promised: that the word of one witness is true; a single slow or cut-off link makes all believe a healthy member
- * dead, if only until its next heartbeat. When neighbours die together they are noticed one after the other, a T_fail
- * apiece. News is told once: whoever misses it while a message gets lost goes on believing what it believed, accuses its
- * next neighbour, and is set right by that one's greeting, or never. Two halves of a network that was cut stay apart; a
- * single node that was cut off is back when an operator lets it join.
+ * Not guaranteed: accuracy, since one slow or cut link makes everyone believe a healthy member dead, if only
+ * until its next heartbeat. Adjacent failures are detected one after another, T_fail apart. Announcements are
+ * sent once: a node that misses one keeps its old belief, accuses its next neighbour, and is corrected by
+ * that node's hello or never. The sides of a healed partition stay apart; a single isolated node returns when
+ * an operator rejoins it.
  */
 import { ABSENT, DEAD, LIVE } from '../core/belief.ts'
 import { silencePremise } from '../core/premise.ts'
@@ -26,9 +27,9 @@ import { type Beating, beat, resumeBeating, startBeating } from './parts/counter
 import { newestStamp } from './parts/future.ts'
 
 export interface RingState extends Beating {
-  /** Whether everyone is to be greeted in the next round. */
+  /** Whether to send a hello to everyone in the next round. */
   greets: boolean
-  /** The predecessor, or the node itself when it believes that nobody else is left. */
+  /** The predecessor, or the node itself if it believes that no one else is left. */
   watched: number
 }
 
@@ -68,33 +69,33 @@ export const ring: Protocol<RingState, typeof BASELINE_PARAMETERS> = {
     }
     state.beliefs.fill(LIVE)
     watch(state, env)
-    plan(state, env)
+    scheduleWake(state, env)
     return state
   },
 
   resume(memory, env) {
     const state = resumeBeating(memory, env, env.generation())
     state.greets = true
-    plan(state, env)
+    scheduleWake(state, env)
     return state
   },
 
   onTick(state, env) {
-    const news = env.monotonicMs > state.deadlineMs ? [...declareGone(state, env)] : []
+    const announcements = env.monotonicMs > state.deadlineMs ? [...declareGone(state, env)] : []
     const outgoing = env.tick >= state.roundTick ? beginRound(state, env) : []
-    plan(state, env)
-    return [...news, ...outgoing]
+    scheduleWake(state, env)
+    return [...announcements, ...outgoing]
   },
 
   onMessage(state, message, env) {
     const outgoing = handle(state, message, env)
     watch(state, env)
-    plan(state, env)
+    scheduleWake(state, env)
     return outgoing
   },
 
   onLeave: (state, env) => toEveryone(state, GONE, env.self, env),
-  // It begins as at its start: with the belief that all live, and a greeting to everyone.
+  // As at the start: assume that all are live and send a hello to everyone.
   onJoin(state, _through, env) {
     state.beliefs.fill(LIVE)
     state.greets = true
@@ -113,7 +114,10 @@ export const ring: Protocol<RingState, typeof BASELINE_PARAMETERS> = {
   members: (state) => state,
 }
 
-/** The next after a live member in a direction, +1 or −1, that the node believes live; itself when there is no other. */
+/**
+ * Returns the next live member from the live member `of` in `direction` (+1 or −1), or `of` if there is no
+ * other.
+ */
 function neighbour({ beliefs }: RingState, of: number, direction: number): number {
   const nodes = beliefs.length
   let member = of
@@ -122,7 +126,7 @@ function neighbour({ beliefs }: RingState, of: number, direction: number): numbe
   return member
 }
 
-/** Watches whoever is the predecessor now; one that was not watched before has its time from now on. */
+/** Monitors the current predecessor. A new one gets a full timeout. */
 function watch(state: RingState, env: BaselineEnv): void {
   const watched = neighbour(state, env.self, -1)
   if (watched === state.watched && state.deadlineMs !== Number.POSITIVE_INFINITY) return
@@ -130,7 +134,7 @@ function watch(state: RingState, env: BaselineEnv): void {
   state.deadlineMs = watched === env.self ? Number.POSITIVE_INFINITY : env.monotonicMs + env.params.tFailMs
 }
 
-/** The predecessor has been silent for too long. */
+/** Declares the predecessor dead. */
 function declareGone(state: RingState, env: BaselineEnv): Outgoing[] {
   const gone = state.watched
   state.beliefs[gone] = DEAD
@@ -146,15 +150,16 @@ function beginRound(state: RingState, env: Env): Outgoing[] {
     return toEveryone(state, HELLO, self, env)
   }
   const successor = neighbour(state, self, 1)
-  return successor === self ? [] : [letter(successor, BEAT, [self], state)]
+  return successor === self ? [] : [messageAbout(successor, BEAT, [self], state)]
 }
 
 function handle(state: RingState, { from, kind, body }: Message, env: BaselineEnv): Outgoing[] {
   const list = body as Float64Array
-  if (kind === BEAT || kind === HELLO) return hearBeat(state, from, list[from] as number, kind === HELLO, env)
+  if (kind === BEAT || kind === HELLO)
+    return handleHeartbeat(state, from, list[from] as number, kind === HELLO, env)
   for (let member = 0; member < env.nodes; member++) {
     if (list[env.nodes + member] !== MENTIONED) continue
-    // Who hears that it is said to be dead says that it is not.
+    // A node that hears of its own death refutes it with a hello.
     if (member === env.self) state.greets ||= kind === GONE
     else if ((list[member] as number) <= newestStamp(env.params, env))
       believe(state, member, list[member] as number, kind === GONE ? DEAD : LIVE)
@@ -162,7 +167,7 @@ function handle(state: RingState, { from, kind, body }: Message, env: BaselineEn
   return []
 }
 
-/** Of two words about a member the one with the larger count holds; at the same count, that it is dead. */
+/** Applies an announcement. The higher counter wins; on a tie, dead wins. */
 function believe({ stamps, beliefs }: RingState, member: number, count: number, belief: number): void {
   const known = stamps[member] as number
   if (count < known || (count === known && belief === LIVE)) return
@@ -170,7 +175,7 @@ function believe({ stamps, beliefs }: RingState, member: number, count: number, 
   beliefs[member] = belief
 }
 
-function hearBeat(
+function handleHeartbeat(
   state: RingState,
   from: number,
   count: number,
@@ -182,25 +187,27 @@ function hearBeat(
   const wasLive = beliefs[from] === LIVE
   believe(state, from, count, LIVE)
   if (from === state.watched) state.deadlineMs = env.monotonicMs + env.params.tFailMs
-  // All others leave it to its successor to speak.
+  // Only the sender's successor responds.
   if (neighbour(state, from, 1) !== env.self) return []
-  if (isHello) return tellOfDead(state, from)
+  if (isHello) return sendDeadList(state, from)
   return wasLive ? [] : toEveryone(state, BACK, from, env)
 }
 
-/** Who greets is told who is dead. */
-function tellOfDead(state: RingState, to: number): Outgoing[] {
+/** Answers a hello with the list of dead members. */
+function sendDeadList(state: RingState, to: number): Outgoing[] {
   const dead = [...state.beliefs.keys()].filter((member) => state.beliefs[member] === DEAD)
-  return dead.length === 0 ? [] : [letter(to, GONE, dead, state)]
+  return dead.length === 0 ? [] : [messageAbout(to, GONE, dead, state)]
 }
 
 function toEveryone(state: RingState, kind: number, about: number, env: Env): Outgoing[] {
   const others = [...state.beliefs.keys()].filter((to) => to !== env.self)
-  return others.map((to) => letter(to, kind, [about], state))
+  return others.map((to) => messageAbout(to, kind, [about], state))
 }
 
-/** The counters of some members, and behind all counters which are meant: of some none may be known. */
-function letter(to: number, kind: number, about: readonly number[], { stamps }: RingState): Outgoing {
+/**
+ * Builds a message about some members: their counters, followed by a mask, since a counter may be unknown.
+ */
+function messageAbout(to: number, kind: number, about: readonly number[], { stamps }: RingState): Outgoing {
   const body = new Float64Array(2 * stamps.length).fill(ABSENT)
   for (const member of about) {
     body[member] = stamps[member] as number
@@ -209,8 +216,8 @@ function letter(to: number, kind: number, about: readonly number[], { stamps }: 
   return { to, kind, body, bytes: about.length * BYTES_PER_ENTRY }
 }
 
-/** The node wakes for its round, and exactly when its predecessor has been silent for too long. */
-function plan(state: RingState, env: Env): void {
+/** Schedules the next wake-up: the next round or the predecessor's timeout. */
+function scheduleWake(state: RingState, env: Env): void {
   state.wakeTick = Math.min(state.roundTick, env.tickAfterMonotonic(state.deadlineMs))
   state.sendTick = state.wakeTick
 }

@@ -1,19 +1,19 @@
 /**
- * Rumour mongering: Demers, Greene, Hauser, Irish, Larson, Shenker, Sturgis, Swinehart and Terry 1987, section 1.4.
- * Everybody knows everybody, and node 0 begins with a rumour that is hot. A node is susceptible until it hears the rumour,
- * infective while it tells it, and removed when it has lost interest. What the paper leaves open is settled so that its
- * tables 1, 2 and 3 come out:
+ * Rumour mongering (Demers, Greene, Hauser, Irish, Larson, Shenker, Sturgis, Swinehart and Terry 1987,
+ * section 1.4). Membership is fixed and node 0 starts with a hot rumour. A node is susceptible until it hears
+ * the rumour, infective while it spreads it, and removed once it has lost interest. Details that the paper
+ * leaves open are chosen to reproduce its tables 1, 2 and 3:
+ * - Cycles (rounds) are synchronous. In push each infective node tells one random node; in pull each node
+ *   asks one, which replies if it is infective. A node that hears the rumour spreads it from the next round
+ *   on.
+ * - With feedback the sender learns whether the recipient knew the rumour at the start of the round, so two
+ *   simultaneous contacts are both useful. A blind sender loses interest regardless.
+ * - With a counter, interest is lost after k useless contacts in a row. With a coin it is lost with
+ *   probability 1/k after each.
+ * - A round's contacts are evaluated together at its end, and one useful contact is enough.
  *
- * - Cycles, here rounds, are synchronous. In push each infective node tells one random other; in pull each node asks one,
- *   which tells the rumour if it is infective. Whoever hears it in a round is infective from the next one on.
- * - With feedback a teller hears whether the rumour was news: whether the other knew it *at the start of the round*, so
- *   that two who tell the same node at once were both useful. Blind, a node loses interest whatever comes of it.
- * - The counter is set back to zero by a useful contact: interest is lost after k useless ones in a row. With a coin
- *   interest is lost with the probability 1/k after each.
- * - All that happens to a node within one round is judged together at its end: one useful contact is enough.
- *
- * Not promised: that everybody hears the rumour. Those who never do, when nobody is infective any more, are the residue.
- * Nor is anything noticed of failures: members are believed live whatever happens, and a rumour is all that is learned.
+ * Not guaranteed: that everyone hears the rumour. Those that never do are the residue. There is no failure
+ * detection: all members are always believed live.
  */
 import { ABSENT, LIVE, type Members } from '../core/belief.ts'
 import { NEVER } from '../core/clock.ts'
@@ -23,23 +23,22 @@ import { good } from '../core/problem.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 
 export interface RumourState extends NodeState {
-  /** When the node begins its next round; NEVER while it has nothing to do in one. */
+  /** The tick of the node's next round; NEVER while it is idle. */
   roundTick: number
-  /** The number of the rumour that the node knows; ABSENT before it heard one. */
+  /** The id of the rumour that the node knows, or ABSENT. */
   rumour: number
-  /** When it heard it. */
   heardTick: number
   phase: number
-  /** Its useless contacts in a row. */
+  /** Consecutive useless contacts. */
   misses: number
-  /** How often it told the rumour. */
+  /** How many times it has sent the rumour. */
   told: number
-  /** What came of its contacts since the last round began. */
+  /** The outcome of its contacts in the current round. */
   useful: boolean
   useless: boolean
 }
 
-/** The phases of a node, as its note has them. */
+/** The values of the `phase` note. */
 export const SUSCEPTIBLE = 0
 export const INFECTIVE = 1
 export const LOST_INTEREST = 2
@@ -85,7 +84,7 @@ export const rumourDeclaration: Declaration<typeof PARAMETERS> = {
   ],
 
   check: good,
-  // Whoever hears of the rumour begins to spread it in its next round, and had not said so before.
+  // A newly infected node starts sending in its next round, earlier than its `sendTick` had said.
   answers: () => true,
   kindsUnder: ({ exchange, feedback }) => [
     RUMOUR,
@@ -110,19 +109,19 @@ export const rumour: Protocol<RumourState, typeof PARAMETERS> = {
       useful: false,
       useless: false,
     }
-    // It knew the rumour before anything began.
-    if (env.self === ORIGIN) hear(state, 1, env.tick - 1)
-    plan(state, env)
+    // The origin knows the rumour before the first round.
+    if (env.self === ORIGIN) infect(state, 1, env.tick - 1)
+    scheduleWake(state, env)
     return state
   },
 
   onTick(state, env) {
     const settings = env.params
     const begins = env.tick >= state.roundTick
-    if (begins) judge(state, settings, env)
+    if (begins) updateInterest(state, settings, env)
     const outgoing = begins ? contact(state, settings, env) : []
     if (begins) state.roundTick = NEVER
-    plan(state, env)
+    scheduleWake(state, env)
     return outgoing
   },
 
@@ -130,9 +129,9 @@ export const rumour: Protocol<RumourState, typeof PARAMETERS> = {
     const settings = env.params
     switch (message.kind) {
       case RUMOUR:
-        return hearRumour(state, message, settings, env)
+        return handleRumour(state, message, settings, env)
       case REQUEST:
-        return isTelling(state, settings, env) ? [tell(state, message.from, settings)] : []
+        return isSpreading(state, settings, env) ? [sendRumour(state, message.from, settings)] : []
       default:
         if (message.kind === NEWS) state.useful = true
         else state.useless = true
@@ -147,8 +146,8 @@ export const rumour: Protocol<RumourState, typeof PARAMETERS> = {
   }),
 
   members(state, { self, nodes }) {
-    const lists = shown.get(state) ?? createLists(nodes)
-    shown.set(state, lists)
+    const lists = listCache.get(state) ?? createLists(nodes)
+    listCache.set(state, lists)
     lists.stamps[ORIGIN] = state.rumour
     const [phase, misses, told] = lists.notes
     phase[self] = state.phase
@@ -162,8 +161,8 @@ interface Lists extends Members {
   readonly notes: readonly [phase: Int32Array, misses: Int32Array, told: Int32Array]
 }
 
-/** Lists are only made of a node that somebody looks at: thousands of trials never look. */
-const shown = new WeakMap<RumourState, Lists>()
+/** Member lists are built on demand, because bulk trials never read them. */
+const listCache = new WeakMap<RumourState, Lists>()
 
 function createLists(nodes: number): Lists {
   return {
@@ -173,15 +172,16 @@ function createLists(nodes: number): Lists {
   }
 }
 
-/** Judges what came of the last round's contacts. */
-function judge(state: RumourState, { interest, k }: Settings, env: Env): void {
+/** Updates the node's interest from the last round's contacts. */
+function updateInterest(state: RumourState, { interest, k }: Settings, env: Env): void {
   const { phase, useful, useless } = state
   state.useful = false
   state.useless = false
   if (phase !== INFECTIVE || !(useful || useless)) return
   state.misses = useful ? 0 : state.misses + 1
-  const bored = interest === 'counter' ? state.misses >= k : !useful && env.dice('coin').below(k) === 0
-  if (bored) state.phase = LOST_INTEREST
+  const losesInterest =
+    interest === 'counter' ? state.misses >= k : !useful && env.dice('coin').below(k) === 0
+  if (losesInterest) state.phase = LOST_INTEREST
 }
 
 function contact(state: RumourState, settings: Settings, env: Env): Outgoing[] {
@@ -189,22 +189,22 @@ function contact(state: RumourState, settings: Settings, env: Env): Outgoing[] {
   const drawn = env.dice('partner').below(env.nodes - 1)
   const other = drawn < env.self ? drawn : drawn + 1
   if (settings.exchange === 'pull') return [{ to: other, kind: REQUEST, body: NOTHING, bytes: SHORT_BYTES }]
-  return isTelling(state, settings, env) ? [tell(state, other, settings)] : []
+  return isSpreading(state, settings, env) ? [sendRumour(state, other, settings)] : []
 }
 
-/** Whoever hears the rumour in a round tells it from the next one on. */
-function isTelling({ phase, heardTick }: RumourState, settings: Settings, env: Env): boolean {
+/** A node spreads the rumour only from the round after it heard it. */
+function isSpreading({ phase, heardTick }: RumourState, settings: Settings, env: Env): boolean {
   return phase === INFECTIVE && heardTick < roundStart(settings, env)
 }
 
-function tell(state: RumourState, to: number, { feedback }: Settings): Outgoing {
+function sendRumour(state: RumourState, to: number, { feedback }: Settings): Outgoing {
   state.told++
-  // Who is blind takes every contact for useless.
+  // Without feedback every contact counts as useless.
   if (!feedback) state.useless = true
   return { to, kind: RUMOUR, body: Float64Array.of(state.rumour), bytes: RUMOUR_BYTES }
 }
 
-function hearRumour(
+function handleRumour(
   state: RumourState,
   { from, body }: Message,
   settings: Settings,
@@ -214,26 +214,26 @@ function hearRumour(
   const known = env.self === ORIGIN || state.rumour >= number
   const knew = known && state.heardTick < roundStart(settings, env)
   if (!known) {
-    hear(state, number, env.tick)
-    plan(state, env)
+    infect(state, number, env.tick)
+    scheduleWake(state, env)
   }
   return settings.feedback ? [{ to: from, kind: knew ? KNOWN : NEWS, body: NOTHING, bytes: SHORT_BYTES }] : []
 }
 
-function hear(state: RumourState, number: number, tick: number): void {
+function infect(state: RumourState, number: number, tick: number): void {
   state.rumour = number
   state.heardTick = tick
   state.phase = INFECTIVE
   state.misses = 0
 }
 
-/** The tick at which the round began that the node is in. */
+/** Returns the first tick of the node's current round. */
 function roundStart({ ticksPerRound }: Settings, env: Env): number {
   return env.nextRoundTick - ticksPerRound
 }
 
-/** In push only who tells the rumour has anything to do of its own accord. */
-function plan(state: RumourState, env: Env<Settings>): void {
+/** In push mode only infective nodes need to wake. */
+function scheduleWake(state: RumourState, env: Env<Settings>): void {
   const active = state.phase === INFECTIVE || env.params.exchange === 'pull'
   if (active && state.roundTick === NEVER) state.roundTick = env.nextRoundTick
   state.wakeTick = state.roundTick

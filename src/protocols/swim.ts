@@ -1,33 +1,33 @@
 /**
- * SWIM: scalable, weakly consistent, infection-style process group membership (Das, Gupta and Motivala, DSN 2002). In
- * each protocol period a member pings one other. If no answer comes in time it asks k others to ping it too; if none
- * comes until the period's end it suspects the other, and when a suspicion has lasted long enough the other is dead.
- * Nobody's word is final before: a member that hears itself suspected goes on in a new *incarnation*, a number that it
- * alone makes larger, and alive in a newer incarnation overrides suspicion in an older. All this news rides on the
- * pings and answers, so that the load of a member does not grow with the cluster.
+ * SWIM: scalable weakly consistent infection-style process group membership (Das, Gupta and Motivala, DSN
+ * 2002). In each protocol period a member pings one other. Without a timely ack it sends a ping-req to k
+ * others. Without any ack by the end of the period it suspects the target, and declares it dead when the
+ * suspicion times out. A member refutes a suspicion by raising its incarnation number, which only it may do:
+ * alive in a newer incarnation overrides suspect in an older one. Updates are piggybacked on pings and acks,
+ * so the load per member is independent of the cluster size.
  *
- * The dialect *memberlist* is that library (hashicorp/memberlist 0.2.2): gossip apart from probing, whole lists exchanged
- * now and then by streams, the dead kept in the list for a while, and Lifeguard (Dadgar, Phillips and Currey 2017), whose
- * three parts are switches here: *awareness* (LHA-Probe), *dynamicSuspicion* (LHA-Suspicion) and *buddy*. In the paper's
- * dialect they work as the Lifeguard paper says, in memberlist's as its code does. With *tcpPing* a member that does not
- * answer is pinged by a stream too. The dialect *serf* is what Serf and Consul run: memberlist, and what
- * swim/reconnect.ts, swim/force-leave.ts and swim/vote.ts say.
+ * The `memberlist` dialect follows hashicorp/memberlist 0.2.2: dedicated gossip, periodic push-pull over
+ * streams, dead members kept for a while, and a fallback ping over a stream (`tcpPing`). The three parts of
+ * Lifeguard (Dadgar, Phillips and Currey 2017) are the switches `awareness` (LHA-Probe), `dynamicSuspicion`
+ * (LHA-Suspicion) and `buddy`. They follow the Lifeguard paper in the `paper` dialect and memberlist's code
+ * otherwise. The `serf` dialect is what Serf and Consul run: memberlist plus swim/reconnect.ts and
+ * swim/serf.ts.
  *
- * What the paper leaves open: the suspected stay ping targets; whoever is pinged by a member that it does not list lets
- * it in; one joins by asking a seed for its list; a member that finds itself alone asks a seed again, which memberlist's
- * does not: there only an operator can let it join. A process that starts begins with incarnation 0, in memberlist with 1,
- * whatever its name's last process had reached.
+ * Where the paper is silent: suspects remain ping targets; a ping from an unlisted member adds it; a node
+ * joins by asking a seed for its list; an isolated member asks a seed again (in memberlist only an operator
+ * can rejoin it). A process starts at incarnation 0, or 1 in memberlist, whatever its predecessor had
+ * reached.
  *
- * A process can come up with the name of another: swim/namesakes.ts and swim/vote.ts say what memberlist and Serf make of
- * that. And it can say that it is reached where another is: that one gets its letters, and answers no ping that is not for
- * it, so that all take the process for dead until it hears of it by a stream, and so on for ever. The paper knows neither.
+ * The paper covers neither name nor address conflicts. For names see swim/name-conflicts.ts and swim/serf.ts.
+ * If a process advertises another's address, that node gets its messages and ignores pings not meant for it.
+ * The process is then declared dead, hears of it over a stream and refutes, over and over.
  *
- * Taken for granted: that answers come in time, as swim/premise.ts says it exactly.
+ * Assumes that acks arrive in time; swim/timing.ts has the exact conditions.
  *
- * Not promised: that all believe the same at any time; that a healthy member is never suspected or, if it is slow or cut
- * off for longer than a suspicion lasts, buried; that the two sides of a partition which lasted longer than that find
- * each other again, for nobody calls those that it has buried; that an incarnation never goes back, once a member was
- * dead or forgotten: a fresh process may take its name. memberlist's holes are listed in swim/memberlist-order.ts.
+ * Not guaranteed: that all members agree at any moment; that a healthy member is never suspected, or declared
+ * dead if it is slow or cut off beyond the suspicion timeout; that a partition longer than that heals, since
+ * dead members are not contacted; that a dead or forgotten member's incarnation never goes back, since a new
+ * process may reuse its name. swim/precedence.ts lists memberlist's known gaps.
  */
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
 import { NEVER } from '../core/clock.ts'
@@ -84,8 +84,8 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
   notes: ['confirmations', 'health', 'conflicts'],
   evidence: 'suspicion',
   presets: SWIM_PRESETS,
-  // Whole lists that are exchanged every thirty periods bring news of a death by a way of their own, now and then; and the
-  // real clusters that the figures are held against pinged by datagrams only.
+  // Push-pull every thirty periods occasionally spreads a failure by a second route, and the real clusters
+  // used for comparison pinged over datagrams only.
   measured: { pushPullMs: 0, tcpPing: false },
 
   check(params) {
@@ -107,7 +107,7 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
   names: ({ dialect }) => dialect !== 'paper',
 }
 
-/** What a member does, whatever its lists are kept in. */
+/** The protocol's behaviour, independent of how its lists are stored. */
 const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume' | 'members'> = {
   ...swimDeclaration,
 
@@ -118,7 +118,7 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
       Object.assign(state, { wakeTick: NEVER, sendTick: NEVER })
       return []
     }
-    let outgoing = andThen(expire(state, settings, env), gossipInTime(state, settings, env))
+    let outgoing = andThen(expire(state, settings, env), gossipIfDue(state, settings, env))
     const { probe } = state
     if (probe !== null) outgoing = andThen(outgoing, goOn(state, probe, settings, env))
     if (env.tick >= state.roundTick) {
@@ -130,7 +130,7 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
       state.isDue = false
       outgoing = andThen(outgoing, beginProbe(state, settings, env))
     }
-    plan(state, settings, env)
+    scheduleWake(state, settings, env)
     state.wakeTick = Math.max(state.wakeTick, env.tick + 1)
     state.sendTick = state.wakeTick
     return toOthers(outgoing, env)
@@ -142,12 +142,12 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
     const { address, updates } = body
     if (state.quitTick !== undefined) return []
     if (address >= 0 && address !== at(state.addresses, env.self)) return []
-    let outgoing = obey(state, message, settings, env)
+    let outgoing = handleMessage(state, message, settings, env)
     if (message.kind === PUSH_PULL || message.kind === PUSH_PULL_REPLY) merge(state, body, settings, env)
     else for (const update of updates) hear(state, update, settings, env)
     for (const update of updates)
       if (update.word === 'whose') outgoing = andThen(outgoing, answerVote(state, update, settings, env))
-    plan(state, settings, env)
+    scheduleWake(state, settings, env)
     return toOthers(outgoing, env)
   },
 
@@ -156,7 +156,7 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
     const { self } = env
     state.isLeaving = true
     hear(state, accusationOf('dead', self, at(state.incarnations, self), self), settings, env)
-    // Its farewell is passed on as often as any update, and then the process ends.
+    // The leave update is sent as often as any other, and then the process exits.
     const limit = retransmitLimit(settings.retransmitMult, sizeOf(state), settings)
     return toOthers(gossip(state, limit, settings, env), env)
   },
@@ -175,7 +175,7 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
   timers: ({ suspicions }) => [...suspicions.keys()].flatMap((member) => suspicions.get(member) ?? []),
 }
 
-/** The protocol for members whose state is kept in what `stateFor` makes, for one that knows nobody yet. */
+/** Builds the protocol on a storage layout. `stateFor` returns the empty state of a new process. */
 export function swimWith<State extends SwimState>(
   stateFor: (env: Env<SwimSettings>) => State,
   members: Protocol<State>['members'],
@@ -194,15 +194,20 @@ export function swimWith<State extends SwimState>(
 
 export const swim = swimWith<PlainState>(freshState, membersOf)
 
-/** What the head of a message asks for; the answer goes out before its updates are heard. */
-function obey(state: SwimState, message: Message, settings: SwimSettings, env: Env): readonly Outgoing[] {
+/** Handles the message itself. The reply is built before its piggybacked updates are applied. */
+function handleMessage(
+  state: SwimState,
+  message: Message,
+  settings: SwimSettings,
+  env: Env,
+): readonly Outgoing[] {
   const { from, kind } = message
   const body = message.body as SwimBody
   switch (kind) {
     case PING:
-      // It was meant for a process that had another name, and was here before.
+      // The ping was meant for an earlier process with another name.
       if (body.target !== env.self) return NOTHING
-      letIn(state, from, body, settings, env)
+      admitSender(state, from, body, settings, env)
       if (message.transport === 'stream')
         return [byStream(letterTo(state, from, ACK, { ping: body.ping }, [], settings))]
       return [laden(state, replyTo(message), ACK, { ping: body.ping }, settings)]
@@ -230,26 +235,26 @@ function obey(state: SwimState, message: Message, settings: SwimSettings, env: E
   }
 }
 
-/** Where two have one address, a member may write to itself: nobody need carry that, and no ping of it is answered. */
+/** Drops messages to oneself, which occur when two members share an address. Such a ping gets no ack. */
 function toOthers(outgoing: readonly Outgoing[], { place }: Env): readonly Outgoing[] {
   for (const { to } of outgoing) if (to === place) return outgoing.filter((other) => other.to !== place)
   return outgoing
 }
 
-/** A datagram is answered to where its sender says that it is. */
+/** Returns where to reply to a datagram: the address that its sender advertises. */
 function replyTo({ from, body }: Message): number {
   const other = nodeAt((body as SwimBody).sender)
   return other < 0 ? from : other
 }
 
-/** The paper's members let whoever pings them in, if they do not list it. */
-function letIn(state: SwimState, from: number, body: SwimBody, settings: SwimSettings, env: Env): void {
+/** In the paper's dialect, a ping from an unlisted member adds it. */
+function admitSender(state: SwimState, from: number, body: SwimBody, settings: SwimSettings, env: Env): void {
   if (settings.dialect !== 'paper') return
   if (isThere(at(state.statuses, from))) return
   hear(state, aliveOf(from, body.incarnation, body.sender, 0), settings, env)
 }
 
-/** What is due by the clock, but for the probe. */
+/** Runs all expired timers except the probe's. */
 function expire(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { tick, self } = env
   for (const member of dueAt(state.suspicions, tick)) {
@@ -262,15 +267,15 @@ function expire(state: SwimState, settings: SwimSettings, env: Env): readonly Ou
   return andThen(outgoing, pushPull(state, settings, env))
 }
 
-function gossipInTime(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
+function gossipIfDue(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { gossipIntervalMs, gossipNodes } = settings
   if (gossipIntervalMs === 0 || env.tick < state.gossipTick) return NOTHING
   state.gossipTick = strikeFrom(state.gossipTick, ticksOf(gossipIntervalMs, env), env.tick + 1)
   return gossip(state, gossipNodes, settings, env)
 }
 
-/** The member wakes for its period, and for the first of its timers. */
-function plan(state: SwimState, settings: SwimSettings, env: Env): void {
+/** Schedules the next wake-up: the next protocol period or the earliest timer. */
+function scheduleWake(state: SwimState, settings: SwimSettings, env: Env): void {
   const { probe, queue, suspicions, relays, vote } = state
   let first = Math.min(
     state.roundTick,
@@ -282,11 +287,11 @@ function plan(state: SwimState, settings: SwimSettings, env: Env): void {
   for (const { nackTick } of relays) first = Math.min(first, nackTick)
   if (settings.pushPullMs > 0) first = Math.min(first, state.pushPullTick)
   if (settings.gossipIntervalMs > 0 && queue.news.length > 0) {
-    // While there was nothing to say nobody looked at the ticker.
+    // The ticker was not advanced while the queue was empty.
     state.gossipTick = strikeFrom(state.gossipTick, ticksOf(settings.gossipIntervalMs, env), env.tick)
     first = Math.min(first, state.gossipTick)
   }
-  // A period that has begun begins its probe as soon as the last one has ended.
+  // A pending period starts its probe as soon as the previous one ends.
   state.wakeTick = state.isDue && probe === null ? env.tick : first
   state.sendTick = state.wakeTick
 }

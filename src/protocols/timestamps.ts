@@ -1,22 +1,22 @@
 /**
- * Timestamps: the protocol of the original system, a Go process with an id, an address, a port and a member list
- * (id → timestamp). Each round a node writes its own clock into its list, leaves those older than T_fail out of
- * consideration, picks `fanout` random live members (selectRandomNode), calls them (Call) and sends them its list
- * (Gossip); the receiver merges by maximum (Receive). Broadcast (UpdateMemberList) sends the list to everyone it
- * knows alive. What the call's reply carries, nothing in the original, is the receiver's list in pull and push-pull
- * (Demers et al. 1987).
+ * Timestamp gossip: the protocol of the original system, a Go process with an id, an address, a port and a
+ * member list (id → timestamp). Each round a node writes its clock into its list, disregards entries older
+ * than T_fail, picks `fanout` random live members (selectRandomNode), calls them (Call) and sends its list
+ * (Gossip); the receiver merges by maximum (Receive). Broadcast (UpdateMemberList) sends the list to every
+ * live member. The reply, empty in the original, carries the receiver's list in pull and push-pull (Demers et
+ * al. 1987).
  *
- * Three rules keep it honest. "Older than" is strict. An entry that is stale by the observer's own clock is neither
- * sent on nor installed from others (the hidden premise of van Renesse, Minsky and Hayden 1998, section 2): otherwise
- * the dead would come back from slower peers for ever. A node that sees nobody alive calls one of its seeds, where
- * the original crashed; and a seed that is not in its list, be it never heard of or removed, stays among those it may
- * call, or two sides that were parted for longer than T_cleanup would never meet again.
+ * Three rules matter. "Older than" is strict. An entry that is stale by the observer's clock is neither sent
+ * nor accepted (the implicit assumption of van Renesse, Minsky and Hayden 1998, section 2); otherwise slower
+ * peers would keep reviving the dead. And a node with no live peer calls a seed, where the original crashed,
+ * while unknown or removed seeds stay candidates; otherwise a partition longer than T_cleanup would never
+ * heal.
  *
- * Taken for granted: that T_fail is longer than a round and a message together.
+ * Assumes that T_fail exceeds a round plus the latency.
  *
- * Not promised: that nobody healthy is held stale, for a timestamp may come late, the more often the shorter T_fail is for
- * the number of nodes (core/mistake.ts); that two sides which were parted meet before they have removed each other; that
- * a clock is right: a member is believed what its own says, unless a bound refuses what is too far ahead of the receiver's.
+ * Not guaranteed: no false positives, which grow likelier as T_fail shrinks relative to the cluster size
+ * (core/false-positive.ts); that partitioned sides meet before they have removed each other; correct clocks,
+ * since a member's timestamp is trusted unless `maxFutureMs` rejects it.
  */
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
 import type { SettingsOf } from '../core/cluster-parameters.ts'
@@ -28,21 +28,21 @@ import { MAX_FUTURE, newestStamp } from './parts/future.ts'
 import { callable, pickOthers, pickPartners } from './parts/partners.ts'
 
 export interface TimestampsState extends NodeState {
-  /** When the node begins its next round. */
+  /** The tick of the node's next round. */
   roundTick: number
   /** No entry becomes stale or is due for removal before the clock reads more than this. */
   deadlineMs: number
-  /** What the clock read when the list was last looked at as a whole. */
+  /** The clock reading at the last `onTick`, to detect a clock that was set back. */
   clockMs: number
   readonly stamps: Float64Array
   readonly beliefs: Uint8Array
   /** How many members it believes live, itself included. */
   live: number
-  /** What was told at the last round's start, when replies are to carry that. */
+  /** The list as of the round's start, if replies are to carry that. */
   snapshot: OutgoingList | null
 }
 
-/** What a node tells another: a list, and what it weighs. */
+/** A list to send, and its size. */
 interface OutgoingList {
   readonly body: Float64Array
   readonly bytes: number
@@ -98,7 +98,8 @@ export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
   kindsUnder: (params) => (params.exchange === 'push' ? [PUSH] : [REQUEST, REPLY]),
   answers: (params) => params.exchange !== 'push',
 
-  // A timestamp travels as a counter does, and its age is counted from when it was read off. No theory of the rest.
+  // A pushed timestamp spreads like a heartbeat counter and ages from when it was taken. Other modes have no
+  // formula.
   mistake: ({ spread, exchange, fanout, tFailMs, roundMs }) =>
     spread === 'gossip' && exchange === 'push' ? { fanout, rounds: tFailMs / roundMs } : null,
 }
@@ -129,26 +130,26 @@ export const timestamps: Protocol<TimestampsState, typeof PARAMETERS> = {
       stampSelf(state, env)
       state.roundTick = env.nextRoundTick
     }
-    // Nothing turns until an age passes its bound, and in most rounds none does; unless the clock was set back.
+    // Beliefs only change when a timeout expires or the clock is set back, so most rounds need no sweep.
     if (env.clockMs < state.clockMs || env.tickAfterClock(state.deadlineMs) < state.roundTick)
       sweep(state, settings, env)
     state.clockMs = env.clockMs
     const outgoing = begins ? callOthers(state, settings, env) : []
-    plan(state, env)
+    scheduleWake(state, env)
     return outgoing
   },
 
   onMessage(state, message, env) {
     const settings = env.params
     const reply = receive(state, message, settings, env)
-    plan(state, env)
+    scheduleWake(state, env)
     return reply
   },
 
   members: (state) => state,
 }
 
-/** Decides anew what is live, stale and removed, by the node's own clock. */
+/** Reclassifies all members as live, stale or removed by the node's clock. */
 export function sweep(state: TimestampsState, settings: TimestampsSettings, env: Env): void {
   const { stamps, beliefs } = state
   const { tFailMs, tCleanupMs } = settings
@@ -173,7 +174,7 @@ export function sweep(state: TimestampsState, settings: TimestampsSettings, env:
   state.live = live
 }
 
-/** Merges a list by maximum; what is stale by the receiver's clock, or too far in its future, is not installed. */
+/** Merges a list by maximum, skipping entries that are stale or too far ahead by the receiver's clock. */
 export function merge(
   state: TimestampsState,
   list: Float64Array,
@@ -190,7 +191,7 @@ export function merge(
     if (stampMs > (stamps[member] as number) && stampMs >= oldestMs && stampMs <= newestMs) {
       if (member === self) continue
       stamps[member] = stampMs
-      // Whoever was live was so until the deadline at least, and is so for longer now.
+      // A live member's timeout only moves later, so the deadline stays valid.
       if (beliefs[member] === LIVE) continue
       beliefs[member] = LIVE
       state.live++
@@ -200,7 +201,7 @@ export function merge(
 }
 
 function stampSelf(state: TimestampsState, env: Env): void {
-  // A clock that was set back must not take back what the node has already told others.
+  // The node's own stamp must not go back, even if its clock does.
   state.stamps[env.self] = Math.max(env.clockMs, state.stamps[env.self] as number)
   state.beliefs[env.self] = LIVE
 }
@@ -227,8 +228,8 @@ function receive(
   env: Env,
 ): readonly Outgoing[] {
   const list = message.body as Float64Array
-  // A pull asks without telling. Yet a caller whom the receiver does not believe live is let in by its own call,
-  // for nobody would ever hear of it otherwise.
+  // A pull request is not merged, unless the receiver does not believe its sender live: no one would ever
+  // learn of that node otherwise.
   const asks = message.kind === REQUEST && settings.exchange === 'pull'
   if (!asks || state.beliefs[message.from] !== LIVE) merge(state, list, settings, env)
   if (message.kind !== REQUEST) return []
@@ -236,11 +237,11 @@ function receive(
   return [{ to: message.from, kind: REPLY, body, bytes }]
 }
 
-/** What the node may tell others: its list without what is stale by its own clock at this tick. */
+/** Returns the node's list without the entries that are stale by its clock. */
 function liveList(state: TimestampsState, settings: TimestampsSettings, env: Env): OutgoingList {
   const body = env.copyOf?.(state.stamps) ?? state.stamps.slice()
   const oldestMs = env.clockMs - settings.tFailMs
-  // Where everyone is live and nobody has been silent for too long since, all of it may be told.
+  // Fast path: all members are live and no timeout has expired.
   if (state.live === env.nodes && env.clockMs <= state.deadlineMs)
     return { body, bytes: env.nodes * BYTES_PER_ENTRY }
   const { self } = env
@@ -258,8 +259,8 @@ function introduction(state: TimestampsState, env: Env): OutgoingList {
   return { body, bytes: BYTES_PER_ENTRY }
 }
 
-/** Beliefs turn exactly when an age passes its bound, so the node wakes for the earliest one, and for its round. */
-function plan(state: TimestampsState, env: Env): void {
+/** Schedules the next wake-up: the next round or the earliest timeout, so beliefs change exactly on time. */
+function scheduleWake(state: TimestampsState, env: Env): void {
   state.wakeTick = Math.min(state.roundTick, env.tickAfterClock(state.deadlineMs))
   state.sendTick = state.roundTick
 }

@@ -1,43 +1,43 @@
-/** Combinations of a few numbers each, by names of two bytes. A combination that nobody uses any more may lose its name. */
+/** Interns tuples of numbers as 16-bit ids. The id of an unused tuple may be reclaimed. */
 export interface Combinations {
-  numberOf(name: number, field: number): number
-  /** The name of what is like another but for one number. */
+  numberOf(id: number, field: number): number
+  /** Returns the id of the tuple that equals `other` except for one field. */
   likeBut(other: number, field: number, value: number): number
-  /** Says that a name is used so many times more, or fewer. */
-  use(name: number, times: number): void
+  /** Adjusts an id's reference count. */
+  use(id: number, times: number): void
 }
 
-const MOST_NAMES = 65_536
+const MAX_IDS = 65_536
 
-/** The first combination, whose name is 0 and stays so. */
+/** Creates the table. `first` permanently has id 0. */
 export function createCombinations(first: readonly number[]): Combinations {
   const fields = first.length
-  const values = new Float64Array(fields * MOST_NAMES)
-  const uses = new Float64Array(MOST_NAMES)
-  const names = new Map<string, number>()
-  /** By name and field: what came of it when that was changed last. */
-  const changed = new Uint16Array(fields * MOST_NAMES)
+  const values = new Float64Array(fields * MAX_IDS)
+  const uses = new Float64Array(MAX_IDS)
+  const ids = new Map<string, number>()
+  /** By id and field: the result of the last change to that field. */
+  const changed = new Uint16Array(fields * MAX_IDS)
   const free: number[] = []
   let next = 0
 
   const collect = (): void => {
-    // What came of a change may have lost its name too.
+    // Cached results may refer to reclaimed ids.
     changed.fill(0)
-    for (const [key, name] of names) {
-      if (name === 0 || uses[name] !== 0) continue
-      free.push(name)
-      names.delete(key)
+    for (const [key, id] of ids) {
+      if (id === 0 || uses[id] !== 0) continue
+      free.push(id)
+      ids.delete(key)
     }
   }
   const add = (key: string, combination: ArrayLike<number>): number => {
-    if (next === MOST_NAMES && free.length === 0) collect()
-    const name = next < MOST_NAMES ? next++ : free.pop()
-    if (name === undefined) throw new RangeError('there are more combinations than names')
-    values.set(combination, name * fields)
-    names.set(key, name)
-    return name
+    if (next === MAX_IDS && free.length === 0) collect()
+    const id = next < MAX_IDS ? next++ : free.pop()
+    if (id === undefined) throw new RangeError('there are more combinations than names')
+    values.set(combination, id * fields)
+    ids.set(key, id)
+    return id
   }
-  const isLikeBut = (one: number, other: number, field: number, value: number): boolean => {
+  const equalsWithField = (one: number, other: number, field: number, value: number): boolean => {
     for (let i = 0; i < fields; i++)
       if (values[one * fields + i] !== (i === field ? value : values[other * fields + i])) return false
     return true
@@ -45,19 +45,19 @@ export function createCombinations(first: readonly number[]): Combinations {
   add(first.join(), first)
 
   return {
-    numberOf: (name, field) => values[name * fields + field] as number,
-    use(name, times) {
-      uses[name] = (uses[name] as number) + times
+    numberOf: (id, field) => values[id * fields + field] as number,
+    use(id, times) {
+      uses[id] = (uses[id] as number) + times
     },
     likeBut(other, field, value) {
       const last = changed[other * fields + field] as number
-      if (isLikeBut(last, other, field, value)) return last
+      if (equalsWithField(last, other, field, value)) return last
       const combination = values.slice(other * fields, (other + 1) * fields)
       combination[field] = value
       const key = combination.join()
-      const name = names.get(key) ?? add(key, combination)
-      changed[other * fields + field] = name
-      return name
+      const id = ids.get(key) ?? add(key, combination)
+      changed[other * fields + field] = id
+      return id
     },
   }
 }

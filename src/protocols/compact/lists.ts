@@ -1,99 +1,104 @@
 /**
- * Member lists of thousands: each is a row of 16-bit numbers, one a member, in memory that all of them share. Larger is
- * newer, so that a list is merged by maximum; 0 is nothing.
+ * Member lists for large clusters: rows of 16-bit ranks, one per member, in a single block of memory. Higher
+ * is newer, so lists merge by maximum; 0 means no entry.
  */
 import type { NodeRange } from '../../core/shards.ts'
 
-/** What is done to whole lists. Each is named by where it begins, in bytes; the length is in bytes, too. */
+/** Whole-list operations. Lists are given as byte offsets, and `length` is in bytes. */
 export interface ListWork {
-  /** Takes over what is newer in another list, and not older than a third one says. */
+  /** Copies each entry of `theirs` that is newer than `mine` and not older than `oldest`. */
   merge(mine: number, theirs: number, oldest: number, length: number): void
-  /** Copies a list without what is older than another one says, and answers how many numbers are left in it. */
+  /** Copies a list without the entries older than `oldest`. Returns how many remain. */
   copy(from: number, to: number, oldest: number, length: number): number
-  /** The member whose number is there when so many others come before it; the list must have as many. */
+  /** Returns the member with `before` non-empty entries ahead of it. The list must have that many. */
   nth(list: number, before: number): number
 }
 
-/** Memory that can grow; its buffer is another one then. */
+/** Growable memory. Growing replaces `buffer`. */
 export interface ListMemory {
   readonly buffer: ArrayBuffer
   grow(pages: number): number
 }
 
 export interface Lists {
-  /** A list by its name: those of the nodes have their numbers. It holds until another is asked for. */
+  /**
+   * Returns a view of a list, valid until the next `take`. A node's own list has the node's index as its id.
+   */
   at(list: number): Uint16Array
   merge(mine: number, theirs: number, oldest: number): void
   copy(from: number, to: number, oldest: number): number
   nth(list: number, before: number): number
-  /** A list that nobody uses. What it holds is left over from before. */
+  /** Allocates a list. Its contents are not cleared. */
   take(): number
-  /** In all lists, those under way among them, makes a member's number one larger if it is at least `from`. */
+  /** Increments the member's rank wherever it is at least `from`, in all lists including those in flight. */
   shift(member: number, from: number): void
 }
 
-/** What a page of memory has, in bytes. */
+/** The size of a memory page, in bytes. */
 export const PAGE = 65_536
 const BYTES_PER_NUMBER = 2
-/** So many bytes are worked on at a time. */
+/** Bytes processed per step. */
 const STEP = 16
-/** Lists that were taken so lately may be in nobody's hands yet. */
+/** The most recently allocated lists may not be referenced by anything yet. */
 const RECENT = 100
-/** What else is there beside a list for each node and one under way from each. */
+/** Lists reserved beyond one per node and one in flight per node. */
 const SPARE = 2 * RECENT
 
-/** How much memory the lists of so many nodes take at first, or those of a shard. All begin by calling the seeds, which the first has. */
+/**
+ * Returns the pages that a cluster or shard needs initially. The first shard needs more, because all nodes
+ * start by calling the seeds.
+ */
 export function pagesFor(nodes: number, { first, end }: NodeRange = { first: 0, end: nodes }): number {
-  const underWay = first === 0 ? nodes : end - first
-  return Math.ceil(((end - first + underWay + SPARE) * lengthOf(nodes)) / PAGE)
+  const inFlight = first === 0 ? nodes : end - first
+  return Math.ceil(((end - first + inFlight + SPARE) * lengthOf(nodes)) / PAGE)
 }
 
 /**
- * Lists for so many nodes in memory that has `pagesFor` them. `used` is asked for the lists that are in use beside the
- * nodes' own, when room runs out. A shard has the lists of its range alone.
+ * Creates the lists in `memory`, which must have `pagesFor` pages. When none is free, `used` reports those in
+ * use besides the nodes' own. A shard stores only the lists of its range.
  */
 export function createLists(
   nodes: number,
   memory: ListMemory,
-  work: ListWork,
+  ops: ListWork,
   used: () => Iterable<number>,
   { first, end }: NodeRange = { first: 0, end: nodes },
 ): Lists {
   const recent: number[] = []
   const length = lengthOf(nodes)
   const width = length / BYTES_PER_NUMBER
-  /** What rounds a list up to whole steps is 0 in all of them, and so is never older than that. */
+  /** The padding is 0 in every list, so `copy` always counts it as kept. */
   const padding = width - nodes
   let numbers = new Uint16Array(memory.buffer)
   const free: number[] = []
   const startOf = (list: number): number => (list - first) * length
-  const nextName = (): number => first + Math.floor(memory.buffer.byteLength / length)
-  const findRoom = (): void => {
+  const nextId = (): number => first + Math.floor(memory.buffer.byteLength / length)
+  const reclaim = (): void => {
     const taken = new Set([...recent, ...used()])
-    for (let list = nextName() - 1; list >= end; list--) if (!taken.has(list)) free.push(list)
+    for (let list = nextId() - 1; list >= end; list--) if (!taken.has(list)) free.push(list)
     if (free.length > SPARE) return
-    const before = nextName()
+    const before = nextId()
     memory.grow(Math.ceil((Math.ceil((end - first) / 4 + SPARE) * length) / PAGE))
     numbers = new Uint16Array(memory.buffer)
-    for (let list = nextName() - 1; list >= before; list--) free.push(list)
+    for (let list = nextId() - 1; list >= before; list--) free.push(list)
   }
   const at = (list: number): Uint16Array =>
     numbers.subarray((list - first) * width, (list - first) * width + nodes)
   return {
     at,
-    merge: (mine, theirs, oldest) => work.merge(startOf(mine), startOf(theirs), startOf(oldest), length),
-    copy: (from, to, oldest) => work.copy(startOf(from), startOf(to), startOf(oldest), length) - padding,
-    nth: (list, before) => work.nth(startOf(list), before),
+    merge: (mine, theirs, oldest) => ops.merge(startOf(mine), startOf(theirs), startOf(oldest), length),
+    copy: (from, to, oldest) => ops.copy(startOf(from), startOf(to), startOf(oldest), length) - padding,
+    nth: (list, before) => ops.nth(startOf(list), before),
     take() {
-      if (free.length === 0) findRoom()
+      if (free.length === 0) reclaim()
       const list = free.pop() as number
       if (recent.push(list) > RECENT) recent.shift()
       return list
     },
     shift(member, from) {
-      // Also in those that nobody uses: to find out which these are takes longer.
-      for (let place = member; place < numbers.length; place += width)
-        if ((numbers[place] as number) >= from) numbers[place] = (numbers[place] as number) + 1
+      // Includes unused lists, because finding them would take longer.
+      for (let index = member; index < numbers.length; index += width)
+        if ((numbers[index] as number) >= from) numbers[index] = (numbers[index] as number) + 1
     },
   }
 }
@@ -102,15 +107,15 @@ function lengthOf(nodes: number): number {
   return Math.ceil((nodes * BYTES_PER_NUMBER) / STEP) * STEP
 }
 
-/** Does it number by number, wherever that is all there is. It is what others are held against. */
+/** The plain JavaScript implementation: the fallback, and the reference for the faster ones. */
 export function createPlainWork(memory: Pick<ListMemory, 'buffer'>): ListWork {
   const listAt = (list: number, length?: number): Uint16Array =>
     new Uint16Array(memory.buffer, list, length === undefined ? undefined : length / BYTES_PER_NUMBER)
   return {
     merge(mine, theirs, oldest, length) {
-      const [known, said, bounds] = [listAt(mine, length), listAt(theirs, length), listAt(oldest, length)]
+      const [known, received, bounds] = [listAt(mine, length), listAt(theirs, length), listAt(oldest, length)]
       for (let member = 0; member < known.length; member++) {
-        const number = said[member] as number
+        const number = received[member] as number
         if (number > (known[member] as number) && number >= (bounds[member] as number)) known[member] = number
       }
     },

@@ -1,109 +1,115 @@
+/** SWIM probe orders for large clusters. */
+
 import type { NodeRange } from '../../core/shards.ts'
 import type { ProbeOrder } from '../swim/by-member.ts'
 import { placeWith } from '../swim/roll.ts'
 import type { RowTurn } from './turn.ts'
 
-/** Whoever leaves out more members than these has the rest written down. */
+/** An order with more removed members than this is stored explicitly. */
 const MOST_GAPS = 32
 const NO_GAPS: readonly number[] = []
 
 /**
- * An order of members for each of them, two bytes a place; it is that of whose turn it is, and there is nobody in it yet. As
- * long as it goes round by a stride, but for a few that were taken out, nothing is written down.
+ * Creates an empty probe order for each node; the result acts on the current row. An order with a constant
+ * stride and few removals is computed on the fly; any other takes two bytes per member.
  */
 export function createOrders(
   nodes: number,
-  turn: RowTurn,
+  cursor: RowTurn,
   range: NodeRange = { first: 0, end: nodes },
 ): Required<ProbeOrder> {
-  const places = new Uint16Array((range.end - range.first) * nodes)
+  const stored = new Uint16Array((range.end - range.first) * nodes)
   const startOf = (row: number): number => (row - range.first) * nodes
-  /** By row: how many there are, who is first, how far it is to the next, 0 when they are written down; and how far back. */
+  /**
+   * By row: the length, the first member, the stride (0 if stored explicitly) and the stride's modular
+   * inverse.
+   */
   const table = new Int32Array(4 * nodes)
-  const [LENGTH, FIRST, STRIDE, BACK] = [0, 1, 2, 3]
-  const read = (column: number): number => table[4 * turn.row + column] as number
+  const [LENGTH, FIRST, STRIDE, INVERSE] = [0, 1, 2, 3]
+  const read = (column: number): number => table[4 * cursor.row + column] as number
   const write = (column: number, value: number): void => {
-    table[4 * turn.row + column] = value
+    table[4 * cursor.row + column] = value
   }
-  /** By row: the places that an order leaves out as it goes round, from the first to the last. */
+  /** By row: the removed positions of a strided order, ascending. */
   const gaps: (readonly number[] | undefined)[] = []
-  const gapsHere = (): readonly number[] => gaps[turn.row] ?? NO_GAPS
-  const placeOf = (member: number): number => {
-    const place = ((member - read(FIRST) + nodes) * read(BACK)) % nodes
+  const gapsHere = (): readonly number[] => gaps[cursor.row] ?? NO_GAPS
+  const stridedIndex = (member: number): number => {
+    const index = ((member - read(FIRST) + nodes) * read(INVERSE)) % nodes
     let before = 0
     for (const gap of gapsHere())
-      if (gap === place) return -1
-      else if (gap < place) before++
-    return place - before
+      if (gap === index) return -1
+      else if (gap < index) before++
+    return index - before
   }
-  const room = (): Uint16Array => places.subarray(startOf(turn.row), startOf(turn.row + 1))
+  const storedRow = (): Uint16Array => stored.subarray(startOf(cursor.row), startOf(cursor.row + 1))
 
-  const at = (place: number): number | undefined => {
-    if (place >= read(LENGTH)) return undefined
+  const at = (index: number): number | undefined => {
+    if (index >= read(LENGTH)) return undefined
     const stride = read(STRIDE)
     return stride === 0
-      ? places[startOf(turn.row) + place]
-      : (read(FIRST) + placeWith(gapsHere(), place) * stride) % nodes
+      ? stored[startOf(cursor.row) + index]
+      : (read(FIRST) + placeWith(gapsHere(), index) * stride) % nodes
   }
-  /** Writes an order that goes round into a row. */
-  const spell = (those: Uint16Array): Uint16Array => {
+  /** Expands a strided order into an array. */
+  const expand = (items: Uint16Array): Uint16Array => {
     const left = [...gapsHere(), nodes]
     const stride = read(STRIDE)
     let member = read(FIRST)
-    for (let place = 0, gap = 0; place < nodes; place++) {
-      if (left[gap] === place) gap++
-      else those[place - gap] = member
+    for (let index = 0, gap = 0; index < nodes; index++) {
+      if (left[gap] === index) gap++
+      else items[index - gap] = member
       member = (member + stride) % nodes
     }
-    return those
+    return items
   }
-  const writeDown = (): void => {
+  const materialize = (): void => {
     if (read(STRIDE) === 0) return
-    spell(room())
+    expand(storedRow())
     write(STRIDE, 0)
-    gaps[turn.row] = undefined
+    gaps[cursor.row] = undefined
   }
   return {
     get length() {
       return read(LENGTH)
     },
     at,
-    copy: () => (read(STRIDE) === 0 ? room().slice(0, read(LENGTH)) : spell(new Uint16Array(read(LENGTH)))),
+    copy: () =>
+      read(STRIDE) === 0 ? storedRow().slice(0, read(LENGTH)) : expand(new Uint16Array(read(LENGTH))),
     indexOf(member) {
-      const place = read(STRIDE) === 0 ? room().indexOf(member) : placeOf(member)
-      return place < read(LENGTH) ? place : -1
+      const index = read(STRIDE) === 0 ? storedRow().indexOf(member) : stridedIndex(member)
+      return index < read(LENGTH) ? index : -1
     },
     push(member) {
-      writeDown()
+      materialize()
       const length = read(LENGTH)
-      room()[length] = member
+      storedRow()[length] = member
       write(LENGTH, length + 1)
       return length + 1
     },
-    splice(place, removed, ...put) {
+    splice(index, removed, ...put) {
       const length = read(LENGTH)
       if (removed === 1 && put.length === 0 && read(STRIDE) !== 0 && gapsHere().length < MOST_GAPS) {
-        gaps[turn.row] = [...gapsHere(), placeWith(gapsHere(), place)].sort((a, b) => a - b)
+        gaps[cursor.row] = [...gapsHere(), placeWith(gapsHere(), index)].sort((a, b) => a - b)
         write(LENGTH, length - 1)
         return
       }
-      writeDown()
-      const those = room()
-      those.copyWithin(place + put.length, place + removed, length)
-      those.set(put, place)
+      materialize()
+      const items = storedRow()
+      items.copyWithin(index + put.length, index + removed, length)
+      items.set(put, index)
       write(LENGTH, length + put.length - removed)
     },
     goRound(first, stride) {
-      gaps[turn.row] = undefined
-      table.set([nodes, first, stride, inverseOf(stride, nodes)], 4 * turn.row)
+      gaps[cursor.row] = undefined
+      table.set([nodes, first, stride, inverseOf(stride, nodes)], 4 * cursor.row)
     },
     *[Symbol.iterator]() {
-      for (let place = 0; place < read(LENGTH); place++) yield at(place) as number
+      for (let index = 0; index < read(LENGTH); index++) yield at(index) as number
     },
   }
 }
 
-/** What times a number leaves 1 when it is divided by another, with which it has no divisor in common (Euclid's algorithm). */
+/** The modular inverse, by the extended Euclidean algorithm. The arguments must be coprime. */
 function inverseOf(number: number, divisor: number): number {
   let [large, small] = [divisor, number % divisor]
   let [before, now] = [0, 1]

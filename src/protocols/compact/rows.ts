@@ -1,115 +1,117 @@
 /**
- * What thousands hold of thousands, in two bytes a pair. Several numbers stand for each pair, but there are few combinations of
- * them at a time, since most members are to most others what they always were. So each combination is written down once,
- * and the rows name them.
+ * Stores every node's record of every member in two bytes per pair. A record has several fields, but few
+ * distinct records exist at a time because most never change, so they are interned and the rows hold ids.
  */
 import type { NodeRange } from '../../core/shards.ts'
 import type { Rows } from '../swim/by-member.ts'
 import { createCombinations } from './combinations.ts'
 
 const MIXED = -1
-/** So many members of a row may have other numbers than the rest, before each has a name of its own written down. */
-const MOST_OTHERS = 16
-/** To look for more members than these one by one takes longer than to go through all. */
-const MOST_NAMED = 256
+/** A row with more exceptions than this is stored in full. */
+const MAX_EXCEPTIONS = 16
+/** Beyond this many changed members, scanning all is faster than looking each up. */
+const MAX_LISTED = 256
 
-/** As many rows as members, in all of which each member has these numbers. A shard uses those of its range alone. */
+/** Creates one row per node, with every record set to `first`. A shard uses only the rows of its range. */
 export function createRows(
   nodes: number,
   first: readonly number[],
   range: NodeRange = { first: 0, end: nodes },
 ): Rows & {
-  /** Gives all members in a row these numbers again. */
+  /** Resets every record in the row to `first`. */
   clear(row: number): void
-  /** The few members of a row that may differ from what it was filled with; null when they are many, or it never was. */
+  /**
+   * Returns the members that may differ from the row's fill value; null if there are many or it was never
+   * filled.
+   */
   othersIn(row: number): readonly number[] | null
 } {
   const { numberOf, likeBut, use } = createCombinations(first)
-  const names = new Uint16Array((range.end - range.first) * nodes)
+  const ids = new Uint16Array((range.end - range.first) * nodes)
   const startOf = (row: number): number => (row - range.first) * nodes
-  /** By row: the name that all members have, but for a few others; MIXED from when they are too many. */
+  /** By row: the id shared by all members but the exceptions, or MIXED once there are too many. */
   const common = new Int32Array(nodes)
-  /** By row that is MIXED: the name that all had before. */
+  /** By MIXED row: the formerly common id. */
   const former = new Uint16Array(nodes)
-  /** By row: how many others there are, who they are, and their names. */
+  /** By row: the number of exceptions, their members and their ids. */
   const counts = new Uint8Array(nodes)
-  const others = new Uint16Array(nodes * MOST_OTHERS)
-  const otherNames = new Uint16Array(nodes * MOST_OTHERS)
+  const exceptions = new Uint16Array(nodes * MAX_EXCEPTIONS)
+  const exceptionIds = new Uint16Array(nodes * MAX_EXCEPTIONS)
   use(0, nodes * nodes)
 
-  /** Where a member stands among the others of its row; −1 where it does not. */
-  const placeOf = (row: number, member: number): number => {
-    const from = row * MOST_OTHERS
-    for (let place = from; place < from + (counts[row] as number); place++)
-      if (others[place] === member) return place
+  /** Returns the member's index among the exceptions, or −1. */
+  const exceptionIndex = (row: number, member: number): number => {
+    const from = row * MAX_EXCEPTIONS
+    for (let index = from; index < from + (counts[row] as number); index++)
+      if (exceptions[index] === member) return index
     return -1
   }
-  const nameOf = (row: number, member: number): number => {
-    const name = common[row] as number
-    if (name === MIXED) return names[startOf(row) + member] as number
-    const place = counts[row] === 0 ? -1 : placeOf(row, member)
-    return place < 0 ? name : (otherNames[place] as number)
+  const idOf = (row: number, member: number): number => {
+    const id = common[row] as number
+    if (id === MIXED) return ids[startOf(row) + member] as number
+    const index = counts[row] === 0 ? -1 : exceptionIndex(row, member)
+    return index < 0 ? id : (exceptionIds[index] as number)
   }
-  const setAll = (row: number, name: number): void => {
+  const setAll = (row: number, id: number): void => {
     if (common[row] === MIXED || counts[row] !== 0)
-      for (let member = 0; member < nodes; member++) use(nameOf(row, member), -1)
+      for (let member = 0; member < nodes; member++) use(idOf(row, member), -1)
     else use(common[row] as number, -nodes)
-    use(name, nodes)
-    common[row] = name
+    use(id, nodes)
+    common[row] = id
     counts[row] = 0
   }
-  const writeDown = (row: number): void => {
-    names.fill(common[row] as number, startOf(row), startOf(row + 1))
-    for (let place = row * MOST_OTHERS; place < (row + 1) * MOST_OTHERS; place++)
-      names[startOf(row) + (others[place] as number)] = otherNames[place] as number
+  const materialize = (row: number): void => {
+    ids.fill(common[row] as number, startOf(row), startOf(row + 1))
+    for (let index = row * MAX_EXCEPTIONS; index < (row + 1) * MAX_EXCEPTIONS; index++)
+      ids[startOf(row) + (exceptions[index] as number)] = exceptionIds[index] as number
     former[row] = common[row] as number
-    // It must go on meaning the same, even when no member has it any more.
+    // Keep the id alive even when no member uses it.
     use(common[row] as number, 1)
     common[row] = MIXED
     counts[row] = 0
   }
-  const setName = (row: number, member: number, name: number): void => {
-    const place = common[row] === MIXED ? -1 : placeOf(row, member)
-    if (place >= 0) {
-      otherNames[place] = name
+  const setId = (row: number, member: number, id: number): void => {
+    const index = common[row] === MIXED ? -1 : exceptionIndex(row, member)
+    if (index >= 0) {
+      exceptionIds[index] = id
       return
     }
-    if (common[row] !== MIXED && counts[row] === MOST_OTHERS) writeDown(row)
+    if (common[row] !== MIXED && counts[row] === MAX_EXCEPTIONS) materialize(row)
     if (common[row] === MIXED) {
-      names[startOf(row) + member] = name
+      ids[startOf(row) + member] = id
       return
     }
-    const next = row * MOST_OTHERS + (counts[row] as number)
-    others[next] = member
-    otherNames[next] = name
+    const next = row * MAX_EXCEPTIONS + (counts[row] as number)
+    exceptions[next] = member
+    exceptionIds[next] = id
     counts[row] = (counts[row] as number) + 1
   }
   const write = (row: number, field: number, member: number, value: number): void => {
-    const before = nameOf(row, member)
+    const before = idOf(row, member)
     if (numberOf(before, field) === value) return
-    const name = likeBut(before, field, value)
+    const id = likeBut(before, field, value)
     use(before, -1)
-    use(name, 1)
-    setName(row, member, name)
+    use(id, 1)
+    setId(row, member, id)
   }
   return {
     write,
-    read: (row, field, member) => numberOf(nameOf(row, member), field),
+    read: (row, field, member) => numberOf(idOf(row, member), field),
     fill(row, field, value) {
-      const name = common[row] as number
-      if (name !== MIXED && counts[row] === 0) setAll(row, likeBut(name, field, value))
+      const id = common[row] as number
+      if (id !== MIXED && counts[row] === 0) setAll(row, likeBut(id, field, value))
       else for (let member = 0; member < nodes; member++) write(row, field, member, value)
     },
     clear: (row) => setAll(row, 0),
     othersIn(row) {
-      const usual = common[row] === MIXED ? former[row] : common[row]
-      if (usual === 0) return null
+      const commonId = common[row] === MIXED ? former[row] : common[row]
+      if (commonId === 0) return null
       if (common[row] !== MIXED)
-        return [...others.subarray(row * MOST_OTHERS, row * MOST_OTHERS + (counts[row] as number))]
+        return [...exceptions.subarray(row * MAX_EXCEPTIONS, row * MAX_EXCEPTIONS + (counts[row] as number))]
       const found: number[] = []
       for (let member = 0; member < nodes; member++)
-        if (names[startOf(row) + member] !== usual) found.push(member)
-      return found.length > MOST_NAMED ? null : found
+        if (ids[startOf(row) + member] !== commonId) found.push(member)
+      return found.length > MAX_LISTED ? null : found
     },
   }
 }

@@ -1,93 +1,92 @@
-/** The suspicions of one member in columns, in the order in which they came to be. */
+/** One node's suspicions in columnar form, oldest first. */
 import { NEVER } from '../../core/clock.ts'
 
-/** What one member suspects. What is in use lies between two places, with gaps where a suspicion is over. */
+/** One node's suspicions. Entries lie between `begin` and `end`, with gaps where a suspicion has ended. */
 export interface Columns {
   members: Uint16Array
-  /** For each its start, its deadline and the kind of its patience. */
+  /** Per entry: the start tick, the deadline and the index of its timeout bounds. */
   numbers: Int32Array
   accusers: Uint16Array
   begin: number
   end: number
   count: number
-  /** Where the member was that was looked for last. */
+  /** The index found by the last lookup. */
   asked: number
 }
 
 export const [START, DEADLINE, KIND] = [0, 1, 2]
 export const WIDTH = 3
-/** Stands where there is no member any more, or no accuser. */
+/** Marks a gap or a missing accuser. */
 export const NOBODY = 65_535
-const LEAST_ROOM = 4
+const MIN_CAPACITY = 4
 
-/** Where a member stands; −1 where it is not suspected. */
+/** Returns the member's index, or −1 if it is not suspected. */
 export function placeOf(columns: Columns | undefined, member: number): number {
   if (columns === undefined) return -1
-  // Whoever asks of a member asks of it again.
+  // The same member is usually looked up several times in a row.
   if (columns.members[columns.asked] === member) return columns.asked
-  const place = columns.members.indexOf(member, columns.begin)
-  if (place < 0 || place >= columns.end) return -1
-  columns.asked = place
-  return place
+  const index = columns.members.indexOf(member, columns.begin)
+  if (index < 0 || index >= columns.end) return -1
+  columns.asked = index
+  return index
 }
 
-/** Takes a member out. */
-export function strikeOut(columns: Columns, place: number): void {
-  columns.members[place] = NOBODY
+/** Removes the entry at an index. */
+export function strikeOut(columns: Columns, index: number): void {
+  columns.members[index] = NOBODY
   columns.count--
   while (columns.begin < columns.end && columns.members[columns.begin] === NOBODY) columns.begin++
 }
 
-/** When the first of them has lasted long enough. */
+/** Returns the earliest deadline, or NEVER. */
 export function firstOf(columns: Columns | undefined): number {
   let first = NEVER
   if (columns === undefined) return first
   const { members, numbers, begin, end } = columns
-  for (let place = begin; place < end; place++)
-    if (members[place] !== NOBODY) first = Math.min(first, numbers[WIDTH * place + DEADLINE] as number)
+  for (let index = begin; index < end; index++)
+    if (members[index] !== NOBODY) first = Math.min(first, numbers[WIDTH * index + DEADLINE] as number)
   return first
 }
 
-/** The members whose suspicions have lasted long enough at a tick. */
+/** Returns the members whose suspicions have timed out by `tick`. */
 export function dueIn(columns: Columns | undefined, tick: number): readonly number[] {
   const due: number[] = []
   if (columns === undefined) return due
   const { members, numbers, begin, end } = columns
-  for (let place = begin; place < end; place++)
-    if (members[place] !== NOBODY && (numbers[WIDTH * place + DEADLINE] as number) <= tick)
-      due.push(members[place] as number)
+  for (let index = begin; index < end; index++)
+    if (members[index] !== NOBODY && (numbers[WIDTH * index + DEADLINE] as number) <= tick)
+      due.push(members[index] as number)
   return due
 }
 
-/** The accusers from a place on, of whom there are no more than `most`. */
-export function accusersAt(accusers: Uint16Array, first: number, most: number): number[] {
+/** Returns up to `max` accusers, starting at index `first`. */
+export function accusersAt(accusers: Uint16Array, first: number, max: number): number[] {
   const found: number[] = []
-  for (let i = first; i < first + most && accusers[i] !== NOBODY; i++) found.push(accusers[i] as number)
+  for (let i = first; i < first + max && accusers[i] !== NOBODY; i++) found.push(accusers[i] as number)
   return found
 }
 
-/** The same with room for more, and without gaps. */
-export function movedTogether(old: Columns | undefined, most: number): Columns {
+/** Returns a copy without gaps and with spare capacity. */
+export function movedTogether(old: Columns | undefined, max: number): Columns {
   const count = old?.count ?? 0
-  const room = LEAST_ROOM + count + (count >> 1)
+  const capacity = MIN_CAPACITY + count + (count >> 1)
   const columns: Columns = {
-    members: new Uint16Array(room),
-    numbers: new Int32Array(WIDTH * room),
-    accusers: new Uint16Array(most * room),
+    members: new Uint16Array(capacity),
+    numbers: new Int32Array(WIDTH * capacity),
+    accusers: new Uint16Array(max * capacity),
     begin: 0,
     end: 0,
     count,
     asked: 0,
   }
   if (old === undefined) return columns
-  for (let place = old.begin; place < old.end; place++) {
-    if (old.members[place] === NOBODY) continue
+  for (let index = old.begin; index < old.end; index++) {
+    if (old.members[index] === NOBODY) continue
     const next = columns.end++
-    columns.members[next] = old.members[place] as number
+    columns.members[next] = old.members[index] as number
     for (let i = 0; i < WIDTH; i++)
-      columns.numbers[WIDTH * next + i] = old.numbers[WIDTH * place + i] as number
-    for (let i = 0; i < most; i++)
-      columns.accusers[most * next + i] = old.accusers[most * place + i] as number
+      columns.numbers[WIDTH * next + i] = old.numbers[WIDTH * index + i] as number
+    for (let i = 0; i < max; i++) columns.accusers[max * next + i] = old.accusers[max * index + i] as number
   }
   return columns
 }

@@ -1,4 +1,4 @@
-/** The suspicions of thousands. */
+/** SWIM suspicion timers for large clusters. */
 import { NEVER } from '../../core/clock.ts'
 import { at, type ByMember, put } from '../swim/by-member.ts'
 import type { SuspicionBounds } from '../swim/limits.ts'
@@ -19,108 +19,108 @@ import {
 } from './suspicion-columns.ts'
 import type { RowTurn } from './turn.ts'
 
-/** The suspicions of all members, as those of whose turn it is. */
+/** The suspicions of all nodes, seen through the current row. */
 export interface TurnedSuspicions extends PackedSuspicions {
-  /** Nobody is suspected any more, nor will be by more than `most` at a time. */
-  clear(most: number): void
+  /** Clears the row's suspicions and sets the maximum number of accusers per suspicion. */
+  clear(max: number): void
 }
 
-/** Stands where nobody knows any more when the first has lasted long enough. */
+/** Marks a cached earliest deadline as invalid. */
 const UNKNOWN = -1
 
 /**
- * Nobody is suspected yet. In `settled` is written down whom it is no use to accuse again, since that is what is heard most
- * of all; and when the first of them has lasted long enough is looked up without any of the rest, since that is asked most.
+ * Creates the store. Two frequent queries bypass the columns: `settled` flags the members whose suspicion
+ * needs no more confirmations, and each row's earliest deadline is cached.
  */
-export function createSuspicions(nodes: number, turn: RowTurn, settled: ByMember): TurnedSuspicions {
-  /** By row; most members suspect nobody, most of the time. */
+export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMember): TurnedSuspicions {
+  /** By row. Most nodes suspect no one most of the time. */
   const rows: (Columns | undefined)[] = new Array(nodes).fill(undefined)
   const firsts = new Int32Array(nodes).fill(NEVER)
-  /** Patience of one kind is written down once. */
+  /** Interned timeout bounds. */
   const kinds: SuspicionBounds[] = []
   const kindOf = new Map<SuspicionBounds, number>()
-  let most = 1
+  let max = 1
 
-  const write = (columns: Columns, place: number, suspicion: Suspicion): void => {
+  const write = (columns: Columns, index: number, suspicion: Suspicion): void => {
     const { member, patience, startTick, deadlineTick, accusers } = suspicion
     const kind = kindOf.get(patience) ?? kinds.push(patience) - 1
     kindOf.set(patience, kind)
-    columns.members[place] = member
-    columns.numbers[WIDTH * place + START] = startTick
-    columns.numbers[WIDTH * place + DEADLINE] = deadlineTick
-    columns.numbers[WIDTH * place + KIND] = kind
-    for (let i = 0; i < most; i++) columns.accusers[place * most + i] = accusers[i] ?? NOBODY
+    columns.members[index] = member
+    columns.numbers[WIDTH * index + START] = startTick
+    columns.numbers[WIDTH * index + DEADLINE] = deadlineTick
+    columns.numbers[WIDTH * index + KIND] = kind
+    for (let i = 0; i < max; i++) columns.accusers[index * max + i] = accusers[i] ?? NOBODY
     put(settled, member, accusers.length > patience.confirmations ? 1 : 0)
   }
-  /** Forgets when the first has lasted long enough, if it is the one at this place. */
-  const forgetFirst = (columns: Columns, place: number): void => {
-    if (columns.numbers[WIDTH * place + DEADLINE] === firsts[turn.row]) firsts[turn.row] = UNKNOWN
+  /** Invalidates the cached earliest deadline if it belongs to this entry. */
+  const invalidateFirst = (columns: Columns, index: number): void => {
+    if (columns.numbers[WIDTH * index + DEADLINE] === firsts[cursor.row]) firsts[cursor.row] = UNKNOWN
   }
   const columnsHere = (): Columns => {
-    const columns = rows[turn.row]
+    const columns = rows[cursor.row]
     if (columns && columns.end < columns.members.length) return columns
-    const next = movedTogether(columns, most)
-    rows[turn.row] = next
+    const next = movedTogether(columns, max)
+    rows[cursor.row] = next
     return next
   }
   const firstDeadline = (): number => {
-    if (firsts[turn.row] === UNKNOWN) firsts[turn.row] = firstOf(rows[turn.row])
-    return firsts[turn.row] as number
+    if (firsts[cursor.row] === UNKNOWN) firsts[cursor.row] = firstOf(rows[cursor.row])
+    return firsts[cursor.row] as number
   }
 
   return {
     get size() {
-      return rows[turn.row]?.count ?? 0
+      return rows[cursor.row]?.count ?? 0
     },
-    keys: () => dueIn(rows[turn.row], NEVER),
+    keys: () => dueIn(rows[cursor.row], NEVER),
     clear(accusers) {
-      most = accusers
-      rows[turn.row] = undefined
-      firsts[turn.row] = NEVER
+      max = accusers
+      rows[cursor.row] = undefined
+      firsts[cursor.row] = NEVER
     },
     get(member) {
-      const columns = rows[turn.row]
-      const place = placeOf(columns, member)
-      if (columns === undefined || place < 0) return undefined
+      const columns = rows[cursor.row]
+      const index = placeOf(columns, member)
+      if (columns === undefined || index < 0) return undefined
       const { numbers, accusers } = columns
       return {
         member,
-        patience: kinds[numbers[WIDTH * place + KIND] as number] as SuspicionBounds,
-        startTick: numbers[WIDTH * place + START] as number,
-        deadlineTick: numbers[WIDTH * place + DEADLINE] as number,
-        accusers: accusersAt(accusers, place * most, most),
+        patience: kinds[numbers[WIDTH * index + KIND] as number] as SuspicionBounds,
+        startTick: numbers[WIDTH * index + START] as number,
+        deadlineTick: numbers[WIDTH * index + DEADLINE] as number,
+        accusers: accusersAt(accusers, index * max, max),
       }
     },
     set(member, suspicion) {
-      let columns = rows[turn.row]
-      let place = suspicion.accusers.length === 1 ? -1 : placeOf(columns, member)
-      if (columns === undefined || place < 0) {
+      let columns = rows[cursor.row]
+      let index = suspicion.accusers.length === 1 ? -1 : placeOf(columns, member)
+      if (columns === undefined || index < 0) {
         columns = columnsHere()
-        place = columns.end++
+        index = columns.end++
         columns.count++
-      } else forgetFirst(columns, place)
-      const first = firsts[turn.row] as number
-      if (first !== UNKNOWN) firsts[turn.row] = Math.min(first, suspicion.deadlineTick)
-      write(columns, place, suspicion)
+      } else invalidateFirst(columns, index)
+      const first = firsts[cursor.row] as number
+      if (first !== UNKNOWN) firsts[cursor.row] = Math.min(first, suspicion.deadlineTick)
+      write(columns, index, suspicion)
     },
     delete(member) {
-      const columns = rows[turn.row]
-      const place = placeOf(columns, member)
-      if (columns === undefined || place < 0) return false
-      forgetFirst(columns, place)
+      const columns = rows[cursor.row]
+      const index = placeOf(columns, member)
+      if (columns === undefined || index < 0) return false
+      invalidateFirst(columns, index)
       put(settled, member, 0)
-      strikeOut(columns, place)
-      if (columns.count === 0) rows[turn.row] = undefined
+      strikeOut(columns, index)
+      if (columns.count === 0) rows[cursor.row] = undefined
       return true
     },
     hears(member, accuser) {
       if (at(settled, member) === 1) return false
-      const columns = rows[turn.row]
-      const place = placeOf(columns, member)
-      for (let i = 0; i < most; i++) if (columns?.accusers[place * most + i] === accuser) return false
+      const columns = rows[cursor.row]
+      const index = placeOf(columns, member)
+      for (let i = 0; i < max; i++) if (columns?.accusers[index * max + i] === accuser) return false
       return true
     },
     firstDeadline,
-    dueAt: (tick) => dueIn(rows[turn.row], tick),
+    dueAt: (tick) => dueIn(rows[cursor.row], tick),
   }
 }

@@ -1,4 +1,4 @@
-/** SWIM for thousands of nodes: the rules are those of `swim.ts`, and only the lists are kept in less room. */
+/** SWIM for large clusters: the rules of `../swim.ts` with compact storage for the lists. */
 import { ABSENT, type Members, UNKNOWN } from '../../core/belief.ts'
 import { type Env, glanceIn, type NodeState, type Outgoing, type Protocol } from '../../core/protocol.ts'
 import type { NodeRange } from '../../core/shards.ts'
@@ -13,23 +13,23 @@ import { createRows } from './rows.ts'
 import { createSuspicions } from './suspicions.ts'
 import { createTurned, type RowTurn } from './turn.ts'
 
-/** What a list holds of whoever was never heard of: status, incarnation, … in the order of the fields below. */
-const STRANGER = [NOT_LISTED, 0, ABSENT, 0, 0, ABSENT, UNKNOWN, 0, 0, 0, 0, 0]
+/** The record of an unknown member: status, incarnation, … in the order of the fields below. */
+const UNKNOWN_RECORD = [NOT_LISTED, 0, ABSENT, 0, 0, ABSENT, UNKNOWN, 0, 0, 0, 0, 0]
 
-/** The protocol for so many nodes, whose lists are in it: those of all, or of a shard's range. */
+/** Creates the protocol together with the lists of all nodes, or of one shard's range. */
 export function createCompactSwim(
   nodes: number,
   range?: NodeRange,
 ): Protocol<NodeState, typeof SWIM_PARAMETERS> {
-  const turn: RowTurn = { row: 0 }
-  const turnTo = ({ place }: Pick<Env, 'place'>): void => {
-    turn.row = place
+  const cursor: RowTurn = { row: 0 }
+  const selectRow = ({ place }: Pick<Env, 'place'>): void => {
+    cursor.row = place
   }
-  const rows = createRows(nodes, STRANGER, range)
+  const rows = createRows(nodes, UNKNOWN_RECORD, range)
   const field = (number: number): RowField => ({
     rows,
     get row() {
-      return turn.row
+      return cursor.row
     },
     field: number,
   })
@@ -43,13 +43,13 @@ export function createCompactSwim(
     beliefs: field(6),
     dismissed: field(7),
     notes: [field(8), field(9), field(10)] as const,
-    order: createOrders(nodes, turn, range),
-    suspicions: createSuspicions(nodes, turn, field(11)),
-    changed: () => rows.othersIn(turn.row),
+    order: createOrders(nodes, cursor, range),
+    suspicions: createSuspicions(nodes, cursor, field(11)),
+    changed: () => rows.othersIn(cursor.row),
   }
-  const rest = createTurned({ ...freshRest({ nextRoundTick: 0 }), quitTick: undefined }, nodes, turn)
+  const rest = createTurned({ ...freshRest({ nextRoundTick: 0 }), quitTick: undefined }, nodes, cursor)
   const state: SwimState = Object.assign(rest, lists)
-  /** Turns it into that of a process which has just come up. */
+  /** Resets the current row for a newly started process. */
   const stateFor = (env: Env<SwimSettings>): SwimState => {
     rows.clear(env.place)
     lists.order.splice(0, lists.order.length)
@@ -60,46 +60,46 @@ export function createCompactSwim(
     stateFor,
     membersIn,
   )
-  /** Does what an operator says. */
-  const obey = (plan: NodeState, env: Env, command: () => readonly Outgoing[] | undefined) => {
-    turnTo(env)
+  /** Runs an operator's command. */
+  const runCommand = (hostState: NodeState, env: Env, command: () => readonly Outgoing[] | undefined) => {
+    selectRow(env)
     const outgoing = command() ?? []
-    tell(plan, state)
+    copyTicks(hostState, state)
     return outgoing
   }
   return {
     ...swimDeclaration,
     garble,
     start(env) {
-      turnTo(env)
-      return tell({ wakeTick: 0, sendTick: 0 }, start(env))
+      selectRow(env)
+      return copyTicks({ wakeTick: 0, sendTick: 0 }, start(env))
     },
     resume(_, env) {
-      turnTo(env)
-      // The lists of the last process are in the way of the next one's.
-      return tell({ wakeTick: 0, sendTick: 0 }, resume({ ...state, ...copyOf(lists, nodes) }, env))
+      selectRow(env)
+      // Copy the old process's lists, since the new one overwrites the row.
+      return copyTicks({ wakeTick: 0, sendTick: 0 }, resume({ ...state, ...copyOf(lists, nodes) }, env))
     },
-    onTick(plan, env) {
-      turnTo(env)
+    onTick(hostState, env) {
+      selectRow(env)
       const outgoing = onTick(state, env)
-      tell(plan, state)
+      copyTicks(hostState, state)
       return outgoing
     },
-    onMessage(plan, message, env) {
-      turnTo(env)
+    onMessage(hostState, message, env) {
+      selectRow(env)
       const outgoing = onMessage(state, message, env)
-      tell(plan, state)
+      copyTicks(hostState, state)
       return outgoing
     },
-    onLeave: (plan, env) => obey(plan, env, () => onLeave?.(state, env)),
-    onJoin: (plan, through, env) => obey(plan, env, () => onJoin?.(state, through, env)),
-    onRemove: (plan, member, env) => obey(plan, env, () => onRemove?.(state, member, env)),
+    onLeave: (hostState, env) => runCommand(hostState, env, () => onLeave?.(state, env)),
+    onJoin: (hostState, through, env) => runCommand(hostState, env, () => onJoin?.(state, through, env)),
+    onRemove: (hostState, member, env) => runCommand(hostState, env, () => onRemove?.(state, member, env)),
     members(_, env) {
-      turnTo(env)
+      selectRow(env)
       return membersIn(state, env)
     },
     glance(_, member, env) {
-      turnTo(env)
+      selectRow(env)
       if (state.namesakes !== null) return glanceIn(membersIn(state, env), member)
       const { beliefs, stamps, order, departed, suspicions } = state
       return {
@@ -111,7 +111,7 @@ export function createCompactSwim(
   }
 }
 
-/** What a member believes of the nodes, as arrays. */
+/** Returns the node's member list as plain arrays. */
 function membersIn({ stamps, beliefs, notes, namesakes }: SwimState, env: Env): Members {
   const byName = {
     stamps: take(new Float64Array(env.nodes), stamps),
@@ -126,15 +126,15 @@ function take<List extends Uint8Array | Int32Array | Float64Array>(into: List, f
   return into
 }
 
-/** Tells whoever hosts a process what the process plans to do. */
-function tell(plan: NodeState, { wakeTick, sendTick, quitTick }: NodeState): NodeState {
-  plan.wakeTick = wakeTick
-  plan.sendTick = sendTick
-  if (quitTick !== undefined) plan.quitTick = quitTick
-  return plan
+/** Copies the process's wake, send and quit ticks to the state that its host sees. */
+function copyTicks(hostState: NodeState, { wakeTick, sendTick, quitTick }: NodeState): NodeState {
+  hostState.wakeTick = wakeTick
+  hostState.sendTick = sendTick
+  if (quitTick !== undefined) hostState.quitTick = quitTick
+  return hostState
 }
 
-/** The same lists as arrays. */
+/** Copies the lists that survive a restart into plain arrays. */
 function copyOf(lists: SwimLists, nodes: number): SwimLists {
   const copy = plainLists({ nodes })
   take(copy.statuses, lists.statuses)

@@ -1,7 +1,7 @@
 /**
- * Timestamps for thousands of nodes: what `timestamps.ts` does, message for message, with lists of 16-bit numbers. What a
- * node believes is not kept but follows from a stamp and from what its clock reads, so that nobody has to go through
- * a list when somebody in it grows stale.
+ * The timestamps protocol for large clusters: the same messages as `../timestamps.ts`, with lists of 16-bit
+ * ranks. Beliefs are derived from the stamp and the clock instead of stored, so no sweep is needed when an
+ * entry goes stale.
  */
 import { LIVE } from '../../core/belief.ts'
 import type { Message, Protocol } from '../../core/protocol.ts'
@@ -13,7 +13,7 @@ import { type CompactState, createBeliefs } from './timestamps/beliefs.ts'
 import { createCalls } from './timestamps/calls.ts'
 import { type CompactBody, createMerging } from './timestamps/merging.ts'
 
-/** The protocol for the nodes whose lists these are; in `held` stand those lists that are in use beside them. */
+/** Creates the protocol over `lists`. It registers in `held` the extra lists that it keeps in use. */
 export function createCompactTimestamps(
   lists: Lists,
   numbering: Numbering,
@@ -30,7 +30,7 @@ export function createCompactTimestamps(
     ...timestampsDeclaration,
 
     start(env) {
-      // At first all lists are as new, and whoever wrote into them would wait for their memory.
+      // At tick 0 the lists are still zero, and writing to them would page in their memory.
       if (env.tick > 0) lists.at(env.place).fill(NEVER_HEARD)
       calls.forget(env.place)
       beliefs.stampSelf(env)
@@ -53,9 +53,9 @@ export function createCompactTimestamps(
 
     onMessage(state, { from, kind, body }: Message, env) {
       const asks = kind === REQUEST && env.params.exchange === 'pull'
-      // Whom the receiver does not believe live is let in by its own call.
+      // A pull request only adds its sender if the receiver does not believe it live.
       const isKnown = asks && beliefs.of(env.place, from, state.clockMs, env.params) === LIVE
-      // What grows stale at this very tick does so when all messages are read.
+      // An entry that expires in this very tick does so after all messages are read.
       if (env.clockMs < state.clockMs) beliefs.lookAtClock(state, env)
       if (!isKnown) merge(body as CompactBody, env)
       return kind === REQUEST ? [calls.reply(from, env)] : []

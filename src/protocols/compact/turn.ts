@@ -1,42 +1,42 @@
 /**
- * Whose state the others of a crowd see. Only one node is at work at a time, so that all share one state, which is turned to
- * whoever that is: thousands of them, each with its own, would be far apart in memory.
+ * Selects the node that is running. Only one runs at a time, so all share one state object that reads the
+ * current row; thousands of separate objects would be scattered in memory.
  */
 export interface RowTurn {
   row: number
 }
 
 /**
- * An object in which each property is that of whose turn it is. What thousands have under one name stands side by side: they
- * have their turns in this order, and so a processor finds it before it asks.
+ * Returns an object whose properties read and write the current row. Each property is one array, and nodes
+ * run in index order, so access is sequential and prefetches well.
  */
-export function createTurned<Values extends object>(names: Values, nodes: number, turn: RowTurn): Values {
-  const turned = {}
+export function createTurned<Values extends object>(names: Values, nodes: number, cursor: RowTurn): Values {
+  const view = {}
   for (const [name, value] of Object.entries(names))
-    Object.defineProperty(turned, name, {
-      ...(typeof value === 'number' ? numbers(nodes, turn) : anything(nodes, turn)),
+    Object.defineProperty(view, name, {
+      ...(typeof value === 'number' ? numberColumn(nodes, cursor) : valueColumn(nodes, cursor)),
       enumerable: true,
     })
-  // Each name has a property, whose values are of the kind that was given.
-  return turned as Values
+  // Every key now has an accessor of the same type.
+  return view as Values
 }
 
-function numbers(nodes: number, turn: RowTurn) {
+function numberColumn(nodes: number, cursor: RowTurn) {
   const column = new Float64Array(nodes)
   return {
-    get: () => column[turn.row],
+    get: () => column[cursor.row],
     set: (value: number) => {
-      column[turn.row] = value
+      column[cursor.row] = value
     },
   }
 }
 
-function anything(nodes: number, turn: RowTurn) {
+function valueColumn(nodes: number, cursor: RowTurn) {
   const column: unknown[] = new Array(nodes).fill(undefined)
   return {
-    get: () => column[turn.row],
+    get: () => column[cursor.row],
     set: (value: unknown) => {
-      column[turn.row] = value
+      column[cursor.row] = value
     },
   }
 }

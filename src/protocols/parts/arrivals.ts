@@ -1,14 +1,14 @@
-/** When a member was heard of: the intervals that phi accrual goes by, each system's way of recording them. */
+/** The sampling window of heartbeat intervals for φ accrual, with each system's rules for filling it. */
 import { isGone, phiOf } from '../../core/phi.ts'
 import type { PhiRules } from '../../core/phi-parameters.ts'
 
-/** When one member was heard of: plain data. */
+/** One member's heartbeat history, as plain data. */
 export interface Arrivals {
-  /** The last time; null before the first. */
+  /** The last arrival; null before the first. */
   lastMs: number | null
-  /** The last so many intervals, in a ring. */
+  /** The most recent intervals, in a ring buffer. */
   readonly intervals: number[]
-  /** Where in the ring the oldest stands, once it is full. */
+  /** The index of the oldest interval, once the buffer is full. */
   oldest: number
   sum: number
   squares: number
@@ -16,24 +16,24 @@ export interface Arrivals {
 
 /** How many intervals chitchat's prior counts for. */
 export const PRIOR_WEIGHT = 5
-/** Two heartbeats may be heard in the same millisecond, but not all of them. */
+/** Keeps the mean positive when heartbeats arrive in the same millisecond. */
 const SHORTEST_MEAN_MS = 0.001
-/** A member that was not heard of yet. */
+/** Returns an empty history. */
 export function noArrivals(): Arrivals {
   return { lastMs: null, intervals: [], oldest: 0, sum: 0, squares: 0 }
 }
 
-/** Notes that the member was heard of now. */
+/** Records a heartbeat that arrived at `nowMs`. */
 export function arrive(arrivals: Arrivals, nowMs: number, rules: PhiRules): void {
   const { lastMs } = arrivals
-  // A clock that was set back makes no interval shorter than none.
+  // A clock that was set back must not give a negative interval.
   const intervalMs = Math.max(0, nowMs - (lastMs ?? nowMs))
-  if (lastMs === null) begin(arrivals, rules)
+  if (lastMs === null) seedWindow(arrivals, rules)
   else if (isRecorded(arrivals, nowMs, intervalMs, rules)) addInterval(arrivals, intervalMs, rules)
   arrivals.lastMs = nowMs
 }
 
-/** Puts an interval into the window; when that is full, the oldest leaves it. */
+/** Adds an interval, evicting the oldest if the window is full. */
 export function addInterval(
   arrivals: Arrivals,
   intervalMs: number,
@@ -52,52 +52,52 @@ export function addInterval(
   arrivals.squares += intervalMs * intervalMs
 }
 
-/** Forgets the intervals, as chitchat does of a member that it takes for dead. */
+/** Clears the window, as chitchat does for a dead member. */
 export function forgetIntervals(arrivals: Arrivals): void {
   arrivals.intervals.length = 0
   Object.assign(arrivals, { oldest: 0, sum: 0, squares: 0 })
 }
 
-/** The mean of the intervals in the window; 0 while there is none to go by. */
+/** The mean interval, or 0 if the window is empty. */
 export function meanMs({ intervals, sum }: Arrivals, { form, estimateMs }: PhiRules): number {
   if (intervals.length === 0) return 0
   if (form === 'chitchat') return (sum + PRIOR_WEIGHT * estimateMs) / (intervals.length + PRIOR_WEIGHT)
   return Math.max(SHORTEST_MEAN_MS, sum / intervals.length)
 }
 
-/** Their standard deviation. */
+/** The standard deviation of the intervals. */
 export function sdMs(arrivals: Arrivals): number {
   return Math.sqrt(variance(arrivals))
 }
 
-/** The mean square of the intervals' distances from their mean. */
+/** The population variance of the intervals. */
 export function variance({ intervals, sum, squares }: Arrivals): number {
   const count = intervals.length
-  // Two large numbers that are nearly the same may differ by a little less than nothing.
+  // Rounding can make the difference slightly negative.
   return count === 0 ? 0 : Math.max(0, squares / count - (sum / count) * (sum / count))
 }
 
-/** What the form calls φ now; null where it can say nothing yet. */
+/** Returns φ at `nowMs`, or null if there is no data yet. */
 export function phiAt(arrivals: Arrivals, nowMs: number, rules: PhiRules): number | null {
   if (arrivals.lastMs === null) return rules.form === 'pekko' ? 0 : null
   return phiOf(nowMs - arrivals.lastMs, meanMs(arrivals, rules), sdMs(arrivals), rules)
 }
 
-function begin(arrivals: Arrivals, rules: PhiRules): void {
+function seedWindow(arrivals: Arrivals, rules: PhiRules): void {
   const { form, estimateMs } = rules
   if (form === 'chitchat') return
   if (form === 'cassandra') {
     addInterval(arrivals, estimateMs, rules)
     return
   }
-  // Two intervals that are far apart, for nothing is known of the network yet.
+  // Pekko starts with two intervals far apart, since nothing is known about the network yet.
   const apartMs = Math.floor(estimateMs / 4)
   addInterval(arrivals, estimateMs - apartMs, rules)
   addInterval(arrivals, estimateMs + apartMs, rules)
 }
 
 function isRecorded(arrivals: Arrivals, nowMs: number, intervalMs: number, rules: PhiRules): boolean {
-  // What comes after an outage is no interval between two heartbeats.
+  // The gap after an outage is not a heartbeat interval.
   return rules.form === 'pekko'
     ? !isGone(phiAt(arrivals, nowMs, rules), rules)
     : intervalMs <= rules.maxIntervalMs

@@ -1,30 +1,31 @@
 /**
- * Heartbeat counters as an observer keeps them: how far each member had counted when it was last heard of, and when, by
- * the observer's monotonic clock, that was. Whoever has not counted on for longer than it may is stale, and then forgotten.
+ * Heartbeat counters, shared by the heartbeat-based protocols. An observer keeps each member's highest
+ * counter and the monotonic time at which it last grew. A member goes stale after T_fail and is removed after
+ * T_cleanup.
  */
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { newestStamp } from './future.ts'
 
-/** Part of a node's state; may be changed in place. */
+/** Part of a node's state; mutated in place. */
 export interface Counters {
   readonly stamps: Float64Array
   /** What the node's monotonic clock read when each counter last grew. */
   readonly heardMs: Float64Array
   readonly beliefs: Uint8Array
-  /** Nobody becomes stale or is forgotten before that clock reads more than this. */
+  /** No member goes stale or is removed until that clock reads more than this. */
   deadlineMs: number
 }
 
-/** How long a member may be silent; without a second bound it is never forgotten. */
+/** The timeouts. Without `tCleanupMs`, members are never removed. */
 export interface SilenceBounds {
   readonly tFailMs: number
   readonly tCleanupMs?: number
-  /** How far ahead of the own wall clock a count may be. */
+  /** How far a counter may be ahead of the receiver's wall clock. */
   readonly maxFutureMs: number
 }
 
-/** A node that has heard of nobody and begins to count at `first`. */
+/** Returns the counters of a node that knows only itself and starts counting at `first`. */
 export function freshCounters({ nodes, self, monotonicMs }: Env, first: number): Counters {
   const counters = {
     stamps: new Float64Array(nodes).fill(ABSENT),
@@ -37,13 +38,13 @@ export function freshCounters({ nodes, self, monotonicMs }: Env, first: number):
   return counters
 }
 
-/** The state of a node that counts its own heartbeat up each round. */
+/** The state of a node that increments its heartbeat each round. */
 export interface Beating extends NodeState, Counters {
-  /** When the node begins its next round. */
+  /** The tick of the node's next round. */
   roundTick: number
 }
 
-/** A node before its first round. */
+/** Returns the state before the first round. */
 export function startBeating(env: Env, first: number): Beating {
   const { nextRoundTick } = env
   return {
@@ -55,13 +56,13 @@ export function startBeating(env: Env, first: number): Beating {
 }
 
 /**
- * A node that goes on from what its last process remembered: the time between them counts for nobody's silence. Its own
- * count goes on too, from `first` at least.
+ * Resumes from the last process's state. The downtime does not count towards any timeout, and the node's own
+ * counter continues from at least `first`.
  */
 export function resumeBeating<State extends Beating>(memory: State, env: Env, first: number): State {
   const { heardMs, stamps } = memory
   const { self, monotonicMs, nextRoundTick } = env
-  // It heard itself in each round.
+  // The node's own entry was refreshed every round, so it tells when the process stopped.
   const awayMs = monotonicMs - (heardMs[self] as number)
   heardMs.forEach((ms, member) => {
     heardMs[member] = ms + awayMs
@@ -73,20 +74,20 @@ export function resumeBeating<State extends Beating>(memory: State, env: Env, fi
   return memory
 }
 
-/** Begins a round: counts the node's own heartbeat up. */
+/** Starts a round by incrementing the node's heartbeat. */
 export function beat(state: Beating, { self, monotonicMs, nextRoundTick }: Env): void {
   state.roundTick = nextRoundTick
   state.stamps[self] = (state.stamps[self] as number) + 1
   state.heardMs[self] = monotonicMs
 }
 
-/** The node wakes for its round, and exactly when somebody has been silent for too long; it sends in rounds only. */
+/** Schedules the next wake-up: the next round or the next timeout. The node only sends in rounds. */
 export function planBeat(state: Beating, env: Env): void {
   state.wakeTick = Math.min(state.roundTick, env.tickAfterMonotonic(state.deadlineMs))
   state.sendTick = state.roundTick
 }
 
-/** A member is said to have counted so far: if that is news, it was heard now. */
+/** Merges one member's counter. Returns whether it was accepted as a new heartbeat. */
 export function hear(
   counters: Counters,
   member: number,
@@ -105,8 +106,8 @@ export function hear(
 }
 
 /**
- * A member has said good-bye, having counted so far: it counts as silent for as long as it may be, and for a moment longer.
- * A process that has begun since then has not left; answers whether it has.
+ * Handles a leave message by treating the member as just timed out. Returns false, and does nothing, if a
+ * newer process of that member is known.
  */
 export function dismiss(
   { stamps, heardMs, beliefs }: Counters,
@@ -121,7 +122,7 @@ export function dismiss(
   return true
 }
 
-/** Decides anew who is stale and who is forgotten. */
+/** Applies the timeouts to all members and recomputes the deadline. */
 export function sweep(counters: Counters, bounds: SilenceBounds, { self, monotonicMs }: Env): void {
   const { stamps, heardMs, beliefs } = counters
   const { tFailMs, tCleanupMs = Number.POSITIVE_INFINITY } = bounds
@@ -140,7 +141,7 @@ export function sweep(counters: Counters, bounds: SilenceBounds, { self, monoton
   }
 }
 
-/** A list that says of one member how far it has counted. */
+/** Returns a list that holds only one member's counter. */
 export function countOf(member: number, { stamps }: Pick<Counters, 'stamps'>): Float64Array {
   const list = new Float64Array(stamps.length).fill(ABSENT)
   list[member] = stamps[member] as number

@@ -1,7 +1,7 @@
 /**
- * A bound on what is believed of a member's clock. A stamp from far ahead, be it of a clock that was set wrong or of a bit
- * that was turned over, would outdo every true one for as long; so a receiver may refuse it (Cassandra's Gossiper does
- * beyond a year).
+ * A limit on clock skew. A stamp from far in the future, caused by a wrong clock or a flipped bit, would
+ * override every correct one until then, so a receiver may reject it (Cassandra's Gossiper does beyond a
+ * year).
  */
 import { number } from '../../core/parameter.ts'
 import type { Env } from '../../core/protocol.ts'
@@ -15,7 +15,7 @@ export const MAX_FUTURE = number('maxFutureMs', {
   rare: true,
 })
 
-/** The latest stamp that a receiver believes now. */
+/** Returns the highest stamp that the receiver accepts now. */
 export function newestStamp({ maxFutureMs }: { readonly maxFutureMs: number }, { clockMs }: Env): number {
   return maxFutureMs === 0 ? Number.POSITIVE_INFINITY : clockMs + maxFutureMs
 }

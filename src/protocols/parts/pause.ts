@@ -1,18 +1,21 @@
-/**
- * A node that was stopped, by a long collection of garbage or a laptop's lid, has heard nobody for as long, and none of
- * them can help it. Cassandra's detector notices that by the time between two of its own looks, and accuses nobody until
- * as long again has passed (FailureDetector.java, MAX_LOCAL_PAUSE).
- */
+/** Local pause detection. */
 
-/** When the node last looked, and when it last found that it had been stopped; by its monotonic clock. */
+// Local pause detection. A node that was paused, say by garbage collection, has heard from no one through no
+// fault of theirs. Cassandra detects this from the gap between two of its own checks and convicts no one for
+// a while afterwards (FailureDetector.java, MAX_LOCAL_PAUSE).
+
+/** The monotonic times of the node's last check and of its last detected pause. */
 export interface Pause {
   lookedMs: number
   stoppedMs: number
 }
 
-/** The node looks now: whether it may accuse anybody, if it may be stopped for `longestMs` without noticing. */
-export function mayAccuse(pause: Pause, nowMs: number, longestMs: number): boolean {
-  if (nowMs - pause.lookedMs > longestMs) pause.stoppedMs = nowMs
+/**
+ * Records a check and returns whether the node may convict: not within `maxPauseMs` of detecting a longer
+ * pause.
+ */
+export function mayAccuse(pause: Pause, nowMs: number, maxPauseMs: number): boolean {
+  if (nowMs - pause.lookedMs > maxPauseMs) pause.stoppedMs = nowMs
   pause.lookedMs = nowMs
-  return nowMs - pause.stoppedMs >= longestMs
+  return nowMs - pause.stoppedMs >= maxPauseMs
 }

@@ -1,4 +1,4 @@
-/** The parameters of phi accrual as the three systems run it. */
+/** The parameters of the φ accrual protocol. */
 import type { SettingsOf } from '../../core/cluster-parameters.ts'
 import { choice, number, type Params, valueIn } from '../../core/parameter.ts'
 import { FORM, PHI_BOUNDS } from '../../core/phi-parameters.ts'
@@ -18,7 +18,7 @@ export const PHI_SETTINGS = [
     default: (earlier: Params) => (valueIn(earlier, FORM) === 'cassandra' ? YEAR_MS : 0),
     maximum: YEAR_MS,
   },
-  // chitchat: how long the dead are kept.
+  // chitchat: the grace period for dead members.
   number('graceMs', {
     unit: 'ms',
     default: 86_400_000,
@@ -27,7 +27,7 @@ export const PHI_SETTINGS = [
     rare: true,
     applies: (earlier) => valueIn(earlier, FORM) === 'chitchat',
   }),
-  // Cassandra: how long nothing is believed of a member that was removed.
+  // Cassandra: how long gossip about a removed member is ignored.
   number('quarantineMs', {
     unit: 'ms',
     default: 60_000,

@@ -1,4 +1,7 @@
-/** What a node keeps of each member, by member index. Times are readings of its monotonic clock in ms. */
+/**
+ * The parameters and node state of the φ accrual protocol. Arrays are by member index; times are monotonic
+ * ms.
+ */
 import { ABSENT, LIVE, UNKNOWN } from '../../core/belief.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { type Arrivals, noArrivals } from '../parts/arrivals.ts'
@@ -8,21 +11,24 @@ import type { PhiSettings } from './settings.ts'
 export type PhiEnv = Env<PhiSettings>
 
 export interface PhiState extends NodeState, Pause {
-  /** When the node begins its next round. */
+  /** The tick of the node's next round. */
   roundTick: number
   readonly stamps: Float64Array
   readonly beliefs: Uint8Array
   /** The mean and the sd of each member's intervals, in µs. */
   readonly notes: readonly [mean: Int32Array, sd: Int32Array]
   readonly arrivals: Arrivals[]
-  /** When each was found to be gone; ABSENT for who is not. */
+  /** When each member was convicted, or ABSENT. */
   readonly goneMs: Float64Array
-  /** Up to which count a member was removed by an operator, and when the node heard of it; ABSENT for who never was. */
+  /**
+   * Tombstones: the highest removed counter, and when the node learned of the removal; ABSENT if there is
+   * none.
+   */
   readonly removals: Float64Array
   readonly removedMs: Float64Array
 }
 
-/** A node that knows of nobody. */
+/** Returns the state of a node that knows only itself. */
 export function freshState(env: PhiEnv): PhiState {
   const { nodes, self, nextRoundTick, monotonicMs } = env
   const never = (): Float64Array => new Float64Array(nodes).fill(ABSENT)

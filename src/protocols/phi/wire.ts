@@ -1,4 +1,7 @@
-/** What the nodes say to each other: lists of counters by member index, of one's own alone, or of who was removed. */
+/**
+ * The φ accrual protocol's messages. Bodies are arrays by member index: all counters, the sender's own, or
+ * tombstones.
+ */
 import { ABSENT } from '../../core/belief.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
 import { isShared } from './gone.ts'
@@ -28,18 +31,18 @@ const NOTHING = new Float64Array(0)
 const ECHO_BYTES = 8
 const BYTES_PER_ENTRY = 8
 
-/** An echo, or the answer to one. */
+/** Builds an echo or an echo reply. */
 export function echoTo(to: number, kind: typeof ECHO | typeof ECHO_REPLY): Outgoing {
   return { to, kind, body: NOTHING, bytes: ECHO_BYTES }
 }
 
-/** The list, without those of whom nobody is told any more. */
+/** Builds a gossip message, leaving out the members that are no longer shared. */
 export function listFor(to: number, kind: number, state: PhiState, env: PhiEnv): Outgoing {
   const body = state.stamps.map((stamp, member) => (isShared(state, member, env) ? stamp : ABSENT))
   return { to, kind, body, bytes: bytesOf(body) }
 }
 
-/** The node's own counter, to everyone whom it knows. */
+/** Builds a direct heartbeat to every known member. */
 export function beats({ stamps }: PhiState, env: PhiEnv): Outgoing[] {
   const body = new Float64Array(stamps.length).fill(ABSENT)
   body[env.self] = stamps[env.self] as number
@@ -47,7 +50,7 @@ export function beats({ stamps }: PhiState, env: PhiEnv): Outgoing[] {
   return known.map((to) => ({ to, kind: BEAT, body, bytes: BYTES_PER_ENTRY }))
 }
 
-/** Who was removed, for one that speaks of somebody who was. */
+/** Builds the tombstone list for a node that still gossips a removed member. */
 export function removalsFor(to: number, { removals }: PhiState): Outgoing {
   return { to, kind: REMOVAL, body: removals.slice(), bytes: bytesOf(removals) }
 }

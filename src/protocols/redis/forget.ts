@@ -1,15 +1,16 @@
-/**
- * CLUSTER FORGET (cluster.c, clusterDelNode and its blacklist): the node that is told strikes a member from its own list and
- * lets nobody's gossip put it back for a minute. It tells nobody. So an operator must say it to every node within that
- * minute, or the others' gossip brings the member back: after 61 s among four masters of redis-server 7.0. CLUSTER MEET does
- * so within a second. The member's own pings never do: of two masters one forgot the other for good.
- */
+/** CLUSTER FORGET. */
+
 import { ABSENT, REMOVED } from '../../core/belief.ts'
 import type { RedisEnv, RedisState } from './state.ts'
 
-const BAN_MS = 60_000
+// CLUSTER FORGET (cluster.c, clusterDelNode and the blacklist) removes a member from one node's list and
+// ignores gossip about it for a minute. It is not propagated, so an operator must send it to every node
+// within that minute or gossip restores the member: after 61 s among four redis-server 7.0 masters. CLUSTER
+// MEET restores it within a second. Its own pings never do: of two masters, one forgot the other for good.
 
-/** Strikes a member from the list, with all that it has reported. */
+const BLACKLIST_TTL_MS = 60_000
+
+/** Removes a member, with the failure reports by and about it. */
 export function forget(state: RedisState, member: number, { clockMs }: RedisEnv): void {
   state.forgottenMs[member] = clockMs
   for (const times of [state.stamps, state.linkedMs, state.pingedMs, state.answeredMs, state.heardMs])
@@ -24,7 +25,7 @@ export function forget(state: RedisState, member: number, { clockMs }: RedisEnv)
   })
 }
 
-/** Whether the word of others may not put the member back yet. */
+/** Whether the member is still blacklisted. */
 export function isBanned({ forgottenMs }: RedisState, member: number, { clockMs }: RedisEnv): boolean {
-  return clockMs - (forgottenMs[member] as number) < BAN_MS
+  return clockMs - (forgottenMs[member] as number) < BLACKLIST_TTL_MS
 }

@@ -1,28 +1,33 @@
-/** How a node looks after its links: ten times a round, as Redis does ten times a second. */
+/**
+ * Redis's clusterCron: pings, link checks and the PFAIL flag. It runs ten times per round, as Redis's does
+ * per second.
+ */
 import { ABSENT, LIVE, SUSPECT } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
 import type { Outgoing } from '../../core/protocol.ts'
 import { CALLED, isListed, listed, type RedisEnv, type RedisState, TO_MEET } from './state.ts'
 import { heartbeat, MEET, PING } from './wire.ts'
 
-const LOOKS_PER_ROUND = 10
-/** Of so many by chance the one is pinged that has been silent for longest. */
+const CRON_RUNS_PER_ROUND = 10
+/** Of this many random members, the one with the oldest pong is pinged. */
 const CANDIDATES = 5
-/** A member whose address is known has so long at least to answer for the first time. */
+/** The minimum handshake timeout. */
 const LEAST_HANDSHAKE_MS = 1000
 
-/** How many ticks there are from one look to the next. */
+/** Returns the ticks between two cron runs. */
 export function lookTicks({ params }: RedisEnv): number {
-  return Math.max(1, Math.floor(params.ticksPerRound / LOOKS_PER_ROUND))
+  return Math.max(1, Math.floor(params.ticksPerRound / CRON_RUNS_PER_ROUND))
 }
 
-/** Pings whoever has been silent for half the time-out, and doubts whoever has left a ping unanswered for all of it. */
+/**
+ * Pings members that have been silent for half the timeout, and flags PFAIL those whose ping has timed out.
+ */
 export function lookAfterLinks(state: RedisState, env: RedisEnv): Outgoing[] {
   const met = [...state.met.keys()].filter((member) => state.met[member] !== 0)
-  return met.flatMap((member) => lookAfter(state, member, env))
+  return met.flatMap((member) => checkLink(state, member, env))
 }
 
-/** Once a round somebody is pinged who need not be yet. */
+/** Sends the round's random ping. */
 export function pingSomebody(state: RedisState, env: RedisEnv): Outgoing[] {
   const { answeredMs, pingedMs } = state
   const asked = pickSome(listed(state, env.self), CANDIDATES, env.dice('ping')).filter(
@@ -40,7 +45,7 @@ export function pingSomebody(state: RedisState, env: RedisEnv): Outgoing[] {
   ]
 }
 
-function lookAfter(state: RedisState, member: number, env: RedisEnv): Outgoing[] {
+function checkLink(state: RedisState, member: number, env: RedisEnv): Outgoing[] {
   const { linkedMs, pingedMs, answeredMs, heardMs, beliefs } = state
   const { nodeTimeoutMs } = env.params
   const sinceMs = (times: Float64Array): number => env.clockMs - (times[member] as number)
@@ -56,14 +61,14 @@ function lookAfter(state: RedisState, member: number, env: RedisEnv): Outgoing[]
   }
   const silentMs = Math.min(sinceMs(pingedMs), sinceMs(heardMs))
   if (silentMs > nodeTimeoutMs && beliefs[member] === LIVE) beliefs[member] = SUSPECT
-  // A link on which nobody answers is replaced, and the new one begins with a ping.
+  // An unresponsive link is reopened, and the new one starts with a ping.
   if (silentMs > nodeTimeoutMs / 2 && sinceMs(linkedMs) > nodeTimeoutMs) linkedMs[member] = ABSENT
   return []
 }
 
 /**
- * Something came from a member. The links to a process break with it, and Redis tries to open them again at each look: who
- * speaks after it has left a ping unanswered for long is called on a new one.
+ * Records traffic from a member. Links break with the process and Redis retries them on every cron run, so a
+ * member that reappears after a long unanswered ping gets a new link.
  */
 export function hearAgain({ heardMs, pingedMs, linkedMs }: RedisState, member: number, env: RedisEnv): void {
   const pinged = pingedMs[member] as number

@@ -1,4 +1,4 @@
-/** What a node of a Redis Cluster keeps of each of the others. */
+/** The parameters and node state of Redis Cluster. */
 import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../core/belief.ts'
 import {
   LATENCY_MAX_TICKS,
@@ -10,7 +10,7 @@ import { number, type Params, valueIn } from '../../core/parameter.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 
 export const REDIS_PARAMETERS = [
-  // What redis.conf calls cluster-node-timeout.
+  // cluster-node-timeout in redis.conf.
   number('nodeTimeoutMs', { unit: 'ms', default: 15_000, minimum: 100, maximum: 1_000_000_000 }),
   { ...ROUND_MS, default: 1000 },
   { ...LATENCY_MIN_TICKS, default: 1 },
@@ -26,40 +26,42 @@ export type RedisEnv = Env<RedisSettings>
 export const CALLED = 1
 export const TO_MEET = 2
 
-/** Somebody else's word that a member does not answer, and when it came. */
+/** Another master's report that a member is failing, and when it arrived. */
 export interface FailureReport {
   readonly by: number
   heardMs: number
 }
 
-/** Times are readings of the node's own clock in ms, ABSENT where there is none. Lists go by member index. */
+/** Arrays are by member index. Times are wall clock ms, or ABSENT if there is none. */
 export interface RedisState extends NodeState {
-  /** When it pings somebody at random next. */
+  /** The tick of the next random ping. */
   roundTick: number
-  /** The members' configuration epochs; ABSENT of whom others speak, and who has not said itself yet which slots it serves. */
+  /**
+   * Configuration epochs. ABSENT for a member known only from gossip, which has not announced its slots yet.
+   */
   readonly stamps: Float64Array
   readonly beliefs: Uint8Array
   /** How many others report a member as failing. */
   readonly notes: readonly [confirmations: Int32Array]
-  /** Who is called: CALLED, or TO_MEET where the first call is to introduce the node; else 0. */
+  /** CALLED if the node keeps a link to the member, TO_MEET if that must start with a MEET, otherwise 0. */
   readonly met: Uint8Array
-  /** When the link was opened that is used now. */
+  /** When the current link was opened. */
   readonly linkedMs: Float64Array
-  /** When the first ping was sent that was not answered yet. */
+  /** When the oldest unanswered ping was sent. */
   readonly pingedMs: Float64Array
   readonly answeredMs: Float64Array
-  /** When anything was heard of the member itself. */
+  /** When the member itself last sent anything. */
   readonly heardMs: Float64Array
   readonly failedMs: Float64Array
-  /** When an operator had it forgotten. */
+  /** When CLUSTER FORGET removed the member. */
   readonly forgottenMs: Float64Array
   readonly reports: FailureReport[][]
   lookedMs: number
-  /** The node was late and has not read yet what came in the meantime. */
+  /** The node was paused and has not yet read its queued messages. */
   isBehind: boolean
 }
 
-/** A node that knows the addresses of its seeds. */
+/** Returns the state of a node that knows only its seeds' addresses. */
 export function freshState({ self, nodes, seeds, tick, nextRoundTick, clockMs }: RedisEnv): RedisState {
   const never = (): Float64Array => new Float64Array(nodes).fill(ABSENT)
   const state: RedisState = {
@@ -80,7 +82,7 @@ export function freshState({ self, nodes, seeds, tick, nextRoundTick, clockMs }:
     lookedMs: clockMs,
     isBehind: false,
   }
-  // Whoever makes a cluster gives each master an epoch of its own.
+  // Creating a cluster gives each master a distinct epoch.
   state.stamps[self] = self + 1
   state.beliefs[self] = LIVE
   for (const seed of seeds) state.met[seed] = TO_MEET
@@ -88,8 +90,8 @@ export function freshState({ self, nodes, seeds, tick, nextRoundTick, clockMs }:
 }
 
 /**
- * A node that has read its nodes.conf: who is in the list, and with which verdict. Its own doubts, and the word of others, are
- * not written down; and since when somebody was silent begins anew.
+ * Returns the state after reading nodes.conf, which holds the members and their FAIL flags. PFAIL flags and
+ * failure reports are not saved, and all timers restart.
  */
 export function recallNodes(memory: RedisState, env: RedisEnv): RedisState {
   const state = freshState(env)
@@ -104,23 +106,22 @@ export function recallNodes(memory: RedisState, env: RedisEnv): RedisState {
   return state
 }
 
-/** Puts a member into the list. */
+/** Adds a member to the list. */
 export function enlist({ beliefs, met }: RedisState, member: number, belief: number): void {
   beliefs[member] = belief
   met[member] = CALLED
 }
 
-/** Whether a member is in the list. */
 export function isListed({ beliefs }: Pick<RedisState, 'beliefs'>, member: number): boolean {
   return beliefs[member] !== UNKNOWN && beliefs[member] !== REMOVED
 }
 
-/** Whether a member has said which slots it serves, and so counts as a master. */
+/** Whether a member has announced its slots, and so counts as a voting master. */
 export function isServing({ stamps }: Pick<RedisState, 'stamps'>, member: number): boolean {
   return stamps[member] !== ABSENT
 }
 
-/** The others in the list, in order. */
+/** Returns the other listed members, in index order. */
 export function listed(state: RedisState, self: number): number[] {
   return [...state.beliefs.keys()].filter((member) => member !== self && isListed(state, member))
 }

@@ -1,13 +1,13 @@
-/** How doubt becomes a verdict: the reports of others are counted, and most masters decide. */
+/** Promotes PFAIL to FAIL once a majority of masters report a member as failing. */
 import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
 import { type FailureReport, isServing, listed, type RedisEnv, type RedisState } from './state.ts'
 import { verdict } from './wire.ts'
 
-/** Reports count, and verdicts stand, for so many time-outs. */
+/** Failure reports stay valid, and a FAIL flag stays set, for this many node timeouts. */
 const TIMEOUTS = 2
 
-/** Somebody says whether a member fails; the answer is the verdict, where that makes one. */
+/** Adds or withdraws a failure report. Returns the FAIL broadcast if it completes a majority. */
 export function hearReport(
   state: RedisState,
   member: number,
@@ -21,18 +21,18 @@ export function hearReport(
   if (fails) reports.push({ by, heardMs: env.clockMs })
   state.reports[member] = reports
   state.notes[0][member] = reports.length
-  return fails ? decide(state, member, env) : []
+  return fails ? markFailingIfNeeded(state, member, env) : []
 }
 
-/** Takes a member for failed. */
+/** Flags a member FAIL. */
 export function condemn({ beliefs, failedMs }: RedisState, member: number, { clockMs }: RedisEnv): void {
   beliefs[member] = DEAD
   failedMs[member] = clockMs
 }
 
 /**
- * A member has answered: doubt ends at once, and so does a verdict on one that serves no slots yet; another only when the
- * others had the time to act on it.
+ * Clears the flags of a member that has answered. A FAIL on a master with slots stays until the others have
+ * had time to act on it.
  */
 export function acquit(state: RedisState, member: number, env: RedisEnv): void {
   const { beliefs, failedMs } = state
@@ -41,8 +41,8 @@ export function acquit(state: RedisState, member: number, env: RedisEnv): void {
   if (!stands) beliefs[member] = LIVE
 }
 
-/** Whoever doubts a member itself, and knows that most do, condemns it and tells everyone. */
-function decide(state: RedisState, member: number, env: RedisEnv): Outgoing[] {
+/** Flags a PFAIL member FAIL and broadcasts that, if a majority of masters agree. */
+function markFailingIfNeeded(state: RedisState, member: number, env: RedisEnv): Outgoing[] {
   if (state.beliefs[member] !== SUSPECT) return []
   const masters = listed(state, env.self).filter((other) => isServing(state, other)).length + 1
   const votes = (state.notes[0][member] as number) + 1

@@ -1,4 +1,4 @@
-/** What the nodes of a Redis Cluster say to each other, and what it weighs. */
+/** Redis Cluster's bus messages and their sizes. */
 import { SUSPECT } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
@@ -16,21 +16,21 @@ export const REDIS_MESSAGES: readonly MessageKind[] = [
   { name: 'fail', shape: 'letter', letter: 'F' },
 ]
 
-/** A header names the sender and, bit by bit, the 16,384 slots that it serves. */
+/** The header includes the sender's name and a bitmap of the 16,384 slots. */
 const HEADER_BYTES = 2256
 const ENTRY_BYTES = 104
 const FAIL_BYTES = 40
-/** One in ten of the others is spoken of, and three at least. */
+/** A message gossips about a tenth of the members, and at least three. */
 const SHARE = 10
-const FEWEST = 3
+const MIN_GOSSIP_ENTRIES = 3
 const MS_PER_S = 1000
 
-/** What a message says of a member. */
+/** One entry of a message's gossip section. */
 export interface GossipEntry {
   readonly member: number
-  /** What the sender believes of it. */
+  /** The sender's belief about the member. */
   readonly belief: number
-  /** When it last answered, in whole seconds, as the sender knows. */
+  /** The member's last pong known to the sender, rounded down to whole seconds. */
   readonly answeredMs: number
 }
 
@@ -40,19 +40,22 @@ export interface RedisBody {
   readonly entries: readonly GossipEntry[]
 }
 
-/** A ping, or the answer to one: with it goes news of some others by chance, and of all that the sender doubts. */
+/** Builds a ping, pong or meet. It gossips about some random members and all that are flagged PFAIL. */
 export function heartbeat(state: RedisState, to: number, kind: number, env: RedisEnv): Outgoing {
   const others = listed(state, env.self)
-  const calm = others.filter((member) => state.beliefs[member] !== SUSPECT)
-  const wanted = Math.min(Math.max(FEWEST, Math.floor((others.length + 1) / SHARE)), others.length - 1)
-  const some = pickSome(calm, Math.max(0, wanted), env.dice(`news for ${to}`))
-  const doubted = others.filter((member) => state.beliefs[member] === SUSPECT)
-  const entries = [...some, ...doubted].map((member) => entryOf(state, member))
+  const unflagged = others.filter((member) => state.beliefs[member] !== SUSPECT)
+  const wanted = Math.min(
+    Math.max(MIN_GOSSIP_ENTRIES, Math.floor((others.length + 1) / SHARE)),
+    others.length - 1,
+  )
+  const some = pickSome(unflagged, Math.max(0, wanted), env.dice(`news for ${to}`))
+  const flagged = others.filter((member) => state.beliefs[member] === SUSPECT)
+  const entries = [...some, ...flagged].map((member) => entryOf(state, member))
   const bytes = HEADER_BYTES + ENTRY_BYTES * entries.length
   return { to, kind, body: bodyOf(state, env.self, entries), bytes, transport: 'stream' }
 }
 
-/** The verdict on a member, to everyone in the list. */
+/** Builds the FAIL broadcast for a member. */
 export function verdict(state: RedisState, member: number, { self }: RedisEnv): Outgoing[] {
   const body = bodyOf(state, self, [entryOf(state, member)])
   const bytes = HEADER_BYTES + FAIL_BYTES

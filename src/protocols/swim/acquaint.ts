@@ -1,13 +1,12 @@
-/**
- * A cluster that has come together before the run begins: all that are there know each other, in their first incarnation, and
- * nobody has news. Thousands that join one after another have nothing else to tell for hundreds of periods.
- */
 import { ABSENT, LIVE, UNKNOWN } from '../../core/belief.ts'
 import type { Env } from '../../core/protocol.ts'
 import { fill, type ProbeOrder, put } from './by-member.ts'
 import { ALIVE, NOT_LISTED, type SwimState } from './state.ts'
 
-/** Lists all that are there from the start. */
+/**
+ * Lists all initial members as alive, as in a converged cluster with no pending updates. Otherwise thousands
+ * of joins would fill the gossip for hundreds of periods.
+ */
 export function acquaint(state: SwimState, incarnation: number, env: Env): void {
   const { statuses, incarnations, changedTicks, beliefs, stamps } = state
   fill(statuses, ALIVE)
@@ -22,28 +21,27 @@ export function acquaint(state: SwimState, incarnation: number, env: Env): void 
     put(incarnations, member, 0)
     put(stamps, member, ABSENT)
   }
-  list(state.order, env)
+  fillProbeOrder(state.order, env)
 }
 
 /**
- * Lists those that are there, in another order for each member. It goes on by the same stride from one to the next, which is
- * as good as a shuffled one for whoever waits to be probed by all the others, and is had in no time.
+ * Fills the probe order with a random start and stride. For the member waiting to be probed this is as good
+ * as a shuffle, and it takes no time.
  */
-function list(order: ProbeOrder, { nodes, absent, dice }: Env): void {
-  const thrown = dice('order')
-  const first = thrown.below(nodes)
+function fillProbeOrder(order: ProbeOrder, { nodes, absent, dice }: Env): void {
+  const random = dice('order')
+  const first = random.below(nodes)
   let stride: number
-  do stride = 1 + thrown.below(nodes)
-  while (divisor(stride, nodes) > 1)
+  do stride = 1 + random.below(nodes)
+  while (gcd(stride, nodes) > 1)
   if (order.goRound && absent.size === 0) order.goRound(first, stride)
   else
-    for (let place = 0; place < nodes; place++) {
-      const member = (first + place * stride) % nodes
+    for (let index = 0; index < nodes; index++) {
+      const member = (first + index * stride) % nodes
       if (!absent.has(member)) order.push(member)
     }
 }
 
-/** The greatest that two numbers have in common. */
-function divisor(a: number, b: number): number {
-  return b === 0 ? a : divisor(b, a % b)
+function gcd(a: number, b: number): number {
+  return b === 0 ? a : gcd(b, a % b)
 }

@@ -1,4 +1,4 @@
-/** How a process comes up: alone, or as one of a cluster that has come together before the run begins. */
+/** Starts a SWIM process: alone, in a converged cluster, or from a previous process's memory. */
 import type { Env } from '../../core/protocol.ts'
 import { tickIn } from '../../core/timer.ts'
 import { acquaint } from './acquaint.ts'
@@ -10,19 +10,19 @@ import { note } from './roll.ts'
 import type { SwimSettings } from './settings.ts'
 import { ALIVE, foreignAddress, type SwimState, sizeOf } from './state.ts'
 
-/** Ports to choose from. */
+/** The number of ports to choose from. */
 const ADDRESSES = 65_535
 
-/** The incarnation in which a process begins. */
+/** Returns the incarnation at which a process starts. */
 export function firstIncarnation({ dialect }: SwimSettings): number {
   return dialect === 'paper' ? 0 : 1
 }
 
-/** Lets a process come up that knows nobody yet. */
+/** Initialises an empty state. */
 export function begin<State extends SwimState>(state: State, env: Env<SwimSettings>): State {
   const settings = env.params
   const incarnation = firstIncarnation(settings)
-  // Whoever comes up as somebody else is none of those that know each other.
+  // A process with another's name or address is not part of the converged cluster.
   const isItself = env.self === env.place && env.postedAt === env.place
   if (settings.acquainted && env.tick === 0 && isItself && !env.absent.has(env.place))
     acquaint(state, incarnation, env)
@@ -34,7 +34,7 @@ export function begin<State extends SwimState>(state: State, env: Env<SwimSettin
     note(state, env.self, ALIVE, incarnation, env)
     sayAlive(state, settings, env)
   }
-  // Members that come up together do not exchange their lists all at once; memberlist's random delay does not grow with them.
+  // Stagger the first push-pull. memberlist's random delay does not scale with the cluster.
   const { pushPullMs } = settings
   if (pushPullMs > 0) {
     const delayMs = env.dice('first push-pull').below(pushPullMs)

@@ -1,51 +1,50 @@
 /**
- * What a member holds of each other: numbers, by member. As a rule they stand in arrays. Those of thousands would not fit:
- * whoever runs so many keeps them in rows that do the same in less room.
+ * Per-member values behind one interface. They are normally typed arrays; large clusters use compact rows.
  */
 
-/** A number for each member. */
+/** One number per member. */
 export type ByMember = Uint8Array | Int32Array | Float64Array | RowField
 
-/** One field of one of many rows. */
+/** One field of one compact row. */
 export interface RowField {
   readonly rows: Rows
   readonly row: number
   readonly field: number
 }
 
-/** Rows in which several numbers stand for each member, one a field. */
+/** Compact rows with several numeric fields per member. */
 export interface Rows {
   read(row: number, field: number, member: number): number
   write(row: number, field: number, member: number, value: number): void
   fill(row: number, field: number, value: number): void
 }
 
-/** The members that are listed, in the order in which they are probed: an array, or what does the same. */
+/** The listed members in probe order: an array, or an equivalent. */
 export interface ProbeOrder extends Iterable<number> {
   readonly length: number
   at(place: number): number | undefined
   indexOf(member: number): number
   push(member: number): number
   splice(place: number, removed: number, ...put: number[]): unknown
-  /** Lists all members, each by so many further than the last, without writing them down. */
+  /** Lists all members from `first` with a constant stride, without storing them. */
   goRound?(first: number, stride: number): void
-  /** All of them as they stand now, sooner than one by one. */
+  /** Returns the current order, faster than iterating. */
   copy?(): Uint16Array
 }
 
-/** The number of a member. */
+/** Returns a member's value. */
 export function at(numbers: ByMember, member: number): number {
   if (ArrayBuffer.isView(numbers)) return numbers[member] as number
   return numbers.rows.read(numbers.row, numbers.field, member)
 }
 
-/** Gives a member a number. */
+/** Sets a member's value. */
 export function put(numbers: ByMember, member: number, value: number): void {
   if (ArrayBuffer.isView(numbers)) numbers[member] = value
   else numbers.rows.write(numbers.row, numbers.field, member, value)
 }
 
-/** Gives all members the same number. */
+/** Sets every member's value. */
 export function fill(numbers: ByMember, value: number): void {
   if (ArrayBuffer.isView(numbers)) numbers.fill(value)
   else numbers.rows.fill(numbers.row, numbers.field, value)

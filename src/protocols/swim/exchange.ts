@@ -1,4 +1,4 @@
-/** Push-pull: two members exchange their whole lists. So one joins, and so what gossip has missed is mended. */
+/** Push-pull: two members exchange their full lists, to join and as anti-entropy for what gossip missed. */
 import { pickSome } from '../../core/dice.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { firstIncarnation } from './begin.ts'
@@ -13,42 +13,42 @@ import { accusationOf } from './update.ts'
 import { ANYWHERE, byStream, listTo, NOTHING, PUSH_PULL, PUSH_PULL_REPLY, type SwimBody } from './wire.ts'
 
 /**
- * Calls one of the seeds that the member has never heard of, so that two halves that grew around a seed each must meet.
- * In the paper's dialect a member that knows of nobody alive calls any seed; in memberlist nobody joins again by himself.
+ * Contacts a seed that the member has never heard of, so that groups formed around different seeds merge. In
+ * the paper's dialect an isolated member contacts any seed; memberlist never rejoins by itself.
  */
 export function join(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { seeds } = env
-  const strangers: number[] = []
-  for (const seed of seeds) if (!hasHeardOf(state, seed, env)) strangers.push(seed)
+  const unknownSeeds: number[] = []
+  for (const seed of seeds) if (!hasHeardOf(state, seed, env)) unknownSeeds.push(seed)
   const rejoins = settings.dialect === 'paper' && isAlone(state, env)
-  const candidates = strangers.length > 0 ? strangers : rejoins ? seeds : strangers
+  const candidates = unknownSeeds.length > 0 ? unknownSeeds : rejoins ? seeds : unknownSeeds
   const [seed] = candidates.length > 0 ? pickSome(candidates, 1, env.dice('seed')) : candidates
   return seed === undefined ? NOTHING : [callAt(state, seed, ANYWHERE, settings, env)]
 }
 
 function isAlone({ order, statuses }: SwimState, { self }: Env): boolean {
-  for (let place = 0; place < order.length; place++) {
-    const member = order.at(place) as number
+  for (let index = 0; index < order.length; index++) {
+    const member = order.at(index) as number
     if (member !== self && isThere(at(statuses, member))) return false
   }
   return true
 }
 
-/** Calls somebody who is believed alive. */
+/** Starts a push-pull with a random live member. */
 export function pushPull(state: SwimState, settings: SwimSettings, env: Env): Outgoing[] {
   return pickOthers(state, 1, 'push-pull', (status) => status === ALIVE, env).map((to) =>
     callAt(state, to, at(state.addresses, to), settings, env),
   )
 }
 
-/** Answers with one's own list, as it was before the other's is merged. */
+/** Replies with the local list as it was before merging the remote one. */
 export function answer(state: SwimState, to: number, settings: SwimSettings, env: Env): Outgoing {
   return listFor(state, to, PUSH_PULL_REPLY, {}, settings, env)
 }
 
 /**
- * Merges the list of another. Whom the other takes for dead one only suspects, so that it may defend itself; who left is
- * believed.
+ * Merges a remote list. A member that it lists as dead is only suspected, so that it can refute; a leave is
+ * accepted.
  */
 export function merge(state: SwimState, list: List, settings: SwimSettings, env: Env): void {
   for (const entry of entriesFor(list, state)) {
@@ -58,7 +58,7 @@ export function merge(state: SwimState, list: List, settings: SwimSettings, env:
   }
 }
 
-/** Asks whoever is at an address for its list, and sends one's own. */
+/** Sends the local list to an address and requests the remote one. */
 export function callAt(
   state: SwimState,
   to: number,
@@ -69,7 +69,7 @@ export function callAt(
   return listFor(state, to, PUSH_PULL, { address }, settings, env)
 }
 
-/** Whole lists do not fit a datagram; memberlist sends them by streams. */
+/** Full lists do not fit a datagram, so memberlist sends them over streams. */
 function listFor(
   state: SwimState,
   to: number,

@@ -1,15 +1,15 @@
-/** What grows with the logarithm of the cluster: how long a suspect has, and how often an update is passed on. */
+/** The limits that scale with log n: suspicion timeout, retransmit limit and push-pull interval. */
 import { ln, log10 } from '../../core/logarithm.ts'
 import type { SwimSettings } from './settings.ts'
 
-/** The Lifeguard paper waits for three that accuse independently. */
+/** The Lifeguard paper waits for three independent confirmations. */
 const LIFEGUARD_ACCUSERS = 3
-/** From here on memberlist exchanges whole lists less often, each time the cluster doubles. */
+/** Above this size, memberlist lengthens the push-pull interval with each doubling. */
 const PUSH_PULL_NODES = 32
 
 type Dialect = Pick<SwimSettings, 'dialect'>
 
-/** How long a suspicion lasts at least and at most, and how many confirmations bring it from the most to the least. */
+/** The minimum and maximum suspicion timeout, and the confirmations that bring it down to the minimum. */
 export interface SuspicionBounds {
   readonly confirmations: number
   readonly leastMs: number
@@ -17,22 +17,23 @@ export interface SuspicionBounds {
 }
 
 /**
- * Among `nodes` members, oneself included. The paper waits suspicionMult · ⌈log(n + 1)⌉ periods and does not say to
- * which base; this is the natural logarithm, that of its analysis. memberlist waits suspicionMult · max(1, log10 n), of
- * which it keeps three decimals; where too few could confirm, it waits for none.
+ * Returns the suspicion timeout bounds for `nodes` members, oneself included. The paper waits suspicionMult ·
+ * ⌈log(n + 1)⌉ periods without giving the base; this uses the natural logarithm, as its analysis does.
+ * memberlist waits suspicionMult · max(1, log10 n), kept to three decimals, and expects no confirmations if
+ * too few members could give them.
  */
 export function patienceAmong(nodes: number, settings: SwimSettings): SuspicionBounds {
-  const bySize = known.get(settings) ?? new Map<number, SuspicionBounds>()
-  known.set(settings, bySize)
-  const patience = bySize.get(nodes) ?? reckon(nodes, settings)
-  bySize.set(nodes, patience)
-  return patience
+  const bySize = cache.get(settings) ?? new Map<number, SuspicionBounds>()
+  cache.set(settings, bySize)
+  const bounds = bySize.get(nodes) ?? computeBounds(nodes, settings)
+  bySize.set(nodes, bounds)
+  return bounds
 }
 
-/** In a large cluster thousands are suspected at a time, by thousands. */
-const known = new WeakMap<SwimSettings, Map<number, SuspicionBounds>>()
+/** Cached, because in a large cluster thousands of nodes suspect thousands of members at once. */
+const cache = new WeakMap<SwimSettings, Map<number, SuspicionBounds>>()
 
-function reckon(nodes: number, settings: SwimSettings): SuspicionBounds {
+function computeBounds(nodes: number, settings: SwimSettings): SuspicionBounds {
   const { dialect, suspicionMult, suspicionMaxMult, roundMs, dynamicSuspicion } = settings
   const leastMs =
     dialect === 'paper'
@@ -47,7 +48,7 @@ function thousandths(nodes: number): number {
   return Math.floor(1000 * Math.max(1, log10(Math.max(1, nodes))))
 }
 
-/** How often a member passes one update on: the paper's λ log n, and memberlist's. */
+/** Returns how often a member retransmits an update: the paper's λ log n, or memberlist's variant. */
 export function retransmitLimit(mult: number, nodes: number, { dialect }: Dialect): number {
   return mult * (dialect === 'paper' ? naturals : decimals)(nodes)
 }
@@ -55,22 +56,22 @@ export function retransmitLimit(mult: number, nodes: number, { dialect }: Dialec
 const naturals = roundedUp(ln)
 const decimals = roundedUp(log10)
 
-/** A logarithm of the size, rounded up. Each message asks for one, and of a few sizes only. */
+/** Returns a memoised ⌈log(n + 1)⌉. Every message needs it, for only a few sizes. */
 function roundedUp(log: (x: number) => number): (nodes: number) => number {
-  const known = new Map<number, number>()
+  const cache = new Map<number, number>()
   return (nodes) => {
-    let rounded = known.get(nodes)
+    let rounded = cache.get(nodes)
     if (rounded === undefined) {
       rounded = Math.ceil(log(nodes + 1))
-      known.set(nodes, rounded)
+      cache.set(nodes, rounded)
     }
     return rounded
   }
 }
 
-/** How many times longer the interval between two push-pulls becomes in a large cluster. */
+/** Returns the factor by which the push-pull interval grows in a large cluster. */
 export function pushPullScale(nodes: number): number {
   let scale = 1
-  for (let most = PUSH_PULL_NODES; most < nodes; most *= 2) scale++
+  for (let max = PUSH_PULL_NODES; max < nodes; max *= 2) scale++
   return scale
 }

@@ -1,6 +1,6 @@
 /**
- * A whole list, as push-pull sends it. Among thousands that knew each other from the start nearly every entry says what it
- * said then, and is no news to whoever holds the same. Where the state knows which have changed, only these are written out.
+ * The full member list that push-pull sends. In a large cluster that started converged nearly all entries are
+ * unchanged, so if the state tracks changes, only the changed entries are written out.
  */
 import type { Env } from '../../core/protocol.ts'
 import { at } from './by-member.ts'
@@ -10,19 +10,19 @@ import { accusationOf, aliveOf, leftOf, type Update } from './update.ts'
 
 export interface List {
   readonly updates: readonly Update[]
-  /** What is not written out; left out where all is. */
+  /** The entries that are not written out, if any. */
   readonly baseline?: Baseline
 }
 
-/** Whoever stands in the order and not in the updates is alive as at the start. */
+/** Members in `order` but not in the updates are alive as at the start. */
 interface Baseline {
   readonly order: Uint16Array
-  /** How many these are. */
+  /** How many such members there are. */
   readonly count: number
   readonly incarnation: number
 }
 
-/** The whole list, and Serf's list of those that have left; all began in `incarnation`. */
+/** Returns the full list, plus Serf's left members. `incarnation` is the one that all members started at. */
 export function listOf(state: SwimState, incarnation: number, env: Env): List {
   const changed = changedIn(state)
   const order = changed && state.order.copy?.()
@@ -32,7 +32,7 @@ export function listOf(state: SwimState, incarnation: number, env: Env): List {
   return { updates: entriesOf(members, state, env), baseline }
 }
 
-/** The entries of a list that can be news to a member, in their order; without one, all of them. */
+/** Returns the list's entries that could be new to `reader`, in order; without a reader, all of them. */
 export function entriesFor({ updates, baseline }: List, reader?: SwimState): readonly Update[] {
   if (baseline === undefined) return updates
   const { order, incarnation } = baseline
@@ -45,15 +45,15 @@ export function entriesFor({ updates, baseline }: List, reader?: SwimState): rea
   ]
 }
 
-/** Who bears which name is kept apart from the lists, and may have changed for anybody. */
+/** Name conflicts are stored outside the rows, so with any of them the changed set is unknown. */
 function changedIn(state: SwimState): readonly number[] | null {
   return state.namesakes === null ? (state.changed?.() ?? null) : null
 }
 
-/** Those of some members that stand in an order, each once and as they stand there. */
+/** Returns those of the members that are in `order`, deduplicated and in that order. */
 function inOrder(members: readonly number[], order: Uint16Array): number[] {
-  const places = [...new Set(members)].map((member) => order.indexOf(member))
-  return places.sort((a, b) => a - b).flatMap((place) => order[place] ?? [])
+  const indexes = [...new Set(members)].map((member) => order.indexOf(member))
+  return indexes.sort((a, b) => a - b).flatMap((index) => order[index] ?? [])
 }
 
 function entriesOf(members: readonly number[], state: SwimState, { self }: Env): Update[] {

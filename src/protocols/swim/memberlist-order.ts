@@ -1,13 +1,14 @@
-/**
- * memberlist's order (hashicorp/memberlist, state.go). It differs from the paper's in that the dead stay in the list for
- * a while, can be heard of again in a newer incarnation, and are told from those that left.
- *
- * Its known holes are kept, because they are what clusters really run. Dead on dead is ignored and does not raise the
- * incarnation, so that after dead@10 on dead@1 an old alive@2 brings the member back. Alive on dead in an old incarnation
- * and accusations of the unknown are dropped without a word, so that a restarted process may stay dead for those who
- * knew it in a later incarnation. Suspect on suspect does not raise the incarnation either.
- */
+/** memberlist's precedence table. */
+
 import type { Order } from './verdict.ts'
+
+// memberlist's precedence (hashicorp/memberlist, state.go). Unlike in the paper, dead members stay listed for
+// a while, can return with a newer incarnation, and are distinct from those that left.
+//
+// Its known gaps are kept because real clusters have them. Dead on dead is ignored without raising the
+// incarnation, so after dead@10 on dead@1 an old alive@2 revives the member. An old alive on dead, and
+// accusations of unknown members, are dropped silently, so a restarted process may stay dead to nodes that
+// knew a later incarnation. Suspect on suspect does not raise the incarnation either.
 
 export const memberlistOrder: Order = {
   alive: {

@@ -1,21 +1,21 @@
 /**
- * Two processes with one name. memberlist knows its members by their names, and each name has one address: what another
- * process says under a name that is taken is a *conflict*, of which the delegate is told and which is ignored otherwise
- * (state.go, aliveNode). So nobody hears of the second process, be it as healthy as it may, until the first has left, or
- * has been dead for longer than `deadReclaimMs` says, or was forgotten.
+ * Name conflicts: two processes with one name. memberlist identifies members by name, each with one address.
+ * An alive from another address is a conflict, which is reported to the delegate and otherwise ignored
+ * (state.go, aliveNode). So the second process stays unknown, however healthy, until the first has left, been
+ * reaped or been dead for longer than `deadReclaimMs`.
  *
- * All lists of a member go by names. Where each name is borne by the node that it belongs to, these are the lists of the
- * nodes as well; only where it is not, they have to be translated for those who look.
+ * A member's lists are indexed by name. Without conflicts that equals the node index; with them, the lists
+ * must be translated for the views.
  */
 import { ABSENT, LIVE, type Members, REMOVED, UNKNOWN } from '../../core/belief.ts'
 import type { Env } from '../../core/protocol.ts'
 import { at, type ByMember } from './by-member.ts'
 
-/** Who bears which name, where that is not plain. */
+/** Which node holds which name, once there is a conflict. */
 export interface Namesakes {
-  /** By name: the node that answers to it. */
+  /** By name: the node that holds it. */
   readonly places: Int32Array
-  /** By node: 1 for one that has lost its name to another, or bears that of the process itself. */
+  /** By node: 1 if it lost its name to another node, or claims this process's name. */
   readonly nameless: Uint8Array
 }
 
@@ -27,27 +27,27 @@ interface Named {
   namesakes: Namesakes | null
 }
 
-/** The node that answers to a member's name, as far as this one knows. */
+/** Returns the node that holds a member's name, as far as this process knows. */
 export function placeOf({ namesakes }: { readonly namesakes: Namesakes | null }, member: number): number {
   return namesakes?.places[member] ?? member
 }
 
-/** Notes which node answers to a member's name. */
+/** Records which node holds a member's name. */
 export function settle(state: Named, member: number, place: number, { nodes }: Env): void {
   const before = placeOf(state, member)
   if (place === before) return
-  const { places, nameless } = namesakesOf(state, nodes)
+  const { places, nameless } = conflictsOf(state, nodes)
   places[member] = place
-  // A process that only begins has not been listed yet, not even by itself.
+  // A process that is just starting has not been listed yet, even by itself.
   if (at(state.stamps, member) !== ABSENT || at(state.beliefs, member) === REMOVED) nameless[before] = 1
 }
 
-/** Notes that a node was heard of, and is none of the members all the same. */
+/** Records that a node was heard from but not admitted. */
 export function turnAway(state: Named, place: number, { nodes }: Env): void {
-  namesakesOf(state, nodes).nameless[place] = 1
+  conflictsOf(state, nodes).nameless[place] = 1
 }
 
-function namesakesOf(state: Named, nodes: number): Namesakes {
+function conflictsOf(state: Named, nodes: number): Namesakes {
   state.namesakes ??= {
     places: Int32Array.from({ length: nodes }, (_, node) => node),
     nameless: new Uint8Array(nodes),
@@ -62,7 +62,7 @@ export function hasHeardOf(state: Named, node: number, env: Env): boolean {
   return belief !== UNKNOWN
 }
 
-/** What the member believes of the nodes. */
+/** Returns the member list indexed by node. */
 export function membersOf(state: Named & Members, env: Env): Members {
   return state.namesakes === null ? state : byNode(state, state.namesakes, env)
 }
@@ -73,7 +73,7 @@ function byNode(state: Named, namesakes: Namesakes, { nodes, self, place: own }:
   const notes = state.notes.map(() => new Int32Array(nodes))
   namesakes.places.forEach((place, member) => {
     const belief = at(state.beliefs, member)
-    // A node that has had two names is what it is under the better one; and the process itself is who it is now.
+    // A node that has had two names keeps the live entry; the process itself uses its current name.
     if (belief === UNKNOWN || (place === own ? member !== self : beliefs[place] === LIVE)) return
     beliefs[place] = belief
     stamps[place] = at(state.stamps, member)

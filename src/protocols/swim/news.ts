@@ -1,4 +1,4 @@
-/** What a member makes of an update: the table says what, and here it is done. */
+/** Applies a membership update by carrying out the verdict of the precedence table. */
 import type { Env } from '../../core/protocol.ts'
 import { ticksOf } from '../../core/timer.ts'
 import { at, put } from './by-member.ts'
@@ -27,7 +27,7 @@ import { type Update, weightOf } from './update.ts'
 import type { Age, Held } from './verdict.ts'
 import { callVote } from './vote.ts'
 
-/** Hears an update, from others or from oneself, and has it passed on where it is news. */
+/** Applies a received or local update, and queues it for dissemination if it is new. */
 export function hear(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { word, member, incarnation, from } = update
   const stored = at(state.incarnations, member)
@@ -46,46 +46,46 @@ export function hear(state: SwimState, update: Update, settings: SwimSettings, e
       if (update.meta !== at(state.metas, member)) refute(state, incarnation, settings, env)
       return
     case 'enter':
-      enter(state, update, settings, env)
+      addMember(state, update, settings, env)
       return
     case 'revive':
-      revive(state, update, settings, env)
+      markAlive(state, update, settings, env)
       return
     case 'reclaim':
-      if (isReclaimable(state, member, settings, env)) revive(state, update, settings, env)
-      else hearConflict(state, update, settings, env)
+      if (isReclaimable(state, member, settings, env)) markAlive(state, update, settings, env)
+      else handleConflict(state, update, settings, env)
       return
     case 'conflict':
-      hearConflict(state, update, settings, env)
+      handleConflict(state, update, settings, env)
       return
     case 'confirm': {
       const confirmations = hearAccuser(state.suspicions, member, from, env)
       if (confirmations === null) return
       put(state.notes[CONFIRMATIONS], member, confirmations)
-      passOn(state, update, settings)
+      rebroadcast(state, update, settings)
       return
     }
     case 'suspect':
       dropSuspicion(state, member)
       note(state, member, SUSPECTED, incarnation, env)
       state.suspicions.set(member, suspicionOf(member, from, patienceAmong(sizeOf(state), settings), env))
-      passOn(state, update, settings)
+      rebroadcast(state, update, settings)
       return
     case 'bury':
       dropSuspicion(state, member)
-      // The paper's confirm may name an incarnation that is older than the one believed.
+      // The paper's confirm may carry an older incarnation than the stored one.
       note(state, member, from === member ? GONE : BURIED, Math.max(incarnation, stored), env)
-      // Serf tells of those that left in its lists, too, so that who was cut off then does not take them for failed.
+      // Serf includes left members in push-pull, so a node that was cut off does not consider them failed.
       if (settings.dialect === 'serf' && from === member) put(state.dismissed, member, 1)
       excuse(state, member)
       if (settings.dialect === 'paper') dropFromOrder(state, member)
-      // Thousands bury whom they hear of: as long as they may, they share the news.
-      passOn(state, incarnation < stored ? { ...update, incarnation: stored } : update, settings)
+      // Reuse the update object where possible, since thousands of nodes share it.
+      rebroadcast(state, incarnation < stored ? { ...update, incarnation: stored } : update, settings)
       return
   }
 }
 
-/** What is held of a member that an update is about. */
+/** Returns the locally held state of a member, as the precedence table's row. */
 export function heldOf(state: SwimState, member: number, { self }: Env): Held {
   const status = at(state.statuses, member)
   if (member === self) return status === GONE ? 'gone' : state.isLeaving ? 'leaving' : 'self'
@@ -114,10 +114,10 @@ function ageOf(state: SwimState, update: Update): Age {
 }
 
 /**
- * Another process bears a member's name. That a single one has moved to another address is no news of two, but that one
- * cannot know it: it hears of itself at the old address.
+ * Handles an alive from another address. A single process that has moved is not counted as a conflict, but
+ * cannot tell the difference itself: it hears of itself at the old address.
  */
-function hearConflict(state: SwimState, { member, place }: Update, settings: SwimSettings, env: Env): void {
+function handleConflict(state: SwimState, { member, place }: Update, settings: SwimSettings, env: Env): void {
   if (place !== placeOf(state, member)) {
     const conflicts = state.notes[CONFLICTS]
     put(conflicts, member, at(conflicts, member) + 1)
@@ -126,22 +126,22 @@ function hearConflict(state: SwimState, { member, place }: Update, settings: Swi
   if (member === env.self) callVote(state, settings, env)
 }
 
-function enter(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
+function addMember(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { member, incarnation, address, meta, place } = update
   insertTarget(state, member, settings, env)
   settle(state, member, place, env)
   put(state.addresses, member, address)
   put(state.metas, member, meta)
   if (settings.dialect === 'paper' || incarnation > 0) {
-    revive(state, update, settings, env)
+    markAlive(state, update, settings, env)
     return
   }
-  // To memberlist an unknown member is one that died in incarnation 0, so that this tells it nothing new.
+  // memberlist adds an unknown member as dead at incarnation 0, so an alive at 0 changes nothing.
   note(state, member, BURIED, 0, env)
   put(state.changedTicks, member, Number.NEGATIVE_INFINITY)
 }
 
-function revive(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
+function markAlive(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { member, incarnation, address, meta, place } = update
   dropSuspicion(state, member)
   put(state.dismissed, member, 0)
@@ -149,7 +149,7 @@ function revive(state: SwimState, update: Update, settings: SwimSettings, env: E
   put(state.addresses, member, address)
   put(state.metas, member, meta)
   note(state, member, ALIVE, incarnation, env)
-  passOn(state, update, settings)
+  rebroadcast(state, update, settings)
 }
 
 function isReclaimable(
@@ -161,7 +161,7 @@ function isReclaimable(
   return deadReclaimMs > 0 && env.tick - at(changedTicks, member) > ticksOf(deadReclaimMs, env)
 }
 
-function passOn(state: SwimState, update: Update, settings: SwimSettings): void {
+function rebroadcast(state: SwimState, update: Update, settings: SwimSettings): void {
   enqueue(state.queue, update.member, update, weightOf(update, settings))
 }
 

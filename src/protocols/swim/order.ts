@@ -1,6 +1,6 @@
 /**
- * The order on beliefs, as a table: what a member makes of an update, by what it says, by what is believed already, and
- * by whether its incarnation is older than the one believed, the same, or newer. Each dialect has a table of its own.
+ * The precedence of SWIM updates, as one table per dialect. The verdict depends on the update's type, the
+ * locally held state, and whether the update's incarnation is older, the same or newer.
  */
 import { memberlistOrder } from './memberlist-order.ts'
 import { paperOrder } from './paper-order.ts'
@@ -9,7 +9,7 @@ import type { Age, Held, UpdateVerdict, Word } from './verdict.ts'
 
 const COLUMNS: Readonly<Record<Age, number>> = { older: 0, same: 1, newer: 2, elsewhere: 3 }
 
-/** Looks a verdict up. */
+/** Looks up the verdict in the dialect's table. */
 export function verdictOn(
   { dialect }: Pick<SwimSettings, 'dialect'>,
   word: Word,

@@ -1,12 +1,13 @@
-/**
- * The paper's order (Das, Gupta and Motivala 2002, section 4.2). Alive needs a newer incarnation than anything that is
- * believed; suspect overrides alive of the same incarnation; confirm overrides both, whatever the incarnation, and the
- * member is deleted. What the paper leaves open: an alive about a deleted member is a join, anything else about it is
- * ignored; and a member that hears itself accused in an incarnation it has not reached, which only a former process of
- * its name can have, jumps over that. Nobody can refute a confirm, but the member goes on under a newer incarnation and
- * is let in again.
- */
+/** The SWIM paper's precedence table. */
+
 import type { Order } from './verdict.ts'
+
+// The paper's precedence (Das, Gupta and Motivala 2002, section 4.2). Alive needs a newer incarnation;
+// suspect overrides alive at the same incarnation; confirm overrides both at any incarnation and deletes the
+// member. Where the paper is silent: an alive for a deleted member is a join, and other updates about it are
+// ignored. A member accused at an incarnation it has not reached, which only an earlier process can have
+// used, skips past it. A confirm cannot be refuted, but the member takes a newer incarnation and is
+// readmitted.
 
 export const paperOrder: Order = {
   alive: {

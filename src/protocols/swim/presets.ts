@@ -1,8 +1,9 @@
-/**
- * Settings that belong together: the paper's, and those that memberlist ships with (its config.go), but that in a LAN an
- * answer is expected after 400 ms instead of 500: premise.ts says why.
- */
+/** SWIM presets. */
+
 import type { Params } from '../../core/parameter.ts'
+
+// Presets: the paper's settings and memberlist's (config.go), except that the LAN probe timeout is 400 ms
+// instead of 500. timing.ts explains why.
 
 const memberlist = { dialect: 'memberlist' }
 

@@ -1,36 +1,36 @@
-/** What a member waits for an answer to, as plain data. */
+/** Pending requests, as plain data. */
 
-/** A ping of its own, and then the pings of its helpers. */
+/** The member's own probe: the direct ping and the indirect ones. */
 export interface Probe {
   readonly target: number
   readonly ping: number
-  /** The target's incarnation when the probe began: it is accused in that one. */
+  /** The target's incarnation at the start of the probe, which a suspicion will name. */
   readonly incarnation: number
-  /** When others are asked for help; never again once they were. */
+  /** When to send the ping-reqs; NEVER once they are sent. */
   timeoutTick: number
   readonly endTick: number
-  /** Whether it has answered by a stream: that counts at the end, if no other answer comes before. */
+  /** Whether the stream ping was acked. This counts at the end if no other ack arrives. */
   isReached: boolean
   expectedNacks: number
   nacks: number
 }
 
-/** A ping for another. */
+/** An indirect ping on behalf of another member. */
 export interface Relay {
-  /** The number of the helper's own ping. */
+  /** The sequence number of the helper's own ping. */
   readonly ping: number
-  /** For whom, and the number of its ping. */
+  /** The requester and its sequence number. */
   readonly origin: number
   readonly originPing: number
-  /** When it says that there is no answer; never, if it need not or has. */
+  /** When to send the nack; NEVER if none was requested or it was sent. */
   nackTick: number
-  /** When it gives up. */
+  /** When the request expires. */
   readonly endTick: number
 }
 
-/** The question who bears its name, and what came of it so far. */
+/** A pending name-conflict query and its tally. */
 export interface Vote {
-  /** When it was asked: that names it. */
+  /** The tick of the query, which serves as its id. */
   readonly asked: number
   readonly endTick: number
   answers: number

@@ -1,72 +1,70 @@
 /**
- * What is still to be passed on. Those passed on least often go first, of these the longest, of these the newest; what
- * has been passed on often enough is dropped, and newer news of a subject takes the place of older.
+ * The broadcast queue of updates to piggyback. The least transmitted go first, then the largest, then the
+ * newest. An update is dropped at the retransmit limit, and replaced by a newer one about the same subject.
  *
- * In a cluster of thousands each member can have a thousand pieces, and look for one of them a hundred times a round. So they
- * stand in columns, and whoever goes first stands last, where pieces come and go without moving the others.
+ * In a large cluster a queue can hold a thousand updates and be searched a hundred times per round. So it is
+ * stored in columns with the first update last, where pushing and popping moves nothing.
  */
-export interface Queue<News> {
-  readonly news: News[]
-  /** Of whom each piece speaks. */
+export interface Queue<T> {
+  readonly news: T[]
+  /** The subject of each update. */
   readonly subjects: number[]
-  /** When each is taken: the less, the sooner. */
+  /** The sort key of each update; lower goes first. */
   readonly turns: number[]
   nextId: number
 }
 
-/** What one message may take along. */
+/** What one message may piggyback. */
 export interface Allowance {
-  /** How often a piece of news is passed on at most. */
+  /** The retransmit limit. */
   readonly transmits: number
   readonly count: number
   readonly bytes: number
-  /** What each piece weighs more than itself. */
+  /** Extra bytes per update. */
   readonly overhead: number
 }
 
 /**
- * When there is more than this to pass on, what would go last is dropped. It takes many hundreds of members of whom there is
- * news at the same time, as when a cluster of thousands is cut in two.
+ * Beyond this length the lowest-priority updates are dropped. That takes many hundreds of simultaneous
+ * changes, as when a cluster of thousands is partitioned.
  */
-const MOST_PIECES = 1024
-const KEPT_PIECES = 768
+const MAX_QUEUED = 1024
+const TRIMMED_LENGTH = 768
 
-/** A turn is one number: above how often a piece has gone, then how much shorter it is than this, and last how old it is. */
+/**
+ * A sort key packs, from the most significant part: the transmit count, MAX_BYTES minus the size, and the
+ * age.
+ */
 const MOST_BYTES = 2048
 const IDS = 4_294_967_296
 const ONCE = MOST_BYTES * IDS
 
-/** Nothing to pass on. */
-export function emptyQueue<News>(): Queue<News> {
+export function emptyQueue<T>(): Queue<T> {
   return { news: [], subjects: [], turns: [], nextId: 0 }
 }
 
-/** Has news of a subject passed on, in place of older. It may have gone so many times already. */
-export function enqueue<News>(
-  queue: Queue<News>,
-  subject: number,
-  news: News,
-  bytes: number,
-  transmits = 0,
-): void {
+/**
+ * Queues an update, replacing any about the same subject. `transmits` is how often it has been sent already.
+ */
+export function enqueue<T>(queue: Queue<T>, subject: number, news: T, bytes: number, transmits = 0): void {
   const old = queue.subjects.indexOf(subject)
   if (old >= 0) removeFrom(queue, old, 1)
-  const turn = transmits * ONCE + (MOST_BYTES - 1 - bytes) * IDS + (IDS - 1 - queue.nextId++)
-  // Most of the time nobody goes sooner than what is new.
-  if (turn < (queue.turns.at(-1) ?? Number.POSITIVE_INFINITY)) {
+  const key = transmits * ONCE + (MOST_BYTES - 1 - bytes) * IDS + (IDS - 1 - queue.nextId++)
+  // A new update usually goes first.
+  if (key < (queue.turns.at(-1) ?? Number.POSITIVE_INFINITY)) {
     queue.news.push(news)
     queue.subjects.push(subject)
-    queue.turns.push(turn)
-  } else putIn(queue, { news: [news], subjects: [subject], turns: [turn] })
-  if (queue.turns.length > MOST_PIECES) removeFrom(queue, 0, queue.turns.length - KEPT_PIECES)
+    queue.turns.push(key)
+  } else insertSorted(queue, { news: [news], subjects: [subject], turns: [key] })
+  if (queue.turns.length > MAX_QUEUED) removeFrom(queue, 0, queue.turns.length - TRIMMED_LENGTH)
 }
 
-/** Takes what the next message takes along. */
-export function take<News>(queue: Queue<News>, allowance: Allowance): News[] {
+/** Returns the updates for the next message and counts them as transmitted. */
+export function take<T>(queue: Queue<T>, budget: Allowance): T[] {
   const { turns } = queue
-  const taken = takesAll(turns, allowance) ? takeAll(queue) : takeSome(queue, allowance)
-  // Whoever is spent has gone most often. Whatever the limit is, everything is passed on once.
-  const spent = Math.max(1, allowance.transmits) * ONCE
+  const taken = takesAll(turns, budget) ? takeAll(queue) : takeSome(queue, budget)
+  // Exhausted updates sort to the start of the arrays. Each is sent at least once, whatever the limit.
+  const spent = Math.max(1, budget.transmits) * ONCE
   let count = 0
   while (count < turns.length && (turns[count] as number) >= spent) count++
   if (count > 0) removeFrom(queue, 0, count)
@@ -74,60 +72,60 @@ export function take<News>(queue: Queue<News>, allowance: Allowance): News[] {
 }
 
 function takesAll(turns: readonly number[], { count, bytes, overhead }: Allowance): boolean {
-  let weight = 0
-  for (let place = turns.length - 1; place >= 0 && weight <= bytes; place--)
-    weight += bytesOf(turns[place] as number) + overhead
-  return turns.length <= count && weight <= bytes
+  let size = 0
+  for (let index = turns.length - 1; index >= 0 && size <= bytes; index--)
+    size += bytesOf(turns[index] as number) + overhead
+  return turns.length <= count && size <= bytes
 }
 
-/** As a rule there is little news, and all of it goes: then its order stays. */
-function takeAll<News>({ news, turns }: Queue<News>): News[] {
-  for (let place = 0; place < turns.length; place++) turns[place] = (turns[place] as number) + ONCE
+/** Fast path: when everything fits, the order does not change. */
+function takeAll<T>({ news, turns }: Queue<T>): T[] {
+  for (let index = 0; index < turns.length; index++) turns[index] = (turns[index] as number) + ONCE
   return news.length === 1 ? news.slice() : news.toReversed()
 }
 
-function takeSome<News>(queue: Queue<News>, { count, bytes, overhead }: Allowance): News[] {
+function takeSome<T>(queue: Queue<T>, { count, bytes, overhead }: Allowance): T[] {
   const { turns } = queue
-  const taken: News[] = []
-  const back: Pieces<News>[] = []
+  const taken: T[] = []
+  const back: Entries<T>[] = []
   let free = bytes
   let until = turns.length
   while (until > 0 && taken.length < count) {
     const first = turns[until - 1] as number
     if (bytesOf(first) + overhead > free) {
-      // Of those that went as often, the longest go first: the next that may fit is found without a look at each.
-      until = Math.min(until - 1, placeFor(turnFor(first, free - overhead), turns))
+      // Equal transmit counts are sorted by size, so binary search finds the next update that may fit.
+      until = Math.min(until - 1, insertionIndex(keyFor(first, free - overhead), turns))
       continue
     }
     let from = until
     for (; from > 0 && taken.length + until - from < count; from--) {
-      const weight = bytesOf(turns[from - 1] as number) + overhead
-      if (weight > free) break
-      free -= weight
+      const size = bytesOf(turns[from - 1] as number) + overhead
+      if (size > free) break
+      free -= size
     }
     const some = removeFrom(queue, from, until - from)
-    for (let place = some.news.length - 1; place >= 0; place--) taken.push(some.news[place] as News)
-    for (let place = 0; place < some.turns.length; place++)
-      some.turns[place] = (some.turns[place] as number) + ONCE
+    for (let index = some.news.length - 1; index >= 0; index--) taken.push(some.news[index] as T)
+    for (let index = 0; index < some.turns.length; index++)
+      some.turns[index] = (some.turns[index] as number) + ONCE
     back.push(some)
     until = from
   }
-  for (const some of back) putIn(queue, some)
+  for (const some of back) insertSorted(queue, some)
   return taken
 }
 
-type Pieces<News> = Pick<Queue<News>, 'news' | 'subjects' | 'turns'>
+type Entries<T> = Pick<Queue<T>, 'news' | 'subjects' | 'turns'>
 
-function bytesOf(turn: number): number {
-  return MOST_BYTES - 1 - (Math.floor(turn / IDS) % MOST_BYTES)
+function bytesOf(key: number): number {
+  return MOST_BYTES - 1 - (Math.floor(key / IDS) % MOST_BYTES)
 }
 
-/** The first turn of those that went as often as another and are not longer than this. */
-function turnFor(other: number, bytes: number): number {
+/** Returns the lowest key with the same transmit count as `other` and a size of at most `bytes`. */
+function keyFor(other: number, bytes: number): number {
   return Math.floor(other / ONCE) * ONCE + (MOST_BYTES - 1 - Math.max(-1, bytes)) * IDS
 }
 
-function removeFrom<News>({ news, subjects, turns }: Queue<News>, from: number, count: number): Pieces<News> {
+function removeFrom<T>({ news, subjects, turns }: Queue<T>, from: number, count: number): Entries<T> {
   return {
     news: news.splice(from, count),
     subjects: subjects.splice(from, count),
@@ -135,25 +133,25 @@ function removeFrom<News>({ news, subjects, turns }: Queue<News>, from: number, 
   }
 }
 
-/** Puts some pieces that are in their order among those that are in theirs. */
-function putIn<News>(queue: Queue<News>, { news, subjects, turns }: Pieces<News>): void {
+/** Merges sorted entries into the queue. */
+function insertSorted<T>(queue: Queue<T>, { news, subjects, turns }: Entries<T>): void {
   for (let until = turns.length, from = until; until > 0; until = from) {
-    const place = placeFor(turns[until - 1] as number, queue.turns)
-    const next = queue.turns[place - 1] ?? Number.POSITIVE_INFINITY
+    const index = insertionIndex(turns[until - 1] as number, queue.turns)
+    const next = queue.turns[index - 1] ?? Number.POSITIVE_INFINITY
     do from--
     while (from > 0 && (turns[from - 1] as number) < next)
-    queue.news.splice(place, 0, ...news.slice(from, until))
-    queue.subjects.splice(place, 0, ...subjects.slice(from, until))
-    queue.turns.splice(place, 0, ...turns.slice(from, until))
+    queue.news.splice(index, 0, ...news.slice(from, until))
+    queue.subjects.splice(index, 0, ...subjects.slice(from, until))
+    queue.turns.splice(index, 0, ...turns.slice(from, until))
   }
 }
 
-/** Where a turn belongs: behind all that are greater. */
-function placeFor(turn: number, turns: readonly number[]): number {
+/** Returns a key's insertion index: after all greater keys. */
+function insertionIndex(key: number, turns: readonly number[]): number {
   let [low, high] = [0, turns.length]
   while (low < high) {
     const middle = (low + high) >> 1
-    if ((turns[middle] as number) > turn) low = middle + 1
+    if ((turns[middle] as number) > key) low = middle + 1
     else high = middle
   }
   return low

@@ -1,4 +1,3 @@
-/** What survives a process that is started again with its memory: whom it knew, and where. All else was in flight. */
 import type { Env } from '../../core/protocol.ts'
 import { at, put } from './by-member.ts'
 import { placeOf, settle } from './namesakes.ts'
@@ -9,8 +8,8 @@ import type { SwimSettings } from './settings.ts'
 import { ALIVE, SUSPECTED, type SwimState } from './state.ts'
 
 /**
- * Puts those that the last process knew into the list of a fresh one, which goes on in a newer incarnation. A suspicion
- * whose timer nobody has kept is none.
+ * Restores the previous process's members and addresses and moves to a newer incarnation. Nothing in flight
+ * survives, so suspects become alive again: their timers are lost.
  */
 export function recall(state: SwimState, memory: SwimState, settings: SwimSettings, env: Env): void {
   const { self } = env

@@ -1,7 +1,7 @@
 /**
- * What Serf adds to memberlist, and Consul has by it (hashicorp/serf, serf.go, reconnect): every now and then a member tries
- * to join one of those that have failed, the likelier the more of them there are. memberlist forgets its dead and never
- * calls them again; Serf keeps a list of its own, and gives up after a day.
+ * Serf's reconnect, which Consul inherits (hashicorp/serf, serf.go). A member periodically tries to join a
+ * failed member, more often the more there are. memberlist reaps its dead and never contacts them again; Serf
+ * keeps its own list and gives up after a day.
  */
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
@@ -13,11 +13,11 @@ import type { SwimSettings } from './settings.ts'
 import { NOT_LISTED, type SwimState } from './state.ts'
 import { NOTHING } from './wire.ts'
 
-/** Tries to join somebody who has failed, when it is time to. */
+/** Tries to join a failed member, if the reconnect timer has expired. */
 export function reconnect(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   if (env.tick < state.reconnectTick) return NOTHING
   state.reconnectTick = tickIn(settings.reconnectMs, env)
-  giveUp(state, settings, env)
+  reapFailed(state, settings, env)
   const { beliefs, addresses } = state
   const failed: number[] = []
   let alive = 0
@@ -32,12 +32,12 @@ export function reconnect(state: SwimState, settings: SwimSettings, env: Env): r
   )
 }
 
-/** Forgets those that memberlist has forgotten already, when they have been gone for too long. */
-function giveUp(state: SwimState, { reconnectTimeoutMs }: SwimSettings, env: Env): void {
-  const mostTicks = ticksOf(reconnectTimeoutMs, env)
+/** Removes the members that memberlist has reaped once the reconnect timeout has passed. */
+function reapFailed(state: SwimState, { reconnectTimeoutMs }: SwimSettings, env: Env): void {
+  const maxTicks = ticksOf(reconnectTimeoutMs, env)
   for (let member = 0; member < env.nodes; member++) {
     const isForgotten = at(state.beliefs, member) === DEAD && at(state.statuses, member) === NOT_LISTED
-    if (!isForgotten || env.tick - at(state.changedTicks, member) <= mostTicks) continue
+    if (!isForgotten || env.tick - at(state.changedTicks, member) <= maxTicks) continue
     put(state.beliefs, member, REMOVED)
     put(state.stamps, member, ABSENT)
   }

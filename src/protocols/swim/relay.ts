@@ -1,4 +1,4 @@
-/** What a helper does: it pings for another, and passes the answer on, or says that there was none. */
+/** Indirect probes: a helper pings on behalf of another member and forwards the ack or sends a nack. */
 import { NEVER } from '../../core/clock.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { tickIn } from '../../core/timer.ts'
@@ -9,11 +9,11 @@ import type { SwimSettings } from './settings.ts'
 import type { SwimState } from './state.ts'
 import { ACK, laden, NACK, NOTHING, PING, type SwimBody } from './wire.ts'
 
-/** Pings a member for another. */
+/** Handles a ping-req by pinging its target. */
 export function help(
   state: SwimState,
   origin: number,
-  asked: SwimBody,
+  request: SwimBody,
   settings: SwimSettings,
   env: Env,
 ): Outgoing[] {
@@ -22,25 +22,25 @@ export function help(
   state.relays.push({
     ping: state.pings,
     origin,
-    originPing: asked.ping,
-    nackTick: asked.nack ? tickIn(nackMs(settings), env) : NEVER,
-    // After its nack memberlist's helper passes nothing on.
+    originPing: request.ping,
+    nackTick: request.nack ? tickIn(nackMs(settings), env) : NEVER,
+    // memberlist forwards no ack after its nack.
     endTick: tickIn(dialect === 'paper' ? roundMs : probeTimeoutMs, env),
   })
-  return [laden(state, asked.target, PING, introduction(state, asked.target, state.pings, env), settings)]
+  return [laden(state, request.target, PING, introduction(state, request.target, state.pings, env), settings)]
 }
 
-/** Passes an answer on to whom it is for. */
+/** Forwards an ack to the member that sent the ping-req. */
 export function passAck(state: SwimState, ping: number, settings: SwimSettings, { tick }: Env): Outgoing[] {
-  const at = state.relays.findIndex((relay) => relay.ping === ping)
-  const relay = state.relays[at]
+  const index = state.relays.findIndex((relay) => relay.ping === ping)
+  const relay = state.relays[index]
   if (relay === undefined) return []
-  state.relays.splice(at, 1)
+  state.relays.splice(index, 1)
   if (tick > relay.endTick) return []
   return [laden(state, relay.origin, ACK, { ping: relay.originPing }, settings)]
 }
 
-/** Says for which pings there was no answer, and forgets those that nobody waits for any more. */
+/** Sends the nacks that are due and drops expired requests. */
 export function sendNacks(state: SwimState, settings: SwimSettings, { tick }: Env): readonly Outgoing[] {
   if (state.relays.length === 0) return NOTHING
   const outgoing: Outgoing[] = []

@@ -1,4 +1,4 @@
-/** The roll of the members: who is on it, and as what. */
+/** Operations on a SWIM node's member list: setting a status, removing, and picking at random. */
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
 import { pickPlaces } from '../../core/dice.ts'
 import type { Env } from '../../core/protocol.ts'
@@ -15,10 +15,10 @@ const BELIEFS_OF: Readonly<Record<number, number>> = {
   [GONE]: REMOVED,
 }
 
-/** To look for so many members in an order is as much work as to look for one of them. */
+/** Looking up one member in the order costs about as much as scanning this many. */
 const FEW = 32
 
-/** Writes down what a member is now. */
+/** Sets a member's status and incarnation. */
 export function note(
   state: SwimState,
   member: number,
@@ -34,7 +34,7 @@ export function note(
     if (isDeparted(status)) state.departed.push(member)
   }
   put(state.incarnations, member, incarnation)
-  // Who leaves is alive to itself as long as it runs.
+  // A leaving member shows itself as live while it runs.
   const belief = member === self ? LIVE : (BELIEFS_OF[status] as number)
   put(state.beliefs, member, belief)
   put(state.stamps, member, belief === REMOVED ? ABSENT : incarnation)
@@ -45,24 +45,24 @@ function isDeparted(status: number): boolean {
 }
 
 function forget({ departed }: SwimState, member: number): void {
-  const place = departed.lastIndexOf(member)
-  if (place >= 0) departed.splice(place, 1)
+  const index = departed.lastIndexOf(member)
+  if (index >= 0) departed.splice(index, 1)
 }
 
-/** That a member is alive, as it is written down. */
+/** Returns an alive update built from the member's stored entry. */
 export function aliveAs(state: SwimState, member: number): Update {
   const incarnation = at(state.incarnations, member)
   const address = at(state.addresses, member)
   return aliveOf(member, incarnation, address, at(state.metas, member), placeOf(state, member))
 }
 
-/** Takes a member off the roll and out of the order. */
+/** Removes a member from the list and the probe order. */
 export function strike(state: SwimState, member: number, env: Env): void {
   note(state, member, NOT_LISTED, 0, env)
   dropFromOrder(state, member)
 }
 
-/** Takes a member off the roll that Serf still calls failed, since it died. */
+/** Removes a member from memberlist's list while Serf keeps it as failed, with its time of death. */
 export function retire(state: SwimState, member: number, env: Env): void {
   const { changedTicks, stamps, beliefs } = state
   const [diedTick, stamp] = [at(changedTicks, member), at(stamps, member)]
@@ -72,26 +72,26 @@ export function retire(state: SwimState, member: number, env: Env): void {
   put(beliefs, member, DEAD)
 }
 
-/** Takes a member out of the order in which members are probed. */
+/** Removes a member from the probe order. */
 export function dropFromOrder(state: SwimState, member: number): void {
   forget(state, member)
-  const place = state.order.indexOf(member)
-  if (place < 0) return
-  state.order.splice(place, 1)
-  if (place < state.next) state.next--
+  const index = state.order.indexOf(member)
+  if (index < 0) return
+  state.order.splice(index, 1)
+  if (index < state.next) state.next--
 }
 
-/** Whether a member of this status is taken for one that runs. */
+/** Whether the status is alive or suspect. */
 export function isThere(status: number): boolean {
   return status === ALIVE || status === SUSPECTED
 }
 
-/** Whether a member of a status is one of those that are meant. */
+/** Selects members by status. */
 export type Fits = (status: number, member: number) => boolean
 
 /**
- * Picks some of the other members that fit, with dice for a purpose. Whoever is alive fits, but for one, and of the suspected
- * all do or none: so in a large cluster only those have to be looked at that are dead or have left.
+ * Picks up to `count` other members that match `fits`, never `except`. `fits` must accept all alive members,
+ * and all suspects or none, so that in a large cluster only the dead and left ones need testing.
  */
 export function pickOthers(
   state: SwimState,
@@ -108,10 +108,10 @@ export function pickOthers(
   for (const member of departed) if (!fits(at(statuses, member), member)) out.push(member)
   if (order.length < FEW * out.length) {
     const others = allBut(order, out, env)
-    return pickPlaces(others.length, count, env.dice(purpose)).map((place) => others[place] as number)
+    return pickPlaces(others.length, count, env.dice(purpose)).map((index) => others[index] as number)
   }
-  // An order as it is without some members, though nobody takes them out.
-  const gaps = placesOf(order, out)
+  // Index the order as if the excluded members were not in it.
+  const gaps = indexesOf(order, out)
   const picked = pickPlaces(order.length - gaps.length, count, env.dice(purpose))
   for (let i = 0; i < picked.length; i++) picked[i] = order.at(placeWith(gaps, picked[i] as number)) as number
   return picked
@@ -121,26 +121,26 @@ function allBut(order: ProbeOrder, members: readonly number[], { nodes }: Env): 
   const isOut = new Uint8Array(nodes)
   for (const member of members) isOut[member] = 1
   const others: number[] = []
-  for (let place = 0; place < order.length; place++) {
-    const member = order.at(place) as number
+  for (let index = 0; index < order.length; index++) {
+    const member = order.at(index) as number
     if (isOut[member] === 0) others.push(member)
   }
   return others
 }
 
-/** Where some members stand in an order, from the first place to the last. */
-function placesOf(order: ProbeOrder, members: readonly number[]): number[] {
-  const places: number[] = []
+/** Returns the members' positions in the order, ascending. */
+function indexesOf(order: ProbeOrder, members: readonly number[]): number[] {
+  const indexes: number[] = []
   for (const member of members) {
-    const place = order.indexOf(member)
-    if (place >= 0 && !places.includes(place)) places.push(place)
+    const index = order.indexOf(member)
+    if (index >= 0 && !indexes.includes(index)) indexes.push(index)
   }
-  return places.sort((a, b) => a - b)
+  return indexes.sort((a, b) => a - b)
 }
 
-/** Where a place is found when some places, from the first to the last, are counted too. */
-export function placeWith(gaps: readonly number[], place: number): number {
-  let found = place
+/** Maps an index that skips the ascending `gaps` to one that counts them. */
+export function placeWith(gaps: readonly number[], index: number): number {
+  let found = index
   for (const gap of gaps) if (gap <= found) found++
   return found
 }

@@ -1,4 +1,4 @@
-/** The parameters of all dialects. */
+/** The parameters of all SWIM dialects. */
 import {
   LATENCY_MAX_TICKS,
   LATENCY_MIN_TICKS,
@@ -10,20 +10,20 @@ import { choice, type NumberParameter, number, onOrOff, type Params, valueIn } f
 
 const LONGEST_MS = 1_000_000_000
 
-/** A number, or how it is computed from the parameters declared before it. */
-type Usual = NumberParameter['default']
+/** A default value, or a function of the earlier parameters. */
+type Default = NumberParameter['default']
 
 function count<Name extends string>(
   name: Name,
-  usual: Usual,
+  defaultValue: Default,
   minimum: number,
   maximum: number,
 ): NumberParameter<Name> {
-  return number(name, { unit: 'count', default: usual, minimum, maximum })
+  return number(name, { unit: 'count', default: defaultValue, minimum, maximum })
 }
 
-function time<Name extends string>(name: Name, usual: Usual, minimum = 0): NumberParameter<Name> {
-  return number(name, { unit: 'ms', default: usual, minimum, maximum: LONGEST_MS })
+function time<Name extends string>(name: Name, defaultValue: Default, minimum = 0): NumberParameter<Name> {
+  return number(name, { unit: 'ms', default: defaultValue, minimum, maximum: LONGEST_MS })
 }
 
 const DIALECT = choice('dialect', ['paper', 'memberlist', 'serf'], { default: 'paper' })
@@ -31,7 +31,7 @@ const DIALECT = choice('dialect', ['paper', 'memberlist', 'serf'], { default: 'p
 const PERIOD = { ...ROUND_MS, default: 1000 }
 const SUSPICION = onOrOff('suspicion', { default: true })
 const AWARENESS = onOrOff('awareness', { default: isMemberlist })
-/** Where a helper also says that it had no answer, that must come before the period ends: see premise.ts. */
+/** With nacks the timeout is shorter, so that they arrive before the period ends: see timing.ts. */
 const PROBE_TIMEOUT = {
   ...time(
     'probeTimeoutMs',
@@ -46,7 +46,7 @@ const GOSSIP_INTERVAL = time('gossipIntervalMs', (earlier) =>
   isMemberlist(earlier) ? Math.max(1, Math.floor(valueIn(earlier, PERIOD) / 5)) : 0,
 )
 
-/** Serf is memberlist and something more. */
+/** True for Serf too, which builds on memberlist. */
 function isMemberlist(earlier: Params): boolean {
   return valueIn(earlier, DIALECT) !== 'paper'
 }
@@ -59,14 +59,14 @@ function isSuspecting(earlier: Params): boolean {
   return valueIn(earlier, SUSPICION)
 }
 
-/** A number whose default is one for the paper and one for memberlist. */
+/** A default that differs between the paper and memberlist. */
 function either(paper: number, memberlist: number): (earlier: Params) => number {
   return (earlier) => (isMemberlist(earlier) ? memberlist : paper)
 }
 
 /**
- * A period must be long enough for a ping and its answer, and then for both once more with a helper in between: so the
- * network is quicker here than where nobody waits for an answer.
+ * A period must fit a direct and then an indirect round trip, so the default latency is lower than in
+ * protocols that await no reply.
  */
 export const SWIM_PARAMETERS = [
   DIALECT,
@@ -92,7 +92,7 @@ export const SWIM_PARAMETERS = [
   },
   onOrOff('buddy', { default: isMemberlist, applies: isSuspecting }),
   count('retransmitMult', either(3, 4), 1, 100),
-  // Zero is as many as fit a datagram.
+  // Zero means as many as fit a datagram.
   { ...count('updatesPerMessage', either(6, 0), 0, 64), rare: true },
   GOSSIP_INTERVAL,
   { ...count('gossipNodes', 3, 1, 64), applies: (earlier: Params) => valueIn(earlier, GOSSIP_INTERVAL) > 0 },

@@ -1,4 +1,4 @@
-/** What a member is: plain data, arrays by member index. */
+/** The state of a SWIM node: plain data, with arrays by member index. */
 import { ABSENT, UNKNOWN } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
@@ -9,7 +9,7 @@ import { emptyQueue, type Queue } from './queue.ts'
 import type { Suspicion, Suspicions } from './suspicion.ts'
 import type { Update } from './update.ts'
 
-/** What is held of a member, by index into `statuses`. */
+/** The values of `statuses`. */
 export const NOT_LISTED = 0
 export const ALIVE = 1
 export const SUSPECTED = 2
@@ -22,11 +22,11 @@ export const HEALTH = 1
 export const CONFLICTS = 2
 
 export interface SwimState extends NodeState {
-  /** Those of whom anything has changed since all knew each other at the start; null when that is not known. */
+  /** Returns the members that have changed since a converged start, or null if that is not tracked. */
   changed?(): readonly number[] | null
-  /** When the member begins its next protocol period. */
+  /** The tick of the next protocol period. */
   roundTick: number
-  /** Whether a period has begun and waits for the last one's probe to end. */
+  /** Whether a period has begun and is waiting for the previous probe to end. */
   isDue: boolean
   readonly statuses: ByMember
   readonly incarnations: ByMember
@@ -34,67 +34,67 @@ export interface SwimState extends NodeState {
   readonly changedTicks: ByMember
   readonly addresses: ByMember
   readonly metas: ByMember
-  /** The list as others see it: those that left or were forgotten have no stamp. */
+  /** The list as views see it. Members that left or were reaped have no stamp. */
   readonly stamps: ByMember
   readonly beliefs: ByMember
   readonly notes: readonly [confirmations: ByMember, health: ByMember, conflicts: ByMember]
-  /** Who is probed, in this order; oneself is skipped. */
+  /** The probe order. It includes the member itself, which is skipped. */
   readonly order: ProbeOrder
-  /** Those in the order that are dead or have left. */
+  /** The members in the order that are dead or have left. */
   readonly departed: number[]
-  /** Who in the order is next. */
+  /** The index of the next probe target in `order`. */
   next: number
   readonly suspicions: Suspicions
   readonly queue: Queue<Update>
   probe: Probe | null
-  /** Pings for others that are under way. */
+  /** Pending indirect pings for other members. */
   readonly relays: Relay[]
-  /** The last number that was given to a ping. */
+  /** The last ping sequence number. */
   pings: number
   score: number
-  /** When it gossips next, and when it exchanges whole lists. */
+  /** The ticks of the next gossip and the next push-pull. */
   gossipTick: number
   pushPullTick: number
-  /** When it tries to reach the failed; only Serf does. */
+  /** The tick of the next reconnect attempt (Serf only). */
   reconnectTick: number
   isLeaving: boolean
-  /** 1 for whoever has left, as it said itself or an operator for it; only Serf keeps that. */
+  /** 1 for a member that left, by itself or by force-leave (Serf only). */
   readonly dismissed: ByMember
-  /** Who bears which name; null as long as each node bears its own. */
+  /** Which node holds which name; null while there is no conflict. */
   namesakes: Namesakes | null
-  /** The question of the member's own that is out; only Serf asks any. */
+  /** The member's pending name-conflict query (Serf only). */
   vote: Vote | null
-  /** By node: when the last question was asked that was heard of it. */
+  /** By node: the id of its latest name-conflict query seen. */
   readonly heardVotes: Record<number, number>
 }
 
-/** The parts of it that hold something of each member. */
+/** The per-member parts of the state. */
 export type SwimLists = Pick<
   SwimState,
   | ('statuses' | 'incarnations' | 'changedTicks' | 'addresses' | 'metas' | 'stamps' | 'beliefs')
   | ('notes' | 'order' | 'dismissed' | 'suspicions')
 >
 
-/** All the rest of it. */
+/** The state without its per-member lists. */
 export type Rest = Omit<SwimState, keyof SwimLists>
 
-/** A state that is plain data: its lists are arrays. */
+/** A state whose lists are plain arrays. */
 export type PlainState = Rest & ReturnType<typeof plainLists>
 
-/** Addresses from here on are those of nodes; smaller ones are ports of the member's own. */
+/** Addresses from here on refer to other nodes; lower ones are the member's own ports. */
 const FIRST_FOREIGN = 65_536
 
-/** The address at which another node is reached. */
+/** Returns the address that routes to another node. */
 export function foreignAddress(node: number): number {
   return FIRST_FOREIGN + node
 }
 
-/** The node to which an address leads that is not the member's own; −1 where it is. */
+/** Returns the node that a foreign address routes to, or −1 for the member's own. */
 export function nodeAt(address: number): number {
   return address < FIRST_FOREIGN ? -1 : address - FIRST_FOREIGN
 }
 
-/** Lists in which nobody is, as arrays. */
+/** Returns empty lists as plain arrays. */
 export function plainLists({ nodes }: Pick<Env, 'nodes'>) {
   const order: number[] = []
   const notes: readonly [Int32Array, Int32Array, Int32Array] = [
@@ -117,7 +117,7 @@ export function plainLists({ nodes }: Pick<Env, 'nodes'>) {
   }
 }
 
-/** What is no list of a process that has just come up. */
+/** Returns the initial state without the lists. */
 export function freshRest({ nextRoundTick }: Pick<Env, 'nextRoundTick'>): Rest {
   return {
     wakeTick: nextRoundTick,
@@ -141,7 +141,7 @@ export function freshRest({ nextRoundTick }: Pick<Env, 'nextRoundTick'>): Rest {
   }
 }
 
-/** A process that has just come up and knows nobody, not even itself. */
+/** Returns an empty state, which does not even list the member itself. */
 export function freshState(env: Env): PlainState {
   return { ...plainLists(env), ...freshRest(env) }
 }

@@ -1,6 +1,7 @@
 /**
- * The timer of a suspicion. It begins with the most patience, and each member that accuses independently takes some of
- * it away (Lifeguard, section IV; memberlist, suspicion.go). Where nobody else is waited for, it begins with the least.
+ * Suspicion timers. A timer starts at the maximum timeout and each independent confirmation shortens it
+ * (Lifeguard, section IV; memberlist, suspicion.go). If no confirmations are expected, it starts at the
+ * minimum.
  */
 import { NEVER } from '../../core/clock.ts'
 import { ln } from '../../core/logarithm.ts'
@@ -12,51 +13,51 @@ export interface Suspicion {
   readonly member: number
   readonly patience: SuspicionBounds
   readonly startTick: number
-  /** When it has lasted long enough. */
+  /** When the suspicion times out. */
   readonly deadlineTick: number
-  /** The first to accuse, and those that confirmed it. */
+  /** The original accuser, followed by those that confirmed. */
   readonly accusers: readonly number[]
 }
 
-/** Those that are suspected, in the order in which they came to be. */
+/** The running suspicions, oldest first. */
 export type Suspicions = Map<number, Suspicion> | PackedSuspicions
 
-/** What does the same in less room. */
+/** A compact equivalent of the Map. */
 export interface PackedSuspicions {
   readonly size: number
-  /** Who is suspected. */
+  /** The suspected members. */
   keys(): Iterable<number>
   get(member: number): Suspicion | undefined
-  /** Takes in a suspicion of somebody who was not suspected, or another state of one that is there. */
+  /** Adds a new suspicion or updates an existing one. */
   set(member: number, suspicion: Suspicion): void
   delete(member: number): boolean
-  /** Whether it counts that somebody else accuses the member. */
+  /** Whether this accuser would count as a new confirmation. */
   hears(member: number, accuser: number): boolean
-  /** When the first of them has lasted long enough. */
+  /** The earliest deadline. */
   firstDeadline(): number
-  /** The members of whom it has, in their order. */
+  /** The members whose suspicions have timed out, oldest first. */
   dueAt(tick: number): readonly number[]
 }
 
-/** A suspicion of a member that was raised now. */
+/** Creates a suspicion that starts now. */
 export function suspicionOf(member: number, accuser: number, patience: SuspicionBounds, env: Env): Suspicion {
   const deadlineTick = tickIn(timeoutMs(patience, 0), env)
   return { member, patience, startTick: env.tick, deadlineTick, accusers: [accuser] }
 }
 
-/** The suspicion with another accuser. */
+/** Returns the suspicion with one more confirmation. */
 export function confirm(suspicion: Suspicion, accuser: number, env: Env): Suspicion {
   const { member, patience, startTick, accusers } = suspicion
   const deadlineTick = startTick + ticksOf(timeoutMs(patience, accusers.length), env)
   return { member, patience, startTick, deadlineTick, accusers: [...accusers, accuser] }
 }
 
-/** Whether it is news to a suspicion who accuses the member: only another one is, and not more than are waited for. */
+/** Whether the accuser is new and more confirmations are still expected. */
 export function isNews({ accusers, patience }: Suspicion, accuser: number): boolean {
   return accusers.length <= patience.confirmations && !accusers.includes(accuser)
 }
 
-/** Has a suspicion confirmed, if there is one and that is news; answers with how many have confirmed it, or null. */
+/** Confirms a running suspicion. Returns the number of confirmations, or null if this one does not count. */
 export function hearAccuser(
   suspicions: Suspicions,
   member: number,
@@ -70,7 +71,7 @@ export function hearAccuser(
   return suspicion.accusers.length
 }
 
-/** When the first of some suspicions has lasted long enough. */
+/** Returns the earliest deadline, or NEVER. */
 export function firstDeadline(suspicions: Suspicions): number {
   if (!(suspicions instanceof Map)) return suspicions.firstDeadline()
   let first = NEVER
@@ -78,7 +79,7 @@ export function firstDeadline(suspicions: Suspicions): number {
   return first
 }
 
-/** The members whose suspicions have lasted long enough at a tick, in the order in which they came to be. */
+/** Returns the members whose suspicions have timed out by `tick`, oldest first. */
 export function dueAt(suspicions: Suspicions, tick: number): readonly number[] {
   if (firstDeadline(suspicions) > tick) return NOBODY
   if (!(suspicions instanceof Map)) return suspicions.dueAt(tick)
@@ -89,7 +90,7 @@ export function dueAt(suspicions: Suspicions, tick: number): readonly number[] {
 
 const NOBODY: readonly number[] = []
 
-/** How long a suspicion lasts that so many have confirmed. */
+/** Returns the suspicion timeout after `confirmed` confirmations. */
 export function timeoutMs(
   { confirmations: wanted, leastMs, mostMs }: SuspicionBounds,
   confirmed: number,

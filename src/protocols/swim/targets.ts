@@ -1,6 +1,6 @@
 /**
- * Whom a member probes: one at random, or one after the other in an order that is shuffled anew after each traversal
- * (the paper's section 4.3), so that nobody waits for more than two traversals. The suspected stay among them.
+ * Probe target selection: at random, or round-robin with a reshuffle after each pass (the paper's section
+ * 4.3), so that every member is probed within two passes. Suspects remain targets.
  */
 import { DEAD } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
@@ -13,16 +13,16 @@ import { ALIVE, BURIED, SUSPECTED, type SwimState } from './state.ts'
 
 export const NOBODY = -1
 
-/** The next to be probed, or nobody. */
+/** Returns the next probe target, or NOBODY. */
 export function nextTarget(state: SwimState, settings: SwimSettings, env: Env): number {
   if (settings.targets === 'random') {
     const [target = NOBODY] = pickOthers(state, 1, 'target', isThere, env)
     return target
   }
   const { order } = state
-  // memberlist looks once for each in the list, and whom it skips and the turn of the list are looks too.
-  const most = settings.dialect !== 'paper' ? order.length : 2 * order.length
-  for (let looks = 0; looks < most; looks++) {
+  // memberlist allows one check per listed member, and skipping or wrapping around uses one up.
+  const max = settings.dialect !== 'paper' ? order.length : 2 * order.length
+  for (let checks = 0; checks < max; checks++) {
     if (state.next >= order.length) {
       renewOrder(state, settings, env)
       state.next = 0
@@ -34,29 +34,29 @@ export function nextTarget(state: SwimState, settings: SwimSettings, env: Env): 
   return NOBODY
 }
 
-/** Makes the list ready for its next turn: without the long dead, and in another order. */
+/** Prepares the next pass: reaps the long dead and reshuffles. */
 export function renewOrder(state: SwimState, settings: SwimSettings, env: Env): void {
   reap(state, settings, env)
   shuffle(state.order, env)
 }
 
-/** Puts a new member at a random place of the order. */
+/** Inserts a new member at a random position of the probe order. */
 export function insertTarget(state: SwimState, member: number, { dialect }: SwimSettings, env: Env): void {
   const { order } = state
   if (order.indexOf(member) >= 0) return
   if (dialect !== 'paper') {
-    // It changes places with whoever is there.
-    const place = env.dice(`place of ${member}`).below(order.length)
-    order.push(order.at(place) as number)
-    order.splice(place, 1, member)
+    // memberlist swaps it with the member at that position.
+    const index = env.dice(`place of ${member}`).below(order.length)
+    order.push(order.at(index) as number)
+    order.splice(index, 1, member)
     return
   }
-  const place = env.dice(`place of ${member}`).below(order.length + 1)
-  order.splice(place, 0, member)
-  if (place < state.next) state.next++
+  const index = env.dice(`place of ${member}`).below(order.length + 1)
+  order.splice(index, 0, member)
+  if (index < state.next) state.next++
 }
 
-/** Some others that are believed alive; the paper asks the suspected for help too. */
+/** Picks helpers for an indirect probe: alive members and, in the paper's dialect, suspects too. */
 export function pickHelpers(
   state: SwimState,
   count: number,
@@ -69,14 +69,14 @@ export function pickHelpers(
 }
 
 /**
- * Forgets those that have been dead for as long as gossip goes to the dead. Who has left stays in memberlist's list for ever,
- * and counts wherever the size of the cluster does: that was mended after 0.2.2.
+ * Removes members that have been dead for longer than `gossipToDeadMs`. Members that left stay in
+ * memberlist's list for ever and count towards the cluster size; that was fixed after 0.2.2.
  */
 function reap(state: SwimState, { gossipToDeadMs, dialect }: SwimSettings, env: Env): void {
-  const leastTicks = ticksOf(gossipToDeadMs, env)
+  const minTicks = ticksOf(gossipToDeadMs, env)
   const { order, statuses, changedTicks } = state
   const isOld = (member: number): boolean =>
-    at(statuses, member) === BURIED && env.tick - at(changedTicks, member) > leastTicks
+    at(statuses, member) === BURIED && env.tick - at(changedTicks, member) > minTicks
   for (const member of [...order].filter(isOld))
     if (dialect === 'serf' && at(state.beliefs, member) === DEAD) retire(state, member, env)
     else strike(state, member, env)

@@ -1,39 +1,41 @@
-/** What a member makes of an update, and what a table of that looks like. */
+/** The types of the precedence tables. */
 
-/** What an update says, and the tables know. Dead is the paper's confirm. */
+/** The update types that the tables cover. Dead is the paper's confirm. */
 export type Word = 'alive' | 'suspect' | 'dead'
 
-/** What is believed of the member that an update is about; the last three are about oneself. */
+/** The locally held state of the update's subject. The last three apply to oneself. */
 export type Held = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | 'self' | 'leaving' | 'gone'
 
-/** What is made of it; all but ignoring, refuting and refusing passes the update on. */
+/** What to do with an update. All but ignoring, refuting and conflicts disseminate it. */
 export type UpdateVerdict =
   | 'ignore'
-  /** A member that was not in the list enters it. */
+  /** Add an unlisted member. */
   | 'enter'
-  /** It is alive, in the incarnation that the update names. */
+  /** Mark it alive at the update's incarnation. */
   | 'revive'
-  /** Another process bears its name. */
+  /** Another process claims its name. */
   | 'conflict'
-  /** It is alive at another address, if it was dead for long enough. */
+  /** Accept the new address if the member has been dead for long enough. */
   | 'reclaim'
   | 'suspect'
-  /** One more accuses whom one suspects already. */
+  /** Count a confirmation of a running suspicion. */
   | 'confirm'
-  /** It is dead; or it has left, if it says so itself. */
+  /** Mark it dead, or left if the update comes from the member itself. */
   | 'bury'
   | 'refute'
-  /** Refuted, unless it is just what one says oneself. */
+  /** Refute, unless the update matches what the member announces itself. */
   | 'dispute'
 
 export type Verdicts = readonly [older: UpdateVerdict, same: UpdateVerdict, newer: UpdateVerdict]
 
-/** An exhaustive table; of an alive that comes from another address the last column speaks. */
+/** An exhaustive table. The last column is for an alive from a different address. */
 export interface Order {
   readonly alive: Readonly<Record<Held, readonly [...Verdicts, elsewhere: UpdateVerdict]>>
   readonly suspect: Readonly<Record<Held, Verdicts>>
   readonly dead: Readonly<Record<Held, Verdicts>>
 }
 
-/** What the incarnation of an update is, beside the one believed. */
+/**
+ * How the update's incarnation compares with the stored one; `elsewhere` is an alive from another address.
+ */
 export type Age = 'older' | 'same' | 'newer' | 'elsewhere'

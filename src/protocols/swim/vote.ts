@@ -1,8 +1,5 @@
-/**
- * How Serf settles who keeps a name (hashicorp/serf, serf.go, resolveNodeConflict): whoever hears that another process bears
- * its name asks everybody whom they mean by it, and if most of the answers do not name it, or none comes, it ends itself. So
- * does a process that comes back at a new address before its death was noticed. Consul has that switched off.
- */
+/** Serf's name conflict resolution. */
+
 import { UNKNOWN } from '../../core/belief.ts'
 import { log10 } from '../../core/logarithm.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
@@ -16,17 +13,22 @@ import type { SwimState } from './state.ts'
 import { questionOf, type Update, weightOf } from './update.ts'
 import { letterTo, VOTE } from './wire.ts'
 
-/** A question is out for so many gossip intervals, and for as many more with each digit of the cluster's size. */
+// Name conflict resolution (hashicorp/serf, serf.go, resolveNodeConflict). A process that learns of a
+// conflict queries all members for the holder of its name, and shuts down unless a majority of the responses
+// name it. That also ends a process that returns at a new address before its failure was detected. Consul
+// disables this.
+
+/** The query timeout in gossip intervals, per decimal digit of the cluster size. */
 const INTERVALS = 16
 const NOBODY = -1
 
-/** Asks everybody whom they mean by the member's own name. */
+/** Starts a name-conflict query for the member's own name. */
 export function callVote(state: SwimState, settings: SwimSettings, env: Env): void {
   if (settings.dialect !== 'serf' || state.vote !== null) return
   const there = [...state.order].filter((member) => isThere(at(state.statuses, member))).length
   const endTick = tickIn(INTERVALS * settings.gossipIntervalMs * Math.ceil(log10(there + 1)), env)
   state.vote = { asked: env.tick, endTick, answers: 0, agreeing: 0 }
-  passQuestionOn(
+  broadcastQuery(
     state,
     questionOf(env.self, env.tick, env.place, at(state.addresses, env.self)),
     settings,
@@ -34,26 +36,26 @@ export function callVote(state: SwimState, settings: SwimSettings, env: Env): vo
   )
 }
 
-/** Answers a question that was not heard before, unless it is about oneself, and has it passed on. */
-export function answerVote(state: SwimState, question: Update, settings: SwimSettings, env: Env): Outgoing[] {
-  const { member, incarnation: asked, place, address } = question
+/** Rebroadcasts a new query, and answers it unless it is about the member's own name. */
+export function answerVote(state: SwimState, query: Update, settings: SwimSettings, env: Env): Outgoing[] {
+  const { member, incarnation: asked, place, address } = query
   if (place === env.place || asked <= (state.heardVotes[place] ?? NOBODY)) return []
   state.heardVotes[place] = asked
-  passQuestionOn(state, question, settings, env)
+  broadcastQuery(state, query, settings, env)
   if (member === env.self) return []
   const isMeant = at(state.beliefs, member) !== UNKNOWN && at(state.addresses, member) === address
   const target = isMeant ? placeOf(state, member) : NOBODY
   return [letterTo(state, place, VOTE, { ping: asked, target }, [], settings)]
 }
 
-/** Somebody has answered: it means the node at `place`. */
+/** Counts a response that names a node as the holder. */
 export function countVote({ vote }: SwimState, asked: number, place: number, env: Env): void {
   if (vote === null || vote.asked !== asked) return
   vote.answers++
   if (place === env.place) vote.agreeing++
 }
 
-/** Ends the vote when its time is over, and the process with it when it has lost. */
+/** Ends the query at its timeout, and shuts the process down if it lost. */
 export function closeVote(state: SwimState, env: Env): void {
   const { vote } = state
   if (vote === null || env.tick < vote.endTick) return
@@ -62,7 +64,7 @@ export function closeVote(state: SwimState, env: Env): void {
   if (vote.agreeing < majority) state.quitTick = env.tick + env.params.latencyMinTicks
 }
 
-function passQuestionOn(state: SwimState, question: Update, settings: SwimSettings, env: Env): void {
-  // It stands beside whatever else is passed on, and there is one for each who asks.
-  enqueue(state.queue, 2 * env.nodes + question.place, question, weightOf(question, settings))
+function broadcastQuery(state: SwimState, query: Update, settings: SwimSettings, env: Env): void {
+  // Queued under one key per asking node, so that it replaces no other update.
+  enqueue(state.queue, 2 * env.nodes + query.place, query, weightOf(query, settings))
 }

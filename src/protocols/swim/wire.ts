@@ -1,4 +1,4 @@
-/** The messages: what is in them, what they take along, and what they weigh. */
+/** SWIM's messages: their fields, piggybacking and sizes. */
 import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
 import { turnBit } from '../../core/bit.ts'
 import type { MessageEntry } from '../../core/inspection.ts'
@@ -33,24 +33,27 @@ export const SWIM_MESSAGES: readonly MessageKind[] = [
   { name: 'vote', shape: 'answer', letter: 'V' },
 ]
 
-/** Whoever is at the other end, whatever its address. */
+/** Matches whichever process is on the destination node. */
 export const ANYWHERE = -1
 
-/** What every message carries. */
+/** The body of every SWIM message. */
 export interface SwimBody extends List {
-  /** The address that it was sent to; a process that has another never gets it. */
+  /** The destination address. A process with a different one ignores the message. */
   readonly address: number
-  /** The number of the ping that it is or answers; 0 where there is none. */
+  /** The sequence number of the ping that this is or answers, otherwise 0. */
   readonly ping: number
-  /** Of a ping: the sender's incarnation and address, by which one that is not known is let in. */
+  /** In a ping: the sender's incarnation and address, with which an unknown sender is added. */
   readonly incarnation: number
   readonly sender: number
-  /** Of a ping: whom it is for. Of a ping-req: whom to ping, and whether to say when no answer comes. Of a vote: who is meant. */
+  /**
+   * In a ping: the intended recipient. In a ping-req: whom to ping (`nack` requests a nack). In a vote: the
+   * holder of the name.
+   */
   readonly target: number
   readonly nack: boolean
 }
 
-/** What a datagram holds, and what the parts of one weigh, as MessagePack packs them. */
+/** Datagram capacity and MessagePack part sizes. */
 const DATAGRAM_BYTES = 1400
 const COMPOUND_BYTES = 2
 const PART_BYTES = 2
@@ -61,14 +64,14 @@ const MEMBERLIST_BYTES: Readonly<Record<number, number>> = {
   [NACK]: 11,
   [VOTE]: 90,
 }
-/** The paper's 135 bytes are six updates of 20 and this. */
+/** The header size: the paper's 135 bytes are this plus six updates of 20. */
 const PAPER_BYTES = 15
 const LIST_BYTES = 30
 const ENTRY_BYTES = 65
 
 /**
- * A message of a kind, with no more updates than are given. It is for the node that bears the name of member `to`; or, where
- * it goes to whoever is there, for the node `to` itself.
+ * Builds a message with exactly the given updates. It goes to the node that holds member `to`'s name or, if
+ * addressed ANYWHERE, to node `to` itself.
  */
 export function letterTo(
   state: SwimState,
@@ -78,9 +81,9 @@ export function letterTo(
   updates: readonly Update[],
   settings: SwimSettings,
 ): Outgoing {
-  const isAnswer = kind === ACK || kind === NACK || kind === PUSH_PULL_REPLY || kind === VOTE
-  const known = fields.address ?? (isAnswer ? ANYWHERE : at(state.addresses, to))
-  // Whoever gives another's address gets no letter: that one does, and takes it as sent to its own.
+  const isResponse = kind === ACK || kind === NACK || kind === PUSH_PULL_REPLY || kind === VOTE
+  const known = fields.address ?? (isResponse ? ANYWHERE : at(state.addresses, to))
+  // Messages to a member that advertises another's address go to that node, which accepts them as its own.
   const other = nodeAt(known)
   const address = other < 0 ? known : ANYWHERE
   const place = other >= 0 ? other : address === ANYWHERE ? to : placeOf(state, to)
@@ -88,7 +91,7 @@ export function letterTo(
   return { to: place, kind, body, bytes: bytesOf(kind, updates, settings) }
 }
 
-/** The same with a whole list, of which every entry weighs, written out or not. */
+/** Builds a push-pull message. Every entry counts towards its size, written out or not. */
 export function listTo(
   state: SwimState,
   to: number,
@@ -106,18 +109,21 @@ export function listTo(
   }
 }
 
-/** By kind: what was said last. */
-const said: SwimBody[] = []
+/** By kind: the last body built. */
+const lastBodies: SwimBody[] = []
 
-/** Thousands say the same at a time, and then share it: so it is found again where it was read before. */
+/**
+ * Reuses the previous body if it is equal. Thousands of nodes send the same one, and sharing keeps it in
+ * cache.
+ */
 function bodyOf(
   kind: number,
   address: number,
   { ping = 0, incarnation = 0, sender = 0, target = 0, nack = false }: Partial<SwimBody>,
   updates: readonly Update[],
 ): SwimBody {
-  const last = said[kind]
-  const isSaid =
+  const last = lastBodies[kind]
+  const isRepeat =
     last !== undefined &&
     last.target === target &&
     last.ping === ping &&
@@ -126,9 +132,9 @@ function bodyOf(
     last.sender === sender &&
     last.nack === nack &&
     isSame(last.updates, updates)
-  if (isSaid) return last
+  if (isRepeat) return last
   const body = { address, ping, incarnation, sender, target, nack, updates }
-  said[kind] = body
+  lastBodies[kind] = body
   return body
 }
 
@@ -138,21 +144,21 @@ function isSame(one: readonly Update[], other: readonly Update[]): boolean {
   return true
 }
 
-/** What a member sends as a rule. */
+/** The shared empty result. */
 export const NOTHING: readonly Outgoing[] = []
 
-/** What was sent first, and then the rest: as a rule one of them is nothing, and no list has to be made. */
+/** Concatenates two message lists, without allocating in the usual case that one is empty. */
 export function andThen(first: readonly Outgoing[], then: readonly Outgoing[]): readonly Outgoing[] {
   if (then.length === 0) return first
   return first.length === 0 ? then : [...first, ...then]
 }
 
-/** The same message, by a stream. */
+/** Returns the message with stream transport. */
 export function byStream(message: Outgoing): Outgoing {
   return { ...message, transport: 'stream' }
 }
 
-/** A message that takes along what is to be passed on. */
+/** Builds a message that piggybacks queued updates, after those in `first`. */
 export function laden(
   state: SwimState,
   to: number,
@@ -161,9 +167,9 @@ export function laden(
   settings: SwimSettings,
   first: readonly Update[] = [],
 ): Outgoing {
-  // Most of the time there is no news.
+  // The queue is usually empty.
   if (state.queue.news.length === 0) return letterTo(state, to, kind, fields, first, settings)
-  const taken = take(state.queue, allowanceFor(state, kind, first.length, settings))
+  const taken = take(state.queue, budgetFor(state, kind, first.length, settings))
   return letterTo(state, to, kind, fields, first.length === 0 ? taken : [...first, ...taken], settings)
 }
 
@@ -176,7 +182,10 @@ export function entriesIn(body: SwimBody): MessageEntry[] {
   )
 }
 
-/** A copy of a body in which one bit of a member's incarnation is turned over; the same body if it has no news of it. */
+/**
+ * Returns a copy with one bit of the subject's incarnation flipped, or the same body if it has no such
+ * update.
+ */
 export function garble(body: SwimBody, subject: number, bit: number): SwimBody {
   if (!hasBit(bit)) return body
   const updates = entriesFor(body)
@@ -188,7 +197,7 @@ export function garble(body: SwimBody, subject: number, bit: number): SwimBody {
   return { ...head, updates: updates.with(at, { ...update, incarnation }) }
 }
 
-function allowanceFor(state: SwimState, kind: number, reserved: number, settings: SwimSettings): Allowance {
+function budgetFor(state: SwimState, kind: number, reserved: number, settings: SwimSettings): Allowance {
   const { retransmitMult, updatesPerMessage } = settings
   const count = (updatesPerMessage === 0 ? Number.POSITIVE_INFINITY : updatesPerMessage) - reserved
   const transmits = retransmitLimit(retransmitMult, sizeOf(state), settings)
@@ -204,6 +213,6 @@ function bytesOf(kind: number, updates: readonly Update[], settings: SwimSetting
   if (settings.dialect === 'paper') return PAPER_BYTES + bytes
   const header = MEMBERLIST_BYTES[kind]
   const parts = updates.length + (header === undefined ? 0 : 1)
-  // One part travels by itself.
+  // A single part needs no compound header.
   return (header ?? 0) + bytes + (parts > 1 ? COMPOUND_BYTES + PART_BYTES * parts : 0)
 }

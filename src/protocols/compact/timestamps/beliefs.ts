@@ -1,4 +1,4 @@
-/** What a node believes by its own list: not kept, but read off each stamp and what the node's clock says. */
+/** Derives a node's beliefs from the stamps in its list and its clock. */
 import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../../core/belief.ts'
 import type { Env, Glance, NodeState } from '../../../core/protocol.ts'
 import type { TimestampsSettings } from '../../timestamps.ts'
@@ -6,22 +6,22 @@ import type { Lists } from '../lists.ts'
 import { FORGOTTEN, NEVER_HEARD, type Numbering } from '../numbering.ts'
 
 export interface CompactState extends NodeState {
-  /** When the node begins its next round. */
+  /** The tick of the node's next round. */
   roundTick: number
-  /** What its clock read when it last had a look at it. */
+  /** The last clock reading that the node observed. */
   clockMs: number
-  /** How many members it held live when its last round began, itself included. */
+  /** How many members it believed live at the start of its last round, itself included. */
   live: number
 }
 
 export type OwnEnv = Env<TimestampsSettings>
 
 export interface Beliefs {
-  /** What a node believes of a member when its clock reads this. */
+  /** Returns a node's belief about a member at the given clock reading. */
   of(node: number, member: number, clockMs: number, settings: TimestampsSettings): number
-  /** The node's own entry says what its clock reads, unless it told a later time before. */
+  /** Sets the node's own entry to its clock, unless it has already announced a later time. */
   stampSelf(env: OwnEnv): void
-  /** A clock that was set back makes nobody younger who was removed before. */
+  /** Records the clock reading. If the clock was set back, removed members stay removed. */
   lookAtClock(state: CompactState, env: OwnEnv): void
   glance(state: CompactState, member: number, env: OwnEnv): Glance
   members(state: CompactState, env: OwnEnv): Members
@@ -45,9 +45,9 @@ export function createBeliefs(lists: Lists, numbering: Numbering): Beliefs {
     of,
     stampSelf({ place, clockMs }) {
       const own = lists.at(place)[place] as number
-      const toldMs = own === NEVER_HEARD ? clockMs : numbering.stampMsOf(place, own)
-      // Numbered first, for that may change the numbers in the list.
-      const number = numbering.numberOf(place, Math.max(clockMs, toldMs))
+      const announcedMs = own === NEVER_HEARD ? clockMs : numbering.stampMsOf(place, own)
+      // Compute the rank first, since that may shift the ranks in the list.
+      const number = numbering.numberOf(place, Math.max(clockMs, announcedMs))
       lists.at(place)[place] = number
     },
     lookAtClock(state, { place, clockMs, params }) {

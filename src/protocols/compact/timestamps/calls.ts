@@ -1,4 +1,4 @@
-/** What a node tells others, and whom it calls. */
+/** Sending and merging timestamp lists in compact form. */
 import { REMOVED, UNKNOWN } from '../../../core/belief.ts'
 import { pickPlaces, pickSome } from '../../../core/dice.ts'
 import type { Outgoing } from '../../../core/protocol.ts'
@@ -7,7 +7,7 @@ import type { Lists } from '../lists.ts'
 import { FORGOTTEN, type Numbering } from '../numbering.ts'
 import type { Beliefs, CompactState, OwnEnv } from './beliefs.ts'
 
-/** The one timestamp of whoever only introduces itself. */
+/** A message body that holds only the sender's own timestamp. */
 export interface Introduction {
   readonly member: number
   readonly stampMs: number
@@ -19,11 +19,11 @@ interface SentList<Body = number> {
 }
 
 export interface CompactCalls {
-  /** Begins a round: calls others with a list, or with an introduction where lists are only pulled. */
+  /** Starts a round: sends the list or, in pull mode, only the node's own timestamp. */
   begin(state: CompactState, env: OwnEnv): readonly Outgoing[]
-  /** What is said to one that asked. */
+  /** Returns the reply to a request. */
   reply(to: number, env: OwnEnv): Outgoing
-  /** Who starts anew has nothing to reply with from before. */
+  /** Discards the snapshot of a restarting node. */
   forget(node: number): void
 }
 
@@ -31,33 +31,33 @@ interface Options {
   readonly lists: Lists
   readonly numbering: Numbering
   readonly beliefs: Beliefs
-  /** The lists that are in use beside the nodes' own and those under way. */
+  /** The lists in use besides the nodes' own and those in flight. */
   readonly held: Set<number>
-  /** A list for what is not sent. */
+  /** A list for temporary results. */
   readonly scratch: number
   oldestFor(ms: number): number
 }
 
 export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFor }: Options): CompactCalls {
-  /** By node: what was told at the last round's start, when replies are to carry that. */
+  /** By node: the list as of the round's start, if replies are to carry that. */
   const snapshots = new Map<number, SentList>()
 
   const forget = (node: number): void => {
     held.delete(snapshots.get(node)?.body ?? -1)
     snapshots.delete(node)
   }
-  const remember = (node: number, told: SentList): void => {
+  const remember = (node: number, sent: SentList): void => {
     forget(node)
-    snapshots.set(node, told)
-    held.add(told.body)
+    snapshots.set(node, sent)
+    held.add(sent.body)
   }
 
-  /** What the node may tell others: its list without what is stale by its own clock at this tick. */
-  const tellLive = ({ place, clockMs, params }: OwnEnv, to: number): SentList => {
+  /** Copies the node's list into `to`, without the entries that are stale by its clock. */
+  const copyLive = ({ place, clockMs, params }: OwnEnv, to: number): SentList => {
     let entries = lists.copy(place, to, oldestFor(clockMs - params.tFailMs))
-    const told = lists.at(to)
-    if (told[place] === 0) {
-      told[place] = lists.at(place)[place] as number
+    const sent = lists.at(to)
+    if (sent[place] === 0) {
+      sent[place] = lists.at(place)[place] as number
       entries++
     }
     return { body: to, bytes: entries * BYTES_PER_ENTRY }
@@ -67,43 +67,43 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
     return { body: { member: place, stampMs }, bytes: BYTES_PER_ENTRY }
   }
 
-  /** Whom to call: members that are in a list of the live, and the seeds that are not in the node's own. */
+  /** Picks gossip partners among the live members and the seeds that the node does not list. */
   const choose = (live: SentList, env: OwnEnv): readonly number[] => {
     const { place, clockMs, params, seeds } = env
     const list = lists.at(live.body)
     const own = list[place] as number
-    const strangers = seeds.filter((seed) =>
+    const unlistedSeeds = seeds.filter((seed) =>
       [UNKNOWN, REMOVED].includes(beliefs.of(place, seed, clockMs, params)),
     )
-    const count = live.bytes / BYTES_PER_ENTRY - 1 + strangers.length
+    const count = live.bytes / BYTES_PER_ENTRY - 1 + unlistedSeeds.length
     if (count === 0) return pickSome(seeds, 1, env.dice('seed'))
     list[place] = 0
-    for (const seed of strangers) list[seed] = FORGOTTEN
-    const places =
+    for (const seed of unlistedSeeds) list[seed] = FORGOTTEN
+    const indexes =
       params.spread === 'broadcast'
         ? Array.from({ length: count }, (_, before) => before)
         : pickPlaces(count, params.fanout, env.dice('target'))
-    const chosen = places.map((before) => lists.nth(live.body, before))
-    for (const seed of strangers) list[seed] = 0
+    const selected = indexes.map((before) => lists.nth(live.body, before))
+    for (const seed of unlistedSeeds) list[seed] = 0
     list[place] = own
-    return chosen
+    return selected
   }
 
   return {
     forget,
     begin(state, env) {
       const { exchange, snapshot } = env.params
-      const live = tellLive(env, exchange === 'pull' && !snapshot ? scratch : lists.take())
+      const live = copyLive(env, exchange === 'pull' && !snapshot ? scratch : lists.take())
       state.live = live.bytes / BYTES_PER_ENTRY
       if (snapshot) remember(env.place, live)
       const kind = exchange === 'push' ? PUSH : REQUEST
-      const told = exchange === 'pull' ? introduce(env) : live
-      return choose(live, env).map((to) => ({ to, kind, ...told }))
+      const sent = exchange === 'pull' ? introduce(env) : live
+      return choose(live, env).map((to) => ({ to, kind, ...sent }))
     },
     reply: (to, env) => ({
       to,
       kind: REPLY,
-      ...(snapshots.get(env.place) ?? tellLive(env, lists.take())),
+      ...(snapshots.get(env.place) ?? copyLive(env, lists.take())),
     }),
   }
 }

@@ -1,21 +1,24 @@
-/** What a node makes of a list or of an introduction that it was sent. */
+/** Merges a received list or single timestamp. */
 import { turnBit } from '../../../core/bit.ts'
 import type { Lists } from '../lists.ts'
 import type { Numbering } from '../numbering.ts'
 import type { OwnEnv } from './beliefs.ts'
 import type { Introduction } from './calls.ts'
 
-/** A list under way, or the one timestamp of whoever only introduces itself. */
+/** The id of an in-flight list, or the sender's own timestamp. */
 export type CompactBody = number | Introduction
 
 export interface Merging {
-  /** Merges by maximum; what is stale by the receiver's clock, or too far in its future, is not installed. */
+  /** Merges by maximum, skipping entries that are stale or too far ahead by the receiver's clock. */
   merge(body: CompactBody, env: OwnEnv): void
-  /** What is read when a bit of the member's timestamp was turned on the way. */
+  /** Returns the body with one bit of the subject's timestamp flipped. */
   garble(body: CompactBody, subject: number, bit: number): CompactBody
 }
 
-/** `scratch` is a list for what is not sent, and `oldestFor` says what is too old to be told. */
+/**
+ * `scratch` is a list for temporary results; `oldestFor` returns the lowest ranks that are not older than a
+ * time.
+ */
 export function createMerging(
   lists: Lists,
   numbering: Numbering,
@@ -39,9 +42,9 @@ export function createMerging(
     merge(body, { place, clockMs, params }) {
       const { tFailMs, maxFutureMs } = params
       const list = typeof body === 'number' ? body : listOf(body)
-      const said = maxFutureMs > 0 ? withoutFuture(list, clockMs + maxFutureMs) : list
+      const received = maxFutureMs > 0 ? withoutFuture(list, clockMs + maxFutureMs) : list
       const own = lists.at(place)[place] as number
-      lists.merge(place, said, oldestFor(clockMs - tFailMs))
+      lists.merge(place, received, oldestFor(clockMs - tFailMs))
       lists.at(place)[place] = own
     },
     garble(body, subject, bit) {
@@ -49,10 +52,10 @@ export function createMerging(
         return body.member === subject ? { ...body, stampMs: turnBit(body.stampMs, bit) } : body
       const number = lists.at(body)[subject] as number
       if (number === 0) return body
-      const turned = numbering.numberOf(subject, turnBit(numbering.stampMsOf(subject, number), bit))
+      const flipped = numbering.numberOf(subject, turnBit(numbering.stampMsOf(subject, number), bit))
       const copy = lists.take()
       lists.at(copy).set(lists.at(body))
-      lists.at(copy)[subject] = turned
+      lists.at(copy)[subject] = flipped
       return copy
     },
   }
