@@ -1,4 +1,4 @@
-/** What numbers are made of numbers by functions, with the same bits in every engine. */
+/** Arithmetic builtins, with identical results in every JavaScript engine. */
 import { exp } from '../core/exponential.ts'
 import { ln, log10 } from '../core/logarithm.ts'
 import type { Builtin } from './builtin.ts'
@@ -7,8 +7,8 @@ import { numberIn, sound } from './expected.ts'
 const ANY_COUNT = 100
 
 export const ARITHMETIC: Readonly<Record<string, Builtin>> = {
-  min: numeric((given) => given.reduce((least, one) => Math.min(least, one)), ANY_COUNT),
-  max: numeric((given) => given.reduce((most, one) => Math.max(most, one)), ANY_COUNT),
+  min: numeric((args) => args.reduce((min, one) => Math.min(min, one)), ANY_COUNT),
+  max: numeric((args) => args.reduce((max, one) => Math.max(max, one)), ANY_COUNT),
   floor: numeric(([value = 0]) => Math.floor(value)),
   ceil: numeric(([value = 0]) => Math.ceil(value)),
   abs: numeric(([value = 0]) => Math.abs(value)),
@@ -19,9 +19,9 @@ export const ARITHMETIC: Readonly<Record<string, Builtin>> = {
   log10: numeric(([value = 0]) => log10(value)),
 }
 
-function numeric(compute: (given: readonly number[]) => number, most = 1): Builtin {
+function numeric(compute: (args: readonly number[]) => number, max = 1): Builtin {
   return {
-    takes: [1, most],
-    run: (given, _, at) => sound(compute(given.map((value) => numberIn(value, at))), at),
+    takes: [1, max],
+    run: (args, _, at) => sound(compute(args.map((value) => numberIn(value, at))), at),
   }
 }

@@ -1,4 +1,4 @@
-/** `x = 3`, `x += 3` and `x++`, for names, entries and fields. */
+/** Compiles `x = 3`, `x += 3` and `x++` for variables, list entries and fields. */
 import type { AssignmentExpression, UpdateExpression } from 'acorn'
 import type { Context, Evaluate } from './compiler.ts'
 import { fail } from './failure.ts'
@@ -47,12 +47,12 @@ function targetOf(node: AnyNode, context: Context): (locals: Locals) => Assignab
   if (node.type !== 'Identifier') return fail(node, 'not-in-language')
   const { machine } = context
   const { name } = node
-  const place = context.scope.find(name)
-  if (place === undefined && !context.isTaken(name))
+  const binding = context.scope.find(name)
+  if (binding === undefined && !context.isTaken(name))
     return fail(node, 'new-name', { name, meant: similarName(name, context.scope.names()) ?? '' })
   const read = readName(node, context)
-  if (place === undefined || place.isConstant) return fail(node, 'constant', { name })
-  const { slot, isGlobal } = place
+  if (binding === undefined || binding.isConstant) return fail(node, 'constant', { name })
+  const { slot, isGlobal } = binding
   const target: Assignable = {
     read,
     write(locals, value) {

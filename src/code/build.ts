@@ -1,4 +1,4 @@
-/** From the whole of a text to its functions and what it keeps. */
+/** Compiles a whole script into its functions and globals. */
 import type { FunctionDeclaration, Program as Tree } from 'acorn'
 import type { Complaint } from '../core/complaint.ts'
 import type { Declaration } from '../core/protocol.ts'
@@ -12,18 +12,18 @@ import { type Binding, functionScope, outerScope } from './scope.ts'
 import { compileStatement } from './statements.ts'
 import { HOOKS, namesGiven, SHOWN } from './vocabulary.ts'
 
-/** The parts of a program. */
+/** The compiled parts of a program. */
 export interface Built {
   readonly context: Context
-  /** What it keeps between two calls, in the order of the slots. */
+  /** The global variables, by slot. */
   readonly globals: readonly Binding[]
-  /** What gives that its first values. */
+  /** The globals' initialisers. */
   readonly first: readonly Act[]
 }
 
 /**
- * Builds what can be built of a text, and says all that is wrong with the rest: one complaint for a function at most, since
- * the second is often a consequence of the first.
+ * Compiles as much of a script as possible and collects the errors: at most one per function, since a second
+ * often follows from the first.
  */
 export function build(
   text: string,
@@ -44,11 +44,11 @@ export function build(
   if (tree === null) return { built: null, complaints }
   const { context, routines } = createContext(text, declaration, follower)
   const functions = functionsOf(tree)
-  for (const node of functions) attempt(() => announce(node, context, routines))
+  for (const node of functions) attempt(() => declareFunction(node, context, routines))
   const first = tree.body
     .filter((node) => node.type !== 'FunctionDeclaration')
-    .flatMap((node) => attempt(() => outside(node, context)) ?? [])
-  for (const node of functions) attempt(() => fillIn(node, context))
+    .flatMap((node) => attempt(() => compileTopLevel(node, context)) ?? [])
+  for (const node of functions) attempt(() => compileBody(node, context))
   for (const name of [SHOWN.stamps, SHOWN.beliefs])
     attempt(() => context.scope.find(name) ?? fail(WHOLE, 'missing-name', { name }))
   return { built: { context, globals: context.scope.own(), first }, complaints }
@@ -82,24 +82,24 @@ function functionsOf({ body }: Tree): readonly FunctionDeclaration[] {
   return body.filter((node): node is FunctionDeclaration => node.type === 'FunctionDeclaration')
 }
 
-/** Makes a function known to all others, which may stand before it. */
-function announce(node: FunctionDeclaration, context: Context, routines: Map<string, Routine>): void {
+/** Declares a function before any body is compiled, so that it can be called from above. */
+function declareFunction(node: FunctionDeclaration, context: Context, routines: Map<string, Routine>): void {
   const { id, params, async, generator } = node
   const { name } = id
   if (async || generator) fail(node, 'not-in-language')
   if (context.isTaken(name)) fail(id, 'taken-name', { name })
-  const most = Object.hasOwn(HOOKS, name) ? HOOKS[name as keyof typeof HOOKS] : params.length
-  if (params.length > most) fail(id, 'arguments', { name, count: params.length, least: 0, most })
+  const max = Object.hasOwn(HOOKS, name) ? HOOKS[name as keyof typeof HOOKS] : params.length
+  if (params.length > max) fail(id, 'arguments', { name, count: params.length, least: 0, most: max })
   const levels = depthOf(node)
   routines.set(name, { name, takes: params.length, levels, body: () => 0 })
 }
 
-/** What stands outside of functions: names that are kept, and nothing that does something. */
-function outside(node: AnyNode, context: Context): Act {
+/** Compiles a top-level statement. Only variable declarations are allowed. */
+function compileTopLevel(node: AnyNode, context: Context): Act {
   return node.type === 'VariableDeclaration' ? context.statement(node, context) : fail(node, 'only-functions')
 }
 
-function fillIn({ id, params, body }: FunctionDeclaration, outer: Context): void {
+function compileBody({ id, params, body }: FunctionDeclaration, outer: Context): void {
   const routine = outer.routines.get(id.name)
   if (routine === undefined) return
   const scope = functionScope(outer.scope, outer.isTaken)

@@ -2,9 +2,9 @@ import type { Stretch } from './failure.ts'
 import type { Machine } from './machine.ts'
 import type { Value } from './value.ts'
 
-/** A function that the language brings along. */
+/** A built-in function of the teaching language. */
 export interface Builtin {
-  /** How many values it takes, at least and at most. */
+  /** The minimum and maximum number of arguments. */
   readonly takes: readonly [number, number]
   run(given: readonly Value[], machine: Machine, at: Stretch): Value
 }

@@ -1,4 +1,4 @@
-/** The functions that the language brings along. Whatever takes longer for more entries is paid for by the entry. */
+/** The teaching language's built-in functions. Those whose work grows with their input use fuel per entry. */
 import { pickSome } from '../core/dice.ts'
 import { tickIn } from '../core/timer.ts'
 import { ARITHMETIC } from './arithmetic.ts'
@@ -10,32 +10,31 @@ import { LISTS } from './lists.ts'
 import { diceFor, type Machine, make, spend } from './machine.ts'
 import { copyValue, type Value } from './value.ts'
 
-/** What a number weighs on a wire. */
 const BYTES_PER_NUMBER = 8
-/** More than this nobody can be asked to choose from. */
-const MOST_SIDES = 4294967296
+/** The largest bound that `random` accepts. */
+const MAX_RANDOM_BOUND = 4294967296
 
-/** What a throw of dice costs beside other steps. */
-const DICE_STEPS = 8
-/** The longest time that anybody waits for. */
-const LONGEST_MS = 1_000_000_000_000
-/** No message can be heavier. */
+/** The fuel cost of one random draw. */
+const DRAW_STEPS = 8
+/** The longest delay that `after` accepts. */
+const MAX_DELAY_MS = 1_000_000_000_000
+/** The largest message size that `send` accepts. */
 const MOST_BYTES = 1_000_000_000
 
 export const BUILTINS: Readonly<Record<string, Builtin>> = {
   ...ARITHMETIC,
   ...LISTS,
-  /** The time of day by this node's own clock, in ms. It can be set, and wrong. */
+  /** The node's wall clock in ms, which can be set or wrong. */
   now: { takes: [0, 0], run: (_, { env }) => env.clockMs },
-  /** The ms that have passed by this node's stopwatch, which nobody sets. */
+  /** The node's monotonic clock in ms. */
   elapsed: { takes: [0, 0], run: (_, { env }) => env.monotonicMs },
-  /** The number of the tick that it is: the cluster's time, which no clock gets wrong. */
+  /** The current tick, which no clock fault affects. */
   tick: { takes: [0, 0], run: (_, { env }) => env.tick },
-  /** The tick at which this node's stopwatch will have gone on by so many ms, if it goes on as it does. */
-  after: { takes: [1, 1], run: ([ms = null], { env }, at) => tickIn(wholeIn(ms, 0, LONGEST_MS, at), env) },
-  /** The number of the round that this node is in; it begins its rounds at a time of its own. */
+  /** The tick at which the monotonic clock will have advanced by the given ms, at its current rate. */
+  after: { takes: [1, 1], run: ([ms = null], { env }, at) => tickIn(wholeIn(ms, 0, MAX_DELAY_MS, at), env) },
+  /** The node's current round number. Nodes may start their rounds at different ticks. */
   round: { takes: [0, 0], run: (_, { env }) => Math.floor(env.nextRoundTick / env.params.ticksPerRound) },
-  /** Lets this node begin a round at once, and not only when it is time to. */
+  /** Starts a round immediately. */
   beginRound: {
     takes: [0, 0],
     run(_, machine) {
@@ -43,51 +42,47 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
       return null
     },
   },
-  /** What a process that begins now is numbered by: later than all before it, even if the clock was set back. */
+  /** A generation number above all earlier ones, even if the clock was set back. */
   newGeneration: { takes: [0, 0], run: (_, { env }) => env.generation() },
   copy: {
     takes: [1, 1],
     run: ([value = null], machine, at) => copyValue(value, at, (entries) => make(machine, entries, at)),
   },
 
-  /**
-   * Sends a message to a member: of which kind, what it says and, if that is not obvious, what it weighs; by a datagram, or
-   * by a stream.
-   */
+  /** `send(to, kind, body, bytes?, transport?)` */
   send: { takes: [3, 5], run: send },
 
-  /** A whole number below a bound, each as likely; streams of different purposes know nothing of each other. */
+  /** A uniform integer below a bound. Each purpose has an independent stream. */
   random: {
     takes: [1, 2],
     run([sides = null, purpose = 'dice'], machine, at) {
-      return diceFor(machine, textIn(purpose, at)).below(wholeIn(sides, 1, MOST_SIDES, at))
+      return diceFor(machine, textIn(purpose, at)).below(wholeIn(sides, 1, MAX_RANDOM_BOUND, at))
     },
   },
-  /** So many different entries of a list, at random; all of them when there are fewer. */
+  /** `count` distinct random entries of a list, or all of them if there are fewer. */
   pick: {
     takes: [2, 3],
     run([list = null, count = null, purpose = 'dice'], machine, at) {
       const from = listIn(list, at)
       make(machine, from.length, at)
       const wanted = wholeIn(count, 0, Number.MAX_SAFE_INTEGER, at)
-      // Each that is chosen takes a throw of dice.
-      spend(machine, DICE_STEPS * Math.min(wanted, from.length), at)
+      // Each pick takes one random draw.
+      spend(machine, DRAW_STEPS * Math.min(wanted, from.length), at)
       return pickSome(from, wanted, diceFor(machine, textIn(purpose, at)))
     },
   },
 }
 
-/** Sends a message; what it weighs may be said, in bytes. */
-function send(given: readonly Value[], machine: Machine, at: Stretch): null {
-  const [to = null, kind = null, said = null, weight, transport = 'datagram'] = given
+function send(args: readonly Value[], machine: Machine, at: Stretch): null {
+  const [to = null, kind = null, content = null, size, transport = 'datagram'] = args
   const { env, kinds, outgoing } = machine
   const receiver = wholeIn(to, 0, env.nodes - 1, at)
   if (receiver === env.self) fail(at, 'to-itself')
   const index = kinds.indexOf(textIn(kind, at))
   if (index < 0) fail(at, 'unknown-kind', { name: String(kind), kinds: kinds.join(', ') })
   if (outgoing.length >= MOST_MESSAGES) fail(at, 'too-large', { what: 'messages', maximum: MOST_MESSAGES })
-  const body = copyValue(said, at, (entries) => make(machine, entries, at))
-  const bytes = weight === undefined ? bytesOf(body, machine, at) : wholeIn(weight, 0, MOST_BYTES, at)
+  const body = copyValue(content, at, (entries) => make(machine, entries, at))
+  const bytes = size === undefined ? bytesOf(body, machine, at) : wholeIn(size, 0, MOST_BYTES, at)
   if (transport !== 'datagram' && transport !== 'stream')
     fail(at, 'unknown-transport', { name: textIn(transport, at) })
   const message = { to: receiver, kind: index, body, bytes }
@@ -95,7 +90,7 @@ function send(given: readonly Value[], machine: Machine, at: Stretch): null {
   return null
 }
 
-/** What a body weighs on a wire when nobody says: eight bytes for each number that is there. */
+/** Returns a body's default size in bytes: eight for each finite number. */
 export function bytesOf(body: Value, machine: Machine, at: Stretch): number {
   if (typeof body === 'number') return Number.isFinite(body) ? BYTES_PER_NUMBER : 0
   if (typeof body === 'string') return body.length

@@ -1,4 +1,4 @@
-/** Calls: of the text's own functions, of those that the language brings along, and of what lists can do. */
+/** Compiles calls to script functions, builtins and list methods. */
 import type { CallExpression, MemberExpression } from 'acorn'
 import { BUILTINS } from './builtins.ts'
 import type { Context, Evaluate, Routine } from './compiler.ts'
@@ -11,7 +11,7 @@ import type { Locals } from './scope.ts'
 import { similarName } from './similar.ts'
 import type { Value } from './value.ts'
 
-/** What a call costs beside the steps of the function: a place for its names. */
+/** The fuel cost of a call itself, for allocating its locals. */
 const CALL_STEPS = 5
 
 export function compileCall(node: CallExpression, context: Context): Evaluate {
@@ -19,11 +19,11 @@ export function compileCall(node: CallExpression, context: Context): Evaluate {
   if (callee.type === 'MemberExpression') return callMethod(node, callee, context)
   if (callee.type !== 'Identifier') return fail(callee, 'not-in-language')
   const { name } = callee
-  const given = node.arguments.map((argument) => context.expression(argument, context))
+  const args = node.arguments.map((argument) => context.expression(argument, context))
   const routine = context.routines.get(name)
   if (routine !== undefined) {
-    checkCount(node, name, given.length, routine.takes, routine.takes)
-    return callRoutine(node, routine, given, context)
+    checkCount(node, name, args.length, routine.takes, routine.takes)
+    return callRoutine(node, routine, args, context)
   }
   const builtin = Object.hasOwn(BUILTINS, name) ? BUILTINS[name] : undefined
   if (builtin === undefined) {
@@ -32,12 +32,12 @@ export function compileCall(node: CallExpression, context: Context): Evaluate {
     const meant = calledHere(name) ?? similarName(name, names) ?? ''
     return fail(callee, 'unknown-function', { name, meant })
   }
-  checkCount(node, name, given.length, ...builtin.takes)
+  checkCount(node, name, args.length, ...builtin.takes)
   const { machine } = context
-  return (locals) => builtin.run(valuesOf(given, locals), machine, node)
+  return (locals) => builtin.run(valuesOf(args, locals), machine, node)
 }
 
-/** Runs a function with these values. */
+/** Calls a script function and returns its result. */
 export function enter(
   routine: Routine,
   values: readonly Value[],
@@ -57,14 +57,14 @@ export function enter(
 function callRoutine(
   node: CallExpression,
   routine: Routine,
-  given: readonly Evaluate[],
+  args: readonly Evaluate[],
   context: Context,
 ): Evaluate {
   const { follower, scope, machine, routine: caller } = context
-  if (follower === null) return (locals) => enter(routine, valuesOf(given, locals), context, node)
+  if (follower === null) return (locals) => enter(routine, valuesOf(args, locals), context, node)
   const names = scope.visible()
   return (locals) => {
-    const answer = enter(routine, valuesOf(given, locals), context, node)
+    const answer = enter(routine, valuesOf(args, locals), context, node)
     follower.step({ at: node, machine, routine: caller, names, locals, answer })
     return answer
   }
@@ -80,18 +80,18 @@ function callMethod(node: CallExpression, callee: MemberExpression, context: Con
     })
   checkCount(node, name, node.arguments.length, ...method.takes)
   const owner = context.expression(callee.object, context)
-  const given = node.arguments.map((argument) => context.expression(argument, context))
+  const args = node.arguments.map((argument) => context.expression(argument, context))
   const { machine } = context
   return (locals) => {
     const list = ownerOf(owner(locals), node)
-    return method.run(list, valuesOf(given, locals), machine, node)
+    return method.run(list, valuesOf(args, locals), machine, node)
   }
 }
 
-function valuesOf(given: readonly Evaluate[], locals: Locals): Value[] {
-  return given.map((value) => value(locals))
+function valuesOf(args: readonly Evaluate[], locals: Locals): Value[] {
+  return args.map((value) => value(locals))
 }
 
-function checkCount(node: CallExpression, name: string, count: number, least: number, most: number): void {
-  if (count < least || count > most) fail(node, 'arguments', { name, count, least, most })
+function checkCount(node: CallExpression, name: string, count: number, min: number, max: number): void {
+  if (count < min || count > max) fail(node, 'arguments', { name, count, least: min, most: max })
 }

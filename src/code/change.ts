@@ -1,63 +1,72 @@
-/** What is different between two moments of what a node keeps. */
+/** Snapshots a script's values and reports what changed between two snapshots. */
 import { copyValue, type Fields, isTable, kindOf, type Value } from './value.ts'
 
-/** Something that has changed. */
+/** One changed value. */
 export interface ValueChange {
-  /** What it is called: `memberList[3]`, `probe.target`. */
+  /** Its path, such as `memberList[3]` or `probe.target`. */
   readonly path: string
-  /** What stood there; undefined when there was no such place. */
+  /** Undefined if the entry did not exist. */
   readonly before: Value | undefined
-  /** What stands there now; undefined when the place is gone. */
+  /** Undefined if the entry no longer exists. */
   readonly after: Value | undefined
 }
 
-type Tell = (change: ValueChange) => void
+type OnChange = (change: ValueChange) => void
 
 /**
- * A copy of a value as it is now. Of what has not changed since the last copy it is that very copy, so that a long row of
- * them takes little room; what has changed is told, down to the single entry.
- * @throws when values lie too deep within each other.
+ * Returns a snapshot of `now` that shares unchanged parts with the previous one, so a long series takes
+ * little memory. Reports each changed entry to `onChange`. Throws if values are nested too deeply.
  */
 export function refresh(
   copied: Value | undefined,
   now: Value | undefined,
   path = '',
-  tell: Tell = () => undefined,
+  onChange: OnChange = () => undefined,
 ): Value | undefined {
   if (copied === now) return copied
   if (copied !== undefined && now !== undefined && kindOf(copied) === kindOf(now)) {
-    if (isTable(copied) && isTable(now)) return refreshTable(copied, now, path, tell)
-    if (Array.isArray(copied) && Array.isArray(now)) return refreshList(copied, now, path, tell)
-    if (kindOf(now) === 'record') return refreshRecord(copied as Fields, now as Fields, path, tell)
+    if (isTable(copied) && isTable(now)) return snapshotTable(copied, now, path, onChange)
+    if (Array.isArray(copied) && Array.isArray(now)) return snapshotList(copied, now, path, onChange)
+    if (kindOf(now) === 'record') return snapshotRecord(copied as Fields, now as Fields, path, onChange)
   }
   const after = now === undefined ? now : copyValue(now, { start: 0, end: 0 }, () => undefined)
-  tell({ path, before: copied, after })
+  onChange({ path, before: copied, after })
   return after
 }
 
-function refreshTable(copied: Float64Array, now: Float64Array, path: string, tell: Tell): Float64Array {
+function snapshotTable(
+  copied: Float64Array,
+  now: Float64Array,
+  path: string,
+  onChange: OnChange,
+): Float64Array {
   let isSame = copied.length === now.length
   for (let at = 0; at < Math.max(copied.length, now.length); at++) {
     if (copied[at] === now[at]) continue
     isSame = false
-    tell({ path: `${path}[${at}]`, before: copied[at], after: now[at] })
+    onChange({ path: `${path}[${at}]`, before: copied[at], after: now[at] })
   }
   return isSame ? copied : now.slice()
 }
 
-function refreshList(copied: readonly Value[], now: readonly Value[], path: string, tell: Tell): Value[] {
+function snapshotList(
+  copied: readonly Value[],
+  now: readonly Value[],
+  path: string,
+  onChange: OnChange,
+): Value[] {
   const entries = Array.from({ length: Math.max(copied.length, now.length) }, (_, at) =>
-    refresh(copied[at], now[at], `${path}[${at}]`, tell),
+    refresh(copied[at], now[at], `${path}[${at}]`, onChange),
   )
   const isSame = copied.length === now.length && entries.every((entry, at) => entry === copied[at])
-  // Behind the end of the list that is now there is nothing.
+  // Drop the entries beyond the list's new length.
   return isSame ? (copied as Value[]) : (entries.slice(0, now.length) as Value[])
 }
 
-function refreshRecord(copied: Fields, now: Fields, path: string, tell: Tell): Fields {
+function snapshotRecord(copied: Fields, now: Fields, path: string, onChange: OnChange): Fields {
   const names = [...new Set([...Object.keys(copied), ...Object.keys(now)])]
   const fields = names.map(
-    (name) => [name, refresh(copied[name], now[name], `${path}.${name}`, tell)] as const,
+    (name) => [name, refresh(copied[name], now[name], `${path}.${name}`, onChange)] as const,
   )
   const isSame = fields.every(([name, field]) => field === copied[name])
   return isSame ? copied : (Object.fromEntries(fields.filter(([, field]) => field !== undefined)) as Fields)

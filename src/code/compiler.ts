@@ -1,14 +1,14 @@
-/** What the parts of a program share while it is made of a tree of syntax. */
+/** Types shared by the parts of the compiler, which turns a syntax tree into closures. */
 import type { Stretch } from './failure.ts'
 import type { Machine } from './machine.ts'
 import type { AnyNode } from './parse.ts'
 import type { Binding, Locals, Scope } from './scope.ts'
 import type { Value } from './value.ts'
 
-/** Computes a value. */
+/** A compiled expression. */
 export type Evaluate = (locals: Locals) => Value
 
-/** Does something, and says how it goes on. */
+/** A compiled statement. Returns how control flow continues. */
 export type Act = (locals: Locals) => Next
 
 export type Next = typeof GO_ON | typeof BREAK | typeof CONTINUE | typeof RETURN
@@ -17,49 +17,49 @@ export const BREAK = 1
 export const CONTINUE = 2
 export const RETURN = 3
 
-/** A function of the text. */
+/** A function defined by the script. */
 export interface Routine {
   readonly name: string
-  /** How many values it takes. */
+  /** The number of parameters. */
   readonly takes: number
-  /** The levels of syntax that it adds to the engine's stack. */
+  /** Its syntax depth, which estimates its use of the JavaScript stack. */
   readonly levels: number
-  /** Set once all functions are known, for each may call any. */
+  /** Set after all functions are declared, since any may call any other. */
   body: Act
 }
 
-/** Somebody who follows a program line by line. Without one a program is made that does not know of it. */
+/** Observes a program line by line. A program compiled without one has no tracing overhead. */
 export interface LineListener {
-  /** What stands there is about to run, or to go on because a function that it called has answered. */
+  /** Called before a line runs, and again when a function that it called has returned. */
   step(moment: LineMoment): void
 }
 
 export interface LineMoment {
   readonly at: Stretch
   readonly machine: Machine
-  /** The function that it is in; empty outside of functions. */
+  /** The enclosing function; empty at the top level. */
   readonly routine: string
-  /** The function's own names that are known there. */
+  /** The local variables in scope. */
   readonly names: readonly Binding[]
   readonly locals: Locals
-  /** What the function answered that was called. */
+  /** The return value of the call that just finished. */
   readonly answer?: Value
 }
 
-/** What is known where a piece of a text is compiled. */
+/** The compiler's context at one position in the script. */
 export interface Context {
   readonly text: string
   readonly machine: Machine
   readonly routines: ReadonlyMap<string, Routine>
-  /** Names that the node is told the values of: itself, the parameters, what can be believed. */
+  /** Predefined names: `self`, the parameters and the belief constants. */
   readonly given: ReadonlyMap<string, (machine: Machine) => Value>
-  /** Whether a name means something already, wherever it stands. */
+  /** Whether a name is reserved by a function, builtin or predefined name. */
   isTaken(name: string): boolean
   readonly follower: LineListener | null
   readonly scope: Scope
-  /** The function around it; empty outside of functions. */
+  /** The enclosing function; empty at the top level. */
   readonly routine: string
-  /** Compiles what computes a value, and what does something; here, so that no two files need each other. */
+  /** The recursive entry points, passed here to avoid import cycles. */
   expression(node: AnyNode, context: Context): Evaluate
   statement(node: AnyNode, context: Context): Act
 }

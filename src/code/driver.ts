@@ -1,4 +1,4 @@
-/** Calls a text for a node, and after a call reads from what it keeps when the node wakes and what it shows. */
+/** Calls a script's hooks for a node, then reads its wake-up times and member list from its globals. */
 import type { Members } from '../core/belief.ts'
 import { NEVER } from '../core/clock.ts'
 import type { Env, NodeState, Outgoing } from '../core/protocol.ts'
@@ -7,35 +7,35 @@ import type { Program } from './program.ts'
 import type { Value } from './value.ts'
 import { type Hook, SHOWN } from './vocabulary.ts'
 
-/** Plain data: what the text keeps, and what has to be known to call it in time. */
+/** The state of a scripted node, as plain data. */
 export interface CodeState extends NodeState {
-  /** When the node begins its next round; NEVER while it begins none. */
+  /** The tick of the node's next round; NEVER while it is idle. */
   roundTick: number
-  /** What the text keeps, in the order in which it names it. */
+  /** The script's global variables, in declaration order. */
   readonly globals: Value[]
 }
 
 type HookCall<Result> = (hook: Hook, values: readonly unknown[], state: CodeState, env: Env) => Result
 
 interface Driver {
-  /** Calls a hook if the text has it, and plans nothing: several may be due in one tick. */
+  /** Calls a hook if it is defined, without rescheduling: several may be due in one tick. */
   readonly call: HookCall<readonly Outgoing[]>
-  /** Calls a hook, and plans what follows from it. */
+  /** Calls a hook and reschedules the node. */
   readonly answer: HookCall<readonly Outgoing[]>
   readonly open: HookCall<CodeState>
   plan(state: CodeState, env: Env): void
-  /** The state of a node before any hook was called. */
+  /** Returns a node's state before any hook has run. */
   begin(env: Env): CodeState
   members(state: CodeState, env: Env): Members
 }
 
-/** One driver serves all nodes that run a program. */
-export function createDriver(program: Program, kept: KeptNames): Driver {
-  /** What was last shown of a node; only a call can change it. */
-  const shown = new WeakMap<CodeState, Members>()
-  const show = (state: CodeState, env: Env): Members => {
-    const members = kept.members(state.globals, env)
-    shown.set(state, members)
+/** Creates the driver, which all nodes that run the program share. */
+export function createDriver(program: Program, special: KeptNames): Driver {
+  /** Each node's last member list; only a hook call can change it. */
+  const memberCache = new WeakMap<CodeState, Members>()
+  const readMembers = (state: CodeState, env: Env): Members => {
+    const members = special.members(state.globals, env)
+    memberCache.set(state, members)
     return members
   }
 
@@ -45,20 +45,20 @@ export function createDriver(program: Program, kept: KeptNames): Driver {
     if (isRoundDue) state.roundTick = env.tick
     return outgoing
   }
-  /** The node wakes for its round, and when one of its times has passed. */
+  /** Schedules the next wake-up: the next round or the script's earliest timer. */
   const plan = (state: CodeState, env: Env): void => {
-    if (!kept.isAwake(state.globals)) state.roundTick = NEVER
+    if (!special.isAwake(state.globals)) state.roundTick = NEVER
     else if (state.roundTick === NEVER) state.roundTick = env.nextRoundTick
-    const alarmTick = env.tickAfterClock(kept.time(state.globals, SHOWN.alarm))
-    const timerTick = env.tickAfterMonotonic(kept.time(state.globals, SHOWN.timer))
-    const wakeTick = Math.max(env.tick, Math.ceil(kept.time(state.globals, SHOWN.wake)))
+    const alarmTick = env.tickAfterClock(special.time(state.globals, SHOWN.alarm))
+    const timerTick = env.tickAfterMonotonic(special.time(state.globals, SHOWN.timer))
+    const wakeTick = Math.max(env.tick, Math.ceil(special.time(state.globals, SHOWN.wake)))
     state.wakeTick = Math.min(state.roundTick, alarmTick, timerTick, wakeTick, NEVER)
-    // Nobody can know what a text will do when it wakes.
+    // A script may send whenever it wakes.
     state.sendTick = state.wakeTick
-    // What cannot be shown ends the program here and now, whether somebody looks or not.
-    show(state, env)
+    // Validate the member list now, so that an error does not depend on whether a view reads it.
+    readMembers(state, env)
   }
-  /** Without times of its own a text plans nothing but its rounds, and no message changes these. */
+  /** A script without timers only wakes for rounds, which messages do not reschedule. */
   const isTimed = [SHOWN.alarm, SHOWN.timer, SHOWN.wake, SHOWN.awake].some((name) =>
     program.names.includes(name),
   )
@@ -74,17 +74,24 @@ export function createDriver(program: Program, kept: KeptNames): Driver {
   ): readonly Outgoing[] => {
     const outgoing = call(hook, values, state, env)
     if (isTimed || hook !== 'onMessage' || state.roundTick <= env.tick) plan(state, env)
-    else show(state, env)
+    else readMembers(state, env)
     return outgoing
   }
-  /** A process comes up; one that says when it wakes begins no round before. */
+  /** Runs a start hook. A script that sets `wake` starts no round before that tick. */
   const open = (hook: Hook, values: readonly unknown[], state: CodeState, env: Env): CodeState => {
     answer(hook, values, state, env)
-    const wake = kept.time(state.globals, SHOWN.wake)
+    const wake = special.time(state.globals, SHOWN.wake)
     if (wake < NEVER) state.wakeTick = Math.max(state.wakeTick, Math.ceil(wake))
     state.sendTick = state.wakeTick
     return state
   }
 
-  return { call, answer, open, plan, begin, members: (state, env) => shown.get(state) ?? show(state, env) }
+  return {
+    call,
+    answer,
+    open,
+    plan,
+    begin,
+    members: (state, env) => memberCache.get(state) ?? readMembers(state, env),
+  }
 }

@@ -1,7 +1,7 @@
-/** What people write who have learned to program in Python, and what it is called here. */
+/** Hints for error messages: what a Python programmer or a typo probably meant. */
 
-/** By the word or the sign that they write. */
-const CALLED_HERE: ReadonlyMap<string, string> = new Map([
+/** The teaching language's equivalents, by the word or operator written. */
+const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
   ['def', 'function name(…) { … }'],
   ['elif', 'else if (…) { … }'],
   ['pass', '{ }'],
@@ -25,28 +25,28 @@ const CALLED_HERE: ReadonlyMap<string, string> = new Map([
   ['index', 'indexOf'],
 ])
 
-/** Behind these words stands a condition or a list, in brackets. */
+/** Keywords that need parentheses around their condition or list. */
 const HEADS: ReadonlyMap<string, string> = new Map([
   ['if', 'if (…) { … }'],
   ['while', 'while (…) { … }'],
   ['for', 'for (const one of list) { … }'],
 ])
 
-/** What a word or a sign of another language is called here; none for one that is of no other. */
+/** Returns the equivalent of another language's word or operator, if one is known. */
 export function calledHere(wrote: string): string | undefined {
-  return CALLED_HERE.get(wrote)
+  return EQUIVALENTS.get(wrote)
 }
 
-/** Something that is written otherwise here. */
+/** What the user wrote, and what to write instead. */
 export interface Otherwise {
   readonly wrote: string
   readonly write: string
 }
 
-/** So much before a place is looked at, for nobody looks for a word in a line without end. */
+/** Characters to examine around an error, which bounds the work on very long lines. */
 const AROUND = 80
 
-/** What was meant where a text stops to be a program; null when nobody can tell. */
+/** Guesses what was meant at a syntax error, or returns null. */
 export function otherwiseAt(text: string, at: number): Otherwise | null {
   const above = text.slice(Math.max(0, at - AROUND), at)
   const before = above.slice(above.lastIndexOf('\n') + 1)
@@ -60,7 +60,7 @@ export function otherwiseAt(text: string, at: number): Otherwise | null {
   const [last = ''] = /(\w+|#)$/.exec(before.trimEnd()) ?? []
   const [first = ''] = /(?<=^[}\s]*)(def|elif)\b/.exec(before) ?? []
   for (const wrote of [found, last, first]) {
-    const write = CALLED_HERE.get(wrote)
+    const write = EQUIVALENTS.get(wrote)
     if (write) return { wrote, write }
   }
   const write = HEADS.get(last)

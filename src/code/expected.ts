@@ -1,4 +1,4 @@
-/** Values that must be of one kind: whoever is given another ends the program. */
+/** Run-time type checks. A value of the wrong type ends the program. */
 import { fail, type Stretch } from './failure.ts'
 import { isTable, type Kind, kindOf, type Table, type Value } from './value.ts'
 
@@ -18,7 +18,7 @@ export function tableIn(value: Value, at: Stretch): Table {
   return isTable(value) ? value : wrong(value, 'table', at)
 }
 
-/** A whole number within bounds. */
+/** Checks for an integer within inclusive bounds. */
 export function wholeIn(value: Value, minimum: number, maximum: number, at: Stretch): number {
   const number = numberIn(value, at)
   if (!Number.isInteger(number) || number < minimum || number > maximum)
@@ -26,12 +26,12 @@ export function wholeIn(value: Value, minimum: number, maximum: number, at: Stre
   return number
 }
 
-/** A number that is one: the engine has one that is none. */
+/** Rejects NaN, which the teaching language does not have. */
 export function sound(result: number, at: Stretch): number {
   return Number.isNaN(result) ? fail(at, 'no-number') : result
 }
 
-/** Ends a program that took one kind of value for another. */
+/** Throws a type error. */
 export function wrong(value: Value, wanted: Kind, at: Stretch): never {
   return fail(at, 'wrong-kind', { found: kindOf(value), wanted })
 }

@@ -1,4 +1,4 @@
-/** From a tree of syntax to functions that compute its values. What the language does not have is refused here. */
+/** Compiles expressions to closures, and rejects JavaScript syntax that the teaching language lacks. */
 import type {
   ArrayExpression,
   BinaryExpression,
@@ -21,7 +21,6 @@ import type { AnyNode } from './parse.ts'
 import type { Locals } from './scope.ts'
 import type { Value } from './value.ts'
 
-/** What computes an expression. */
 export function compileExpression(node: AnyNode, context: Context): Evaluate {
   switch (node.type) {
     case 'Literal':
@@ -57,7 +56,7 @@ export function compileExpression(node: AnyNode, context: Context): Evaluate {
   }
 }
 
-/** A condition: it is true or false, and nothing is taken for either. */
+/** Compiles a condition. It must be a boolean; there is no truthiness. */
 export function compileTest(node: AnyNode, context: Context): (locals: Locals) => boolean {
   const value = context.expression(node, context)
   return (locals) => truthIn(value(locals), node)

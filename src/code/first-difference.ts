@@ -1,28 +1,28 @@
-/** Where two texts come apart that carry out the same call. */
+/** Finds the first step at which two scripts diverge on the same call. */
 import { refresh } from './change.ts'
 import type { LineStep, Named } from './recording.ts'
 import { copyValue, type Value } from './value.ts'
 
-/** A text, and what ran of it in a call. */
+/** A script and the steps that it ran in one call. */
 export interface Carried {
   readonly text: string
   readonly steps: readonly LineStep[]
 }
 
-/** The first step of a call of which something else comes than by another text; null when all is the same. */
+/** Returns the index of the first step whose effect differs from the other script's, or null. */
 export function firstDifference({ text, steps }: Carried, other: Carried): number | null {
   const more = linesOf(text) - linesOf(other.text)
   for (let at = 0; at < Math.max(steps.length, other.steps.length); at++) {
     const [step, its] = [steps[at], other.steps[at]]
-    // Where a step leads, and what that finds, is its work.
-    if (!step || !its || !isSamePlace(step, its, more) || !isAlike(step.locals, its.locals))
+    // A different next line or different locals are the effect of the previous step.
+    if (!step || !its || !isSameLine(step, its, more) || !isAlike(step.locals, its.locals))
       return Math.max(0, Math.min(at, steps.length) - 1)
-    if (!isSame(workOf(step), workOf(its))) return at
+    if (!isSame(effectsOf(step), effectsOf(its))) return at
   }
   return null
 }
 
-/** Whether names stand for the same in both; those that only one has say nothing. */
+/** Whether the variables that both lists have are equal. */
 export function isAlike(names: readonly Named[], others: readonly Named[]): boolean {
   return names.every(({ name, value }) => {
     const its = others.find((one) => one.name === name)
@@ -30,8 +30,8 @@ export function isAlike(names: readonly Named[], others: readonly Named[]): bool
   })
 }
 
-/** Lines above a change have the same number, and those below it are moved by the lines that one text has `more`. */
-function isSamePlace(step: LineStep, its: LineStep, more: number): boolean {
+/** Lines above an edit keep their number; those below are shifted by `more`. */
+function isSameLine(step: LineStep, its: LineStep, more: number): boolean {
   return step.routine === its.routine && (step.line === its.line || step.line === its.line + more)
 }
 
@@ -39,7 +39,7 @@ function linesOf(text: string): number {
   return text.split('\n').length
 }
 
-function workOf({ changes, dice, sent }: LineStep): unknown {
+function effectsOf({ changes, dice, sent }: LineStep): unknown {
   return { changes, dice, sent }
 }
 

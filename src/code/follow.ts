@@ -1,6 +1,6 @@
 /**
- * One call, run once more and followed line by line. Nothing is recorded for it while a cluster runs: whoever is curious
- * has the node as it was before the call, and its world.
+ * Replays one hook call line by line. Nothing is recorded while the cluster runs: the caller supplies the
+ * node's state before the call and its environment.
  */
 import { type Complaint, unpackComplaint } from '../core/complaint.ts'
 import type { Env, Message, Protocol } from '../core/protocol.ts'
@@ -8,20 +8,20 @@ import { compile } from './program.ts'
 import { type BaseProtocol, type CodeState, codeProtocol } from './protocol.ts'
 import { createRecording, type Recorded } from './recording.ts'
 
-/** What is done to a node. */
+/** A call into a node. */
 export type Invocation =
   | { readonly does: 'start' | 'resume' | 'tick' | 'leave' }
   | { readonly does: 'message'; readonly message: Message }
   | { readonly does: 'join' | 'remove'; readonly member: number }
 
 export interface FollowedInvocation extends Recorded {
-  /** Why the program ended, if it did. */
+  /** The error that ended the program, if any. */
   readonly complaint: Complaint | null
 }
 
 /**
- * Runs one call of a text: `state` is a copy of the node before it, which is changed, or null before its start, and `env`
- * its world then.
+ * Replays one call. `state` is a copy of the node's state before it, and is mutated; it is null before the
+ * start.
  */
 export function followCall(
   text: string,
@@ -34,16 +34,16 @@ export function followCall(
   const compiled = compile(text, base, recording)
   if (!compiled.ok) return { steps: [], kept: [], isWhole: true, complaint: compiled.complaints[0] ?? null }
   recording.begin(compiled.program.names, state?.globals ?? [])
-  const complaint = complaintIn(() =>
+  const diagnostic = catchDiagnostic(() =>
     invoke(codeProtocol(compiled.program, base), call, state, { ...env, dice: recording.diceOf(env) }),
   )
-  return { ...recording.end(), complaint }
+  return { ...recording.end(), complaint: diagnostic }
 }
 
-/** Says of a call whether a line of a text runs in it, which is numbered from 1; `state` is changed. */
+/** Replays a call and returns whether the watched line ran. Mutates `state`. */
 export type Watch = (call: Invocation, state: CodeState | null, env: Env) => boolean
 
-/** Watches for a line, and notes nothing else down, so that very many calls can be looked through. */
+/** Watches one 1-based line without recording anything else, so that many calls can be searched. */
 export function watchLine(text: string, base: BaseProtocol, line: number): Watch {
   const lines = text.split('\n')
   const from = lines.slice(0, line - 1).reduce((length, one) => length + one.length + 1, 0)
@@ -58,19 +58,19 @@ export function watchLine(text: string, base: BaseProtocol, line: number): Watch
   const protocol = codeProtocol(compiled.program, base)
   return (call, state, env) => {
     runs = false
-    complaintIn(() => invoke(protocol, call, state, env))
+    catchDiagnostic(() => invoke(protocol, call, state, env))
     return runs
   }
 }
 
-function complaintIn(act: () => void): Complaint | null {
+function catchDiagnostic(act: () => void): Complaint | null {
   try {
     act()
     return null
   } catch (error) {
-    const complaint = unpackComplaint(String(error))
-    if (complaint === null) throw error
-    return complaint
+    const diagnostic = unpackComplaint(String(error))
+    if (diagnostic === null) throw error
+    return diagnostic
   }
 }
 

@@ -1,4 +1,4 @@
-/** What a text keeps under the names that others look at: its member list, and when it wants to be woken. */
+/** Reads the globals that the simulator interprets: the member list and the timers. */
 import { ABSENT, type Members, UNKNOWN } from '../core/belief.ts'
 import type { Declaration, Env } from '../core/protocol.ts'
 import type { Program } from './program.ts'
@@ -7,33 +7,33 @@ import { SHOWN } from './vocabulary.ts'
 
 export interface KeptNames {
   isAwake(globals: readonly Value[]): boolean
-  /** A time that it keeps; without one, the end of all time. */
+  /** Returns a timer's value, or Infinity if it is not set. */
   time(globals: readonly Value[], name: string): number
-  /** Whether such a time has come. It rings once, and then has to be set anew. */
-  rings(globals: Value[], name: string, hasCome: (time: number) => boolean): boolean
-  /** @throws when the member list is none. */
+  /** Whether a timer has expired. It fires once and must then be set again. */
+  rings(globals: Value[], name: string, hasExpired: (time: number) => boolean): boolean
+  /** @throws if the member list is invalid. */
   members(globals: readonly Value[], env: Env): Members
 }
 
-/** Finds out where a program keeps what. */
+/** Resolves these globals for a program. */
 export function createKept(program: Program, { beliefs, notes = [] }: Declaration): KeptNames {
   const slotOf = (name: string): number => program.names.indexOf(name)
-  const believable = [UNKNOWN, ...beliefs]
+  const validBeliefs = [UNKNOWN, ...beliefs]
 
-  /** A list with a number for each member, each of which must be one that can be shown. */
+  /** Reads a global that must hold one valid number per member. */
   const tableOf = (
     globals: readonly Value[],
     name: string,
     nodes: number,
-    isRight: (entry: number) => boolean,
+    isValid: (entry: number) => boolean,
   ): Table => {
     const table = globals[slotOf(name)] ?? null
     if (!isTable(table) || table.length !== nodes) return program.refuse(name, 'not-per-member')
-    const wrong = table.find((entry) => !isRight(entry))
+    const wrong = table.find((entry) => !isValid(entry))
     if (wrong !== undefined) program.refuse(name, 'not-to-be-shown', { value: wrong })
     return table
   }
-  /** A note of the node itself is one number; of the others, one for each. */
+  /** A note is either one number about the node itself or one per member. */
   const noteOf = (globals: readonly Value[], name: string, { self, nodes }: Env): Int32Array => {
     const note = globals[slotOf(name)] ?? null
     if (typeof note !== 'number')
@@ -52,16 +52,16 @@ export function createKept(program: Program, { beliefs, notes = [] }: Declaratio
         ? time
         : program.refuse(name, 'wrong-kind', { found: kindOf(time), wanted: 'number' })
     },
-    rings(globals, name, hasCome) {
+    rings(globals, name, hasExpired) {
       const slot = slotOf(name)
-      if (slot < 0 || !hasCome(this.time(globals, name))) return false
+      if (slot < 0 || !hasExpired(this.time(globals, name))) return false
       globals[slot] = Number.POSITIVE_INFINITY
       return true
     },
     members: (globals, env) => ({
       stamps: tableOf(globals, SHOWN.stamps, env.nodes, isStamp),
       beliefs: Uint8Array.from(
-        tableOf(globals, SHOWN.beliefs, env.nodes, (belief) => believable.includes(belief)),
+        tableOf(globals, SHOWN.beliefs, env.nodes, (belief) => validBeliefs.includes(belief)),
       ),
       ...(notes.length > 0 && { notes: notes.map((name) => noteOf(globals, name, env)) }),
     }),

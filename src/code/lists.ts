@@ -1,4 +1,4 @@
-/** What the language can make of lists, and what it can find out about them. */
+/** List builtins. */
 import type { Builtin } from './builtin.ts'
 import { listIn, numberIn, sound, tableIn, textIn, wholeIn } from './expected.ts'
 import type { Stretch } from './failure.ts'
@@ -6,11 +6,11 @@ import { type Machine, make, spend } from './machine.ts'
 import { fieldOf } from './members.ts'
 import { isTable, type Value } from './value.ts'
 
-/** The longest list can be halved so often, and sorting looks at each entry as often. */
+/** log₂ of the maximum list length: the cost of sorting, per entry. */
 const HALVINGS = 15
 
 export const LISTS: Readonly<Record<string, Builtin>> = {
-  /** The whole numbers from 0, so many of them. */
+  /** The integers from 0 to `count − 1`. */
   range: {
     takes: [1, 1],
     run([count = null], machine, at) {
@@ -21,7 +21,7 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
       return numbers
     },
   },
-  /** A list that holds the same number for each member. */
+  /** A table with the same number for each member. */
   perMember: {
     takes: [1, 1],
     run([value = null], machine, at) {
@@ -29,7 +29,7 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
       return new Float64Array(machine.env.nodes).fill(numberIn(value, at))
     },
   },
-  /** The numbers of two such lists, one list behind the other. */
+  /** Concatenates two tables. */
   join: {
     takes: [2, 2],
     run([one = null, other = null], machine, at) {
@@ -42,17 +42,17 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
     },
   },
   mean: { takes: [1, 1], run: ([list = null], machine, at) => meanOf(list, machine, at) },
-  /** How far the numbers of a list lie from their mean: the standard deviation. */
+  /** The standard deviation. */
   deviation: {
     takes: [1, 1],
     run([list = null], machine, at) {
       const mean = meanOf(list, machine, at)
       const square = meanOf(list, machine, at, (one) => one * one)
-      // Two large numbers that are nearly the same may differ by a little less than nothing.
+      // Rounding can make the difference slightly negative.
       return Math.sqrt(Math.max(0, square - mean * mean))
     },
   },
-  /** The places at which a list has a value: of a list with an entry for each member, these members. */
+  /** The indexes at which a list holds a value; for a per-member table, the members. */
   having: {
     takes: [2, 2],
     run([list = null, value = null], machine, at) {
@@ -63,7 +63,7 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
       return found
     },
   },
-  /** The records of a list in the order of a field; those with the same keep theirs. */
+  /** Sorts records by a numeric field, stably. */
   sorted: {
     takes: [2, 2],
     run([list = null, field = null], machine, at) {
@@ -79,7 +79,7 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
   },
 }
 
-/** The mean of the numbers of a list, or of what is made of each; none have no mean. */
+/** Returns the mean of a list, optionally mapped. An empty list is an error. */
 function meanOf(list: Value, machine: Machine, at: Stretch, made = (one: number): number => one): number {
   const entries = isTable(list) ? list : listIn(list, at)
   spend(machine, entries.length, at)

@@ -1,31 +1,31 @@
-/** What a program works on while one call runs: the node's memory, the world, and what it may still use up. */
+/** The interpreter's state during one call: the node's globals, its environment and the remaining fuel. */
 import type { Dice } from '../core/dice.ts'
 import type { Env, Outgoing } from '../core/protocol.ts'
 import { fail, type Stretch } from './failure.ts'
 import { fuelFor, LONGEST_LIST, LONGEST_STRING, MOST_LEVELS } from './limits.ts'
 import type { Value } from './value.ts'
 
-/** One for all nodes of a thread, since only one of them runs at a time; changed in place. */
+/** Shared by all nodes of a thread, since only one runs at a time. Mutated in place. */
 export interface Machine {
-  /** The values of the names that stand outside of functions, by slot. */
+  /** The global variables, by slot. */
   globals: Value[]
   env: Env
-  /** The names of the messages that can be sent. */
+  /** The names of the message kinds. */
   readonly kinds: readonly string[]
-  /** What was sent in this call. */
+  /** The messages sent in this call. */
   outgoing: Outgoing[]
-  /** The streams of dice that were opened in this call, by purpose. */
+  /** The RNG streams opened in this call, by purpose. */
   readonly streams: Map<string, Dice>
-  /** Whether the node is to begin a round at once. */
+  /** Whether the script asked to start a round immediately. */
   isRoundDue: boolean
   fuel: number
-  /** How deep the engine's stack is, in levels of syntax. */
+  /** The current stack depth, in syntax levels. */
   levels: number
-  /** What the function that ended last answered. */
+  /** The return value of the last function to finish. */
   answer: Value
 }
 
-/** A machine that has not run; `begin` readies it for each call. */
+/** Creates a machine. `resetMachine` prepares it for each call. */
 export function createMachine(kinds: readonly string[]): Machine {
   return {
     kinds,
@@ -36,12 +36,12 @@ export function createMachine(kinds: readonly string[]): Machine {
     fuel: 0,
     levels: 0,
     answer: null,
-    // Nothing runs before a call has begun, and that brings a world.
+    // Replaced before anything runs.
     env: {} as Env,
   }
 }
 
-/** Readies the machine for a call. */
+/** Prepares the machine for a call. */
 export function begin(machine: Machine, globals: Value[], env: Env): void {
   Object.assign(machine, {
     globals,
@@ -55,31 +55,31 @@ export function begin(machine: Machine, globals: Value[], env: Env): void {
   machine.streams.clear()
 }
 
-/** Uses up steps; a program that has none left ends. */
+/** Consumes fuel, and ends the program if it runs out. */
 export function spend(machine: Machine, steps: number, at: Stretch): void {
   machine.fuel -= steps
   if (machine.fuel < 0) fail(at, 'too-many-steps', { maximum: fuelFor(machine.env.nodes) })
 }
 
-/** Pays for a list or record of so many entries before it is made. */
+/** Checks the size of a list or record and consumes fuel for it, before it is allocated. */
 export function make(machine: Machine, entries: number, at: Stretch): void {
   if (entries > LONGEST_LIST) fail(at, 'too-large', { what: 'list', maximum: LONGEST_LIST })
   spend(machine, entries + 1, at)
 }
 
-/** A text that is not too long. */
+/** Returns the string, or ends the program if it is too long. */
 export function short(text: string, at: Stretch): string {
   if (text.length > LONGEST_STRING) fail(at, 'too-large', { what: 'text', maximum: LONGEST_STRING })
   return text
 }
 
-/** Goes so many levels deeper. */
+/** Adds to the stack depth, and ends the program on overflow. */
 export function descend(machine: Machine, levels: number, at: Stretch): void {
   machine.levels += levels
   if (machine.levels > MOST_LEVELS) fail(at, 'too-many-calls')
 }
 
-/** The dice of a purpose: one stream for the whole call, so that each throw is another. */
+/** Returns the RNG for a purpose. The stream lasts for the whole call, so successive draws differ. */
 export function diceFor(machine: Machine, purpose: string): Dice {
   let dice = machine.streams.get(purpose)
   if (dice === undefined) {

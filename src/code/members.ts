@@ -1,4 +1,4 @@
-/** Entries of lists, fields of records and what lists can do: reading and writing them. */
+/** Compiles access to list entries and record fields, and defines the list methods. */
 import type { MemberExpression } from 'acorn'
 import type { Context, Evaluate } from './compiler.ts'
 import { wrong } from './expected.ts'
@@ -9,13 +9,13 @@ import type { Locals } from './scope.ts'
 import { similarName } from './similar.ts'
 import { isRecord, isTable, type Value } from './value.ts'
 
-/** How something that can be assigned to is read and written. */
+/** The target of an assignment. */
 export interface Assignable {
   read(locals: Locals): Value
   write(locals: Locals, value: Value): void
 }
 
-/** Reads `list[3]`, `record.field` and `list.length`. */
+/** Compiles `list[3]`, `record.field` and `list.length`. */
 export function readMember(node: MemberExpression, context: Context): Evaluate {
   const owner = context.expression(node.object, context)
   if (node.computed) {
@@ -30,7 +30,7 @@ export function readMember(node: MemberExpression, context: Context): Evaluate {
   }
 }
 
-/** The entry or field that something is assigned to. What stands before it is computed once, as in JavaScript. */
+/** Compiles an entry or field as an assignment target. The object is evaluated once, as in JavaScript. */
 export function memberTarget(node: MemberExpression, context: Context): (locals: Locals) => Assignable {
   const owner = context.expression(node.object, context)
   if (!node.computed) {
@@ -54,7 +54,7 @@ export function memberTarget(node: MemberExpression, context: Context): (locals:
   }
 }
 
-/** The name behind a point; those that mean something to the engine are no names here. */
+/** Returns the name after a dot. `__proto__` is rejected. */
 export function fieldName({
   property,
   computed,
@@ -88,7 +88,7 @@ function noEntry(list: Value[] | Float64Array, index: Value, at: Stretch): never
     : wrong(index, 'number', at)
 }
 
-/** What a record has under a name. */
+/** Reads a record's own field; a missing one is an error. */
 export function fieldOf(record: Value, name: string, at: Stretch): Value {
   if (!isRecord(record)) return wrong(record, 'record', at)
   if (Object.hasOwn(record, name)) return record[name] as Value

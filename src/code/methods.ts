@@ -1,4 +1,4 @@
-/** What lists can do. */
+/** List methods. */
 import { listIn, wholeIn, wrong } from './expected.ts'
 import { fail, type Stretch } from './failure.ts'
 import { LONGEST_LIST } from './limits.ts'
@@ -6,13 +6,12 @@ import { type Machine, make, spend } from './machine.ts'
 import type { Value } from './value.ts'
 
 interface Method {
-  /** How many values it takes, at least and at most. */
+  /** The minimum and maximum number of arguments. */
   readonly takes: readonly [number, number]
-  run(list: Value[], given: readonly Value[], machine: Machine, at: Stretch): Value
+  run(list: Value[], args: readonly Value[], machine: Machine, at: Stretch): Value
 }
 
 export const METHODS: Readonly<Record<string, Method>> = {
-  /** Puts a value behind the others, and answers how many there are now. */
   push: {
     takes: [1, 1],
     run(list, [value = null], machine, at) {
@@ -21,9 +20,7 @@ export const METHODS: Readonly<Record<string, Method>> = {
       return list.push(value)
     },
   },
-  /** Takes the last value out. */
   pop: { takes: [0, 0], run: (list, _, __, at) => taken(list, list.pop(), at) },
-  /** Takes the first value out. */
   shift: {
     takes: [0, 0],
     run(list, _, machine, at) {
@@ -31,7 +28,7 @@ export const METHODS: Readonly<Record<string, Method>> = {
       return taken(list, list.shift(), at)
     },
   },
-  /** Takes so many values out from a place on, and puts another there if one is given; answers with those taken out. */
+  /** Like JavaScript's, but inserts at most one value. */
   splice: {
     takes: [2, 3],
     run(list, [from = null, count = null, ...others], machine, at) {
@@ -42,7 +39,6 @@ export const METHODS: Readonly<Record<string, Method>> = {
       return list.splice(place, taken, ...others)
     },
   },
-  /** A list of its entries and those of another. */
   concat: {
     takes: [1, 1],
     run(list, [other = null], machine, at) {
@@ -58,7 +54,6 @@ export const METHODS: Readonly<Record<string, Method>> = {
       return list.includes(value)
     },
   },
-  /** Where a value stands; −1 when it is not there. */
   indexOf: {
     takes: [1, 1],
     run(list, [value = null], machine, at) {
@@ -68,13 +63,13 @@ export const METHODS: Readonly<Record<string, Method>> = {
   },
 }
 
-/** The list that a method was called on. */
+/** Checks that a method was called on a list. */
 export function ownerOf(value: Value, at: Stretch): Value[] {
   if (Array.isArray(value)) return value
   return wrong(value, 'list', at)
 }
 
-/** What was taken out of a list; an empty one has nothing to take, which is not the same as the value `null`. */
+/** Returns the removed value. Removing from an empty list is an error, as distinct from removing `null`. */
 function taken(list: Value[], value: Value | undefined, at: Stretch): Value {
   return value === undefined ? fail(at, 'no-entry', { index: 0, length: list.length }) : value
 }

@@ -1,4 +1,4 @@
-/** What a name stands for: something that the text keeps, or something that the node was told. */
+/** Resolves an identifier to a variable or a predefined name. */
 import type { Identifier } from 'acorn'
 import type { Context, Evaluate } from './compiler.ts'
 import { calledHere } from './elsewhere.ts'
@@ -8,15 +8,15 @@ import type { Value } from './value.ts'
 
 export function readName(node: Identifier, { scope, given, machine, routines }: Context): Evaluate {
   const { name } = node
-  const place = scope.find(name)
-  if (place !== undefined) {
-    const { slot, isGlobal } = place
-    // What stands outside of functions may be read by one that is called before it has a value.
+  const binding = scope.find(name)
+  if (binding !== undefined) {
+    const { slot, isGlobal } = binding
+    // An initialiser may call a function that reads a global before it is set.
     if (isGlobal) return () => machine.globals[slot] ?? null
     return (locals) => locals[slot] as Value
   }
-  const told = given.get(name)
-  if (told !== undefined) return () => told(machine)
+  const read = given.get(name)
+  if (read !== undefined) return () => read(machine)
   if (routines.has(name)) return fail(node, 'not-in-language')
   return fail(node, 'unknown-name', {
     name,

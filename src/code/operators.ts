@@ -1,4 +1,4 @@
-/** What two values make, and what one does. Numbers are the engine's own, but none of them is ever "not a number". */
+/** Binary operators. Numbers are JavaScript's, except that NaN is an error. */
 import { numberIn, sound, wrong } from './expected.ts'
 import type { Stretch } from './failure.ts'
 import { short } from './machine.ts'
@@ -22,7 +22,7 @@ export const OPERATORS: ReadonlyMap<string, Operator> = new Map<string, Operator
 
 function arithmetic(compute: (left: number, right: number) => number): Operator {
   return (left, right, at) => {
-    // Numbers are by far the most frequent, and need no more than this.
+    // Inline checks, because this is the hot path.
     if (typeof left !== 'number') return wrong(left, 'number', at)
     if (typeof right !== 'number') return wrong(right, 'number', at)
     return sound(compute(left, right), at)
@@ -31,11 +31,11 @@ function arithmetic(compute: (left: number, right: number) => number): Operator 
 
 function add(left: Value, right: Value, at: Stretch): Value {
   if (typeof left === 'number' && typeof right === 'number') return sound(left + right, at)
-  if (typeof left === 'string') return short(left + wordOf(right, at), at)
-  if (typeof right === 'string') return short(wordOf(left, at) + right, at)
+  if (typeof left === 'string') return short(left + stringify(right, at), at)
+  if (typeof right === 'string') return short(stringify(left, at) + right, at)
   return wrong(typeof left === 'number' ? right : left, 'number', at)
 }
 
-function wordOf(value: Value, at: Stretch): string {
+function stringify(value: Value, at: Stretch): string {
   return typeof value === 'object' && value !== null ? wrong(value, 'text', at) : String(value)
 }

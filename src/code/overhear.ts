@@ -1,49 +1,49 @@
-/** Hears of each call of a node before it is carried out, so that it can be followed once more. */
+/** Intercepts each call into a node before it runs, so that it can be replayed. */
 import type { Env, Protocol } from '../core/protocol.ts'
 import type { Invocation } from './follow.ts'
 import type { CodeState } from './protocol.ts'
 
-/** `state` and `env` hold until the listener returns; whoever wants to keep or change the state copies it. */
+/** `state` and `env` are only valid during the callback. Copy the state to keep or change it. */
 export type Listener = (call: Invocation, state: CodeState | null, env: Env) => void
 
-/** The same protocol, with somebody who listens. */
-export function overhear(protocol: Protocol<CodeState>, hear: Listener): Protocol<CodeState> {
+/** Wraps a protocol so that `listener` sees each call before it runs and can replay it. */
+export function overhear(protocol: Protocol<CodeState>, listener: Listener): Protocol<CodeState> {
   const { resume, onLeave, onJoin, onRemove } = protocol
   return {
     ...protocol,
     start(env) {
-      hear({ does: 'start' }, null, env)
+      listener({ does: 'start' }, null, env)
       return protocol.start(env)
     },
     onTick(state, env) {
-      hear({ does: 'tick' }, state, env)
+      listener({ does: 'tick' }, state, env)
       return protocol.onTick(state, env)
     },
     onMessage(state, message, env) {
-      hear({ does: 'message', message }, state, env)
+      listener({ does: 'message', message }, state, env)
       return protocol.onMessage(state, message, env)
     },
     ...(resume && {
       resume(memory: CodeState, env: Env) {
-        hear({ does: 'resume' }, memory, env)
+        listener({ does: 'resume' }, memory, env)
         return resume(memory, env)
       },
     }),
     ...(onLeave && {
       onLeave(state: CodeState, env: Env) {
-        hear({ does: 'leave' }, state, env)
+        listener({ does: 'leave' }, state, env)
         return onLeave(state, env)
       },
     }),
     ...(onJoin && {
       onJoin(state: CodeState, member: number, env: Env) {
-        hear({ does: 'join', member }, state, env)
+        listener({ does: 'join', member }, state, env)
         return onJoin(state, member, env)
       },
     }),
     ...(onRemove && {
       onRemove(state: CodeState, member: number, env: Env) {
-        hear({ does: 'remove', member }, state, env)
+        listener({ does: 'remove', member }, state, env)
         return onRemove(state, member, env)
       },
     }),

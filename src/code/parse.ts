@@ -1,4 +1,4 @@
-/** From a text to a tree of syntax. Nothing of it is ever handed to the engine to be run. */
+/** Parses a script into a syntax tree. The source is never passed to `eval`. */
 import { type AnyNode, type Program, parse, type Token } from 'acorn'
 import { LONGEST_CODE } from '../core/code.ts'
 import type { ComplaintCode } from '../core/complaint.ts'
@@ -10,10 +10,7 @@ export type { AnyNode } from 'acorn'
 
 const OPTIONS = { ecmaVersion: 2022, sourceType: 'module' } as const
 
-/**
- * Parses a text.
- * @throws {Failure} when it is too long, too deep, or no program in any language like ours.
- */
+/** Parses a script. Throws a ScriptError if it is too long, too deeply nested or syntactically invalid. */
 export function parseText(text: string): Program {
   if (text.length > LONGEST_CODE)
     fail({ start: LONGEST_CODE, end: LONGEST_CODE }, 'too-long', { maximum: LONGEST_CODE })
@@ -29,8 +26,8 @@ const SIGNS = new Set(['+/-', '++/--', '!/~'])
 class TooDeep extends Error {}
 
 /**
- * Counts how deep brackets stand in brackets, and signs before signs: of some of them the tree has no trace. It hears of each
- * before the parser goes into it, and ends it in time.
+ * Returns a token callback that limits the nesting of brackets and prefix operators, some of which leave no
+ * trace in the tree. It throws before the parser recurses too deeply.
  */
 function createDepthWatch(): (token: Token) => void {
   let depth = 0
@@ -43,7 +40,7 @@ function createDepthWatch(): (token: Token) => void {
   }
 }
 
-/** The tree of a text; null when it is so deep that some engine has no room for its parser. */
+/** Returns the syntax tree, or null if it is so deep that the parser could overflow the stack. */
 function parseSafely(text: string): Program | null {
   try {
     return parse(text, { ...OPTIONS, onToken: createDepthWatch() })
@@ -59,22 +56,22 @@ function parseSafely(text: string): Program | null {
   }
 }
 
-/** The parser speaks English only; of what it says we tell apart what helps a beginner. */
+/** The parser's messages are English only, so those that help a beginner are mapped to error codes. */
 function codeOf({ message }: SyntaxError): ComplaintCode {
   if (message.startsWith('Unterminated')) return 'no-end'
   return message.includes('already been declared') ? 'taken-name' : 'syntax'
 }
 
-/** The nodes right below one. */
+/** Returns a node's direct children. */
 export function childrenOf(node: AnyNode): AnyNode[] {
-  // Every worker asks this of each node of a text, and `flat` takes several times as long.
+  // Every worker calls this for every syntax node, and `flat` is several times slower.
   const none: readonly unknown[] = []
   return none
     .concat(...Object.values(node))
     .filter((child): child is AnyNode => typeof child === 'object' && child !== null && 'type' in child)
 }
 
-/** How many levels of syntax a node has, itself among them; of more than are allowed, only the first is counted. */
+/** Returns a node's depth, itself included. Counting stops one past the limit. */
 export function depthOf(node: AnyNode): number {
   let depth = 0
   for (

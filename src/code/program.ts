@@ -1,6 +1,6 @@
 /**
- * A program: a text in a small language that looks like TypeScript, made into functions over its tree of syntax. It is
- * never handed to the engine, so it can reach nothing but what it is given here.
+ * Compiles a script in the teaching language, which looks like TypeScript, into closures over its syntax
+ * tree. The source is never evaluated, so it can reach only what it is given here.
  */
 import { type Complaint, type ComplaintCode, packComplaint } from '../core/complaint.ts'
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
@@ -14,27 +14,24 @@ import type { Hook } from './vocabulary.ts'
 
 export interface Program {
   readonly text: string
-  /** The names of what it keeps between two calls, in the order of `globals`. */
+  /** The names of the global variables, in the order of `globals`. */
   readonly names: readonly string[]
   has(hook: Hook): boolean
-  /** How many values one of its functions takes; 0 when it does not have it. */
+  /** Returns a hook's number of parameters, or 0 if it is not defined. */
   takes(hook: Hook): number
-  /** Ends the program because of what it keeps under a name. */
+  /** Ends the program with an error at the declaration of a global. */
   refuse(name: string, code: ComplaintCode, values?: Complaint['values']): never
-  /**
-   * Gives what it keeps its first values.
-   * @throws when the program fails; `unpackComplaint` reads of the message why.
-   */
+  /** Initialises the globals. If the program fails, throws an error that `unpackDiagnostic` can decode. */
   begin(env: Env): CallOutcome
-  /** Calls one of its functions, if it has it; what it keeps is changed in place. Throws as `begin` does. */
+  /** Calls a hook if it is defined, mutating `globals`. Throws like `begin`. */
   call(hook: Hook, values: readonly unknown[], globals: Value[], env: Env): CallOutcome
 }
 
-/** What came of a call. */
+/** The result of a call. */
 export interface CallOutcome {
   readonly globals: Value[]
   readonly outgoing: readonly Outgoing[]
-  /** Whether the node is to begin a round at once. */
+  /** Whether the script asked to start a round immediately. */
   readonly isRoundDue: boolean
 }
 
@@ -42,7 +39,7 @@ export type Compiled =
   | { readonly ok: true; readonly program: Program }
   | { readonly ok: false; readonly complaints: readonly Complaint[] }
 
-/** Makes a program of a text, or says all that is wrong with it; a follower hears of each line that runs. */
+/** Compiles a script, or returns its diagnostics. The optional listener sees each line as it runs. */
 export function compile(
   text: string,
   declaration: Declaration,
@@ -74,7 +71,7 @@ export function compile(
     has: (hook) => routines.has(hook),
     takes: (hook) => routines.get(hook)?.takes ?? 0,
     refuse(name, code, values) {
-      const at = built.globals.find((place) => place.name === name)?.at ?? WHOLE
+      const at = built.globals.find((binding) => binding.name === name)?.at ?? WHOLE
       return end(new Failure(at, code, { name, ...values }))
     },
     begin(env) {
@@ -86,7 +83,7 @@ export function compile(
     call: (hook, values, globals, env) =>
       run(globals, env, () => {
         const routine = routines.get(hook)
-        // What comes from outside may be looked at by others, and may be anything.
+        // Copy the arguments: they may be shared with other nodes, and may not be values of the language.
         const given = values.map((value) =>
           copyValue(value, WHOLE, (entries) => make(machine, entries, WHOLE)),
         )

@@ -1,6 +1,6 @@
 /**
- * A protocol whose behaviour is a text: the fleet, the trace, checkpoints, faults and laws take it like any other. Its
- * declaration is that of the protocol that the text tells, or changes.
+ * Adapts a compiled script to the Protocol interface, so that the engine, trace, checkpoints, faults and
+ * invariants treat it like any other. The declaration comes from the protocol that the script implements.
  */
 import { NEVER } from '../core/clock.ts'
 import type { Declaration, Env, Protocol } from '../core/protocol.ts'
@@ -11,14 +11,14 @@ import { SHOWN } from './vocabulary.ts'
 
 export type { CodeState }
 
-/** What a text tells, or changes: the rest is as it has it. */
+/** The protocol whose behaviour a script replaces. */
 export type BaseProtocol = Declaration & Pick<Protocol<never>, 'garble'>
 
-/** What a text says is done in the place of what a protocol does; the rest is as the protocol has it. */
+/** Returns `base` with its behaviour replaced by the program. */
 export function codeProtocol(program: Program, base: BaseProtocol): Protocol<CodeState> {
   const { has } = program
-  const kept = createKept(program, base)
-  const { call, plan, begin, answer, open, members } = createDriver(program, kept)
+  const special = createKept(program, base)
+  const { call, plan, begin, answer, open, members } = createDriver(program, special)
 
   return {
     ...declarationOf(base),
@@ -31,18 +31,18 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
     onTick(state, env) {
       const begins = env.tick >= state.roundTick
       if (begins) state.roundTick = NEVER
-      const alarmed = kept.rings(state.globals, SHOWN.alarm, (ms) => env.clockMs > ms)
-      const timed = kept.rings(state.globals, SHOWN.timer, (ms) => env.monotonicMs > ms)
+      const alarmed = special.rings(state.globals, SHOWN.alarm, (ms) => env.clockMs > ms)
+      const timed = special.rings(state.globals, SHOWN.timer, (ms) => env.monotonicMs > ms)
       const outgoing = [
-        // Who is woken for nothing that it asked for had its clock set, and looks at its times anew.
+        // A wake-up that the node did not request means that its clock was set, so it rechecks its alarm.
         ...(alarmed || !(timed || begins) ? call('onAlarm', [], state, env) : []),
         ...(timed ? call('onTimer', [], state, env) : []),
         ...(begins ? call('onRound', [], state, env) : []),
       ]
-      // A round may have done what was due, and have set another time for the rest.
-      const isDue = kept.rings(state.globals, SHOWN.wake, (tick) => env.tick >= tick)
+      // Checked last, because the round may have handled the work and moved `wake`.
+      const isDue = special.rings(state.globals, SHOWN.wake, (tick) => env.tick >= tick)
       if (isDue || !(alarmed || timed || begins)) outgoing.push(...call('onWake', [], state, env))
-      // A node wakes once a tick.
+      // A node wakes at most once per tick.
       state.roundTick = state.roundTick <= env.tick ? env.tick + 1 : state.roundTick
       plan(state, env)
       state.wakeTick = Math.max(state.wakeTick, env.tick + 1)
@@ -75,7 +75,7 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
   }
 }
 
-/** What is declared, without anything that the protocol does: of that the text would know nothing. */
+/** Strips the base protocol's optional handlers, which would not understand the script's state. */
 function declarationOf(base: BaseProtocol & Partial<Protocol<never>>): BaseProtocol {
   const { resume: _resume, onLeave: _leave, onJoin: _join, onRemove: _remove, ...declaration } = base
   return declaration

@@ -1,4 +1,4 @@
-/** Notes down the lines of a program as they run, and what each of them did. */
+/** Records the lines of a program as they run, with the effects of each. */
 import type { Dice } from '../core/dice.ts'
 import type { Env, Outgoing } from '../core/protocol.ts'
 import { refresh, type ValueChange } from './change.ts'
@@ -7,22 +7,22 @@ import { placeOf, type Stretch } from './failure.ts'
 import type { Binding, Locals } from './scope.ts'
 import type { Value } from './value.ts'
 
-/** A line that ran, or the part of it that was left when a function had answered. */
+/** One executed line, or the rest of it after a call has returned. */
 export interface LineStep extends Stretch {
-  /** From 1. */
+  /** 1-based. */
   readonly line: number
-  /** From 1. */
+  /** 1-based. */
   readonly column: number
-  /** The function that the line is in; empty outside of functions. */
+  /** The enclosing function; empty at the top level. */
   readonly routine: string
-  /** The step that called this function; −1 when it was called from outside. */
+  /** The step that called this function, or −1 for a hook. */
   readonly caller: number
-  /** What the function's own names stand for before the line runs, and what the node keeps. */
+  /** The local and global variables before the line runs. */
   readonly locals: readonly Named[]
   readonly kept: readonly Named[]
-  /** What the function answered that the line had called, when it goes on after that. */
+  /** The return value, if the line is continuing after a call. */
   readonly answer?: Value
-  /** What it changed of what the node keeps. */
+  /** The line's changes to the globals. */
   readonly changes: readonly ValueChange[]
   readonly dice: readonly Throw[]
   readonly sent: readonly Outgoing[]
@@ -33,34 +33,34 @@ export interface Named {
   readonly value: Value
 }
 
-/** A throw of dice. */
+/** One random draw. */
 export interface Throw {
   readonly purpose: string
   readonly sides: number
-  /** From 0. */
+  /** 0-based. */
   readonly result: number
 }
 
 export interface Recorded {
   readonly steps: readonly LineStep[]
-  /** What the node keeps at the end. */
+  /** The globals at the end. */
   readonly kept: readonly Named[]
-  /** Whether these are all steps; of a very long call the first are kept. */
+  /** False if the call was very long and only its first steps were recorded. */
   readonly isWhole: boolean
 }
 
 export interface LineRecorder extends LineListener {
-  /** Begins with what the node keeps, and what it calls that. */
+  /** Starts recording from these globals. */
   begin(names: readonly string[], globals: readonly Value[]): void
-  /** The node's dice, which are noted down too. */
+  /** Wraps the node's RNG so that its draws are recorded. */
   diceOf(env: Env): Env['dice']
   end(): Recorded
 }
 
-/** More steps than this nobody goes through. */
+/** Recording stops after this many steps. */
 const MOST_STEPS = 20_000
 
-/** A recording of a text that has not run. */
+/** Creates an empty recording for a script. */
 export function createRecording(text: string): LineRecorder {
   const steps: LineStep[] = []
   const copies = new Map<Binding, Value>()
@@ -68,7 +68,7 @@ export function createRecording(text: string): LineRecorder {
   let kept: (Value | undefined)[] = []
   let dice: Throw[] = []
   const callerOf = createCallers()
-  /** The line that runs, and how many messages there were before it. */
+  /** The running line, and the number of messages sent before it. */
   let open: {
     readonly moment: LineMoment
     readonly step: LineStep
@@ -83,7 +83,7 @@ export function createRecording(text: string): LineRecorder {
     )
     return changes
   }
-  /** What has happened until now was the work of the line that ran. */
+  /** Attributes everything since the last step to the running line. */
   const close = (): void => {
     if (open === null) return
     const { step, moment, outgoing, sent } = open
@@ -96,12 +96,12 @@ export function createRecording(text: string): LineRecorder {
       const value = kept[slot]
       return value === undefined ? [] : [{ name, value }]
     })
-  const localsOf = ({ names: places, locals }: LineMoment): LineStep['locals'] =>
-    places.flatMap((place) => {
-      const value = refresh(copies.get(place), locals[place.slot])
+  const localsOf = ({ names: bindings, locals }: LineMoment): LineStep['locals'] =>
+    bindings.flatMap((binding) => {
+      const value = refresh(copies.get(binding), locals[binding.slot])
       if (value === undefined) return []
-      copies.set(place, value)
-      return [{ name: place.name, value }]
+      copies.set(binding, value)
+      return [{ name: binding.name, value }]
     })
 
   return {
@@ -112,7 +112,7 @@ export function createRecording(text: string): LineRecorder {
     step(moment) {
       if (steps.length >= MOST_STEPS) return
       const caller = callerOf(moment, steps.length)
-      // What was different before the first line is the work of whoever called it.
+      // Changes before the first line were made by the caller, not by the script.
       if (open === null) changesOf(moment.machine.globals)
       close()
       const { at, routine, machine, answer } = moment
@@ -147,17 +147,20 @@ export function createRecording(text: string): LineRecorder {
   }
 }
 
-/** Finds out which step called the function of a moment; functions are told apart by their values. */
+/**
+ * Returns a tracker for the step that called the current function. Frames are identified by their locals
+ * array.
+ */
 function createCallers(): (moment: LineMoment, last: number) => number {
   let outgoing: readonly Outgoing[] = []
-  let waiting: readonly { readonly locals: Locals; readonly caller: number }[] = []
+  let stack: readonly { readonly locals: Locals; readonly caller: number }[] = []
   return ({ locals, machine }, last) => {
-    // With each call from outside new messages are collected.
-    if (machine.outgoing !== outgoing) waiting = []
+    // Each hook call starts with a new `outgoing` array.
+    if (machine.outgoing !== outgoing) stack = []
     outgoing = machine.outgoing
-    const at = waiting.findIndex((one) => one.locals === locals)
-    if (at >= 0) waiting = waiting.slice(0, at + 1)
-    else waiting = [...waiting, { locals, caller: waiting.length === 0 ? -1 : last }]
-    return waiting.at(-1)?.caller ?? -1
+    const at = stack.findIndex((one) => one.locals === locals)
+    if (at >= 0) stack = stack.slice(0, at + 1)
+    else stack = [...stack, { locals, caller: stack.length === 0 ? -1 : last }]
+    return stack.at(-1)?.caller ?? -1
   }
 }

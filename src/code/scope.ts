@@ -1,9 +1,9 @@
-/** Who is meant by a name, found once when a text is read: while it runs, values are fetched by number. */
+/** Lexical scopes. Names are resolved to slots at compile time, so lookups at run time are by index. */
 import type { Identifier } from 'acorn'
 import { fail, type Stretch } from './failure.ts'
 import type { Value } from './value.ts'
 
-/** Where the value of a name is kept. */
+/** A variable and its slot. */
 export interface Binding {
   readonly name: string
   readonly isGlobal: boolean
@@ -13,53 +13,53 @@ export interface Binding {
   readonly at: Stretch
 }
 
-/** The names that can be used at one place of a text. */
+/** The variables visible at one position in a script. */
 export interface Scope {
   find(name: string): Binding | undefined
-  /** Makes a name known from here to the end of the block. */
+  /** Declares a variable until the end of the block. */
   declare(id: Identifier, isConstant: boolean): Binding
-  /** A block within this one. */
+  /** Returns a nested block scope. */
   inner(): Scope
-  /** What was declared in this very block. */
+  /** The variables declared in this block itself. */
   own(): readonly Binding[]
-  /** The names within the function that can be used here, the outermost first. */
+  /** The visible local variables, outermost first. */
   visible(): readonly Binding[]
-  /** All names that can be used here. */
+  /** All visible names. */
   names(): readonly string[]
 }
 
-/** What the blocks of a function share, or all that stands outside of functions. */
-interface Realm {
+/** The slots shared by a function's blocks, or by the top level. */
+interface SlotSpace {
   readonly isGlobal: boolean
-  /** Whether a name cannot be declared, because it means something already. */
+  /** Whether a name is reserved. */
   isTaken(name: string): boolean
-  /** How many names were declared. */
+  /** The number of slots allocated. */
   slots: number
 }
 
-/** Names outside of functions; some mean something already and cannot be declared. */
+/** Creates the global scope. */
 export function outerScope(isTaken: (name: string) => boolean): Scope {
   return createScope(null, { isGlobal: true, isTaken, slots: 0 })
 }
 
-/** The names of a function, which sees those outside of it. */
+/** Creates a function's scope inside the global one. */
 export function functionScope(outer: Scope, isTaken: (name: string) => boolean): Scope {
   return createScope(outer, { isGlobal: false, isTaken, slots: 0 })
 }
 
-function createScope(parent: Scope | null, realm: Realm): Scope {
+function createScope(parent: Scope | null, space: SlotSpace): Scope {
   const own = new Map<string, Binding>()
-  const { isGlobal } = realm
+  const { isGlobal } = space
   const scope: Scope = {
     find: (name) => own.get(name) ?? parent?.find(name),
     declare(id, isConstant) {
       const { name } = id
-      if (own.has(name) || realm.isTaken(name)) fail(id, 'taken-name', { name })
-      const place = { name, isGlobal, slot: realm.slots++, isConstant, at: id }
-      own.set(name, place)
-      return place
+      if (own.has(name) || space.isTaken(name)) fail(id, 'taken-name', { name })
+      const binding = { name, isGlobal, slot: space.slots++, isConstant, at: id }
+      own.set(name, binding)
+      return binding
     },
-    inner: () => createScope(scope, realm),
+    inner: () => createScope(scope, space),
     own: () => [...own.values()],
     visible: () =>
       isGlobal ? [] : [...(parent?.visible() ?? []).filter(({ name }) => !own.has(name)), ...own.values()],
@@ -68,5 +68,5 @@ function createScope(parent: Scope | null, realm: Realm): Scope {
   return scope
 }
 
-/** The values that a function works with, by slot. */
+/** A function's local variables, by slot. */
 export type Locals = Value[]

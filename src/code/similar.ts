@@ -1,19 +1,19 @@
-/** The one of these names that somebody may have meant; none when they are all too far off. */
+/** Suggests the name that a typo probably meant. */
+
+/** Returns the closest of `names`, or undefined if none is close enough. */
 export function similarName(name: string, names: Iterable<string>): string | undefined {
   let nearest: string | undefined
-  let least = Math.floor(name.length / 3) + 1
+  let min = Math.floor(name.length / 3) + 1
   for (const candidate of names) {
     const distance = editDistance(name.toLowerCase(), candidate.toLowerCase())
-    if (distance >= least) continue
-    least = distance
+    if (distance >= min) continue
+    min = distance
     nearest = candidate
   }
   return nearest
 }
 
-/**
- * How many letters must be put in, left out, changed or exchanged with the next to make one word of the other (Damerau 1964).
- */
+/** Edit distance with insertions, deletions, substitutions and adjacent transpositions (Damerau 1964). */
 function editDistance(one: string, other: string): number {
   let last: readonly number[] = []
   let row = Array.from({ length: other.length + 1 }, (_, at) => at)

@@ -1,4 +1,4 @@
-/** From a tree of syntax to functions that do what it says. */
+/** Compiles statements to closures. */
 import type {
   BlockStatement,
   ForOfStatement,
@@ -17,7 +17,6 @@ import { type AnyNode, childrenOf } from './parse.ts'
 import type { Locals } from './scope.ts'
 import { isTable } from './value.ts'
 
-/** What does a statement. */
 export function compileStatement(node: AnyNode, context: Context): Act {
   switch (node.type) {
     case 'ExpressionStatement': {
@@ -30,17 +29,17 @@ export function compileStatement(node: AnyNode, context: Context): Act {
     case 'VariableDeclaration':
       return line(node, context, () => compileDeclaration(node, context))
     case 'ReturnStatement':
-      return returning(node, context)
+      return compileReturn(node, context)
     case 'IfStatement':
-      return choosing(node, context)
+      return compileIf(node, context)
     case 'BlockStatement':
       return block(node, { ...context, scope: context.scope.inner() })
     case 'WhileStatement':
-      return whileTrue(node, context)
+      return compileWhile(node, context)
     case 'ForStatement':
-      return counting(node, context)
+      return compileFor(node, context)
     case 'ForOfStatement':
-      return forEach(node, context)
+      return compileForOf(node, context)
     case 'ForInStatement':
       return fail(node, 'otherwise', { wrote: 'for (… in …)', write: 'for (const one of …)' })
     case 'BreakStatement':
@@ -56,20 +55,20 @@ export function compileStatement(node: AnyNode, context: Context): Act {
   }
 }
 
-/** Gives names their first values. */
+/** Compiles a `let` or `const` declaration. */
 export function compileDeclaration(node: VariableDeclaration, context: Context): Act {
   const { machine, scope } = context
   if (node.kind === 'var') fail(node, 'otherwise', { wrote: 'var', write: 'let' })
   const parts = node.declarations.map(({ id, init }) => {
     if (id.type !== 'Identifier') return fail(id, 'not-in-language')
-    // A name is not known in what it is made of.
+    // Compile the initialiser first: a variable is not in scope in it.
     const value: Evaluate = init ? context.expression(init, context) : () => null
     return { place: scope.declare(id, node.kind === 'const'), value }
   })
   return (locals) => {
-    for (const { place, value } of parts) {
-      const values = place.isGlobal ? machine.globals : locals
-      values[place.slot] = value(locals)
+    for (const { place: binding, value } of parts) {
+      const values = binding.isGlobal ? machine.globals : locals
+      values[binding.slot] = value(locals)
     }
     return GO_ON
   }
@@ -86,7 +85,7 @@ function block(node: BlockStatement, context: Context): Act {
   }
 }
 
-function returning(node: ReturnStatement, context: Context): Act {
+function compileReturn(node: ReturnStatement, context: Context): Act {
   const { machine } = context
   const value: Evaluate = node.argument ? context.expression(node.argument, context) : () => null
   return line(node, context, () => (locals) => {
@@ -95,24 +94,24 @@ function returning(node: ReturnStatement, context: Context): Act {
   })
 }
 
-function choosing(node: IfStatement, context: Context): Act {
+function compileIf(node: IfStatement, context: Context): Act {
   const test = compileTest(node.test, context)
   const yes = branch(node.consequent, context)
   const no: Act = node.alternate ? branch(node.alternate, context) : () => GO_ON
-  const look = head([node.test], context)
+  const trace = head([node.test], context)
   return (locals) => {
-    look(locals)
+    trace(locals)
     return test(locals) ? yes(locals) : no(locals)
   }
 }
 
-function whileTrue(node: WhileStatement, context: Context): Act {
+function compileWhile(node: WhileStatement, context: Context): Act {
   const test = compileTest(node.test, context)
   const body = branch(node.body, { ...context })
-  const look = head([node.test], context)
+  const trace = head([node.test], context)
   return (locals) => {
     for (;;) {
-      look(locals)
+      trace(locals)
       if (!test(locals)) return GO_ON
       const next = body(locals)
       if (next === BREAK) return GO_ON
@@ -121,31 +120,31 @@ function whileTrue(node: WhileStatement, context: Context): Act {
   }
 }
 
-function counting(node: ForStatement, outer: Context): Act {
+function compileFor(node: ForStatement, outer: Context): Act {
   const context = { ...outer, scope: outer.scope.inner() }
   const { init, test, update, body } = node
   if (init?.type !== 'VariableDeclaration' || !test || !update) return fail(node, 'not-in-language')
   const begin = compileDeclaration(init, context)
-  const goesOn = compileTest(test, context)
+  const condition = compileTest(test, context)
   const step = context.expression(update, context)
   const act = branch(body, context)
-  const lookFirst = head([init, test], outer)
-  const look = head([test, update], context)
+  const traceFirst = head([init, test], outer)
+  const trace = head([test, update], context)
   return (locals) => {
-    lookFirst(locals)
+    traceFirst(locals)
     begin(locals)
-    while (goesOn(locals)) {
+    while (condition(locals)) {
       const next = act(locals)
       if (next === BREAK) return GO_ON
       if (next === RETURN) return next
-      look(locals)
+      trace(locals)
       step(locals)
     }
     return GO_ON
   }
 }
 
-function forEach(node: ForOfStatement, outer: Context): Act {
+function compileForOf(node: ForOfStatement, outer: Context): Act {
   const context = { ...outer, scope: outer.scope.inner() }
   const { left, right, body } = node
   if (left.type === 'Identifier')
@@ -156,41 +155,41 @@ function forEach(node: ForOfStatement, outer: Context): Act {
   const all = outer.expression(right, outer)
   const { slot } = context.scope.declare(id, left.kind === 'const')
   const act = branch(body, context)
-  const lookFirst = head([left, right], outer)
-  const look = head([left, right], context)
+  const traceFirst = head([left, right], outer)
+  const trace = head([left, right], context)
   return (locals) => {
-    lookFirst(locals)
+    traceFirst(locals)
     const list = all(locals)
     if (!Array.isArray(list) && !isTable(list)) return wrong(list, 'list', right)
-    // A list may grow while it is gone through, and then the new entries have their turn too.
+    // Entries appended during the loop are visited too.
     for (let at = 0; at < list.length; at++) {
       locals[slot] = list[at] ?? null
       const next = act(locals)
       if (next === BREAK) return GO_ON
       if (next === RETURN) return next
-      look(locals)
+      trace(locals)
     }
     return GO_ON
   }
 }
 
-/** What stands behind a condition or in a loop: a block, or a single line that declares nothing. */
+/** Compiles the body of an `if` or a loop in its own scope. */
 function branch(node: AnyNode, context: Context): Act {
   return context.statement(node, { ...context, scope: context.scope.inner() })
 }
 
-/** Makes a line of what a statement does: it is paid for, and whoever follows the program hears of it. */
+/** Wraps a statement so that it consumes fuel and notifies the line listener. */
 function line(node: AnyNode, context: Context, compile: () => Act): Act {
-  // The names that it declares are not there before it has run.
-  const look = head([node], context)
+  // Capture the scope first, without the variables that the statement declares.
+  const trace = head([node], context)
   const act = compile()
   return (locals) => {
-    look(locals)
+    trace(locals)
     return act(locals)
   }
 }
 
-/** What comes before a line, or the head of a loop each time that it is looked whether it goes on. */
+/** Returns the fuel charge and listener call that precede a line, or each test of a loop. */
 function head(parts: readonly AnyNode[], context: Context): (locals: Locals) => void {
   const { machine, follower, routine, scope } = context
   const steps = parts.reduce((sum, part) => sum + countNodes(part), 0)

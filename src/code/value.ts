@@ -1,13 +1,13 @@
 /**
- * What a program can hold: plain data that structured clone copies and a checkpoint keeps. Functions are no values, and
- * what belongs to the engine cannot be reached from any.
+ * The teaching language's values: plain data that structured clone and checkpoints can copy. Functions are
+ * not values, and no value gives access to JavaScript's own objects.
  */
 import { fail, type Stretch } from './failure.ts'
 import { DEEPEST_VALUE, LARGEST_STATE } from './limits.ts'
 
 export type Value = null | boolean | number | string | Value[] | Table | Fields
 
-/** A list of numbers, one for each member. */
+/** A list with one number per member. */
 export type Table = Float64Array
 
 export interface Fields {
@@ -34,8 +34,8 @@ export function isRecord(value: Value): value is Fields {
 }
 
 /**
- * A copy that shares nothing with the value; whatever is no value of the language becomes nothing. `spend` is told of each
- * entry before it is copied, and may end the program.
+ * Deep-copies a value; anything that is not a value of the language becomes null. `spend` is called before
+ * each container is copied, and may end the program.
  */
 export function copyValue(value: unknown, at: Stretch, spend: (entries: number) => void): Value {
   const copy = (one: unknown, depth: number): Value => {
@@ -58,8 +58,8 @@ export function copyValue(value: unknown, at: Stretch, spend: (entries: number) 
 }
 
 /**
- * Ends a program that keeps too much, or lists within lists without end. What is kept twice counts twice, so that whoever
- * goes through all of it later comes to an end.
+ * Ends a program whose state is too large or too deeply nested. Shared values count each time they occur,
+ * which bounds any later traversal.
  */
 export function measure(values: readonly Value[], at: Stretch): void {
   let size = 0

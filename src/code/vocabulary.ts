@@ -1,44 +1,47 @@
-/** The names that mean something to whoever runs a text: what it is told, and what it may tell. */
+/**
+ * The names through which a script and the simulator communicate: hooks, special globals and predefined
+ * names.
+ */
 import { ABSENT, BELIEFS, UNKNOWN } from '../core/belief.ts'
 import { parametersOf } from '../core/cluster-parameters.ts'
 import type { Declaration } from '../core/protocol.ts'
 import type { Machine } from './machine.ts'
 import type { Value } from './value.ts'
 
-/** The functions that are called from outside, and how many values each is given. */
+/** The functions that the simulator calls, with the number of arguments that each receives. */
 export const HOOKS = {
-  /** A process has come up. */
+  /** The process has started. */
   start: 0,
   /**
-   * A process has come up that has the memory of the last one. It goes on from there; one that takes a value begins anew, and
-   * is given what the last one kept.
+   * The process has restarted with its memory. Without a parameter it keeps its globals; with one they are
+   * reset and the old ones are passed in.
    */
   resume: 1,
   /** A round begins. */
   onRound: 0,
-  /** The clock has passed `alarm`, or was set. */
+  /** The wall clock has passed `alarm`, or was set. */
   onAlarm: 0,
-  /** The stopwatch has passed `timer`. */
+  /** The monotonic clock has passed `timer`. */
   onTimer: 0,
   /** The tick `wake` has come. */
   onWake: 0,
-  /** A message has come: from whom, of which kind, and what it says. */
+  /** A message has arrived: sender, kind and body. */
   onMessage: 3,
-  /** The node says good-bye. */
+  /** The node is leaving gracefully. */
   onLeave: 0,
   /** An operator tells the node to join through a member. */
   onJoin: 1,
-  /** An operator tells the node that a member is gone for good. */
+  /** An operator tells the node to remove a member permanently. */
   onRemove: 1,
 } as const
 
 export type Hook = keyof typeof HOOKS
 
-/** What a text may keep that others look at. */
+/** The globals that the simulator reads. */
 export const SHOWN = {
-  /** For each member its stamp. */
+  /** Each member's stamp. */
   stamps: 'memberList',
-  /** For each member what is believed of it. */
+  /** The belief about each member. */
   beliefs: 'beliefs',
   /** When `onAlarm` is called, by `now()`. */
   alarm: 'alarm',
@@ -46,11 +49,11 @@ export const SHOWN = {
   timer: 'timer',
   /** The tick at which `onWake` is called. */
   wake: 'wake',
-  /** Whether the node begins rounds at all; without it, it does. */
+  /** Whether the node runs rounds. Defaults to true. */
   awake: 'awake',
 } as const
 
-/** What every node is told by name: who it is, its parameters, and the words for what can be believed. */
+/** Returns the predefined names: the node's identity, its parameters and the belief constants. */
 export function namesGiven(declaration: Declaration): ReadonlyMap<string, (machine: Machine) => Value> {
   const beliefs = [UNKNOWN, ...declaration.beliefs].map(
     (belief) => [String(BELIEFS[belief]).toUpperCase(), () => belief] as const,
@@ -63,7 +66,7 @@ export function namesGiven(declaration: Declaration): ReadonlyMap<string, (machi
     ...beliefs,
     ['self', ({ env }) => env.self],
     ['nodes', ({ env }) => env.nodes],
-    // A copy, for the list is the node's and not the program's.
+    // A copy, so that the script cannot change the node's list.
     ['seeds', ({ env }) => [...env.seeds]],
     ['ABSENT', () => ABSENT],
     ['Infinity', () => Number.POSITIVE_INFINITY],

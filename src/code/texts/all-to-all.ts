@@ -1,4 +1,4 @@
-/** The baseline that van Renesse, Minsky and Hayden 1998 begin with: everyone tells everyone. */
+/** Listing of all-to-all heartbeating, the baseline in van Renesse, Minsky and Hayden 1998. */
 export const ALL_TO_ALL = `let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)
 let heard = perMember(0)

@@ -1,4 +1,4 @@
-/** A monitor that alone decides, as in load balancers. */
+/** Listing of centralised heartbeating, as in load balancers. */
 export const CENTRAL = `const MONITOR = 0
 let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)

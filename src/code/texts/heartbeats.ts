@@ -1,4 +1,7 @@
-/** Van Renesse, Minsky and Hayden 1998: T_fail and T_cleanup are the paper's; it names no functions. */
+/**
+ * Listing of heartbeat gossip (van Renesse, Minsky and Hayden 1998). T_fail and T_cleanup are the paper's
+ * names; it names no functions.
+ */
 export const HEARTBEATS = `let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)
 let heard = perMember(0)

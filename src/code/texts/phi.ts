@@ -1,4 +1,4 @@
-/** Hayashibara and others 2004, in the form that Apache Pekko runs: φ grows with each moment of silence. */
+/** Listing of φ accrual (Hayashibara et al. 2004), in Apache Pekko's form. */
 export const PHI = `let memberList = perMember(ABSENT), beliefs = perMember(UNKNOWN)
 let meanUs = perMember(0), sdUs = perMember(0)
 let heard = [], looked = 0, stopped = ABSENT

@@ -1,4 +1,4 @@
-/** Redis Cluster: what its functions in cluster.c do is told under their names. */
+/** Listing of Redis Cluster's failure detector, with the function names of cluster.c. */
 export const REDIS = `let memberList = perMember(ABSENT), beliefs = perMember(UNKNOWN)
 let confirmations = perMember(0), peers = []
 let forgotten = perMember(ABSENT)

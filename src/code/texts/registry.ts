@@ -1,4 +1,7 @@
-/** The teaching texts: each tells a protocol in as few lines as it takes, and gives the same runs as it, event for event. */
+/**
+ * The protocol listings. Each is a short script in the teaching language that produces the same trace as the
+ * built-in protocol.
+ */
 import type { Params } from '../../core/parameter.ts'
 import { ALL_TO_ALL } from './all-to-all.ts'
 import { CENTRAL } from './central.ts'
@@ -14,11 +17,11 @@ export interface TeachingText {
   readonly protocol: string
   readonly text: string
   /**
-   * What the text leaves out, to be readable: it tells the protocol as it is when these parameters have these values, and
-   * looks at none of them.
+   * Features omitted for readability. The listing ignores these parameters and matches the protocol when they
+   * have these values.
    */
   readonly without: Params
-  /** The functions that are the rule itself, where a text is long: of the others one reads the rest when one asks for it. */
+  /** The core functions of a long listing. The others are shown on request. */
   readonly rule?: readonly string[]
 }
 
@@ -54,7 +57,7 @@ export const TEACHING_TEXTS: readonly TeachingText[] = [
   { protocol: 'central', text: CENTRAL, without: { maxFutureMs: 0 } },
 ]
 
-/** The text that tells a protocol; none when nobody has written it. */
+/** Returns a protocol's listing, if it has one. */
 export function teachingTextOf(protocol: string): TeachingText | undefined {
-  return TEACHING_TEXTS.find((told) => told.protocol === protocol)
+  return TEACHING_TEXTS.find((listing) => listing.protocol === protocol)
 }

@@ -1,4 +1,4 @@
-/** A ring in which everyone watches its predecessor. */
+/** Listing of ring heartbeating, in which each node monitors its predecessor. */
 export const RING = `let memberList = perMember(ABSENT)
 let beliefs = perMember(LIVE)
 let watched = self, greets = true

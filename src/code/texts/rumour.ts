@@ -1,4 +1,7 @@
-/** Demers and others 1987, section 1.4: susceptible, infective and removed are the paper's. */
+/**
+ * Listing of rumour mongering (Demers et al. 1987, section 1.4), with the paper's susceptible, infective and
+ * removed.
+ */
 export const RUMOUR = `const ORIGIN = 0
 const SUSCEPTIBLE = 0
 const INFECTIVE = 1

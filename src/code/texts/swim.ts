@@ -1,4 +1,7 @@
-/** Das, Gupta and Motivala 2002, by the paper's own rules: ping, ping-req, ack, alive, suspect and confirm are its words. */
+/**
+ * Listing of SWIM (Das, Gupta and Motivala 2002), with the paper's ping, ping-req, ack, alive, suspect and
+ * confirm.
+ */
 export const SWIM = `let memberList = perMember(ABSENT), beliefs = perMember(UNKNOWN)
 let members = [self], queue = [], suspects = [], helped = []
 let probe = null, isDue = false, pings = 0

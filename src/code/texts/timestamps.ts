@@ -1,4 +1,4 @@
-/** The original system: what its functions did is told under their names. */
+/** Listing of timestamp gossip, with the function names of the original system. */
 export const TIMESTAMPS = `let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)
 let alarm = Infinity
