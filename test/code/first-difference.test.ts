@@ -30,20 +30,20 @@ function partingLine(lines: readonly string[], others: readonly string[]): strin
   return step === null ? null : (carried.text.split('\n')[(carried.steps[step]?.line ?? 0) - 1] ?? '')
 }
 
-test('texts that do the same come apart nowhere, whichever has a line more and wherever that is', () => {
+test('equivalent scripts do not diverge, wherever either has an extra line', () => {
   expect(partingLine(TOLD, TOLD)).toBe(null)
   expect(partingLine(WITH_REMARK, TOLD)).toBe(null)
   expect(partingLine(TOLD, WITH_REMARK)).toBe(null)
   expect(partingLine(TOLD.toSpliced(4, 0, '  // A remark.'), TOLD)).toBe(null)
 })
 
-test('a changed line is found below one that was added, and below one that was taken away', () => {
+test('a changed line is found below an added or a removed line', () => {
   const changed = '  second = first + 2'
   expect(partingLine(WITH_REMARK.with(5, changed), TOLD)).toBe(changed)
   expect(partingLine(TOLD.with(4, changed), WITH_REMARK)).toBe(changed)
 })
 
-test('where a line runs that only one text has, they come apart there', () => {
+test('scripts diverge at a line that only one of them has', () => {
   expect(partingLine(TOLD.toSpliced(3, 0, '  second = 7'), TOLD)).toBe('  second = 7')
   expect(partingLine(TOLD.toSpliced(3, 1), TOLD)).toBe('  second = first + 1')
 })

@@ -72,7 +72,7 @@ function followStorm(told: TeachingText, number: number): readonly Both[] {
 const recordOf = (named: readonly { readonly name: string; readonly value: unknown }[]) =>
   Object.fromEntries(named.map(({ name, value }) => [name, value]))
 
-describe('a call that is followed', () => {
+describe('a replayed call', () => {
   test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
     '%s: has the lines, the values and the messages that the engine itself comes by',
     (_, told) => {
@@ -98,7 +98,7 @@ describe('a call that is followed', () => {
     PATIENCE_MS * 3,
   )
 
-  test('says of each line which step called its function', () => {
+  test('records which step called each line’s function', () => {
     const text = `${HEAD}function start() { one(two()) }\nfunction one(a) { two() }\nfunction two() { return 3 }`
     const { env } = alone(timestamps, { nodes: 4 })
     const { steps } = followCall(text, timestamps, { does: 'start' }, null, env)

@@ -25,7 +25,7 @@ function live(text: string, protocol: Parameters<typeof tell>[1]): void {
 }
 
 test(
-  'a text with mistakes runs, or ends in a sentence, and never in an exception of the engine',
+  'a mutated script runs or ends in a diagnostic, never in a JavaScript exception',
   () => {
     const ends = new Map<string, number>()
     for (let number = 0; number < share(TEXTS); number++) {

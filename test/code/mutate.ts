@@ -1,4 +1,4 @@
-/** Texts in which somebody has made mistakes: most of them are still programs, but others than were meant. */
+/** Mutates scripts with typical mistakes. Most results still compile but behave differently. */
 import type { Dice } from '../../src/core/dice.ts'
 
 const WORD = /\s+|\w+|'[^']*'|[=!]==|[<>+*/-]=|&&|\|\||\+\+|[^\w\s]/g

@@ -1,6 +1,6 @@
 /**
- * Runs a text of our language as JavaScript, which it looks like, and notes each line in its own way: marks are written into
- * the text, and the engine runs it. It shares nothing with the interpreter but the parser.
+ * A test oracle: instruments a script, runs it as JavaScript and records its lines. It shares only the parser
+ * with the interpreter.
  */
 import { type AnyNode, type Function as FunctionNode, parse } from 'acorn'
 import { BELIEFS } from '../../src/core/belief.ts'

@@ -31,7 +31,7 @@ describe('a program', () => {
     expect(resultOf(expression)).toEqual(value)
   })
 
-  test('has functions, loops and lists that can be changed', () => {
+  test('has functions, loops and mutable lists', () => {
     const functions = `
       function sum(list) {
         let all = 0
@@ -57,7 +57,7 @@ describe('a program', () => {
     expect(resultOf('fib(12)', functions)).toBe(144)
   })
 
-  test('changes nothing but its own: seeds, messages and what it sent stay as they were', () => {
+  test('cannot mutate its seeds, received messages or sent messages', () => {
     const said = Float64Array.of(0, 10, 10, 10)
     const text = `${HEAD}
       function onMessage(from, kind, list) { list[1] = 5; send(1, 'push', list); list[2] = 6 }
@@ -67,7 +67,7 @@ describe('a program', () => {
   })
 })
 
-describe('what is wrong is said with its line, so that a beginner can act on it', () => {
+describe('errors are reported with their line, in words that a beginner can act on', () => {
   test.each([
     ['memberlist[0] = 3', 'Line 4: `memberlist` is not known here. Did you mean `memberList`?'],
     ['let a = 3 +', 'Line 5: `}` cannot stand here. Is a bracket, a comma or an operator missing before it?'],
@@ -140,7 +140,7 @@ describe('what is wrong is said with its line, so that a beginner can act on it'
     expect(saidOf(lines)).toEqual([sentence])
   })
 
-  test('where the lines of a function stand without braces', () => {
+  test('for a function body without braces', () => {
     const [complaint] = complaintsOf(`${HEAD}function start()\n  memberList[0] = 3`)
     expect(complaint && enLater.code.complaint(complaint)).toBe(
       'Line 4: Write `function start() { … }` here, not `function start()`.',
@@ -154,7 +154,7 @@ describe('what is wrong is said with its line, so that a beginner can act on it'
     )
   })
 
-  test('of several functions at once', () => {
+  test('for several functions at once', () => {
     const text = `${HEAD}function start() { a }\nfunction onRound() { b }\nlet c = d`
     expect(
       complaintsOf(text)

@@ -1,6 +1,7 @@
 /**
- * The adapter from the φ vectors to the code that the phi protocol runs on. Times are milliseconds, in chitchat's dialect
- * seconds. A detector is given by the mean and sd of its intervals, by the intervals, or by the heartbeats that came in.
+ * Adapts the φ vectors to the phi protocol's code. Times are in milliseconds, or seconds in chitchat's
+ * dialect. A detector is given by the mean and sd of its intervals, by the intervals, or by its heartbeat
+ * arrivals.
  */
 
 import { isGone, normalCdf, phiOf } from '../../src/core/phi.ts'

@@ -1,4 +1,4 @@
-/** chitchat's dead in the vectors: since when each has been dead, and what becomes of them. */
+/** Adapts the vectors for chitchat's garbage collection of dead members. */
 import { ABSENT, REMOVED, STALE } from '../../src/core/belief.ts'
 import { REQUEST } from '../../src/protocols/phi/wire.ts'
 import { phi } from '../../src/protocols/phi.ts'

@@ -1,4 +1,4 @@
-/** What all adapters claim of an outcome in the same words. */
+/** Assertions shared by all vector adapters. */
 import { type Reader, readFields } from './vector.ts'
 
 /** Throws when something is not so. */

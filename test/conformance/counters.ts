@@ -1,7 +1,7 @@
 /**
- * The adapter from the heartbeat vectors with counters to the heartbeats protocol. Seconds become milliseconds, and
- * names indexes. A counter stands by itself or as `hb`, beside when it was last seen to grow and whether that was too
- * long ago. A cluster of which nobody else is named has one more member, so that there is somebody to gossip to.
+ * Adapts the heartbeat counter vectors to the heartbeats protocol. Seconds become milliseconds, and names
+ * indexes. A counter is a bare number, or `hb` with the time it last grew and whether it has timed out. If a
+ * vector names no other member, one is added as a gossip partner.
  */
 import { ABSENT, LIVE, REMOVED, STALE } from '../../src/core/belief.ts'
 import { heartbeats } from '../../src/protocols/heartbeats.ts'

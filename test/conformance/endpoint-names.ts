@@ -1,6 +1,6 @@
 /**
- * What Cassandra's vectors of endpoint states call things. They come from several hands, so one thing may have several names,
- * and a vector that speaks of one endpoint need not name it.
+ * Field names in Cassandra's endpoint state vectors. The vectors come from several sources, so a field may
+ * have aliases, and a vector about a single endpoint need not name it.
  */
 import { type Fields, type Reader, takeAny } from './vector.ts'
 

@@ -1,7 +1,7 @@
 /**
- * The adapter from Cassandra's vectors of endpoint states to a real node of the phi protocol in Cassandra's form. An
- * endpoint has a generation, which is when its process began, and a version, which counts within that. Ours are one number:
- * so a generation is taken in ms, and of the versions that a vector names only their order counts.
+ * Adapts Cassandra's endpoint state vectors to a phi node in Cassandra's form. An endpoint has a generation
+ * (its process's start time) and a version within it. Here they are one number, so the generation is taken in
+ * ms and only the order of the versions matters.
  */
 import { ABSENT, LIVE, STALE } from '../../src/core/belief.ts'
 import type { PhiState } from '../../src/protocols/phi/state.ts'

@@ -1,7 +1,7 @@
 /**
- * The adapter from the heartbeat vectors to the timestamps protocol. Seconds become milliseconds, and names indexes.
- * The original knew one bound, T_fail, and deleted at once what was older; so T_cleanup is T_fail here unless the
- * vector says otherwise.
+ * Adapts the heartbeat vectors to the timestamps protocol. Seconds become milliseconds, and names indexes.
+ * The original system had only T_fail and deleted older entries at once, so T_cleanup defaults to T_fail
+ * here.
  */
 import { ABSENT, LIVE, REMOVED, STALE } from '../../src/core/belief.ts'
 import { timestamps } from '../../src/protocols/timestamps.ts'

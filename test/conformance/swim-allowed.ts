@@ -1,7 +1,7 @@
 /**
- * Whom a member may call, for each of the reasons that it has to call anybody. A vector names all that are allowed, or some
- * that are not; the member chooses by chance, so it is asked with many dice, and whoever is allowed must have been called
- * once.
+ * Adapts the vectors for whom a SWIM member may contact. A vector lists all allowed members, or some
+ * forbidden ones. The choice is random, so it is repeated with many seeds and every allowed member must be
+ * picked at least once.
  */
 import { openDice } from '../../src/core/dice.ts'
 import { pushPull } from '../../src/protocols/swim/exchange.ts'

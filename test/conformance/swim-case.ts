@@ -1,4 +1,4 @@
-/** What a vector says of one member, as a real member: seconds become milliseconds, names indexes. */
+/** Builds a SWIM member from a vector. Seconds become milliseconds, and names indexes. */
 
 import { patienceAmong } from '../../src/protocols/swim/limits.ts'
 import { note } from '../../src/protocols/swim/roll.ts'

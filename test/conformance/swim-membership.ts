@@ -1,4 +1,4 @@
-/** What a member makes of what it hears: the tables of both dialects, driven by real messages. */
+/** Adapts the membership update vectors: both dialects' precedence tables, driven by real messages. */
 
 import { renewOrder } from '../../src/protocols/swim/targets.ts'
 import { accusationOf, aliveOf, type Update } from '../../src/protocols/swim/update.ts'

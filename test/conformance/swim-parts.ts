@@ -1,4 +1,4 @@
-/** The parts of a member by themselves: suspicion, limits, the queue of what is to be passed on, and the choice of others. */
+/** Adapts the vectors for SWIM's components: suspicion, limits, the broadcast queue and member selection. */
 import { patienceAmong, pushPullScale, retransmitLimit } from '../../src/protocols/swim/limits.ts'
 import { emptyQueue, enqueue, take } from '../../src/protocols/swim/queue.ts'
 import { ALIVE, BURIED, GONE, SUSPECTED } from '../../src/protocols/swim/state.ts'

@@ -1,4 +1,4 @@
-/** Probes and local health: a real member pings, waits, asks others and judges. */
+/** Adapts the vectors for probes and local health, using a real member. */
 
 import { NEVER } from '../../src/core/clock.ts'
 import type { Outgoing } from '../../src/core/protocol.ts'

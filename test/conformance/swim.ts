@@ -1,4 +1,4 @@
-/** The adapter from the SWIM vectors to the real members, by component. */
+/** Dispatches the SWIM vectors to their adapters, by component. */
 import { isCall } from './swim-allowed.ts'
 import { conformMembership } from './swim-membership.ts'
 import { conformFormula, conformQueue, conformSuspicion, conformTargets } from './swim-parts.ts'

@@ -1,4 +1,4 @@
-/** What the vectors look like: cases of known behaviour, by dialect, as plain data from several sources. */
+/** The format of conformance vectors: known behaviour by dialect, as plain data from several sources. */
 export interface Vector {
   readonly name: string
   readonly source: string

@@ -1,4 +1,4 @@
-/** The vectors of known behaviour, and those of the folder that CONFORMANCE_VECTORS names. */
+/** Runs the conformance vectors, and those in the folder that CONFORMANCE_VECTORS names. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -82,9 +82,9 @@ describe('a vector of a built dialect', () => {
     [part]: { ...vector[part], ...change },
   })
 
-  test('passes when all it says is so', () => expect(() => conformHeartbeat(vector)).not.toThrow())
+  test('passes when all its expectations hold', () => expect(() => conformHeartbeat(vector)).not.toThrow())
 
-  test('fails when anything it says is not so', () => {
+  test('fails when any expectation does not hold', () => {
     for (const wrong of [
       { table: { B: 95.001 } },
       { table: { C: 94.999 } },
@@ -99,7 +99,7 @@ describe('a vector of a built dialect', () => {
       expect(() => conformHeartbeat(changed('expected', wrong)), JSON.stringify(wrong)).toThrow()
   })
 
-  test('fails when it says anything that is not understood', () => {
+  test('fails when it has an unknown field', () => {
     for (const [part, strange] of [
       ['initial', { lhm: 3 }],
       ['initial', { mode: 'flood' }],
@@ -114,7 +114,7 @@ describe('a vector of a built dialect', () => {
       expect(() => conformHeartbeat(changed(part, strange)), JSON.stringify(strange)).toThrow()
   })
 
-  test('may go through several steps, at times of their own, and say in between what is so', () => {
+  test('can have several timed steps with expectations in between', () => {
     const steps = [
       {
         type: 'gossip',

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { turnBit } from '../../src/core/bit.ts'
 import { CASES } from '../support/cases.ts'
 
-test('one bit of a number is turned over, also beyond the 32 that operators know', () => {
+test('flips one bit of a number, also above bit 31', () => {
   expect([0, 1, 2].map((bit) => turnBit(0b101, bit))).toEqual([0b100, 0b111, 0b001])
   fc.assert(
     fc.property(fc.nat(2 ** 31 - 1), fc.nat(50), (value, bit) => {

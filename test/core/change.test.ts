@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 const written = { protocol: 'swim', nodes: 5, params: { dialect: 'serf', roundMs: 500, seeds: 2 } }
 
 describe('a scenario with one thing changed', () => {
-  test('is the same in all else', () => {
+  test('is otherwise unchanged', () => {
     expect(withValue(written, 'nodes', 9)).toEqual({ ...written, nodes: 9 })
     expect(withValue(written, 'seed', 9)).toEqual({ ...written, seed: 9 })
     expect(withValue(written, 'roundMs', 9)).toEqual({
@@ -16,7 +16,7 @@ describe('a scenario with one thing changed', () => {
     expect(withValue({}, 'roundMs', 9)).toEqual({ params: { roundMs: 9 } })
   })
 
-  test('keeps what every protocol knows when it gets another, and nothing that was the first one’s own', () => {
+  test('keeps only the shared parameters when the protocol changes', () => {
     expect(withValue(written, 'protocol', 'phi')).toEqual({
       ...written,
       protocol: 'phi',
@@ -24,7 +24,7 @@ describe('a scenario with one thing changed', () => {
     })
   })
 
-  test('loses another share of the messages from the start on', () => {
+  test('gets a different steady loss', () => {
     const killed = { at: 5, kind: 'kill', node: 1 }
     const lossy = { at: 0, kind: 'loss', percent: 10 }
     expect(withValue({ actions: [killed] }, 'loss', 10)).toEqual({ actions: [lossy, killed] })
@@ -46,7 +46,7 @@ describe('a scenario with one thing changed', () => {
   })
 })
 
-test('an action in ticks of another length is at the same time and lasts as long, to the nearest tick', () => {
+test('a rescaled action keeps its time and duration, to the nearest tick', () => {
   const frozen = { at: 25, kind: 'freeze', node: 3, forTicks: 41 }
   const freeze = LOCAL_REGISTRY.faults.find(({ kind }) => kind === 'freeze') as Fault
   expect(inTicks(frozen, freeze, 0.5)).toEqual({

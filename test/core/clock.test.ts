@@ -19,7 +19,7 @@ describe('the clock', () => {
     )
   })
 
-  test('reads the whole milliseconds that have passed', () => {
+  test('reads the elapsed whole milliseconds', () => {
     fc.assert(
       fc.property(pace, tick, (one, at) => {
         const exact = (BigInt(at) * BigInt(one.roundMs)) / BigInt(one.ticksPerRound)
@@ -29,7 +29,7 @@ describe('the clock', () => {
     )
   })
 
-  test('knows the very first tick at which it reads more', () => {
+  test('finds the first tick at which it exceeds a reading', () => {
     fc.assert(
       fc.property(pace, tick, (one, at) => {
         const ms = clockAt(at, one)
@@ -41,7 +41,7 @@ describe('the clock', () => {
     )
   })
 
-  test('knows that a time beyond all ticks never comes', () => {
+  test('returns NEVER for a time beyond the last tick', () => {
     expect(firstTickAfter(2_000_000_000_000, { roundMs: 10, ticksPerRound: 1000 })).toBe(NEVER)
   })
 

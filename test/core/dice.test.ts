@@ -34,15 +34,15 @@ function countFaces(faces: number, throws: number, next: (i: number) => number):
 // For 9 degrees of freedom one in a million lies above 44; the dice are fixed, so the bound never fails by chance.
 const SUSPICIOUS = 44
 
-describe('keyed dice', () => {
-  test('give the same words in every engine and for ever', () => {
+describe('the keyed RNG', () => {
+  test('produces fixed, platform-independent values', () => {
     expect(words([7, 0, 0, 'target'])).toEqual(PINNED.target)
     expect(words([7, 0, 0, 'latency', 5])).toEqual(PINNED.latency)
     expect(words([4294967295, 4095, 2147483646, 'phase'])).toEqual(PINNED.phase)
     expect(words([0, 0, 0, ''])).toEqual(PINNED.nothing)
   })
 
-  test('give another stream when any part of the key differs', () => {
+  test('gives a different stream when any part of the key differs', () => {
     const key = [7, 3, 20, 'target', 0] as const
     const others = [
       [8, 3, 20, 'target', 0],
@@ -58,7 +58,7 @@ describe('keyed dice', () => {
     }
   })
 
-  test('do not depend on who else throws', () => {
+  test('is independent of other streams', () => {
     const dice = openDice(7, 3, 20, 'target')
     const alone = [dice.next(), dice.next()]
     const again = openDice(7, 3, 20, 'target')
@@ -67,12 +67,12 @@ describe('keyed dice', () => {
     expect([first, again.next()]).toEqual(alone)
   })
 
-  test('show every face equally often along a stream', () => {
+  test('is uniform along a stream', () => {
     const dice = openDice(1, 2, 3, 'target')
     expect(chiSquare(countFaces(10, 100_000, () => dice.below(10)))).toBeLessThan(SUSPICIOUS)
   })
 
-  test('show every face equally often over ticks, nodes and seeds, which is how a run throws them', () => {
+  test('is uniform across ticks, nodes and seeds, as a run uses it', () => {
     const first = (i: number): Record<string, number> => ({
       tick: openDice(1, 2, i, 'target').below(10),
       node: openDice(1, i, 2, 'target').below(10),
@@ -83,14 +83,14 @@ describe('keyed dice', () => {
       expect(chiSquare(countFaces(10, 20_000, (i) => first(i)[part] as number))).toBeLessThan(SUSPICIOUS)
   })
 
-  test('throw again what would make small numbers more likely', () => {
+  test('rejects draws that would cause modulo bias', () => {
     // Three quarters of 2³²: without throwing again the lower third would come twice as often.
     const dice = openDice(1, 2, 3, 'target')
     const thirds = countFaces(3, 30_000, () => Math.floor(dice.below(3221225472) / 1073741824))
     expect(chiSquare(thirds)).toBeLessThan(SUSPICIOUS)
   })
 
-  test('say the same to whoever throws only once', () => {
+  test('gives the same value for a single draw as for a stream', () => {
     // Of the last every fourth throw is thrown again.
     for (const count of [1, 6, 10_000, 3221225472])
       for (let tick = 0; tick < 50; tick++)
@@ -99,7 +99,7 @@ describe('keyed dice', () => {
         )
   })
 
-  test('know a single face and all faces', () => {
+  test('handles the smallest and the largest bound', () => {
     const dice = openDice(1, 2, 3, 'target')
     expect(dice.below(1)).toBe(0)
     const largest = Array.from({ length: 1000 }, () => dice.below(4294967296))
@@ -107,10 +107,10 @@ describe('keyed dice', () => {
   })
 })
 
-describe('picking some', () => {
+describe('random sampling', () => {
   const items = ['a', 'b', 'c', 'd', 'e']
 
-  test('picks different items, and all when there are too few', () => {
+  test('picks distinct items, and all of them when there are too few', () => {
     for (let tick = 0; tick < 200; tick++) {
       const picked = pickSome(items, 3, openDice(1, 0, tick, 'target'))
       expect(new Set(picked).size).toBe(3)
@@ -119,7 +119,7 @@ describe('picking some', () => {
     expect(pickSome([], 2, openDice(1, 0, 0, 'target'))).toEqual([])
   })
 
-  test('throws once for each that it picks, which leaves the next throw to whoever comes then', () => {
+  test('consumes exactly one draw per pick', () => {
     const dice = openDice(1, 0, 0, 'target')
     const other = openDice(1, 0, 0, 'target')
     pickSome(items, 2, dice)
@@ -141,7 +141,7 @@ describe('picking some', () => {
     }
   })
 
-  test('leaves the items as they were', () => {
+  test('does not mutate the items', () => {
     pickSome(items, 3, openDice(1, 0, 0, 'target'))
     expect(items).toEqual(['a', 'b', 'c', 'd', 'e'])
   })

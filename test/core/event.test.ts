@@ -52,7 +52,7 @@ describe('an event', () => {
     )
   })
 
-  test('carries any whole timestamp, negative or beyond 32 bits', () => {
+  test('holds any integer timestamp, negative or wider than 32 bits', () => {
     const edges = [0, -1, 1, 4294967295, 4294967296, -4294967296, -4294967297, 8640000000000000]
     const stamps = fc.oneof(fc.constantFrom(...edges), fc.integer({ min: -(2 ** 52), max: 2 ** 52 }))
     fc.assert(
@@ -65,8 +65,8 @@ describe('an event', () => {
   })
 })
 
-describe('the alphabet of a trace', () => {
-  test('keeps the numbers that published digests are made of', () => {
+describe('the event encoding', () => {
+  test('keeps the codes that published digests depend on', () => {
     const kinds = [TICK, DOWN, DROP, UP, DELIVER, WAKE, LEARN, JUDGE, SEND, NOTE, PAUSE, TOUCH]
     expect(kinds).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
     expect([FROZE, GOES_ON, MOVED, COPIED, GARBLED]).toEqual([0, 1, 0, 1, 2])
@@ -80,7 +80,7 @@ describe('the alphabet of a trace', () => {
     expect(['loss', 'partition'].map(reasonOf)).toEqual([1510, 1156])
   })
 
-  test('has a reason of its own for each fault, which fits an event and tells which it was', () => {
+  test('gives each fault a unique reason code that fits an event and decodes to its name', () => {
     for (const { kind } of FAULTS) expect(reasonName(reasonOf(kind), FAULTS)).toBe(kind)
     const reasons = FAULTS.map(({ kind }) => reasonOf(kind))
     expect(Math.max(...reasons)).toBeLessThan(2 ** 14)
@@ -88,14 +88,14 @@ describe('the alphabet of a trace', () => {
     expect(reasonName(reasonOf('hail'), FAULTS)).toBe('unknown')
   })
 
-  test('has room for the members and the reasons that there can be', () => {
+  test('fits all possible members and reasons', () => {
     const head = headWord(DROP, MAXIMUM_MEMBERS - 1, reasonOf('loss'))
     expect([kindOf(head), nodeOf(head), detailOf(head)]).toEqual([DROP, 16383, reasonOf('loss')])
   })
 })
 
-describe('a row of events', () => {
-  test('keeps every word while it grows, whatever was written when', () => {
+describe('the event writer', () => {
+  test('keeps every word as it grows, for any sequence of writes', () => {
     const lengths = fc.array(fc.integer({ min: 1, max: 6 }), { minLength: 200, maxLength: 600 })
     fc.assert(
       fc.property(lengths, (all) => {
@@ -121,7 +121,7 @@ describe('a row of events', () => {
     )
   })
 
-  test('takes any part of other words, however long', () => {
+  test('appends a range of any length', () => {
     const parts = [
       [0, 900],
       [0, 899],
@@ -137,7 +137,7 @@ describe('a row of events', () => {
     }
   })
 
-  test('hands its words over and begins anew', () => {
+  test('returns its words and resets', () => {
     const writer = createEventWriter()
     writer.write2(1, 2)
     expect([...writer.take()]).toEqual([1, 2])

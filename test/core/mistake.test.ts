@@ -1,4 +1,6 @@
-/** The recursion against the tables that were computed from the paper's equations, to their last digit. */
+/**
+ * Checks the false positive recurrence against tables computed from the paper's equations, to the last digit.
+ */
 import { describe, expect, test } from 'vitest'
 import { type Gossipers, gossipsNeeded, mistakeProbability } from '../../src/core/mistake.ts'
 
@@ -11,7 +13,7 @@ function expectPrinted(found: number, printed: number): void {
   expect(Math.abs(found - printed)).toBeLessThanOrEqual(0.0500001)
 }
 
-describe('how large T_fail must be, in rounds', () => {
+describe('the required T_fail, in rounds', () => {
   test.each([
     [4, 8.5, 10.8, 17.3],
     [8, 11.8, 14.1, 21.1],
@@ -61,8 +63,8 @@ describe('how large T_fail must be, in rounds', () => {
   )
 })
 
-describe('the probability of a mistake', () => {
-  test('falls below what is wanted exactly where T_fail is just large enough', () => {
+describe('the false positive probability', () => {
+  test('falls below the target exactly at the required T_fail', () => {
     for (const members of [2, 3, 12, 50])
       for (const wanted of [0.1, 1e-3, 1e-9]) {
         const needed = gossipsNeeded({ members }, wanted)
@@ -71,16 +73,16 @@ describe('the probability of a mistake', () => {
       }
   })
 
-  test('is exact for two members: every second gossip could be the one, and none was', () => {
+  test('is exact for two members, where each gossip succeeds with probability 1/2', () => {
     for (const gossips of [2, 5, 9])
       expect(mistakeProbability({ members: 2 }, gossips)).toBe(2 / 2 ** gossips)
   })
 
-  test('is certain without a gossip, and nothing where there is nobody to be mistaken', () => {
+  test('is 1 without gossip, and 0 for a single member', () => {
     expect(mistakeProbability({ members: 12 }, 0)).toBe(1)
     expect(mistakeProbability({ members: 1 }, 0)).toBe(0)
     expect(mistakeProbability({ members: 12, failed: 11 }, 0)).toBe(0)
   })
 
-  test('has an end, however long T_fail is', () => expect(mistakeProbability({ members: 256 }, 1e12)).toBe(0))
+  test('terminates however long T_fail is', () => expect(mistakeProbability({ members: 256 }, 1e12)).toBe(0))
 })

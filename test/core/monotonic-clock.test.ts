@@ -17,18 +17,18 @@ describe('the monotonic clock', () => {
     expect([9, 10, 11].map((tick) => clock.at(tick))).toEqual([900, 1000, 1100])
   })
 
-  test('keeps what it gained when it runs right again', () => {
+  test('keeps its offset after a drift ends', () => {
     const clock = clockUnder(drift(10, 1000, 10))
     expect([10, 15, 20, 30].map((tick) => clock.at(tick))).toEqual([1000, 2000, 3000, 4000])
   })
 
-  test('may stand, and then nothing is ever over', () => {
+  test('can stop, and then never reaches a later reading', () => {
     const clock = clockUnder(drift(10, -1000), drift(10, -500))
     expect([10, 500].map((tick) => clock.at(tick))).toEqual([1000, 1000])
     expect(clock.tickAfter(1000, 20)).toBe(NEVER)
   })
 
-  test('never goes back, and knows the very first tick at which it reads more', () => {
+  test('never goes back, and finds the first tick at which it exceeds a reading', () => {
     const one = fc.record({
       at: fc.nat(100),
       ppt: fc.integer({ min: -1000, max: 3000 }),

@@ -19,15 +19,15 @@ const networkOf = (...actions: readonly object[]) => {
 const judge = (tick: number, ...actions: readonly object[]) => networkOf(...actions).judge(1, 4, 0, tick)
 const usual = (tick: number, seq = 4) => latencyTicks(clean, 0, tick, 1, seq)
 
-describe('how long a message is under way', () => {
-  test('is within the bounds, and every number of ticks between them happens', () => {
+describe('message latency', () => {
+  test('stays within the bounds and takes every value between them', () => {
     const seen = new Set(Array.from({ length: 200 }, (_, tick) => usual(tick)))
     expect([...seen].sort()).toEqual([3, 4, 5, 6, 7, 8])
     const fixed = scenarioOf({ params: { latencyMinTicks: 5, latencyMaxTicks: 5 } })
     expect(latencyTicks(fixed, 0, 9, 1, 4)).toBe(5)
   })
 
-  test('is thrown for each message anew: who sends it to whom, when, and which it is', () => {
+  test('is drawn per message, keyed by sender, receiver, tick and sequence number', () => {
     const all = [0, 1, 2, 3].map((skip) =>
       Array.from({ length: 40 }, (_, i) => {
         const [from, tick, to, seq] = [0, 1, 2, 3].map((place) => (place === skip ? 3 + i : 2)) as [
@@ -43,14 +43,14 @@ describe('how long a message is under way', () => {
   })
 })
 
-describe('what the network does to a message', () => {
+describe('the network', () => {
   const loss = { at: 10, kind: 'loss', percent: 100, forTicks: 10 }
   const latency = { at: 10, kind: 'latency', minTicks: 50, maxTicks: 50, forTicks: 10 }
   const duplicates = { at: 10, kind: 'duplicates', percent: 100, forTicks: 10 }
   const garble = { at: 10, kind: 'garble', percent: 100, forTicks: 10 }
   const nothing = { lost: -1, copyTicks: -1, garbling: null }
 
-  test('is done to what is sent while the fault is in force', () => {
+  test('applies a fault to the messages sent while it is active', () => {
     for (const tick of [9, 20]) expect(judge(tick, loss)).toEqual({ ...nothing, ticks: usual(tick) })
     for (const tick of [10, 19])
       expect(judge(tick, loss)).toEqual({ ...nothing, ticks: usual(tick), lost: reasonOf('loss') })
@@ -63,12 +63,12 @@ describe('what the network does to a message', () => {
     ])
   })
 
-  test('is, of two faults that delay it, what the earlier one says', () => {
+  test('uses the earlier of two latency faults', () => {
     const later = { ...latency, at: 11, minTicks: 70, maxTicks: 70 }
     expect([10, 15, 20].map((tick) => judge(tick, later, latency).ticks)).toEqual([50, 50, 70])
   })
 
-  test('is a copy, which the links delay as they delay the message', () => {
+  test('applies link delays to a duplicate as to its original', () => {
     expect(judge(12, duplicates)).toEqual({
       ...nothing,
       ticks: usual(12),
@@ -77,7 +77,7 @@ describe('what the network does to a message', () => {
     expect(judge(12, duplicates, latency)).toEqual({ ...nothing, ticks: 50, copyTicks: 50 })
   })
 
-  test('is no loss of a stream where most gets through: that only takes longer', () => {
+  test('only delays a stream under moderate loss', () => {
     const lossy = networkOf({ ...loss, percent: 20, transport: 'both' })
     const sent = Array.from({ length: 50 }, (_, seq) => seq)
     const by = (transport: 'datagram' | 'stream') => sent.map((seq) => lossy.judge(1, seq, 0, 12, transport))
@@ -89,7 +89,7 @@ describe('what the network does to a message', () => {
     expect(networkOf({ ...loss, transport: 'both' }).judge(1, 4, 0, 12, 'stream').lost).toBe(reasonOf('loss'))
   })
 
-  test('holds a stream up on either way: it is open when the answer is back', () => {
+  test('delays a stream in both directions, for the handshake', () => {
     const ticksBy = (from: string, to: string) =>
       networkOf({ ...latency, from, to }).judge(1, 4, 0, 12, 'stream').ticks
     const { ticks } = networkOf().judge(1, 4, 0, 12)
@@ -100,7 +100,7 @@ describe('what the network does to a message', () => {
     ])
   })
 
-  test('is the end of a stream where either way is cut, and of a datagram where its own is', () => {
+  test('drops a stream if either direction is cut, and a datagram only if its own is', () => {
     const lostBy = (from: number, to: number) =>
       (['datagram', 'stream'] as const).map(
         (by) => networkOf({ at: 10, kind: 'one-way', from, to, forTicks: 10 }).judge(1, 4, 0, 12, by).lost,
@@ -113,7 +113,7 @@ describe('what the network does to a message', () => {
     ])
   })
 
-  test('is neither a copy nor a turned bit when it gets lost', () => {
+  test('neither duplicates nor corrupts a lost message', () => {
     expect(judge(12, duplicates, garble, loss)).toEqual({
       ...nothing,
       ticks: usual(12),
@@ -121,7 +121,7 @@ describe('what the network does to a message', () => {
     })
   })
 
-  test('is for the reason of the first that lets it not pass', () => {
+  test('reports the first fault that blocks a message as the reason', () => {
     const partition = { at: 5, kind: 'partition', members: '1', forTicks: 9 }
     expect([6, 10, 13, 14].map((tick) => judge(tick, loss, partition).lost)).toEqual(
       ['partition', 'partition', 'partition', 'loss'].map(reasonOf),

@@ -5,7 +5,7 @@ import { spansOf } from '../../src/core/span.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { scenarioOf } from '../support/play.ts'
 
-test('a clock turns when one of its faults begins or ends, each turn after the other, whatever overlaps', () => {
+test('a clock changes at each start and end of its faults, in order, even if they overlap', () => {
   const { actions, params } = scenarioOf({
     actions: [
       { at: 50, kind: 'offset', node: 1, aheadMs: 3000, forTicks: 250 },

@@ -24,8 +24,8 @@ const declares = { messages: ['hello'], settings: [{ name: 'friends', default: 2
 const written = { protocol: OWN, nodes: 4, code: { text, declares } }
 const read = (raw: object) => readScenario({ ...written, ...raw }, LOCAL_REGISTRY)
 
-describe('a protocol of one’s own', () => {
-  test('is declared by the scenario: its settings are checked, take their defaults, and need not be written', () => {
+describe('a custom protocol', () => {
+  test('is declared by the scenario, with validated settings that have defaults', () => {
     const scenario = read({})
     if (!scenario.ok) throw new Error(JSON.stringify(scenario.problem))
     expect(scenario.value.params).toMatchObject({ friends: 2, roundMs: 250 })
@@ -34,7 +34,7 @@ describe('a protocol of one’s own', () => {
     expect(read({ params: { foes: 6 } })).toMatchObject({ ok: false, problem: { code: 'unknown-parameter' } })
   })
 
-  test('runs, and its nodes do what the text says', () => {
+  test('runs its script on every node', () => {
     const scenario = read({})
     if (!scenario.ok) throw new Error(JSON.stringify(scenario.problem))
     expect(declarationIn(scenario.value, LOCAL_REGISTRY).messageKinds).toMatchObject([{ name: 'hello' }])

@@ -24,7 +24,7 @@ const problemOf = (given: Record<string, unknown>) => {
 }
 
 describe('reading parameters', () => {
-  test('fills in the defaults, those that depend on others too', () => {
+  test('fills in the defaults, including computed ones', () => {
     expect(readParams(declared, {})).toEqual({
       ok: true,
       value: { fanout: 1, twice: 2, exchange: 'push', stagger: false },
@@ -34,7 +34,7 @@ describe('reading parameters', () => {
     })
   })
 
-  test('takes both bounds and nothing beyond them', () => {
+  test('accepts both bounds and nothing beyond them', () => {
     expect(problemOf({ fanout: 1 })).toBe(null)
     expect(problemOf({ fanout: 64 })).toBe(null)
     const bounds = { name: 'fanout', minimum: 1, maximum: 64 }
@@ -44,7 +44,7 @@ describe('reading parameters', () => {
     expect(problemOf({ fanout: Number.POSITIVE_INFINITY })?.[0]).toBe('out-of-range')
   })
 
-  test('says what a value is not', () => {
+  test('reports a value of the wrong type', () => {
     expect(problemOf({ fanout: 1.5 })).toEqual(['not-whole', { name: 'fanout', value: 1.5 }])
     for (const wrong of ['1', null, Number.NaN, [1], {}, true])
       expect(problemOf({ fanout: wrong })).toEqual(['not-a-number', { name: 'fanout' }])
@@ -57,7 +57,7 @@ describe('reading parameters', () => {
       expect(problemOf({ stagger: wrong })).toEqual(['not-a-switch', { name: 'stagger' }])
   })
 
-  test('knows no parameter that was not declared, and none of the names that every object has', () => {
+  test('rejects undeclared parameters and Object.prototype names', () => {
     for (const text of ['{"speed":1}', '{"__proto__":{"fanout":9}}', '{"constructor":1}', '{"toString":1}'])
       expect(problemOf(JSON.parse(text))?.[0]).toBe('unknown-parameter')
     expect(readParams(declared, Object.create({ fanout: 9 }))).toMatchObject({ value: { fanout: 1 } })
@@ -66,14 +66,14 @@ describe('reading parameters', () => {
     })
   })
 
-  test('tells whether all that is declared has been read', () => {
+  test('tells whether values satisfy a list of declarations', () => {
     const params = { fanout: 3, twice: 6, exchange: 'pull', stagger: false }
     expect(isReadBy(params, declared)).toBe(true)
     expect(isReadBy({ ...params, exchange: 'post' }, declared)).toBe(false)
   })
 })
 
-describe('a set of members', () => {
+describe('a member set', () => {
   const side = { kind: 'members', name: 'side', default: '', nodes: 12, proper: true } as const
   const all = { ...side, proper: false }
   const read = (parameter: Parameter, value: unknown) => {
@@ -81,20 +81,20 @@ describe('a set of members', () => {
     return result.ok ? result.value : result.problem.code
   }
 
-  test('is written in the order of the numbers, whatever order they come in', () => {
+  test('is formatted in numeric order', () => {
     expect(writeMembers([10, 2, 9, 2, 1])).toBe('1,2,9,10')
     expect(writeMembers([])).toBe('')
     expect(parseMembers('4-9,2-6,0,5-5', 12)).toEqual([0, 2, 3, 4, 5, 6, 7, 8, 9])
     expect(parseMembers('0-9,2-3,5', 12)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])
   })
 
-  test('is written in one way, however it is given', () => {
+  test('is normalised to its canonical form', () => {
     expect(
       ['3', '0,1', '1,0', ' 2 , 4-6', '0-2', '5,4,3,3', '7-9,0-3'].map((text) => read(side, text)),
     ).toEqual(['3', '0,1', '0,1', '2,4-6', '0-2', '3-5', '0-3,7-9'])
   })
 
-  test('names members that are there, and in words that can be read', () => {
+  test('must be well formed and name existing members', () => {
     for (const text of [
       '12',
       '0-12',
@@ -114,25 +114,25 @@ describe('a set of members', () => {
       expect(read(side, text), String(text)).toBe('not-members')
   })
 
-  test('is told how far the members go, and names nobody while that is not known', () => {
+  test('accepts no members until the cluster size is set', () => {
     const values = { name: 'side', maximum: 11 }
     expect(readValue(side, '12')).toEqual({ ok: false, problem: { code: 'not-members', values } })
     expect(read(memberSet('side'), '0')).toBe('not-members')
   })
 
-  test('is not read from a text that is longer than any', () => {
+  test('rejects an overlong string', () => {
     expect(['3'.padEnd(100_000), '3'.padEnd(100_001)].map((text) => read(side, text))).toEqual([
       '3',
       'not-members',
     ])
   })
 
-  test('may have to be some, but not all', () => {
+  test('can be required to be a proper subset', () => {
     for (const text of ['', '0-11', ' ']) expect(read(side, text)).toBe('not-some')
     for (const text of ['', '0-11']) expect(read(all, text)).toBe('')
   })
 
-  test('reads back what was written, and tells who is among it', () => {
+  test('round-trips and answers membership queries', () => {
     fc.assert(
       fc.property(fc.uniqueArray(fc.nat(40), { minLength: 1 }), (members) => {
         const text = writeMembers(members)
@@ -145,7 +145,7 @@ describe('a set of members', () => {
     expect([isAmong('', 3), isAmong('0-2', 3)]).toEqual([true, false])
   })
 
-  test('may name members more than once and in any order', () => {
+  test('accepts duplicates and any order', () => {
     expect(parseMembers('7,3-5, 4-6,0,0-1,3', 9)).toEqual([0, 1, 3, 4, 5, 6, 7])
     const bomb = Array(11_000).fill('0-16382').join(',')
     expect(parseMembers(bomb, 16_384)).toHaveLength(16_383)

@@ -67,17 +67,17 @@ describe('in the form of Pekko, φ', () => {
     expect(Math.abs(goneAfter(arrivals, PEKKO) - 5310)).toBeLessThan(10)
   })
 
-  test('is nothing before the first heartbeat, and infinite after a very long time', () => {
+  test('is 0 before the first heartbeat, and infinite after a very long time', () => {
     expect(phiAt(noArrivals(), 5000, PEKKO)).toBe(0)
     expect(phiAt(heard(PEKKO, ...everySecond), 1e9, PEKKO)).toBe(Number.POSITIVE_INFINITY)
   })
 
-  test('is guessed from the estimate after one heartbeat', () => {
+  test('uses the initial estimate after one heartbeat', () => {
     expect(heard(PEKKO, 0).intervals).toEqual([750, 1250])
     expect(heard({ ...PEKKO, estimateMs: 1001 }, 0).intervals).toEqual([751, 1251])
   })
 
-  test('does not learn from the interval of an outage', () => {
+  test('does not record the interval of an outage', () => {
     const arrivals = heard(PEKKO, 0, 1000, 2000)
     arrive(arrivals, 100_000, PEKKO)
     arrive(arrivals, 101_000, PEKKO)
@@ -86,7 +86,7 @@ describe('in the form of Pekko, φ', () => {
 })
 
 describe('in the form of Cassandra, φ', () => {
-  test('is counted in means, and the member gone after 18.42 of them', () => {
+  test('is measured in means, and convicts after 18.42 of them', () => {
     const arrivals = heard({ ...CASSANDRA, window: 1000 }, ...everySecond)
     expect(meanMs(arrivals, CASSANDRA)).toBe(1000)
     expect(phiAt(arrivals, 1_199_000 + 5000, CASSANDRA)).toBe(5)
@@ -94,7 +94,7 @@ describe('in the form of Cassandra, φ', () => {
     expect(weighed(Math.LN10, 'cassandra')).toBeCloseTo(1, 12)
   })
 
-  test('begins with two intervals, and does not learn from longer ones', () => {
+  test('starts with two intervals, and does not record overlong ones', () => {
     const arrivals = heard(CASSANDRA, 0, 1000, 4001, 6001)
     expect(arrivals.intervals).toEqual([2000, 1000, 2000])
     expect(phiAt(noArrivals(), 5000, CASSANDRA)).toBeNull()
@@ -102,7 +102,7 @@ describe('in the form of Cassandra, φ', () => {
   })
 
   // ArrivalWindowTest.testWithNanoTime
-  test('of a window of four is what Cassandra’s own test says', () => {
+  test('matches Cassandra’s own test for a window of four', () => {
     const rules = { ...CASSANDRA, window: 4 }
     const arrivals = heard(rules, 111, 222, 333, 444, 555)
     expect(phiAt(arrivals, 666, rules)).toBeCloseTo(1, 2)
@@ -111,13 +111,13 @@ describe('in the form of Cassandra, φ', () => {
 })
 
 describe('in the form of chitchat, φ', () => {
-  test('is counted in smoothed means, and the member gone after 8 of them', () => {
+  test('is measured in smoothed means, and convicts after 8 of them', () => {
     const arrivals = heard(CHITCHAT, 0, 1000, 3000)
     expect(meanMs(arrivals, CHITCHAT)).toBe((3000 + 5 * 5000) / 7)
     expect(goneAfter(arrivals, CHITCHAT)).toBe(32_001)
   })
 
-  test('says nothing before there is an interval, and nobody is alive until then', () => {
+  test('is null before the first interval, and the member counts as dead', () => {
     const arrivals = heard(CHITCHAT, 0)
     expect(phiAt(arrivals, 1, CHITCHAT)).toBeNull()
     expect(isGone(null, CHITCHAT)).toBe(true)
@@ -127,12 +127,12 @@ describe('in the form of chitchat, φ', () => {
     expect(isGone(phiAt(arrivals, 1000, CHITCHAT), CHITCHAT)).toBe(true)
   })
 
-  test('does not learn from intervals of more than ten seconds', () =>
+  test('does not record intervals over ten seconds', () =>
     expect(heard(CHITCHAT, 0, 10_000, 20_001).intervals).toEqual([10_000]))
 })
 
-describe('a window of intervals', () => {
-  test('lets the oldest go', () => {
+describe('the sampling window', () => {
+  test('evicts the oldest interval', () => {
     const arrivals = noArrivals()
     for (const interval of [1, 2, 3, 4, 5, 6, 7]) addInterval(arrivals, interval, { window: 3 })
     expect(meanMs(arrivals, PEKKO)).toBe(6)
@@ -140,13 +140,13 @@ describe('a window of intervals', () => {
     expect([...arrivals.intervals].sort()).toEqual([5, 6, 7])
   })
 
-  test('has a mean even when all was heard at once', () => {
+  test('has a positive mean even if all heartbeats arrive at once', () => {
     const rules = { ...CASSANDRA, window: 2 }
     expect(phiOf(1, meanMs(heard(rules, 5, 5, 5), rules), 0, rules)).toBeGreaterThan(0)
   })
 })
 
-test('the logistic approximation is the normal distribution to three places, and φ is what it leaves', () => {
+test('the logistic approximation matches the normal CDF to three decimals, and φ is its tail', () => {
   const table = [
     [-2, 0.0228],
     [-1, 0.1587],

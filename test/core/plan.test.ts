@@ -10,15 +10,15 @@ const latency = { latencyMinTicks: 3, latencyMaxTicks: 8, ticksPerRound: 10 }
 const planned = (actions: readonly object[], raw: object = {}) =>
   planOf(scenarioOf({ nodes: 6, params: latency, actions, ...raw }), FAULTS)
 
-describe('the plan of a scenario', () => {
-  test('is one for all who ask, and another under other faults', () => {
+describe('the schedule of a scenario', () => {
+  test('is memoised per scenario and fault registry', () => {
     const scenario = scenarioOf({ nodes: 6 })
     expect(planOf(scenario, FAULTS)).toBe(planOf(scenario, FAULTS))
     expect(planOf(scenario, []).faults).toEqual([])
     expect(planOf({ ...scenario }, FAULTS)).not.toBe(planOf(scenario, FAULTS))
   })
 
-  test('says for how long a message can be under way, with all that holds it up', () => {
+  test('bounds the time in flight, including all delays', () => {
     const slow = { at: 0, kind: 'latency', minTicks: 1, maxTicks: 40 }
     const held = { at: 5, kind: 'delay', from: 1, seq: 0, ticks: 20 }
     expect(planned([]).latency).toEqual({ least: 3, most: 8 })
@@ -43,7 +43,7 @@ describe('the plan of a scenario', () => {
     },
   )
 
-  test('gives a node the first of the others as seeds, of those that are there', () => {
+  test('gives a node the first other initial members as seeds', () => {
     const plan = planned([{ at: 50, kind: 'join', node: 1, through: 0 }])
     expect([...plan.absent]).toEqual([1])
     expect(nodePlanOf(plan, 0).seeds).toEqual([2, 3, 4])
@@ -51,8 +51,8 @@ describe('the plan of a scenario', () => {
   })
 })
 
-describe('what the conductor sees to', () => {
-  test('is what happens to processes and to messages under way, in the order of the actions', () => {
+describe('the coordinator’s scheduled events', () => {
+  test('include process and message faults, in action order', () => {
     const incidents = incidentsOf(
       planned([
         { at: 5, kind: 'loss' },
@@ -66,7 +66,7 @@ describe('what the conductor sees to', () => {
     ])
   })
 
-  test('is when clocks begin and cease to be wrong, in the order of the ticks', () => {
+  test('include the starts and ends of clock faults, in tick order', () => {
     const plan = planned([
       { at: 5, kind: 'offset', node: 3, aheadMs: 100, forTicks: 30 },
       { at: 8, kind: 'offset', node: 1, aheadMs: 100 },
@@ -78,7 +78,7 @@ describe('what the conductor sees to', () => {
     ])
   })
 
-  test('is when a node that is frozen goes on by itself, as the last that froze it says', () => {
+  test('resume a frozen node when its latest freeze ends', () => {
     const plan = planned([
       { at: 5, kind: 'freeze', node: 3, forTicks: 30 },
       { at: 20, kind: 'freeze', node: 3, forTicks: 0 },
@@ -86,7 +86,7 @@ describe('what the conductor sees to', () => {
     expect([thawTick(plan, 3, 10), thawTick(plan, 3, 20), thawTick(plan, 3, 21)]).toEqual([35, 35, NEVER])
   })
 
-  test('heeds no node but the one that is asked about, and nothing but what it is asked for', () => {
+  test('ignore other nodes and other kinds of fault', () => {
     const plan = planned([
       { at: 5, kind: 'freeze', node: 3, forTicks: 30 },
       { at: 6, kind: 'freeze', node: 2, forTicks: 99 },
@@ -97,7 +97,7 @@ describe('what the conductor sees to', () => {
     expect(clockTurnsOf(plan)).toEqual([])
   })
 
-  test('is no clock that was set right in the tick in which it was set wrong', () => {
+  test('omit a clock fault that ends in the tick in which it starts', () => {
     const offset = { at: 5, kind: 'offset', node: 3, aheadMs: 100 }
     expect(clockTurnsOf(planned([offset, { at: 5, kind: 'sync', node: 3 }]))).toEqual([])
   })

@@ -21,7 +21,7 @@ const problemOf = (raw: unknown) => {
 const codeOf = (raw: unknown) => problemOf(raw)?.code ?? null
 
 describe('reading a scenario', () => {
-  test('takes every default from an empty one, and the defaults of version 1 never change', () => {
+  test('fills an empty one with defaults, which never change for version 1', () => {
     expect(readScenario({}, WORKER_REGISTRY)).toEqual({
       ok: true,
       value: {
@@ -49,7 +49,7 @@ describe('reading a scenario', () => {
     })
   })
 
-  test('refuses what is no scenario', () => {
+  test('rejects input that is not a scenario', () => {
     for (const raw of [null, undefined, 3, 'x', [], true]) expect(codeOf(raw)).toBe('not-a-scenario')
     expect(codeOf({ params: [] })).toBe('not-a-scenario')
     expect(codeOf({ params: null })).toBe('not-a-scenario')
@@ -59,7 +59,7 @@ describe('reading a scenario', () => {
     expect(problemOf({ protocol: 'paxos' })).toEqual({ code: 'unknown-protocol', values: { value: 'paxos' } })
   })
 
-  test('refuses more nodes than can be run, before anything is made of them', () => {
+  test('rejects too many nodes before allocating anything', () => {
     expect(problemOf({ nodes: 1e9 })).toEqual({
       code: 'out-of-range',
       values: { name: 'nodes', value: 1e9, minimum: 1, maximum: 256 },
@@ -69,7 +69,7 @@ describe('reading a scenario', () => {
     for (const nodes of [0, -3, 1.5, '12', null]) expect(codeOf({ nodes })).not.toBe(null)
   })
 
-  test('takes a text that nodes live by, and refuses what is none', () => {
+  test('accepts a script and rejects an invalid code field', () => {
     const read = readScenario({ nodes: 6, code: { text: 'let x = 1', members: '4,0-2' } }, WORKER_REGISTRY)
     expect(read.ok && read.value.code).toEqual({ text: 'let x = 1', members: '0-2,4' })
     for (const code of [null, 'let x = 1', {}, { text: 3 }, [], { text: 'x'.repeat(20_001) }])
@@ -79,19 +79,19 @@ describe('reading a scenario', () => {
     expect(codeOf({ code: { text: '', language: 'Go' } })).toBe('unknown-parameter')
   })
 
-  test('refuses a seed that is no 32-bit number', () => {
+  test('rejects a seed that is not a 32-bit integer', () => {
     for (const seed of [-1, 4294967296, 0.5, 'a']) expect(codeOf({ seed })).not.toBe(null)
     for (const seed of [0, 4294967295]) expect(codeOf({ seed })).toBe(null)
   })
 
-  test('refuses parameters that contradict each other', () => {
+  test('rejects contradictory parameters', () => {
     expect(codeOf({ params: { fanout: -1 } })).toBe('out-of-range')
     expect(codeOf({ params: { tFailMs: 5000, tCleanupMs: 4999 } })).toBe('out-of-order')
     expect(codeOf({ params: { latencyMinTicks: 5, latencyMaxTicks: 4 } })).toBe('out-of-order')
     expect(codeOf({ params: { tFailMs: 5000, tCleanupMs: 5000 } })).toBe(null)
   })
 
-  test('is not fooled by the names that every object has', () => {
+  test('is not fooled by Object.prototype names', () => {
     for (const text of [
       '{"params":{"__proto__":{"fanout":3}}}',
       '{"params":{"constructor":3}}',
@@ -105,13 +105,13 @@ describe('reading a scenario', () => {
     expect(({} as { fanout?: number }).fanout).toBe(undefined)
   })
 
-  test('does not call what a stranger wrote', () => {
+  test('calls no methods of untrusted input', () => {
     const trap = { toString: 1, valueOf: 1 }
     for (const raw of [{ version: trap }, { protocol: trap }, { actions: [{ kind: trap }] }])
       expect(codeOf(JSON.parse(JSON.stringify(raw)))).toMatch(/^unknown-/)
   })
 
-  test('never throws, whatever it is given', () => {
+  test('never throws, whatever the input', () => {
     const keys = fc.constantFrom('version', 'protocol', 'nodes', 'seed', 'params', 'actions', '__proto__')
     const raws = fc.oneof(fc.jsonValue(), fc.dictionary(keys, fc.jsonValue()))
     fc.assert(
@@ -122,7 +122,7 @@ describe('reading a scenario', () => {
     )
   })
 
-  test('reads back what it has read, whole or lean', () => {
+  test('round-trips, with or without defaults', () => {
     fc.assert(
       fc.property(cases(), ({ scenario }) => {
         for (const form of [scenario, leanScenario(scenario, LOCAL_REGISTRY)]) {
@@ -135,7 +135,7 @@ describe('reading a scenario', () => {
   })
 })
 
-test('the first edition of the rules had defaults of its own, which are taken where they are asked for', () => {
+test('the defaults of the first rules edition are used on request', () => {
   const timeoutOf = (...isFirst: readonly boolean[]) => {
     const read = readScenario({ protocol: 'swim', params: { awareness: true } }, WORKER_REGISTRY, ...isFirst)
     return read.ok && read.value.params.probeTimeoutMs
@@ -143,12 +143,12 @@ test('the first edition of the rules had defaults of its own, which are taken wh
   expect([timeoutOf(), timeoutOf(false), timeoutOf(true)]).toEqual([400, 400, 500])
 })
 
-test('a scenario whose protocol is not known stays as it is', () => {
+test('a scenario with an unknown protocol is left unchanged', () => {
   const strange = { ...scenarioOf({}), protocol: 'none' }
   expect(leanScenario(strange, WORKER_REGISTRY)).toBe(strange)
 })
 
-test('a lean scenario leaves out what stands at its default, but not who is struck', () => {
+test('omitting defaults keeps the targets of actions', () => {
   const freeze = { at: 5, kind: 'freeze', node: 0 }
   const given = { version: 1, protocol: 'timestamps', nodes: 12, seed: 7, params: { fanout: 2 } }
   expect(leanScenario(scenarioOf({ ...given, actions: [freeze] }), LOCAL_REGISTRY)).toEqual({
@@ -161,7 +161,7 @@ test('a lean scenario leaves out what stands at its default, but not who is stru
 describe('reading actions', () => {
   const kill = { at: 5, kind: 'kill', node: 3 }
 
-  test('puts them in the order of their ticks, and keeps the order within a tick', () => {
+  test('sorts them by tick, keeping the order within a tick', () => {
     const actions = [
       { at: 9, kind: 'kill', node: 1 },
       { at: 5, kind: 'kill', node: 2 },
@@ -175,7 +175,7 @@ describe('reading actions', () => {
     expect(withAction(scenarioOf({ actions }), kill).actions.map(({ node }) => node)).toEqual([2, 2, 3, 1])
   })
 
-  test('refuses what cannot be done', () => {
+  test('rejects invalid actions', () => {
     const codes = [
       [{ ...kill, node: 12 }, 'out-of-range'],
       [{ ...kill, node: -1 }, 'out-of-range'],
@@ -194,7 +194,7 @@ describe('reading actions', () => {
       expect(codeOf({ actions: [action] }), JSON.stringify(action)).toBe(code)
   })
 
-  test('names what contradicts what', () => {
+  test('names the conflicting fields', () => {
     const cut = { at: 5, kind: 'cut', from: 1, to: 1 }
     const latency = { at: 5, kind: 'latency', minTicks: 9, maxTicks: 5 }
     expect(problemOf({ actions: [cut] })).toEqual({ code: 'to-itself', values: { name: 'from' } })
@@ -212,7 +212,7 @@ describe('reading actions', () => {
     ).toBe(null)
   })
 
-  test('takes now for an action that says no time', () => {
+  test('defaults the tick to now', () => {
     const { faults } = WORKER_REGISTRY
     expect(readAction({ kind: 'kill', node: 3 }, { faults, nodes: 12, now: 77 })).toEqual({
       ok: true,
@@ -220,7 +220,7 @@ describe('reading actions', () => {
     })
   })
 
-  test('takes any tick but the last, and names the first field that is missing', () => {
+  test('accepts any tick but the last, and names the first missing field', () => {
     expect(codeOf({ actions: [{ ...kill, at: 2147483646 }] })).toBe(null)
     expect(problemOf({ actions: [{ at: 5, kind: 'cut' }] })).toEqual({
       code: 'missing',
@@ -229,7 +229,7 @@ describe('reading actions', () => {
     expect(problemOf({ first: 1, second: 2 })).toEqual({ code: 'unknown-key', values: { name: 'first' } })
   })
 
-  test('asks who is struck, whatever names it: a member, several, or a message', () => {
+  test('requires a target, whether a member, a member set or a message', () => {
     for (const [kind, name] of [
       ['kill', 'node'],
       ['partition', 'members'],
@@ -242,7 +242,7 @@ describe('reading actions', () => {
     })
   })
 
-  test('lets the next node join where there is room for it, and that node alone', () => {
+  test('lets only the next node join, and only if there is room', () => {
     const read = (node: number, mostNodes?: number) => {
       const join = { at: 5, kind: 'join', node, through: 0 }
       const context = { faults: WORKER_REGISTRY.faults, nodes: 12, ...(mostNodes && { mostNodes }) }
@@ -264,7 +264,7 @@ describe('reading actions', () => {
     expect(after).toEqual([13, 12, 12])
   })
 
-  test('refuses too many', () => {
+  test('rejects too many', () => {
     expect(MAXIMUM_ACTIONS).toBe(10_000)
     const most = Array.from({ length: MAXIMUM_ACTIONS }, () => kill)
     expect(codeOf({ actions: most })).toBe(null)

@@ -14,7 +14,7 @@ const loss = { at: 10, kind: 'loss', from: '', to: '1', percent: 30, forTicks: 2
 const freeze = { at: 10, kind: 'freeze', node: 3, forTicks: 0 }
 
 describe('an action', () => {
-  test('is in force for as long as it says, for ever if it says 0, and at no tick if it does not last', () => {
+  test('is active for its duration, indefinitely for 0, and never if instantaneous', () => {
     expect(times(loss, { ...loss, forTicks: 0 }, { at: 12, kind: 'kill', node: 2 })).toEqual([
       [10, 30],
       [10, NEVER],
@@ -23,7 +23,7 @@ describe('an action', () => {
     expect(times({ ...loss, at: NEVER - 5 })).toEqual([[NEVER - 5, NEVER]])
   })
 
-  test('ends what it is said to end, from then on, and nothing else', () => {
+  test('ends only the faults that it is declared to end', () => {
     const heal = { at: 15, kind: 'heal' }
     expect(times(loss, freeze, heal, { ...loss, at: 16 })).toEqual([
       [10, 15],
@@ -36,20 +36,20 @@ describe('an action', () => {
     expect(times(offset, { ...offset, node: 4 }, sync).map(([, until]) => until)).toEqual([40, NEVER, 40])
   })
 
-  test('does not end again what has ended before', () => {
+  test('does not move the end of a fault that is already over', () => {
     const heal = { at: 15, kind: 'heal' }
     expect(times(loss, heal, { at: 20, kind: 'heal' })[0]).toEqual([10, 15])
     expect(times(loss, { at: 30, kind: 'heal' })[0]).toEqual([10, 30])
     expect(times(loss, { at: 99, kind: 'heal' })[0]).toEqual([10, 30])
   })
 
-  test('that nobody knows is none', () => {
+  test('of an unknown kind is skipped', () => {
     expect(times({ at: 3, kind: 'hail' }, loss)).toEqual([[10, 30]])
   })
 })
 
-describe('the dice of an action', () => {
-  test('are keyed by what it is, whom it strikes and since when, and not by how hard or how long', () => {
+describe('the RNG key of an action', () => {
+  test('depends on its kind, target and start, not on its intensity or duration', () => {
     const [first] = keys(loss)
     expect(keys({ ...loss, percent: 99, forTicks: 7 })).toEqual([first])
     const others = [
@@ -63,7 +63,7 @@ describe('the dice of an action', () => {
     expect(keys({ ...freeze, node: 4 })).not.toEqual(keys(freeze))
   })
 
-  test('are others for one more that is just like it, and the same whatever else is scheduled', () => {
+  test('differs between identical actions, and does not depend on other actions', () => {
     const [first, second, third] = keys(loss, loss, loss)
     expect(new Set([first, second, third]).size).toBe(3)
     expect(keys(freeze, loss, freeze, loss).filter((_, at) => at % 2 === 1)).toEqual([first, second])
@@ -73,14 +73,14 @@ describe('the dice of an action', () => {
 describe('a node', () => {
   const join = { at: 5, kind: 'join', node: 3, through: 0 }
 
-  test('is not there from the start when what befalls it first is that it joins', () => {
+  test('is absent at the start if its first action is a join', () => {
     expect([...absentNodes([join, { ...join, at: 9, node: 4 }], FAULTS)]).toEqual([3, 4])
     expect([...absentNodes([join, { at: 6, kind: 'kill', node: 3 }], FAULTS)]).toEqual([3])
     expect([...absentNodes([{ at: 4, kind: 'kill', node: 3 }, join], FAULTS)]).toEqual([])
     expect([...absentNodes([{ at: 4, kind: 'kill', node: 2 }, join], FAULTS)]).toEqual([3])
   })
 
-  test('is there if its clock or one of its links was struck before, or the action says that it runs', () => {
+  test('is present if an earlier fault targets its clock or links, or the join is marked running', () => {
     const offset = { at: 2, kind: 'offset', node: 3, aheadMs: 9, forTicks: 0 }
     const partition = { at: 2, kind: 'partition', members: '3', forTicks: 0 }
     expect([...absentNodes([{ ...join, running: true }], FAULTS)]).toEqual([])

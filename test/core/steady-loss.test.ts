@@ -11,13 +11,13 @@ const others = [
   { at: 0, kind: 'kill', node: 1 },
 ]
 
-test('the steady loss is the one that strikes all from the start to the end', () => {
+test('the steady loss is the one that affects all links for the whole run', () => {
   expect(steadyLoss({ actions: others })).toBe(0)
   expect(steadyLoss({ actions: [...others, steady] })).toBe(20)
   expect(steadyLoss({ actions: [{ ...steady, from: '', to: '', forTicks: 0 }] })).toBe(20)
 })
 
-test('another takes its place, and all else that was planned stays', () => {
+test('a new steady loss replaces the old one and keeps the other actions', () => {
   expect(withLoss([steady, ...others], 5)).toEqual([{ ...steady, percent: 5 }, ...others])
   expect(withLoss([...others, steady], 0)).toEqual(others)
   expect(withLoss([null, 'kill'], 5), 'what is no action is left to whoever reads them').toEqual([

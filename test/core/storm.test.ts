@@ -31,26 +31,26 @@ const seen = (field: string) => [...new Set(all(field))].sort((a, b) => Number(a
 const percentOf = (field: string, value: unknown) =>
   Math.round((100 * all(field).filter((one) => one === value).length) / storm.length)
 
-describe('a storm', () => {
-  test('is the same for the same seed, another for another, and in the order of its ticks', () => {
+describe('a random fault schedule', () => {
+  test('is determined by its seed and sorted by tick', () => {
     expect(draw([tempest], 1, 20)).toEqual(draw([tempest], 1, 20))
     expect(draw([tempest], 2, 20)).not.toEqual(draw([tempest], 1, 20))
     expect(all('at')).toEqual([...all('at')].sort((a, b) => Number(a) - Number(b)))
     expect(seen('at')).toEqual(range(100, 139))
   })
 
-  test('strikes every member, and messages of which some are under way', () => {
+  test('targets every member, and some in-flight messages', () => {
     expect([seen('node'), seen('seq')]).toEqual([range(0, 3), range(0, 59)])
   })
 
-  test('draws every value that a number may have, or those around what is usual where it may have very many', () => {
+  test('draws every value of a small range, and values near the default of a large one', () => {
     expect([seen('percent'), seen('late')]).toEqual([range(1, 5), range(2, 9)])
     const ahead = all('aheadMs').map(Number)
     expect([Math.min(...ahead), Math.floor(Math.max(...ahead) / 100)]).toEqual([-5000, 119])
     expect(percentOf('aheadMs', -5000)).toBeGreaterThan(20)
   })
 
-  test('draws each switch and each choice equally often, and leaves out what strikes nobody in particular', () => {
+  test('draws switches and choices uniformly, and skips invalid targets', () => {
     expect(
       [percentOf('memory', true), percentOf('how', 'hard')].every((share) => Math.abs(share - 50) < 4),
     ).toBe(true)
@@ -59,7 +59,7 @@ describe('a storm', () => {
     expect(Math.abs(percentOf('to', '') - 56), 'half, and those that name all or none').toBeLessThan(4)
   })
 
-  test('lasts no longer than the storm, or every sixth time until something ends it', () => {
+  test('keeps durations within its window, except that one in six is unbounded', () => {
     expect(seen('forTicks')).toEqual(range(0, 40))
     expect(Math.abs(percentOf('forTicks', 0) - 17)).toBeLessThan(3)
     const brief = number('forTicks', { unit: 'ticks', default: 5, minimum: 5, maximum: 99 })

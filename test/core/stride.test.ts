@@ -15,14 +15,14 @@ const slow = (at: number, every: number, forTicks: number, node = 3) => ({
 const strideOf = (...actions: readonly ReturnType<typeof slow>[]) => createStride(spansOf(actions, FAULTS), 3)
 
 describe('a slow node', () => {
-  test('uses every so many ticks while it is slow, and the first after that', () => {
+  test('runs on every n-th tick while slow, and on the first tick afterwards', () => {
     const stride = strideOf(slow(15, 10, 20))
     expect([14, 15, 20, 21, 30, 31, 34, 35, 36].map((tick) => stride?.(tick))).toEqual([
       14, 20, 20, 30, 30, 35, 35, 35, 36,
     ])
   })
 
-  test('uses the very first tick from any on that it may use', () => {
+  test('runs on the earliest allowed tick', () => {
     const some = fc.record({ at: fc.nat(60), every: fc.integer({ min: 1, max: 12 }), forTicks: fc.nat(40) })
     fc.assert(
       fc.property(some, fc.nat(120), ({ at, every, forTicks }, tick) => {
@@ -35,12 +35,12 @@ describe('a slow node', () => {
     )
   })
 
-  test('is slow in another way when it is told so again', () => {
+  test('takes the rate of a later slow action', () => {
     const stride = strideOf(slow(0, 10, 0), slow(50, 7, 0))
     expect([35, 41, 50, 51, 57].map((tick) => stride?.(tick))).toEqual([40, 56, 56, 56, 63])
   })
 
-  test('is another than those that are not slow', () => {
+  test('does not affect other nodes', () => {
     expect(strideOf(slow(0, 10, 0, 4))).toBe(null)
     expect(strideOf()).toBe(null)
     // It was told off in the tick in which it began.

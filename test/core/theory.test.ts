@@ -1,4 +1,4 @@
-/** The chain against a count of all cases, against other people's trials, and against the nodes themselves. */
+/** Checks the Markov chain against exhaustive enumeration, published trials and simulated nodes. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -24,7 +24,7 @@ const ways: Readonly<Record<string, Exchange>> = {
   'pushpull-sync': 'push-pull',
 }
 
-describe('the chain agrees with other people’s trials', () => {
+describe('the chain agrees with published trials', () => {
   for (const [row, exchange] of Object.entries(ways))
     for (const { n, trials, mean_rounds, sd } of figures.spread.rows[row] ?? [])
       test(`${row}, ${n} nodes, ${trials} trials`, () => {
@@ -35,7 +35,7 @@ describe('the chain agrees with other people’s trials', () => {
       })
 })
 
-describe('the chain agrees with a count of all cases', () => {
+describe('the chain agrees with exhaustive enumeration', () => {
   for (const [nodes, exchange, fanout] of [
     [2, 'push', 1],
     [3, 'push', 1],
@@ -64,7 +64,7 @@ describe('the chain agrees with a count of all cases', () => {
     })
 })
 
-test('the chain is followed until hardly any run is left that has not ended, and no further', () => {
+test('the chain stops as soon as the remaining probability is negligible', () => {
   for (const exchange of ['push', 'pull', 'push-pull'] as const) {
     const { done } = spreadTheory(12, exchange, 1)
     expect(1 - (done.at(-1) ?? 0)).toBeLessThan(2e-13)
@@ -134,7 +134,7 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0)
 }
 
-describe('the nodes do what the chain says', () => {
+describe('simulated nodes agree with the chain', () => {
   const trials = share(400)
   for (const [exchange, nodes, fanout] of [
     ['push', 10, 1],
@@ -170,7 +170,7 @@ describe('the nodes do what the chain says', () => {
 })
 
 describe('the band', () => {
-  test('encloses nine ends in ten as nearly as whole rounds can', () => {
+  test('covers 90 % as closely as whole rounds allow', () => {
     for (const nodes of [10, 32, 100]) {
       const { band } = spreadTheory(nodes, 'push', 1)
       expect(Math.abs(band.coverage - 0.9)).toBeLessThan(0.005)
@@ -185,7 +185,7 @@ describe('the band', () => {
       }
   })
 
-  test('is, of all that come as close in whole per cent, the shortest and then the most even', () => {
+  test('is the shortest and then the most symmetric among equally close ones', () => {
     for (const nodes of [6, 17, 50])
       for (const exchange of ['push', 'pull', 'push-pull'] as const) {
         const { band, done } = spreadTheory(nodes, exchange, 1)
@@ -219,7 +219,7 @@ test('the chain is solved for ten thousand nodes', () => {
 })
 
 describe('lab theory', () => {
-  test('prints what the band is made of', async () => {
+  test('prints the data behind the band', async () => {
     const { stdout, code } = await cli(['theory', '--nodes', '10', '--exchange', 'push'])
     expect(code).toBe(0)
     const report = JSON.parse(stdout)
@@ -236,7 +236,7 @@ describe('lab theory', () => {
     expect(report.curve[2].expected).toBeCloseTo(2 + 8 * (1 - (8 / 9) ** 2), 6)
   })
 
-  test('refuses what is no cluster', async () => {
+  test('rejects an invalid cluster', async () => {
     expect((await cli(['theory', '--nodes', '1'])).stderr).toContain('must be between 2')
     expect((await cli(['theory', '--exchange', 'post'])).stderr).toContain('must be one of')
   })

@@ -5,7 +5,7 @@ import { type Truth, truthAfter, verdictOn } from '../../src/core/truth.ts'
 const after = (change: Parameters<typeof truthAfter>[1]) =>
   (['up', 'frozen', 'down'] as const).map((before: Truth) => truthAfter(before, change)).join(' ')
 
-test('a belief is judged by what the node is', () => {
+test('a belief is classified against the node’s actual state', () => {
   const verdicts = (truth: Truth) =>
     Object.fromEntries(BELIEFS.map((name, belief) => [name, verdictOn(truth, belief)]))
   const wrong = 'false-alarm'
@@ -35,7 +35,7 @@ test('a belief is judged by what the node is', () => {
   })
 })
 
-test('what a node is follows from what it was and what befell it', () => {
+test('a node’s actual state follows from its previous state and the fault', () => {
   const node = 1
   expect(after({ does: 'kill', node })).toBe('down down down')
   expect(after({ does: 'crash', node })).toBe('down down down')

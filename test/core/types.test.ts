@@ -1,6 +1,6 @@
 /**
- * What the compiler refuses. Each mistake below is marked as one that is expected: where it is none any more, the check
- * of the types fails. The tests run what is not refused.
+ * Type-level tests. Each error below is marked as expected, so the type check fails if the compiler accepts
+ * it. The tests run the accepted code.
  */
 import { expect, test } from 'vitest'
 import { FOR_TICKS, fault, NODE_FIELD } from '../../src/core/fault.ts'
@@ -28,7 +28,7 @@ function valuesOf(given: Record<string, unknown>): Read<typeof PARAMETERS> {
   return read.value
 }
 
-test('values are read by their declared names and kinds', () => {
+test('values are typed by their declared names and kinds', () => {
   const { periodMs, timeoutMs, exchange, snapshot } = valuesOf({ periodMs: 7 })
   const sum: number = periodMs + timeoutMs
   const letter: 'push' | 'pull' = exchange
@@ -36,7 +36,7 @@ test('values are read by their declared names and kinds', () => {
   expect([sum, letter, kept]).toEqual([21, 'push', false])
 })
 
-test('a wrong name, a wrong kind and a wrong choice are no program', () => {
+test('a wrong name, kind or choice does not compile', () => {
   const values = valuesOf({})
   // @ts-expect-error there is no such parameter
   expect(values.period).toBe(undefined)
@@ -51,7 +51,7 @@ test('a wrong name, a wrong kind and a wrong choice are no program', () => {
   expect(number('k', { unit: 'count', default: 'many', minimum: 1, maximum: 9 }).default).toBe('many')
 })
 
-test('a fault is asked by the fields that it declares', () => {
+test('a fault’s functions receive its declared fields', () => {
   const stop = fault({
     kind: 'stop',
     strikes: 'node',
@@ -71,7 +71,7 @@ test('a fault is asked by the fields that it declares', () => {
   expect([stop.kind, wrong.kind]).toEqual(['stop', 'wrong'])
 })
 
-test('a protocol is told its own settings, and those that all protocols share', () => {
+test('a protocol receives its own settings and the shared ones', () => {
   const { env } = observer({ nodes: 2, params: { fanout: 2 } })
   const told = ({ params }: Env<TimestampsSettings>): readonly number[] => [params.fanout, params.roundMs]
   expect(told(env)).toEqual([2, 250])

@@ -1,4 +1,4 @@
-/** Clocks that are wrong: what timestamps from them do, and how the bound on what lies ahead cures it. */
+/** Clock faults: their effect on timestamps, and how the skew limit contains it. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../src/core/belief.ts'
@@ -26,7 +26,7 @@ const clockOf = (actions: readonly object[]) =>
 describe('a clock that was set 6 s back', () => {
   const run = watch(cluster([{ at: AT, kind: 'offset', node: 3, aheadMs: -6000 }]), 80)
 
-  test('makes a healthy node look dead to all, from when its last good timestamp is T_fail old', () => {
+  test('makes a healthy node look dead once its last correct timestamp is T_fail old', () => {
     expect(run.isLive(3, SETTLED)).toBe(true)
     expect(run.isLive(3, SETTLED + 18)).toBe(true)
     for (const round of [SETTLED + 25, SETTLED + 40, 79])
@@ -34,7 +34,7 @@ describe('a clock that was set 6 s back', () => {
     expect(run.at(79).up[3]).toBe(1)
   })
 
-  test('makes all others look younger to it, and takes nothing from them', () => {
+  test('makes the others look younger to it, and loses none of them', () => {
     const { beliefs, nodes } = run.at(79)
     for (let subject = 0; subject < nodes; subject++) expect(beliefs[3 * nodes + subject]).toBe(LIVE)
   })
@@ -43,7 +43,7 @@ describe('a clock that was set 6 s back', () => {
 describe('a clock that was set 6 s ahead', () => {
   const run = watch(cluster([{ at: AT, kind: 'offset', node: 3, aheadMs: 6000 }]), 60)
 
-  test('lets its node declare everybody dead at once', () => {
+  test('makes its node declare everyone dead at once', () => {
     const before = run.at(SETTLED)
     for (let subject = 0; subject < NODES; subject++) expect(before.beliefs[3 * NODES + subject]).toBe(LIVE)
     const after = run.at(SETTLED + 1)
@@ -51,7 +51,7 @@ describe('a clock that was set 6 s ahead', () => {
       expect(after.beliefs[3 * NODES + subject]).toBe(subject === 3 ? LIVE : STALE)
   })
 
-  test('and it takes no news of them any more, for all of it is too old by that clock', () => {
+  test('makes its node reject all updates about them as too old', () => {
     const late = run.at(59)
     for (let subject = 0; subject < NODES; subject++)
       if (subject !== 3) expect([STALE, REMOVED]).toContain(late.beliefs[3 * NODES + subject])
@@ -73,20 +73,20 @@ describe('a clock that was set 60 s ahead', () => {
     for (const belief of run.opinionsOf(3, KILL + 66 * SECONDS)) expect([STALE, REMOVED]).toContain(belief)
   })
 
-  test('hides nothing when timestamps from the future are refused', () => {
+  test('hides nothing when future timestamps are rejected', () => {
     const run = watch(cluster(hidden, { maxFutureMs: 2000 }), KILL + 10 * SECONDS)
     for (const belief of run.opinionsOf(3, KILL + 6 * SECONDS)) expect([STALE, REMOVED]).toContain(belief)
   })
 
-  test('makes its node a stranger to those who refuse, while it is alive', () => {
+  test('gets its node ignored, while alive, by those that reject them', () => {
     const run = watch(cluster(hidden.slice(0, 1), { maxFutureMs: 2000 }), SETTLED + 60)
     expect(run.at(SETTLED + 59).up[3]).toBe(1)
     expect(run.opinionsOf(3, SETTLED + 59)).not.toContain(LIVE)
   })
 })
 
-describe('a clock that is set right', () => {
-  test('is believed again, and its node believes again, at once', () => {
+describe('a corrected clock', () => {
+  test('restores the beliefs in both directions at once', () => {
     const run = watch(
       cluster([
         { at: AT, kind: 'offset', node: 3, aheadMs: 6000 },
@@ -100,7 +100,7 @@ describe('a clock that is set right', () => {
     expect(run.isLive(3, 79)).toBe(true)
   })
 
-  test('by a bounded span as by an action', () => {
+  test('behaves the same whether the fault expires or an action ends it', () => {
     const span = cluster([{ at: AT, kind: 'offset', node: 3, aheadMs: 6000, forTicks: 100 }])
     const { beliefs } = watch(span, 80).at(79)
     for (let subject = 0; subject < NODES; subject++) expect(beliefs[3 * NODES + subject]).toBe(LIVE)
@@ -108,7 +108,7 @@ describe('a clock that is set right', () => {
 })
 
 describe('a clock that drifts', () => {
-  test('does nothing at first, and when it has gained T_fail what a wrong clock does', () => {
+  test('has no effect at first, and acts like an offset once it has gained T_fail', () => {
     // It gains 100 ms a second: after 50 s it is 5 s ahead.
     const run = watch(cluster([{ at: AT, kind: 'drift', node: 3, ppt: 100 }]), SETTLED + 60 * 4)
     const doubts = (round: number) =>
@@ -117,7 +117,7 @@ describe('a clock that drifts', () => {
     expect(doubts(SETTLED + 55 * 4)).toBe(NODES - 1)
   })
 
-  test('reads whole ms, and adds up with what else is wrong with it', () => {
+  test('reads whole ms, and adds to other clock faults', () => {
     const clock = clockOf([
       { at: 100, kind: 'drift', node: 3, ppt: 7 },
       { at: 200, kind: 'offset', node: 3, aheadMs: -1000 },
@@ -139,7 +139,7 @@ describe('the tick after a reading', () => {
   )
   const timed = fc.record({ at: fc.nat(400), forTicks: fc.nat(200), action })
 
-  test('is the first at which the clock reads more, until something is done to it', () => {
+  test('is the first at which the clock reads more, until the next clock change', () => {
     fc.assert(
       fc.property(fc.array(timed, { maxLength: 5 }), fc.nat(600), fc.nat(30_000), (all, now, ms) => {
         const clock = clockOf(
@@ -164,7 +164,7 @@ describe('the tick after a reading', () => {
   })
 })
 
-test('a wrong clock is the observer’s own: an entry is as old as that clock says', () => {
+test('an entry’s age is measured by the observer’s clock, even a wrong one', () => {
   const run = watch(cluster([{ at: AT, kind: 'offset', node: 3, aheadMs: 12_000 }]), SETTLED + 2)
   const { stamps } = run.at(SETTLED + 1)
   // Older than T_cleanup by that clock, so it is gone from the list.

@@ -1,4 +1,4 @@
-/** What links do to messages, told from the trace. */
+/** Link faults, as seen in the trace. */
 import { describe, expect, test } from 'vitest'
 import { LINK_COPY, reasonName, reasonOf } from '../../src/core/event.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
@@ -47,7 +47,7 @@ const listOf = (scenario: Scenario) => some(messagesOf(scenario).values())
 const share = (all: readonly Sent[], what: (one: Sent) => boolean) => all.filter(what).length / all.length
 
 describe('loss', () => {
-  test('strikes so many in a hundred, on the links that it names, while it lasts', () => {
+  test('drops the given percentage on the named links while active', () => {
     const all = listOf(cluster({ at: 0, kind: 'loss', percent: 30 }))
     expect(share(all, ({ reason }) => reason === 'loss')).toBeCloseTo(0.3, 1)
     const some = listOf(cluster({ at: 100, kind: 'loss', from: '0-2', to: '5', percent: 100, forTicks: 200 }))
@@ -58,7 +58,7 @@ describe('loss', () => {
     )
   })
 
-  test('of more strikes the same messages, and some more', () => {
+  test('at a higher rate drops the same messages and more', () => {
     // Everybody knows everybody by then, and T_fail is far away: so the same messages are sent.
     const lost = (percent: number) => messagesOf(cluster({ at: 200, kind: 'loss', percent }))
     const [some, more] = [lost(10), lost(40)]
@@ -74,8 +74,8 @@ describe('loss', () => {
   })
 })
 
-describe('a fault that strikes nobody', () => {
-  test('moves no dice: the run is the same to the last event', () => {
+describe('a fault that affects no message', () => {
+  test('leaves the trace unchanged', () => {
     const plain = digestOf(play(cluster(), ROUNDS))
     const harmless = [
       { kind: 'loss', percent: 0 },
@@ -96,7 +96,7 @@ describe('a fault that strikes nobody', () => {
       expect(digestOf(play(cluster({ at: 151, ...action }), ROUNDS)), action.kind).toBe(plain)
   })
 
-  test('nor does one that strikes move the dice of what it spares', () => {
+  test('and one that affects some leaves the other messages’ draws unchanged', () => {
     const plain = messagesOf(cluster())
     const lossy = messagesOf(cluster({ at: 0, kind: 'loss', from: '0', percent: 50 }))
     const spared = [...lossy].flatMap(([name, { to, tick, ticks }]) => {
@@ -109,7 +109,7 @@ describe('a fault that strikes nobody', () => {
 })
 
 describe('latency', () => {
-  test('is what is said, fixed or of a range, on the links that it names', () => {
+  test('is the given value or range on the named links', () => {
     const fixed = listOf(cluster({ at: 0, kind: 'latency', from: '2', minTicks: 1, maxTicks: 1 }))
     expectOfEach(fixed, ({ from, ticks }) => (ticks === 1) === (from === 2))
     const range = listOf(cluster({ at: 0, kind: 'latency', minTicks: 20, maxTicks: 24 }))
@@ -122,7 +122,7 @@ describe('latency', () => {
     expectOfEach(all, ({ ticks }) => ticks === 77 || (ticks >= 3 && ticks <= 8))
   })
 
-  test('is long to and from a region of its own', () => {
+  test('is high to and from a remote region', () => {
     const all = listOf(cluster({ at: 0, kind: 'region', members: '0-2', minTicks: 30, maxTicks: 30 }))
     expectOfEach(all, ({ from, to, ticks }) => (ticks === 30) === (from <= 2 !== to <= 2))
   })
@@ -143,8 +143,8 @@ describe('latency', () => {
   })
 })
 
-describe('what comes twice', () => {
-  test('has a number of its own and uses up none', () => {
+describe('a duplicate', () => {
+  test('has its own sequence number and uses none of the sender’s', () => {
     const sent = messagesOf(cluster({ at: 0, kind: 'duplicates', percent: 20 }))
     const copies = [...sent].filter(([name]) => Number(name.split('/')[1]) >= LINK_COPY)
     expect(copies.length / (sent.size - copies.length)).toBeCloseTo(0.2, 1)
@@ -155,7 +155,7 @@ describe('what comes twice', () => {
     expect(copies.some(([, { arrived }]) => arrived)).toBe(true)
   })
 
-  test('changes nothing that anybody believes', () => {
+  test('changes no beliefs', () => {
     const last = (scenario: Scenario) => {
       const trace = traceOf(scenario, play(scenario, ROUNDS))
       const frame = trace.firstFrame()
@@ -170,7 +170,7 @@ describe('a cut', () => {
   const crossing = (scenario: Scenario, cut: (from: number, to: number) => boolean, reason: string) =>
     expectOfEach(listOf(scenario), (one) => (one.reason === reason) === cut(one.from, one.to))
 
-  test('lets nothing through between two nodes', () =>
+  test('blocks both directions between two nodes', () =>
     crossing(
       cluster({ at: 0, kind: 'cut', from: 1, to: 4 }),
       (from, to) => (from === 1 && to === 4) || (from === 4 && to === 1),
@@ -184,14 +184,14 @@ describe('a cut', () => {
       'one-way',
     ))
 
-  test('can part a side from the rest', () =>
+  test('can partition some members from the rest', () =>
     crossing(
       cluster({ at: 0, kind: 'partition', members: '0-2,7' }),
       (from, to) => (from <= 2 || from === 7) !== (to <= 2 || to === 7),
       'partition',
     ))
 
-  test('is healed, with all else that was wrong with links', () => {
+  test('ends with a heal, like all other link faults', () => {
     const all = listOf(
       cluster(
         { at: 50, kind: 'partition', members: '0-2' },
@@ -203,7 +203,7 @@ describe('a cut', () => {
     expect(all.some(({ reason }) => reason === 'partition')).toBe(true)
   })
 
-  test('is decided by the first that does not let it pass', () => {
+  test('is attributed to the first fault that blocks the message', () => {
     const first = { at: 0, kind: 'cut', from: 1, to: 4 }
     const all = listOf(cluster(first, { at: 0, kind: 'loss', percent: 100 }))
     expectOfEach(
@@ -213,7 +213,7 @@ describe('a cut', () => {
     )
   })
 
-  test('flies on to where it would have arrived, and is dropped there', () => {
+  test('drops a message at the tick at which it would have arrived', () => {
     const scenario = cluster({ at: 0, kind: 'cut', from: 1, to: 4 })
     const reasons: number[] = []
     hear(play(scenario, 20), { drop: (_tick, _from, _seq, _to, reason) => reasons.push(reason) })
@@ -225,7 +225,7 @@ describe('a cut', () => {
 })
 
 describe('a swizzle', () => {
-  test('cuts each link once and restores it, each at a time of its own', () => {
+  test('cuts and restores each link once, each at its own time', () => {
     const all = listOf(cluster({ at: 100, kind: 'swizzle', percent: 100, forTicks: 400 }))
     const cuts = new Map<string, number[]>()
     for (const { from, to, tick, reason } of all) {
@@ -242,8 +242,8 @@ describe('a swizzle', () => {
   })
 })
 
-describe('a link that is quicker than the scenario’s', () => {
-  test('keeps lock step, also when it is added to a run that goes on', async () => {
+describe('a link faster than the scenario’s latency', () => {
+  test('keeps lock step, also when added during a run', async () => {
     const slow = { latencyMinTicks: 12, latencyMaxTicks: 20 }
     const quick = { at: 95, kind: 'latency', minTicks: 1, maxTicks: 2, forTicks: 170 }
     const scenario = scenarioOf({ nodes: 6, params: { exchange: 'push-pull', ...slow }, actions: [quick] })
@@ -254,8 +254,8 @@ describe('a link that is quicker than the scenario’s', () => {
   })
 })
 
-describe('a message that was delayed on the way', () => {
-  test('goes on from where it was, at another speed', () => {
+describe('a message delayed in flight', () => {
+  test('continues from its position at a different speed', () => {
     const scenario = cluster(
       { at: 0, kind: 'latency', minTicks: 20, maxTicks: 20 },
       { at: 10, kind: 'delay', from: 2, seq: 0, ticks: 30 },

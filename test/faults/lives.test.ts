@@ -1,4 +1,4 @@
-/** What befalls processes: pauses, slowness, leaving, joining, and coming back with or without memory. */
+/** Process faults: freezing, slowness, leaving, joining, and restarting with or without memory. */
 import { describe, expect, test } from 'vitest'
 import { LIVE, UNKNOWN } from '../../src/core/belief.ts'
 import { CRASHED, LEFT, NOT_YET } from '../../src/core/event.ts'
@@ -39,7 +39,7 @@ describe('a node that is frozen for 30 rounds', () => {
   const doings = doingsOf(scenario, 80, 3)
   const run = watch(scenario, 80)
 
-  test('does nothing in between, while messages wait', () => {
+  test('does nothing meanwhile, and its messages queue', () => {
     const ticks = [...doings.keys()]
     expect(ticks.some((tick) => tick < AT) && ticks.some((tick) => tick >= AT + 300)).toBe(true)
     expect(ticks.filter((tick) => tick >= AT && tick < AT + 300)).toEqual([])
@@ -47,7 +47,7 @@ describe('a node that is frozen for 30 rounds', () => {
     expect([run.at(60).up[3], run.at(60).frozen[3]]).toEqual([1, 0])
   })
 
-  test('then looks at its list, reads all that has waited, and sends no more than in any other round', () => {
+  test('then sweeps its list, reads the backlog, and sends no more than in any other round', () => {
     const first = doings.get(AT + 300) as string
     // It wakes, sees nobody alive and calls a seed, for a round of its own is overdue; then it reads.
     expect(first).toMatch(/^wsd{10,}$/)
@@ -55,7 +55,7 @@ describe('a node that is frozen for 30 rounds', () => {
     expect(sent.join('').replaceAll(/[^s]/g, '').length).toBe(2 * 9)
   })
 
-  test('gives the others up before it reads, and believes them live right after', () => {
+  test('times the others out before it reads, and believes them live right after', () => {
     const judged: number[] = []
     hear(play(scenario, 60), {
       judge: (tick, observer, subject, _from, to) => {
@@ -66,7 +66,7 @@ describe('a node that is frozen for 30 rounds', () => {
     expect(judged.at(-1)).toBe(LIVE)
   })
 
-  test('is doubted by all meanwhile, and that is no false alarm', () => {
+  test('is marked stale by all meanwhile, which is not a false positive', () => {
     expect(run.opinionsOf(3, 49)).not.toContain(LIVE)
     expect(run.isLive(3, 79)).toBe(true)
     const trace = traceOf(scenario, play(scenario, 80))
@@ -77,7 +77,7 @@ describe('a node that is frozen for 30 rounds', () => {
     )
   })
 
-  test('is thawed by an action as well, and not twice', () => {
+  test('can also be thawed by an action, but only once', () => {
     const by = (actions: readonly object[]) => digestOf(play(cluster(actions), 80))
     const frozen = { at: AT, kind: 'freeze', node: 3 }
     expect(by([frozen, { at: AT + 300, kind: 'thaw', node: 3 }])).toBe(digestOf(play(scenario, 80)))
@@ -91,7 +91,7 @@ describe('a node that is frozen for 30 rounds', () => {
 })
 
 describe('a frozen node that is killed', () => {
-  test('loses what has waited, at that very tick', () => {
+  test('loses its queued messages at that tick', () => {
     const scenario = cluster([
       { at: AT, kind: 'freeze', node: 3 },
       { at: AT + 55, kind: 'kill', node: 3 },
@@ -104,7 +104,7 @@ describe('a frozen node that is killed', () => {
 })
 
 describe('a pause', () => {
-  test('survives being computed again, and being cut short by another future', async () => {
+  test('survives a replay, and being cut short by another branch', async () => {
     const long = cluster([{ at: AT, kind: 'freeze', node: 3, forTicks: 300 }])
     const short = cluster([{ at: AT, kind: 'freeze', node: 3, forTicks: 137 }])
     const run = createLocalRun(long, LOCAL_REGISTRY)
@@ -114,7 +114,7 @@ describe('a pause', () => {
     expect(digestOf(await run.advance(80))).toBe(digestOf(play(short, 80)))
   })
 
-  test('is cut short by another future while it lasts', async () => {
+  test('can be cut short by another branch while it lasts', async () => {
     const [long, short] = [300, 137].map((forTicks) =>
       cluster([{ at: AT, kind: 'freeze', node: 3, forTicks }]),
     ) as [Scenario, Scenario]
@@ -126,7 +126,7 @@ describe('a pause', () => {
 })
 
 describe('a slow node', () => {
-  test('that goes on after a pause reads what arrives at that tick, which is then not lost with it', () => {
+  test('reads what arrives at the tick at which it resumes, so that it is not lost with the node', () => {
     const scenario = scenarioOf({
       protocol: 'ring',
       nodes: 2,
@@ -146,7 +146,7 @@ describe('a slow node', () => {
     expect(ends).toEqual(['read 89'])
   })
 
-  test('uses only every so many ticks, and catches up when it is over', () => {
+  test('runs only on every n-th tick, and catches up afterwards', () => {
     const doings = doingsOf(cluster([{ at: AT, kind: 'slow', node: 3, every: 25, forTicks: 200 }]), 60, 3)
     const slowly = [...doings.keys()].filter((tick) => tick >= AT && tick < AT + 200)
     expect(slowly).toEqual([0, 25, 50, 75, 100, 125, 150, 175].map((ticks) => AT + ticks))
@@ -155,7 +155,7 @@ describe('a slow node', () => {
     )
   })
 
-  test('runs freely again after another of these', () => {
+  test('returns to full speed after another slow action', () => {
     const actions = [
       { at: AT, kind: 'slow', node: 3, every: 25 },
       { at: AT + 200, kind: 'slow', node: 3, every: 1 },
@@ -176,16 +176,16 @@ describe('a process that is restarted', () => {
     return Array.from(frame.beliefs.slice(3 * NODES, 4 * NODES))
   }
 
-  test('knows nobody without memory, and with it whom it had known', () => {
+  test('knows no one without memory, and its old members with it', () => {
     expect(known(false).filter((belief) => belief !== UNKNOWN)).toEqual([LIVE])
     expect(known(true)).toEqual(Array(NODES).fill(LIVE))
   })
 
-  test('with an old memory holds the others stale at once, until it hears of them', () => {
+  test('with an old memory marks the others stale until it hears from them', () => {
     expect(known(true, AT + 250).filter((belief) => belief === LIVE)).toEqual([LIVE])
   })
 
-  test('remembers across a checkpoint', () => {
+  test('keeps its memory across a checkpoint', () => {
     const scenario = cluster([killed, { at: AT + 150, kind: 'restart', node: 3, memory: true }])
     const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY })
     fleet.run(endTick(scenario, 30))
@@ -201,7 +201,7 @@ describe('a process that leaves', () => {
     expect(run.opinionsOf(3, 59)).not.toContain(LIVE)
   })
 
-  test('says what its protocol says on leaving, and then nothing more', () => {
+  test('sends its protocol’s leave messages and nothing more', () => {
     const farewell = { ...LOCAL_REGISTRY, protocols: LOCAL_REGISTRY.protocols.map(withFarewell) }
     const scenario = cluster([
       { at: AT, kind: 'leave', node: 3 },
@@ -218,14 +218,14 @@ describe('a process that leaves', () => {
     expect(ends).toEqual([AT])
   })
 
-  test('cannot while it is frozen', () => {
+  test('cannot leave while frozen', () => {
     const frozen = { at: AT, kind: 'freeze', node: 3 }
     const both = cluster([frozen, { at: AT + 5, kind: 'leave', node: 3 }])
     expect(digestOf(play(both, 40))).toBe(digestOf(play(cluster([frozen]), 40)))
   })
 })
 
-test('a farewell that comes after the next life has begun says nothing of that', () => {
+test('a leave message that arrives after a restart does not affect the new process', () => {
   const late = { at: AT - 1, kind: 'latency', from: '3', to: '', minTicks: 40, maxTicks: 40, forTicks: 2 }
   const actions = [late, { at: AT, kind: 'leave', node: 3 }, { at: AT + 4, kind: 'restart', node: 3 }]
   for (const [protocol, own] of [
@@ -253,7 +253,7 @@ describe('a node that joins', () => {
   })
   const run = watch(scenario, 60)
 
-  test('is not there before, and nobody has heard of it', () => {
+  test('is absent and unknown beforehand', () => {
     for (const round of [0, 5, 20]) {
       const { up, reason } = run.at(round)
       expect([up[7], reason[7]]).toEqual([0, NOT_YET])
@@ -261,27 +261,27 @@ describe('a node that joins', () => {
     }
   })
 
-  test('calls the member that it joins through, and spreads from there', () => {
+  test('contacts the member that it joins through, and spreads from there', () => {
     const firsts: number[] = []
     hear(play(scenario, 24), { send: (_tick, from, _seq, to) => from === 7 && firsts.push(to) })
     expect(firsts[0]).toBe(2)
     expect(run.isLive(7, 40)).toBe(true)
   })
 
-  test('changes nothing of what was before it', () => {
+  test('does not change the earlier trace', () => {
     const without = play(scenarioOf({ nodes: NODES - 1, seed: 4, params: { fanout: 2 } }), 20)
     expect(digestOf(play(scenario, 20))).toBe(digestOf(without))
   })
 })
 
-describe('a process that ends in the tick in which it would begin', () => {
+describe('a process that ends in the tick in which it starts', () => {
   const stillborn = [
     { at: AT, kind: 'join', node: 7, through: 2 },
     { at: AT, kind: 'freeze', node: 7, forTicks: 30 },
     { at: AT, kind: 'crash', node: 7 },
   ]
 
-  test('has a life of no length, in which it does nothing', () => {
+  test('has a zero-length life and does nothing', () => {
     expect([...doingsOf(cluster(stillborn), 30, 7)]).toEqual([[AT, 'ux']])
   })
 

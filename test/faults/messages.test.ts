@@ -1,4 +1,4 @@
-/** A student as the scheduler: what can be done to one message under way. */
+/** Manual scheduling: the faults on one in-flight message. */
 import { describe, expect, test } from 'vitest'
 import { turnBit } from '../../src/core/bit.ts'
 import { HAND_COPY, reasonName } from '../../src/core/event.ts'
@@ -35,13 +35,13 @@ function endOf(...actions: readonly object[]) {
 
 const name = { from: 2, seq: 0 }
 
-describe('a message under way', () => {
+describe('an in-flight message', () => {
   test('arrives when it is due', () => expect(endOf()).toEqual([{ tick: LATENCY, how: 'read', seq: 0 }]))
 
-  test('is dropped where it is', () =>
+  test('can be dropped where it is', () =>
     expect(endOf({ at: AT, kind: 'drop', ...name })).toEqual([{ tick: AT, how: 'drop', seq: 0 }]))
 
-  test('is delayed, and again', () => {
+  test('can be delayed repeatedly', () => {
     const delay = { kind: 'delay', ...name }
     expect(endOf({ at: AT, ...delay, ticks: 7 })).toEqual([{ tick: LATENCY + 7, how: 'read', seq: 0 }])
     expect(endOf({ at: AT, ...delay, ticks: 7 }, { at: 25, ...delay, ticks: 9 })).toEqual([
@@ -49,10 +49,10 @@ describe('a message under way', () => {
     ])
   })
 
-  test('arrives at once', () =>
+  test('can be delivered at once', () =>
     expect(endOf({ at: AT, kind: 'deliver', ...name })).toEqual([{ tick: AT, how: 'read', seq: 0 }]))
 
-  test('arrives twice', () =>
+  test('can be duplicated', () =>
     expect(endOf({ at: AT, kind: 'duplicate', ...name, ticks: 5 })).toEqual([
       { tick: LATENCY, how: 'read', seq: 0 },
       { tick: LATENCY + 5, how: 'read', seq: HAND_COPY },
@@ -70,12 +70,12 @@ describe('a message under way', () => {
       { tick: 31, how: 'drop', seq: HAND_COPY },
     ]))
 
-  test('that has arrived, or is not yet sent, is left alone', () => {
+  test('is unaffected before it is sent or after it has arrived', () => {
     for (const kind of ['drop', 'delay', 'deliver', 'duplicate'])
       for (const at of [0, LATENCY + 1]) expect(endOf({ at, kind, ...name })).toEqual(endOf())
   })
 
-  test('to a node that dies is lost all the same', () => {
+  test('is still lost if its receiver dies', () => {
     const kill = [1, 3, 4, 5, 0].map((node) => ({ at: 3, kind: 'kill', node }))
     expect(endOf(...kill, { at: AT, kind: 'delay', ...name, ticks: 4 })).toEqual([
       { tick: LATENCY + 4, how: 'gone', seq: 0 },
@@ -83,7 +83,7 @@ describe('a message under way', () => {
   })
 })
 
-describe('a bit that is turned over', () => {
+describe('a flipped bit', () => {
   const heard = (bit: number) => {
     const stamps: number[] = []
     hear(play(cluster({ at: AT, kind: 'flip', ...name, subject: 2, bit }), 8), {
@@ -93,19 +93,19 @@ describe('a bit that is turned over', () => {
     return stamps
   }
 
-  test('is in what that message says, and in no other', () => {
+  test('changes only that message', () => {
     expect(heard(16)).toEqual([65_536])
     expect(heard(40)).toEqual([1_099_511_627_776])
   })
 
-  test('is the bit that was named, of any whole number', () => {
+  test('is the named bit, in any integer', () => {
     expect([turnBit(5, 0), turnBit(5, 1), turnBit(5, 2), turnBit(5, 40)]).toEqual([
       4, 7, 1, 1_099_511_627_781,
     ])
     expect([turnBit(-1, 0), turnBit(-1, 3), turnBit(-8, 3)]).toEqual([-2, -9, -16])
   })
 
-  test('of a member that the message does not speak of changes nothing', () => {
+  test('has no effect if the message does not mention the member', () => {
     const said = play(cluster({ at: AT, kind: 'flip', ...name, subject: 5, bit: 9 }), 3)
     const stamps: number[] = []
     hear(said, { learn: (_tick, _observer, subject, stamp) => subject === 5 && stamps.push(stamp) })
@@ -126,7 +126,7 @@ describe('the picture of a message', () => {
     expect(flight?.loss?.tick).toBe(AT)
   })
 
-  test('shows a copy from when it was made, on its original’s way', () => {
+  test('shows a duplicate from its creation, on the original’s path', () => {
     const [original, copy] = flights({ at: AT, kind: 'duplicate', ...name, ticks: 5 })
     expect(original).toMatchObject({ seq: 0, bornTick: 0, moves: [] })
     expect(copy).toMatchObject({ seq: HAND_COPY, bornTick: AT, sentTick: 0, to: original?.to })

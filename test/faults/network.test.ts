@@ -1,4 +1,4 @@
-/** A partition of 64 nodes for 100 rounds: what each side believes meanwhile, and that they find each other again. */
+/** A 100-round partition of 64 nodes: what each side believes, and convergence after the heal. */
 import { describe, expect, test } from 'vitest'
 import { LIVE, REMOVED } from '../../src/core/belief.ts'
 import { isAmong } from '../../src/core/members.ts'
@@ -20,7 +20,7 @@ const params = { fanout: 2, tFailMs: 7500, tCleanupMs: 10_000 }
 const partitioned = (how: readonly object[]) =>
   watch(scenarioOf({ nodes: NODES, seed: 2, params, actions: how }), HEAL_ROUND + 80)
 
-describe(`64 nodes that are parted for ${ROUNDS} rounds`, () => {
+describe(`64 nodes partitioned for ${ROUNDS} rounds`, () => {
   const run = partitioned([
     { at: CUT_ROUND * 10, kind: 'partition', members: LEFT },
     { at: HEAL_ROUND * 10, kind: 'heal' },
@@ -28,7 +28,7 @@ describe(`64 nodes that are parted for ${ROUNDS} rounds`, () => {
 
   test('agree before', () => expect(isConverged(run.at(CUT_ROUND))).toBe(true))
 
-  test('believe their own side live and have removed the other, each of them', () => {
+  test('each believe their own side live and have removed the other', () => {
     const { beliefs, nodes } = run.at(HEAL_ROUND)
     expectOfEach(beliefs.entries(), ([pair, belief]) => {
       const together = isAmong(LEFT, Math.floor(pair / nodes)) === isAmong(LEFT, pair % nodes)
@@ -36,7 +36,7 @@ describe(`64 nodes that are parted for ${ROUNDS} rounds`, () => {
     })
   })
 
-  test('agree again within 20 rounds, because those who have lost sight of a seed go on calling it', () => {
+  test('converge within 20 rounds of the heal, because nodes keep calling removed seeds', () => {
     for (const round of [HEAL_ROUND + 20, HEAL_ROUND + 60]) expect(isConverged(run.at(round))).toBe(true)
   })
 })

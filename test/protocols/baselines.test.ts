@@ -1,4 +1,4 @@
-/** All to all, a ring and a central monitor: what each does, and what it costs. */
+/** The baseline protocols (all-to-all, ring and central): behaviour and message cost. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, STALE, UNKNOWN } from '../../src/core/belief.ts'
 import { allToAll } from '../../src/protocols/all-to-all.ts'
@@ -43,21 +43,21 @@ function beliefsAfter(
   return others.flatMap((observer) => killed.map((node) => frame.beliefs[observer * NODES + node] as number))
 }
 
-test('a ring watches from the start, though the first round of a node may begin later', () => {
+test('a ring monitors from the start, even if a node’s first round begins later', () => {
   const { env } = alone(ring, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
   const [late, soon] = [60_000, 50_500].map((nextRoundTick) => ring.start({ ...env, nextRoundTick }))
   expect([late?.wakeTick, late?.sendTick]).toEqual([51_001, 51_001])
   expect([soon?.wakeTick, soon?.sendTick]).toEqual([50_500, 50_500])
 })
 
-test('a calm round takes n(n − 1), n and 2(n − 1) messages', () => {
+test('a failure-free round takes n(n − 1), n and 2(n − 1) messages', () => {
   expect(messagesOf('all-to-all')).toBe(NODES * (NODES - 1))
   expect(messagesOf('ring')).toBe(NODES)
   expect(messagesOf('central')).toBe(2 * (NODES - 1))
 })
 
 describe('all to all', () => {
-  test('is sent to everyone, and heard by the receiver’s clock', () => {
+  test('sends to everyone, and times heartbeats by the receiver’s clock', () => {
     const one = alone(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
     expect(one.tick().map(({ to }) => to)).toEqual([1, 2, 3])
     one.hear(1, 0, list({ 1: 7 }, 4))
@@ -72,7 +72,7 @@ describe('all to all', () => {
     expect(one.state.beliefs[1]).toBe(LIVE)
   })
 
-  test('holds whoever says farewell stale at once, unless it has counted on since', () => {
+  test('marks a leaving member stale at once, unless its counter has grown since', () => {
     const beliefsOf = (before: number, farewell: number) => {
       const one = alone(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
       one.hear(1, kind(allToAll, 'beat'), list({ 1: before }, 4))
@@ -82,7 +82,7 @@ describe('all to all', () => {
     expect([beliefsOf(7, 8), beliefsOf(7, 7), beliefsOf(8, 7)]).toEqual([STALE, STALE, LIVE])
   })
 
-  test('wakes when somebody has been silent for too long, be it in the middle of a round', () => {
+  test('wakes at a timeout, even in the middle of a round', () => {
     const one = alone(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
     one.at(50_300, 1000)
     one.state.roundTick = 60_000
@@ -90,12 +90,12 @@ describe('all to all', () => {
     expect([one.state.wakeTick, one.state.sendTick]).toEqual([51_301, 60_000])
   })
 
-  test('lets all notice two deaths at once', () =>
+  test('lets all nodes detect two failures at once', () =>
     expect(beliefsAfter('all-to-all', [2, 3], 7, [0, 1, 4, 5])).toEqual(Array(8).fill(STALE)))
 })
 
 describe('a ring', () => {
-  test('notices neighbours one after the other', () => {
+  test('detects adjacent failures one after the other', () => {
     expect(beliefsAfter('ring', [2, 3], 7, [0, 1, 4, 5])).toEqual([
       LIVE,
       DEAD,
@@ -109,7 +109,7 @@ describe('a ring', () => {
     expect(beliefsAfter('ring', [2, 3], 13, [0, 1, 4, 5])).toEqual(Array(8).fill(DEAD))
   })
 
-  test('sends to the next that is believed live, and watches the one before', () => {
+  test('sends to the next live member and monitors the previous one', () => {
     const one = alone(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
     expect(one.tick().map((message) => [message.to, message.kind])).toEqual(
       [0, 2, 3].map((to) => [to, kind(ring, 'hello')]),
@@ -127,7 +127,7 @@ describe('a ring', () => {
     expect([one.state.beliefs[0], one.state.watched]).toEqual([DEAD, 3])
   })
 
-  test('believes the dead back as soon as they are heard of, and says so when it is the successor', () => {
+  test('revives a dead member on its heartbeat, and announces that if it is the successor', () => {
     const one = alone(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
     one.at(51_001, 250)
     one.state.roundTick = 51_250
@@ -138,7 +138,7 @@ describe('a ring', () => {
     expect([one.state.beliefs[0], one.state.watched]).toEqual([LIVE, 0])
   })
 
-  test('lets the accused greet everyone, and tells who greets who is dead', () => {
+  test('lets the accused send a hello, and answers a hello with the dead', () => {
     const accused = alone(ring, { nodes: 4, self: 2, clockMs: 50_000 })
     accused.tick()
     accused.hear(
@@ -163,7 +163,7 @@ describe('a ring', () => {
     ])
   })
 
-  test('of which nobody else is left is no ring: nobody is called, and nobody watched', () => {
+  test('with one member left neither sends nor monitors', () => {
     const one = alone(ring, { nodes: 3, self: 0, clockMs: 50_000 })
     one.tick()
     const gone = Float64Array.of(ABSENT, 5, 5, ABSENT, 1, 1)
@@ -175,7 +175,7 @@ describe('a ring', () => {
     expect(one.state.watched).toBe(1)
   })
 
-  test('takes eight bytes for each member that is spoken of, and speaks of no others', () => {
+  test('takes eight bytes per mentioned member, and mentions no others', () => {
     const one = alone(ring, { nodes: 4, self: 0, clockMs: 50_000 })
     const [hello] = one.tick()
     expect(hello).toMatchObject({ bytes: 8, body: { length: 8 } })
@@ -189,7 +189,7 @@ describe('a ring', () => {
     expect(one.hear(3, kind(ring, 'hello'), list({ 3: 10 }, 8)), 'nobody is dead').toEqual([])
   })
 
-  test('gives whom a node watches anew the whole time, and whom it watched before no more', () => {
+  test('gives a new predecessor a full timeout, and does not extend an unchanged one’s', () => {
     const one = alone(ring, { nodes: 4, self: 2, clockMs: 50_000, params: { tFailMs: 1000 } })
     const deadlineAfter = (clockMs: number, from: number, name: string, body: Float64Array) => {
       one.at(clockMs, 1000)
@@ -207,7 +207,7 @@ describe('a ring', () => {
     expect(one.state.wakeTick, 'and wakes when that is over').toBe(51_401)
   })
 
-  test('leaves it to its successor to speak of one that has come back', () => {
+  test('leaves announcing a returned member to its successor', () => {
     const one = alone(ring, { nodes: 4, self: 2, clockMs: 50_000 })
     one.state.beliefs[0] = DEAD
     expect(one.hear(0, kind(ring, 'beat'), list({ 0: 5 }, 8)), 'node 1 speaks').toEqual([])
@@ -215,7 +215,7 @@ describe('a ring', () => {
     expect(one.hear(1, kind(ring, 'beat'), list({ 1: 5 }, 8)), 'it was not dead').toEqual([])
   })
 
-  test('believes no count that is too far ahead of its clock', () => {
+  test('rejects a counter too far ahead of its clock', () => {
     const params = { maxFutureMs: 500 }
     const one = alone(ring, { nodes: 4, self: 2, clockMs: 50_000, params })
     const said = (from: number, count: number) => {
@@ -234,7 +234,7 @@ describe('a ring', () => {
     expect([told(50_501), told(50_500)]).toEqual([LIVE, DEAD])
   })
 
-  test('that starts again with its memory greets everyone, and gives the one before it the whole time', () => {
+  test('restarted with memory sends a hello and gives its predecessor a full timeout', () => {
     const one = alone(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
     one.tick()
     one.at(90_000, 5000)
@@ -245,7 +245,7 @@ describe('a ring', () => {
     expect(one.tick().map((message) => message.kind)).toEqual(Array(3).fill(kind(ring, 'hello')))
   })
 
-  test('keeps the word with the larger count, and of two with the same that somebody is dead', () => {
+  test('keeps the update with the higher counter, and dead on a tie', () => {
     const one = alone(ring, { nodes: 4, self: 0, clockMs: 50_000 })
     const say = (name: string, count: number): number => {
       one.hear(3, kind(ring, name), Float64Array.of(ABSENT, ABSENT, count, ABSENT, ABSENT, ABSENT, 1, ABSENT))
@@ -263,12 +263,12 @@ describe('a ring', () => {
 })
 
 describe('a central monitor', () => {
-  test('notices the death of anybody but itself', () => {
+  test('detects every failure but its own', () => {
     expect(beliefsAfter('central', [2, 3], 9, [0, 1, 4, 5])).toEqual(Array(8).fill(DEAD))
     expect(beliefsAfter('central', [0], 200, [1, 2, 3, 4, 5])).toEqual(Array(5).fill(LIVE))
   })
 
-  test('lets nobody notice what dies after it', () => {
+  test('leaves failures after its own undetected', () => {
     const at = CALM_ROUND * 10
     const actions = [
       { at, kind: 'kill', node: 0 },
@@ -280,7 +280,7 @@ describe('a central monitor', () => {
     for (const observer of [1, 2, 3, 5]) expect(frame.beliefs[observer * NODES + 4]).toBe(LIVE)
   })
 
-  test('answers whoever calls with its list, and only it declares anybody dead', () => {
+  test('replies to each caller with its list, and alone declares members dead', () => {
     const monitor = alone(central, { nodes: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
     expect(monitor.tick()).toEqual([])
     expect(monitor.hear(1, kind(central, 'request'), list({ 1: 7 }, 3))).toMatchObject([
@@ -297,7 +297,7 @@ describe('a central monitor', () => {
     expect([...other.state.beliefs]).toEqual([LIVE, LIVE, LIVE])
   })
 
-  test('answers with nine bytes for each whom it has heard of, and buries who says farewell', () => {
+  test('replies with nine bytes per known member, and declares a leaving member dead', () => {
     const monitor = alone(central, { nodes: 4, clockMs: 50_000 })
     const [first] = monitor.hear(1, kind(central, 'request'), list({ 1: 7 }, 4))
     const [second] = monitor.hear(2, kind(central, 'request'), list({ 2: 7 }, 4))
@@ -307,7 +307,7 @@ describe('a central monitor', () => {
     expect([...monitor.state.beliefs], 'node 2 has begun anew since').toEqual([LIVE, DEAD, LIVE, UNKNOWN])
   })
 
-  test('wakes when somebody has been silent for too long, and counts its own heartbeat in rounds only', () => {
+  test('wakes at a timeout, and increments its own heartbeat only in rounds', () => {
     const monitor = alone(central, { nodes: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
     monitor.at(50_000, 10_000)
     monitor.tick()
@@ -320,14 +320,14 @@ describe('a central monitor', () => {
     expect([monitor.state.beliefs[1], monitor.state.stamps[0]]).toEqual([DEAD, own])
   })
 
-  test('is told by whoever leaves, and leaves without a word itself', () => {
+  test('is notified by leaving members, and itself leaves silently', () => {
     const [monitor, other] = [0, 2].map((self) => alone(central, { nodes: 3, self, clockMs: 50_000 }))
     if (!monitor || !other) throw new Error('there are two')
     expect(central.onLeave?.(monitor.state, monitor.env)).toEqual([])
     expect(central.onLeave?.(other.state, other.env)).toMatchObject([{ to: 0, bytes: 8 }])
   })
 
-  test('is believed of everybody but whom it speaks to, and of nobody whose count is older', () => {
+  test('overrides every entry but the receiver’s own and those with a newer counter', () => {
     const one = alone(central, { nodes: 4, self: 2, clockMs: 50_000 })
     const own = one.state.stamps[2]
     one.hear(0, kind(central, 'reply'), Float64Array.of(9, 7, 99_999, ABSENT, LIVE, LIVE, DEAD, DEAD))
@@ -337,7 +337,7 @@ describe('a central monitor', () => {
     expect([one.state.beliefs[1], one.state.stamps[1]]).toEqual([LIVE, 7])
   })
 
-  test('is not believed in a list that a later one has overtaken', () => {
+  test('has a reordered, older list ignored', () => {
     const one = alone(central, { nodes: 3, self: 2, clockMs: 50_000 })
     one.hear(0, kind(central, 'reply'), Float64Array.of(9, 7, ABSENT, LIVE, DEAD, UNKNOWN))
     one.hear(0, kind(central, 'reply'), Float64Array.of(8, 7, ABSENT, LIVE, LIVE, UNKNOWN))
@@ -349,7 +349,7 @@ describe('a central monitor', () => {
   })
 })
 
-test('who was cut off from a ring stays alone, until an operator lets it join', () => {
+test('a node cut off from a ring stays isolated until an operator rejoins it', () => {
   const cut = { at: 200, kind: 'partition', members: '2', forTicks: 300 }
   const join = { at: 600, kind: 'join', node: 2, through: 0, running: true }
   const areTogether = (actions: readonly object[]): boolean =>

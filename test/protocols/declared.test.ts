@@ -1,4 +1,6 @@
-/** What a protocol declares of itself is what its nodes do: the legend, the conductor and the lab rely on it. */
+/**
+ * Checks that protocols behave as they declare. The legend, the coordinator and the experiments rely on that.
+ */
 import { expect, test } from 'vitest'
 import { UNKNOWN } from '../../src/core/belief.ts'
 import { type Declaration, kindsInUse } from '../../src/core/protocol.ts'

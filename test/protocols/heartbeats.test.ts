@@ -21,7 +21,7 @@ function wake(one: Alone<Beating>, clockMs: number): void {
 }
 
 describe('a counter', () => {
-  test('counts only when it grows, and is heard when it does, by the receiver’s clock', () => {
+  test('counts as a heartbeat only when it grows, timed by the receiver’s clock', () => {
     const one = node()
     hear(one, { 1: 7, 2: 3 })
     one.at(102_000)
@@ -33,7 +33,7 @@ describe('a counter', () => {
     expect(one.state.heardMs[2]).toBe(103_000)
   })
 
-  test('of the node itself is nobody else’s to say', () => {
+  test('of the node itself is never overwritten by others', () => {
     const one = node()
     hear(one, { 0: 50 })
     expect(one.state.stamps[0]).toBe(0)
@@ -41,14 +41,14 @@ describe('a counter', () => {
     expect(one.state.stamps[0]).toBe(1)
   })
 
-  test('of a fresh process begins at zero, or beyond every count of its former self', () => {
+  test('of a new process starts at zero, or above every earlier process’s', () => {
     expect(node().state.stamps[0]).toBe(0)
     expect(node({ params: { generation: true } }).state.stamps[0]).toBe(100_000)
   })
 })
 
 describe('silence', () => {
-  test('is failure only after more than T_fail, and forgotten only after more than T_cleanup', () => {
+  test('marks a member stale only after T_fail, and removes it only after T_cleanup', () => {
     const one = node()
     hear(one, { 1: 7 })
     expect(one.state.wakeTick).toBeLessThanOrEqual(105_001)
@@ -61,7 +61,7 @@ describe('silence', () => {
     expect(one.state.beliefs[2]).toBe(UNKNOWN)
   })
 
-  test('wakes the node at the very moment at which it is too long', () => {
+  test('wakes the node exactly at the timeout', () => {
     const one = node()
     one.state.roundTick = 200_000
     hear(one, { 1: 7 })
@@ -97,14 +97,14 @@ describe('a round', () => {
     return one
   }
 
-  test('withholds the failed, or does not', () => {
+  test('omits failed members only with withhold', () => {
     const [message] = some().tick()
     expect(message).toMatchObject({ body: list({ 0: 1, 1: 10, 2: 20 }), bytes: 24 })
     const [telling] = some({ withhold: false }).tick()
     expect(telling).toMatchObject({ body: list({ 0: 1, 1: 10, 2: 20, 3: 30 }), bytes: 32 })
   })
 
-  test('tells as many of the live as the fanout says', () => {
+  test('gossips to as many live members as the fanout', () => {
     for (const fanout of [1, 2, 9]) {
       const called = some({ fanout })
         .tick()
@@ -124,7 +124,7 @@ describe('a round', () => {
   })
 })
 
-test('the probability of a mistake is that of the paper, and falls with T_fail and the fanout', () => {
+test('the false positive probability matches the paper, and falls with T_fail and the fanout', () => {
   const mistake = (params: Record<string, unknown>, nodes = 50): number => {
     const gossiping = heartbeats.mistake?.(node({ params: { roundMs: 1000, ...params } }).env.params)
     return gossipMistake(nodes, gossiping?.fanout ?? 0, gossiping?.rounds ?? 0)

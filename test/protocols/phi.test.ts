@@ -49,7 +49,7 @@ function secondsUntilGone(one: Alone<PhiState>): number {
 }
 
 describe('a steady member that falls silent', () => {
-  test('is believed gone when its form says so, seen once a round', () => {
+  test('is convicted when its form says so, checked once per round', () => {
     for (const [form, seconds] of [
       ['pekko', 5],
       ['cassandra', 19],
@@ -65,7 +65,7 @@ describe('a steady member that falls silent', () => {
     expect(secondsUntilGone(smoothed)).toBe(10)
   })
 
-  test('is believed live again as soon as it is heard of', () => {
+  test('is live again at its next heartbeat', () => {
     const one = node({ params: { roundMs: 1000 } })
     hearSeconds(one, 20)
     secondsUntilGone(one)
@@ -73,7 +73,7 @@ describe('a steady member that falls silent', () => {
     expect(one.state.beliefs[1]).toBe(LIVE)
   })
 
-  test('is never forgotten, and told of like any other', () => {
+  test('is never forgotten, and is still gossiped', () => {
     const one = node({ params: { roundMs: 1000, exchange: 'push' }, seeds: [2] })
     hearSeconds(one, 20)
     one.at(10_000_000)
@@ -94,7 +94,7 @@ describe('a counter', () => {
     expect([...one.state.stamps]).toEqual([100_000, 8, 3, ABSENT])
   })
 
-  test('begins at the clock’s reading and goes on from there', () => {
+  test('starts at the clock’s reading and counts up from there', () => {
     const one = node()
     one.tick()
     expect(one.state.stamps[0]).toBe(100_001)
@@ -103,8 +103,8 @@ describe('a counter', () => {
   })
 })
 
-describe('a node notes', () => {
-  test('the mean and the sd of the intervals in µs, as soon as they change', () => {
+describe('a node’s notes', () => {
+  test('hold the mean and sd of the intervals in µs, updated at once', () => {
     const one = node({ params: { roundMs: 1000, window: 2 } })
     one.hear(1, LIST, list({ 1: 1 }))
     expect(one.state.notes.map((values) => values[1])).toEqual([1_000_000, 250_000])
@@ -116,10 +116,10 @@ describe('a node notes', () => {
   })
 })
 
-describe('heartbeats that come directly', () => {
+describe('direct heartbeats', () => {
   const params = { carrier: 'direct', exchange: 'push', roundMs: 1000 }
 
-  test('go to everyone known, beside the gossip that says who there is', () => {
+  test('go to every known member, alongside the membership gossip', () => {
     const one = node({ params })
     one.hear(1, BEAT, list({ 1: 1 }))
     one.hear(2, BEAT, list({ 2: 1 }))
@@ -129,7 +129,7 @@ describe('heartbeats that come directly', () => {
     expect(sent.find(({ kind }) => kind === BEAT)?.body).toEqual(list({ 0: 100_001 }))
   })
 
-  test('are the only ones that count, but gossip makes a member known', () => {
+  test('are the only arrivals; gossip only introduces members', () => {
     const one = node({ params })
     one.hear(1, LIST, list({ 2: 5 }))
     expect([one.state.beliefs[2], one.state.arrivals[2]?.lastMs]).toEqual([LIVE, 100_000])
@@ -141,7 +141,7 @@ describe('heartbeats that come directly', () => {
   })
 })
 
-test('an exchange is answered with the list in push-pull only', () => {
+test('gossip gets a reply only in push-pull', () => {
   const asked = node({ params: { exchange: 'push-pull' } })
   expect(asked.hear(1, REQUEST, list({ 1: 1 }))).toMatchObject([{ to: 1, kind: REPLY, bytes: 16 }])
   expect(asked.hear(1, REPLY, list({ 1: 2 }))).toEqual([])
@@ -179,7 +179,7 @@ describe('in the forms of Cassandra and Pekko', () => {
   })
 })
 
-describe('a process that starts again with its memory', () => {
+describe('a process restarted with memory', () => {
   const AWAY_MS = 60_000
   const again = (form: string) => {
     const one = node({ params: { form, roundMs: 1000 } })
@@ -201,7 +201,7 @@ describe('a process that starts again with its memory', () => {
     },
   )
 
-  test('nor for how long others have been gone', () => {
+  test('does not count the downtime towards how long others have been dead', () => {
     const one = again('pekko')
     one.state.goneMs[2] = 100_000
     one.state.removedMs[3] = 150_000
@@ -210,7 +210,7 @@ describe('a process that starts again with its memory', () => {
     expect([...one.state.removedMs]).toEqual([ABSENT, ABSENT, ABSENT, 150_000 + AWAY_MS])
   })
 
-  test('has a newer count than before, and begins its rounds anew', () => {
+  test('has a higher counter and restarts its rounds', () => {
     const one = again('pekko')
     resume(one)
     expect(one.state.stamps[0]).toBe(one.env.clockMs)
@@ -221,7 +221,7 @@ describe('a process that starts again with its memory', () => {
     expect(one.state.stamps[0]).toBe(before)
   })
 
-  test('Cassandra: takes nobody but itself for live before he has answered an echo', () => {
+  test('Cassandra: believes only itself live until members answer an echo', () => {
     const one = again('cassandra')
     expect(one.state.beliefs[1]).toBe(LIVE)
     resume(one)
@@ -230,7 +230,7 @@ describe('a process that starts again with its memory', () => {
 })
 
 describe('in the form of Cassandra', () => {
-  test('nobody is live before he has answered an echo', () => {
+  test('a member is live only after answering an echo', () => {
     const one = node({ params: { form: 'cassandra' } })
     const [echo] = one.hear(2, LIST, list({ 1: 7 }))
     expect([echo?.to, one.state.beliefs[1]]).toEqual([1, UNKNOWN])
@@ -238,7 +238,7 @@ describe('in the form of Cassandra', () => {
     expect(one.state.beliefs[1]).toBe(LIVE)
   })
 
-  test('a count that is more than a year ahead is refused, but of whom the node has never heard', () => {
+  test('a counter more than a year ahead is rejected, unless the member is unknown', () => {
     const one = node({ params: { form: 'cassandra' } })
     const newest = one.env.clockMs + 365 * 24 * 3600 * 1000
     const stamps = () => [1, 2, 3].map((member) => one.state.stamps[member])
@@ -248,7 +248,7 @@ describe('in the form of Cassandra', () => {
   })
 })
 
-test('a removal of counts that are more than a year ahead is refused, and none is believed of oneself', () => {
+test('a tombstone more than a year ahead, or for the node itself, is rejected', () => {
   const one = node({ params: { form: 'cassandra' } })
   const newest = one.env.clockMs + 365 * 24 * 3600 * 1000
   one.hear(1, REMOVAL, list({ 0: 5, 1: newest, 2: newest + 1 }))
@@ -256,7 +256,7 @@ test('a removal of counts that are more than a year ahead is refused, and none i
 })
 
 describe('in the form of chitchat', () => {
-  test('nobody is alive at first sight, only after an interval between two heartbeats', () => {
+  test('a member is live only after an interval between two heartbeats', () => {
     const one = node({ params: { form: 'chitchat', roundMs: 1000 } })
     const beliefs = [7, 8, 9].map((count) => {
       one.at(one.env.clockMs + 1000)
@@ -268,7 +268,7 @@ describe('in the form of chitchat', () => {
   })
 })
 
-test('the longer there are some who are gone, the likelier a round also goes to one of them', () => {
+test('the more failed members there are, the likelier a round contacts one', () => {
   const one = node({ params: { roundMs: 1000, exchange: 'push' }, seeds: [2] })
   hearSeconds(one, 20)
   secondsUntilGone(one)
@@ -281,14 +281,14 @@ test('the longer there are some who are gone, the likelier a round also goes to 
   expect(Math.abs(called - 500)).toBeLessThan(80)
 })
 
-test('Cassandra needs intervals of a round to be recorded, and answers even where lists are only pushed', () => {
+test('Cassandra needs one-round intervals to be recorded, and replies even in push mode', () => {
   const under = (maxIntervalMs: number) =>
     alone(phi, { nodes: 1, params: { form: 'cassandra', exchange: 'push', maxIntervalMs } }).env.params
   expect([249, 250].map((ms) => phi.premise?.(under(ms))?.code)).toEqual(['intervals-too-long', undefined])
   expect(phi.answers(under(250))).toBe(true)
 })
 
-test('the farewell of a former process says nothing of the next', () => {
+test('an earlier process’s leave message does not affect the next', () => {
   const node = alone(phi, { nodes: 2 })
   node.hear(1, LIST, Float64Array.of(ABSENT, 9))
   node.hear(1, FAREWELL, Float64Array.of(ABSENT, 8))

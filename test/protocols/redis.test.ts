@@ -1,4 +1,4 @@
-/** Redis Cluster's verdict: who doubts, who decides, and how long it stands. */
+/** Redis Cluster's PFAIL and FAIL flags: who sets them and how long they stay. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../src/core/belief.ts'
 import { NEVER } from '../../src/core/clock.ts'
@@ -30,24 +30,24 @@ function beliefsAfter(rounds: number, action: object): (observer: number, subjec
   return (observer, subject) => frame.beliefs[observer * NODES + subject] as number
 }
 
-describe('most masters decide', () => {
-  test('who is killed is condemned by all', () => {
+describe('a majority of masters decides', () => {
+  test('a killed node is flagged FAIL by all', () => {
     const belief = beliefsAfter(5, { kind: 'kill', node: 5 })
     expect([0, 1, 2, 3, 4].map((observer) => belief(observer, 5))).toEqual(Array(5).fill(DEAD))
   })
 
-  test('a minority that is cut off doubts everybody and condemns nobody', () => {
+  test('a partitioned minority flags everyone PFAIL and no one FAIL', () => {
     const belief = beliefsAfter(12, { kind: 'partition', members: '0,1', forTicks: 0 })
     expect([2, 3, 4, 5].map((subject) => belief(0, subject))).toEqual(Array(4).fill(SUSPECT))
     expect([0, 1].map((subject) => belief(2, subject))).toEqual([DEAD, DEAD])
   })
 
-  test('two halves condemn nobody', () => {
+  test('two equal halves flag no one FAIL', () => {
     const belief = beliefsAfter(12, { kind: 'partition', members: '0-2', forTicks: 0 })
     expect([belief(0, 3), belief(3, 0)]).toEqual([SUSPECT, SUSPECT])
   })
 
-  test('the word of others counts only with one’s own doubt, and as long as they keep to it', () => {
+  test('failure reports count only with a local PFAIL, and until they are withdrawn', () => {
     const one = masterOf(5, TIMEOUT_MS)
     for (const witness of [2, 3, 4]) one.hear(witness, PING, saying(witness, 1, true))
     expect(one.state.beliefs[1]).toBe(LIVE)
@@ -59,7 +59,7 @@ describe('most masters decide', () => {
     expect(verdict.map(({ to, kind }) => [to, kind])).toEqual([1, 2, 3, 4].map((to) => [to, FAIL]))
   })
 
-  test('who has said nothing for two time-outs has no vote any more', () => {
+  test('a failure report expires after two node timeouts', () => {
     const one = masterOf(5, TIMEOUT_MS)
     one.hear(2, PING, saying(2, 1, true))
     one.state.beliefs[1] = SUSPECT
@@ -71,7 +71,7 @@ describe('most masters decide', () => {
     expect(one.state.beliefs[1]).toBe(DEAD)
   })
 
-  test('who takes his word back makes no verdict, though most still hold to theirs', () => {
+  test('withdrawing a report never triggers FAIL, even if a majority remains', () => {
     const one = masterOf(5, TIMEOUT_MS)
     for (const witness of [2, 3, 4]) one.hear(witness, PING, saying(witness, 1, true))
     one.state.beliefs[1] = SUSPECT
@@ -79,14 +79,14 @@ describe('most masters decide', () => {
     expect(one.state.beliefs[1]).toBe(SUSPECT)
   })
 
-  test('a verdict is taken from another, but never one on oneself', () => {
+  test('a FAIL message is accepted, except about the node itself', () => {
     const one = masterOf(5, TIMEOUT_MS)
     expect(one.hear(2, FAIL, saying(2, 1, true)), 'and gets no answer').toEqual([])
     one.hear(2, FAIL, saying(2, 0, true))
     expect([one.state.beliefs[1], one.state.beliefs[0]]).toEqual([DEAD, LIVE])
   })
 
-  test('a verdict that is said again stands no longer', () => {
+  test('a repeated FAIL message does not extend the flag', () => {
     const one = masterOf(5, TIMEOUT_MS)
     one.hear(2, FAIL, saying(2, 1, true))
     one.at(TIMEOUT_MS)
@@ -96,7 +96,7 @@ describe('most masters decide', () => {
     expect(one.state.beliefs[1]).toBe(LIVE)
   })
 
-  test('nobody speaks of others, or is spoken of, before it is in the list', () => {
+  test('a node neither gossips nor is gossiped about before it is listed', () => {
     const one = alone(redis, { nodes: 5, seeds: [1, 2] })
     one.hear(1, PING, saying(1, 3, true))
     expect(one.state.met[3]).toBe(0)
@@ -106,7 +106,7 @@ describe('most masters decide', () => {
   })
 })
 
-describe('who answered somebody else a moment ago', () => {
+describe('a member that just answered another node', () => {
   /** When member 1 is taken to have answered last, after node 2 has said when it did. */
   const answeredAfter = (
     answeredMs: number,
@@ -122,11 +122,11 @@ describe('who answered somebody else a moment ago', () => {
     return one.state.answeredMs[1] as number
   }
 
-  test('need not be asked again so soon, though the other’s clock may be half a second ahead', () => {
+  test('is not pinged so soon, even if that node’s clock is half a second ahead', () => {
     expect([200, 800, 1400, 1401].map((ms) => answeredAfter(ms))).toEqual([300, 800, 1400, 300])
   })
 
-  test('is asked all the same while a ping to it is open, or somebody reports it', () => {
+  test('is still pinged while it has an open ping or a failure report', () => {
     const pinged = ({ state }: Master) => state.pingedMs.fill(850)
     const reported = (one: Master) => one.hear(3, PONG, saying(3, 1, true))
     const both = [pinged, reported].map((prepare) => answeredAfter(800, prepare))
@@ -134,10 +134,10 @@ describe('who answered somebody else a moment ago', () => {
   })
 })
 
-describe('an answer', () => {
+describe('a pong', () => {
   const pong = { sender: 1, epoch: 2, entries: [] }
 
-  test('ends a doubt at once, and a verdict after two time-outs', () => {
+  test('clears PFAIL at once, and FAIL after two node timeouts', () => {
     const one = masterOf(5, TIMEOUT_MS)
     one.hear(2, FAIL, saying(2, 1, true))
     one.at(2 * TIMEOUT_MS)
@@ -152,7 +152,7 @@ describe('an answer', () => {
     expect(one.state.beliefs[1], 'also by a clock that was set back').toBe(LIVE)
   })
 
-  test('brings a stranger into the list who was called, and its next word says which slots it serves', () => {
+  test('completes a handshake, and the node’s next message announces its slots', () => {
     const one = alone(redis, { nodes: 5, seeds: [1] })
     expect(one.tick().map(({ to, kind }) => [to, kind])).toEqual([[1, MEET]])
     one.hear(2, MEET, { sender: 2, epoch: 3, entries: [] })
@@ -164,7 +164,7 @@ describe('an answer', () => {
     expect(one.state.stamps[1]).toBe(2)
   })
 
-  test('clears who was only heard of as failed, for it serves no slots yet', () => {
+  test('clears a FAIL learned only from gossip, since the member serves no slots yet', () => {
     const one = masterOf(5, TIMEOUT_MS)
     one.state.stamps[1] = ABSENT
     one.state.beliefs[1] = UNKNOWN
@@ -175,7 +175,7 @@ describe('an answer', () => {
   })
 })
 
-test('a verdict that was read from nodes.conf stands as long as a new one', () => {
+test('a FAIL read from nodes.conf lasts as long as a new one', () => {
   const before = masterOf(5, TIMEOUT_MS)
   before.hear(2, FAIL, saying(2, 1, true))
   before.at(10 * TIMEOUT_MS)
@@ -188,7 +188,7 @@ test('a verdict that was read from nodes.conf stands as long as a new one', () =
   expect([2 * TIMEOUT_MS, 2 * TIMEOUT_MS + 1].map(beliefAt)).toEqual([DEAD, LIVE])
 })
 
-test('a verdict is forgotten with its member: who comes back as failed is acquitted by its answers', () => {
+test('a FAIL is forgotten with its member, and a pong clears one that comes back by gossip', () => {
   const one = masterOf(5, 60_000)
   one.hear(2, FAIL, saying(2, 1, true))
   forget(one.state, 1, one.env)
@@ -200,7 +200,7 @@ test('a verdict is forgotten with its member: who comes back as failed is acquit
   expect(one.state.beliefs[1]).toBe(LIVE)
 })
 
-test('who looks after its links more than two looks late reads first, and looks in the next tick', () => {
+test('a node more than two cron runs late reads its messages first and runs the cron in the next tick', () => {
   const one = masterOf(3, 1000)
   for (const clockMs of [200, 400]) {
     one.at(clockMs, NEVER)
@@ -215,7 +215,7 @@ test('who looks after its links more than two looks late reads first, and looks 
   expect(one.state).toMatchObject({ isBehind: false, lookedMs: 602 })
 })
 
-test('who was stopped hears what came meanwhile before it doubts anybody', () => {
+test('a paused node reads its backlog before it flags anyone PFAIL', () => {
   const belief = beliefsAfter(9, { kind: 'freeze', node: 0, forTicks: 60 })
   expect([1, 2, 3, 4, 5].map((subject) => belief(0, subject))).toEqual(Array(5).fill(LIVE))
 })
@@ -224,7 +224,7 @@ describe('as four masters of redis-server 7.0 did,', () => {
   const cluster = (actions: readonly object[]) =>
     watch(scenarioOf({ protocol: 'redis', nodes: 4, params: { nodeTimeoutMs: TIMEOUT_MS }, actions }), 90)
 
-  test('who is started again with its nodes.conf doubts nobody, and keeps the verdicts', () => {
+  test('a node restarted with its nodes.conf has no PFAIL flags and keeps the FAIL flags', () => {
     const seen = cluster([
       { at: 150, kind: 'kill', node: 2 },
       { at: 230, kind: 'kill', node: 3 },
@@ -244,7 +244,7 @@ describe('as four masters of redis-server 7.0 did,', () => {
     expect([...seen.at(24).beliefs].slice(3 * 4)).toEqual([LIVE, LIVE, DEAD, LIVE])
   })
 
-  test('who comes back with its nodes.conf is well for those that had condemned it, and doubts who died since', () => {
+  test('a node restarted with its nodes.conf is cleared by the others, and suspects those that died since', () => {
     const seen = cluster([
       { at: 150, kind: 'kill', node: 3 },
       { at: 200, kind: 'kill', node: 2 },
@@ -264,7 +264,7 @@ describe('as four masters of redis-server 7.0 did,', () => {
     ])
   })
 
-  test('of two that one forgot, it stays forgotten, until somebody is met', () => {
+  test('of two nodes, a forgotten one stays forgotten until CLUSTER MEET', () => {
     const actions = [
       { at: 150, kind: 'remove', node: 1, by: 0 },
       { at: 900, kind: 'join', node: 0, through: 1, running: true },
@@ -279,7 +279,7 @@ describe('as four masters of redis-server 7.0 did,', () => {
     expect([...seen.at(92).beliefs]).toEqual(Array(4).fill(LIVE))
   })
 
-  test('who was forgotten by all is back at once where it is met, and elsewhere after a minute', () => {
+  test('a node forgotten by all returns at once where it is met, and elsewhere after a minute', () => {
     const forget = [0, 2, 3].map((by) => ({ at: 150, kind: 'remove', node: 1, by }))
     const seen = cluster([...forget, { at: 160, kind: 'join', node: 0, through: 1, running: true }])
     const ofForgotten = (round: number) => [0, 2, 3].map((by) => seen.at(round).beliefs[4 * by + 1])

@@ -6,18 +6,18 @@ import { alone } from '../support/alone.ts'
 
 const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name)
 
-test('every protocol stands in both lists, at the same place, and no two have one name', () => {
+test('both registries list the same protocols in the same order, with unique names', () => {
   expect(names(PROTOCOLS)).toEqual(names(DECLARATIONS))
   expect(new Set(names(PROTOCOLS)).size).toBe(PROTOCOLS.length)
 })
 
-test('a protocol runs by what is declared of it', () => {
+test('each protocol matches its declaration', () => {
   PROTOCOLS.forEach((protocol, i) => {
     expect(protocol).toMatchObject(DECLARATIONS[i] as object)
   })
 })
 
-test('the number of a message is its place among those of its protocol', () => {
+test('a message kind’s constant is its index in the declaration', () => {
   const numbers = [
     [swimWire, swimWire.SWIM_MESSAGES],
     [redisWire, redisWire.REDIS_MESSAGES],

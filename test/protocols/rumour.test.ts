@@ -46,7 +46,7 @@ const told = Float64Array.of(1)
 const kinds = (sent: readonly Outgoing[]): number[] => sent.map(({ kind }) => kind)
 
 describe('a node that hears the rumour', () => {
-  test('tells it from the next round on', () => {
+  test('spreads it from the next round on', () => {
     const one = node({ exchange: 'push' })
     expect(one.state.wakeTick).toBe(NEVER)
     within(one, 103)
@@ -61,7 +61,7 @@ describe('a node that hears the rumour', () => {
     expect(kinds(asked.hear(3, REQUEST, null))).toEqual([RUMOUR])
   })
 
-  test('says whether it knew it at the round’s start: two who tell it at once both brought news', () => {
+  test('reports whether it knew it at the round’s start, so two simultaneous contacts are both useful', () => {
     const one = node({ exchange: 'push' })
     within(one, 103)
     expect(kinds(one.hear(2, RUMOUR, told))).toEqual([NEWS])
@@ -74,7 +74,7 @@ describe('a node that hears the rumour', () => {
     expect(blind.hear(2, RUMOUR, told)).toEqual([])
   })
 
-  test('was the origin, knew it all along', () => {
+  test('knew it all along if it is the origin', () => {
     const one = node({ exchange: 'push' }, { self: 0, clockMs: 0 })
     expect(one.state.phase).toBe(INFECTIVE)
     within(one, 1)
@@ -102,7 +102,7 @@ describe('interest', () => {
     expect([one.state.phase, one.state.wakeTick, one.state.told]).toEqual([LOST_INTEREST, NEVER, 6])
   })
 
-  test('is judged by all of a round together: one useful contact is enough', () => {
+  test('is evaluated per round, and one useful contact is enough', () => {
     const one = teller({ exchange: 'pull', k: 1 })
     for (const kind of [KNOWN, NEWS, KNOWN]) one.hear(3, kind, null)
     begin(one, 120)
@@ -112,13 +112,13 @@ describe('interest', () => {
     expect([one.state.phase, one.state.misses]).toEqual([LOST_INTEREST, 1])
   })
 
-  test('is not judged in a round without a contact', () => {
+  test('is not evaluated in a round without contacts', () => {
     const one = teller({ exchange: 'pull', k: 1 })
     begin(one, 120)
     expect(one.state.phase).toBe(INFECTIVE)
   })
 
-  test('is lost blindly after k contacts, whatever comes of them', () => {
+  test('is lost after k contacts without feedback, whatever their outcome', () => {
     const one = teller({ feedback: false, k: 2 })
     begin(one, 120)
     expect(one.state.phase).toBe(INFECTIVE)
@@ -126,7 +126,7 @@ describe('interest', () => {
     expect(one.state.phase).toBe(LOST_INTEREST)
   })
 
-  test('is lost with a coin once in k useless contacts', () => {
+  test('is lost with probability 1/k per useless contact with a coin', () => {
     let lost = 0
     for (let trial = 0; trial < 900; trial++) {
       const one = node({ exchange: 'push', interest: 'coin', k: 3 })
@@ -141,7 +141,7 @@ describe('interest', () => {
 })
 
 describe('a contact', () => {
-  test('is with each of the others equally often, and never with the node itself', () => {
+  test('is uniform over the other nodes', () => {
     const counts = [0, 0, 0, 0, 0]
     const one = node({ exchange: 'pull' })
     for (let round = 0; round < 2000; round++)
@@ -153,11 +153,11 @@ describe('a contact', () => {
       if (other !== 1) expect(Math.abs(count - 500)).toBeLessThan(90)
   })
 
-  test('with a node that tells nothing is left without an answer', () =>
+  test('with a node that is not spreading gets no reply', () =>
     expect(node({ exchange: 'pull' }).hear(3, REQUEST, null)).toEqual([]))
 })
 
-test('the projection shows the rumour at its origin, and what the node notes of itself', () => {
+test('the member list shows the rumour at its origin, and the node’s own notes', () => {
   const one = node({ exchange: 'push' })
   const before = rumour.members(one.state, one.env)
   expect([...before.stamps]).toEqual(Array(5).fill(ABSENT))
@@ -170,12 +170,12 @@ test('the projection shows the rumour at its origin, and what the node notes of 
   expect(after.notes?.map((values) => values[1])).toEqual([INFECTIVE, 0, 1])
 })
 
-test('it takes two to ask for a rumour', () => {
+test('a single node sends no pull request', () => {
   const sent = [1, 2].map((nodes) => alone(rumour, { nodes, params: { exchange: 'pull' } }).tick().length)
   expect(sent).toEqual([0, 1])
 })
 
-test('at a glance the rumour is the stamp of its origin, and of nobody else', () => {
+test('the member summary shows the rumour only as the origin’s stamp', () => {
   const { state, env } = alone(rumour, { nodes: 2 })
   expect([0, 1].map((member) => rumour.glance?.(state, member, env).stamp)).toEqual([1, ABSENT])
 })

@@ -13,7 +13,7 @@ test.each([
   expect(member.advance(12).filter(({ kind }) => kind === PUSH_PULL)).toHaveLength(times)
 })
 
-test('a member with news wakes for gossip, be the interval ever so short', () => {
+test('a member with queued updates wakes for gossip, however short the interval', () => {
   const member = memberOf({ nodes: 4, params: { acquainted: true, gossipIntervalMs: 1, gossipNodes: 1 } })
   member.state.gossipTick = 1
   hear(member.state, aliveOf(1, 1, 0, 0), member.settings, member.env)

@@ -21,7 +21,7 @@ const hear = (one: Observer, kind: number, entries: Readonly<Record<number, numb
   timestamps.onMessage(one.state, letter(from, 0, kind, list(entries)), one.env)
 const beliefs = ({ state }: Observer) => [...state.beliefs]
 
-test('arithmetic knows how often a push to some at random is too late, and no other way to gossip', () => {
+test('the false positive formula applies to random push only', () => {
   const { params } = node().env
   const given = { ...params, fanout: 2, tFailMs: 3000, roundMs: 500 }
   expect(timestamps.mistake?.({ ...given, spread: 'gossip', exchange: 'push' })).toEqual({
@@ -33,7 +33,7 @@ test('arithmetic knows how often a push to some at random is too late, and no ot
 })
 
 describe('older than', () => {
-  test('is strict: a member is live at T_fail sharp, and stale a millisecond later', () => {
+  test('is strict: a member is live at exactly T_fail, and stale a millisecond later', () => {
     const one = node({ knows: { 1: 95_000, 2: 94_999 } })
     tick(one)
     expect(beliefs(one)).toEqual([LIVE, LIVE, STALE, UNKNOWN, UNKNOWN])
@@ -49,13 +49,13 @@ describe('older than', () => {
     expect([...one.state.stamps].slice(1, 3)).toEqual([90_000, ABSENT])
   })
 
-  test('deletes at once where T_cleanup is T_fail, as the original did', () => {
+  test('removes at once if T_cleanup equals T_fail, as the original did', () => {
     const one = node({ knows: { 1: 95_000, 2: 94_999 }, params: { tCleanupMs: 5000 } })
     tick(one)
     expect(beliefs(one)).toEqual([LIVE, LIVE, REMOVED, UNKNOWN, UNKNOWN])
   })
 
-  test('wakes the node at the very moment somebody becomes stale, in the middle of a round', () => {
+  test('wakes the node exactly when a member goes stale, even in the middle of a round', () => {
     const one = node({ knows: { 1: 96_000 } })
     tick(one)
     one.state.roundTick = 200_000
@@ -66,7 +66,7 @@ describe('older than', () => {
   })
 })
 
-describe('a list that comes in', () => {
+describe('a received list', () => {
   test('is merged by maximum', () => {
     const one = node({ knows: { 1: 97_000, 2: 99_000 } })
     hear(one, PUSH, { 1: 98_000, 2: 98_000, 3: 96_000 })
@@ -74,13 +74,13 @@ describe('a list that comes in', () => {
     expect(beliefs(one)).toEqual([LIVE, LIVE, LIVE, LIVE, UNKNOWN])
   })
 
-  test('installs nobody who is stale by the receiver’s own clock', () => {
+  test('adds no entry that is stale by the receiver’s clock', () => {
     const one = node({ knows: { 1: 90_000 } })
     hear(one, PUSH, { 1: 94_999, 2: 94_999, 3: 95_000 })
     expect([...one.state.stamps]).toEqual([100_000, 90_000, ABSENT, 95_000, ABSENT])
   })
 
-  test('brings back who was only thought dead', () => {
+  test('revives a member that was wrongly believed dead', () => {
     const one = node({ knows: { 1: 94_000 } })
     tick(one)
     expect(one.state.beliefs[1]).toBe(STALE)
@@ -95,7 +95,7 @@ describe('a list that comes in', () => {
     expect(one.state.beliefs[0]).toBe(LIVE)
   })
 
-  test('may say anything of the future, unless that is bounded', () => {
+  test('may hold any future timestamp, unless the skew is limited', () => {
     const trusting = node()
     hear(trusting, PUSH, { 1: 900_000 })
     expect(trusting.state.stamps[1]).toBe(900_000)
@@ -115,7 +115,7 @@ describe('a round', () => {
     expect(message).toMatchObject({ kind: PUSH, body: list({ ...all, 0: 101_000 }), bytes: 40 })
   })
 
-  test('calls as many others as the fanout says, each once, and never itself', () => {
+  test('calls as many distinct other members as the fanout', () => {
     for (const fanout of [1, 2, 3, 4, 9]) {
       const called = tick(node({ knows: all, params: { fanout } })).map(({ to }) => to)
       expect(new Set(called).size).toBe(Math.min(fanout, 4))
@@ -128,7 +128,7 @@ describe('a round', () => {
     expect(tick(one).map(({ to }) => to)).toEqual([1, 3, 4])
   })
 
-  test('neither calls the stale nor tells of them', () => {
+  test('neither calls nor gossips stale members', () => {
     for (let clockMs = 100_000; clockMs < 100_050; clockMs++) {
       const one = node({ clockMs, knows: { 1: 94_000, 2: 99_000 } })
       const [message] = tick(one)
@@ -142,14 +142,14 @@ describe('a round', () => {
     expect(tick(node({ seeds: [] }))).toEqual([])
   })
 
-  test('still calls a seed that it has never heard of, so that two halves find each other', () => {
+  test('still calls an unknown seed, so that two groups merge', () => {
     const called = new Set<number>()
     for (let clockMs = 100_000; clockMs < 100_050; clockMs++)
       for (const { to } of tick(node({ clockMs, knows: { 4: 100_000 }, seeds: [1, 2] }))) called.add(to)
     expect([...called].sort()).toEqual([1, 2, 4])
   })
 
-  test('calls a seed that it has removed, and no other member that it has', () => {
+  test('calls a removed seed, but no other removed member', () => {
     const called = new Set<number>()
     for (let clockMs = 100_000; clockMs < 100_050; clockMs++) {
       const one = node({ clockMs, knows: { 2: 80_000, 3: 80_000, 4: 100_000 }, seeds: [1, 2] })
@@ -195,7 +195,7 @@ describe('an exchange', () => {
     expect(tick(node({ knows, params }))[0]?.kind).toBe(REQUEST)
   })
 
-  test('is answered with what was known at the round’s start, when a snapshot is asked for', () => {
+  test('is answered with the list from the round’s start if snapshot is on', () => {
     const one = node({ knows, params: { exchange: 'push-pull', snapshot: true } })
     tick(one)
     expect(hear(one, REQUEST, { 1: 99_500, 3: 99_000 })).toMatchObject([
@@ -204,7 +204,7 @@ describe('an exchange', () => {
     expect(one.state.stamps[3]).toBe(99_000)
   })
 
-  test('tells in pull only who is asking, and only strangers are let in by that', () => {
+  test('in pull carries only the caller’s entry, which is merged only if the caller is not live', () => {
     const params = { exchange: 'pull' }
     expect(tick(node({ knows, params }))[0]).toMatchObject({ kind: REQUEST, body: list({ 0: 100_000 }) })
     const friend = node({ knows, params })
@@ -219,14 +219,14 @@ describe('an exchange', () => {
     expect(feared.state.beliefs[1]).toBe(LIVE)
   })
 
-  test('does not pass the stale on in a reply either', () => {
+  test('omits stale members from a reply too', () => {
     const one = node({ knows: { 1: 94_000, 2: 99_000 }, params: { exchange: 'pull' } })
     expect(hear(one, REQUEST, { 2: 100_000 }, 2)).toMatchObject([{ body: list({ 0: 100_000, 2: 99_000 }) }])
   })
 })
 
 describe('a clock that was set back', () => {
-  test('does not take back what the node has told others', () => {
+  test('does not lower the node’s announced timestamp', () => {
     const one = node()
     one.at(90_000)
     tick(one)
@@ -234,7 +234,7 @@ describe('a clock that was set back', () => {
   })
 })
 
-test('a node counts those that it believes live, as they come and grow stale', () => {
+test('a node keeps its live count as members appear and go stale', () => {
   const node = alone(timestamps, { nodes: 3, params: { tFailMs: 10 } })
   node.hear(1, PUSH, Float64Array.of(ABSENT, 0, 5))
   expect(node.state.live).toBe(3)
@@ -243,7 +243,7 @@ test('a node counts those that it believes live, as they come and grow stale', (
   expect(node.state.live).toBe(2)
 })
 
-test('a node tells of itself however old its own stamp is', () => {
+test('a node always sends its own entry, however old', () => {
   const node = alone(timestamps, { nodes: 3, params: { tFailMs: 10, exchange: 'pull' } })
   node.at(99)
   expect(node.hear(1, REQUEST, Float64Array.of(ABSENT, 99, ABSENT))[0]?.body).toEqual(

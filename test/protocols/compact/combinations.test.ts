@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { openDice } from '../../../src/core/dice.ts'
 import { createCombinations } from '../../../src/protocols/compact/combinations.ts'
 
-test('a combination has one name, by whichever changes it is reached', () => {
+test('a tuple has one id, however it was derived', () => {
   const { below } = openDice(1, 0, 0, 'combinations')
   const numbers = [0, 1, 2]
   const { likeBut, numberOf } = createCombinations(numbers)
@@ -17,13 +17,13 @@ test('a combination has one name, by whichever changes it is reached', () => {
   expect(names.size).toBe(27)
 })
 
-test('a change of one number leaves the others, even where the first combination has that number in all', () => {
+test('changing one field keeps the others, even if the first tuple has that value in every field', () => {
   const { likeBut, numberOf } = createCombinations([0, 0])
   const both = likeBut(likeBut(0, 1, 7), 0, 5)
   expect([numberOf(likeBut(both, 1, 0), 0), numberOf(likeBut(both, 0, 0), 1)]).toEqual([5, 7])
 })
 
-test('a name that is given anew changes no other, and the first is never given anew', () => {
+test('reusing an id changes no other tuple, and the first id is never reused', () => {
   const { likeBut, numberOf, use } = createCombinations([0])
   for (let value = 1; value < 65_536; value++) use(likeBut(0, 0, value), value === 5 ? 0 : 1)
   use(likeBut(0, 0, -1), 1)

@@ -12,7 +12,7 @@ function listsOf(nodes: number, ...contents: number[][]) {
   return { lists, used, pages: () => memory.buffer.byteLength / PAGE }
 }
 
-test('at first there is memory for two lists a node and two hundred more', () => {
+test('the initial memory holds two lists per node plus two hundred', () => {
   expect([1, 1000, 10_000, 32_768].map((nodes) => pagesFor(nodes))).toEqual([1, 68, 6165, 65_736])
 })
 
@@ -22,13 +22,13 @@ test('a merge takes what is newer and not too old', () => {
   expect([...lists.at(1)]).toEqual([5, 3, 3, 8])
 })
 
-test('a copy leaves out what is too old, and those that are left can be counted off', () => {
+test('a copy omits the entries that are too old, and the rest can be indexed', () => {
   const { lists } = listsOf(4, [], [5, 4, 0, 6], [9, 9, 9, 9], [5, 5, 2, 2])
   expect([lists.copy(1, 2, 3), [...lists.at(2)]]).toEqual([2, [5, 0, 0, 6]])
   expect([lists.nth(2, 0), lists.nth(2, 1)]).toEqual([0, 3])
 })
 
-test('a shift moves the numbers of one member from one on, in all lists', () => {
+test('a shift increments one member’s ranks from a given one, in all lists', () => {
   const { lists } = listsOf(2, [5, 5], [5, 4], [5, 6])
   lists.shift(1, 5)
   expect([0, 1, 2].map((list) => lists.at(list).join())).toEqual(['5,6', '5,4', '5,7'])
@@ -63,7 +63,7 @@ test.each([
   },
 )
 
-test('memory grows before the last two hundred lists are gone', () => {
+test('memory grows before the last two hundred lists are used', () => {
   const pagesWith = (free: number): number => {
     const { lists, used, pages } = listsOf(128)
     for (let list = 128 + free; list < 512; list++) used.add(list)
@@ -73,7 +73,7 @@ test('memory grows before the last two hundred lists are gone', () => {
   expect([201, 200].map(pagesWith)).toEqual([2, 3])
 })
 
-test('the bounds of the last 32 times are kept in lists that are held, until the numbers change', () => {
+test('the bounds of the last 32 times are cached in held lists until the ranks change', () => {
   const { lists, used } = listsOf(1)
   const numbering = createNumbering(1, () => usualTimes((place) => 10 * place), lists.shift)
   const oldestFor = createBounds(lists, numbering, used)
@@ -86,7 +86,7 @@ test('the bounds of the last 32 times are kept in lists that are held, until the
   expect(lists.at(oldestFor(20))[0]).toBe(numbering.numberOf(0, 20))
 })
 
-test('when room runs out all lists are free again but the last hundred', () => {
+test('reclaiming frees all unused lists but the last hundred', () => {
   const { lists } = listsOf(128)
   const taken = Array.from({ length: 384 + 284 + 1 }, lists.take)
   expect([383, 384, 667, 668].map((nth) => taken[nth])).toEqual([511, 128, 411, 128])
@@ -98,7 +98,7 @@ test('no list stays unused when memory grows', () => {
   expect(Math.max(...used)).toBe(128 + 699)
 })
 
-test('a time that a member tells late is too old for a bound that was asked for before', () => {
+test('a timestamp announced late is still too old for a previously computed bound', () => {
   const { lists, used } = listsOf(1)
   const numbering = createNumbering(1, () => usualTimes((place) => 10 * place), lists.shift)
   const oldestFor = createBounds(lists, numbering, used)

@@ -29,7 +29,7 @@ test.each([1, 2, 3, 4, 5, 6])('numbers keep their meaning, and compare as times 
   }
 })
 
-test('a member that leaves the usual times keeps only those that it has reached', () => {
+test('a member that deviates from the regular times keeps only those it has reached', () => {
   const shifts: number[][] = []
   const { numberOf } = numberingOf((...shift) => shifts.push(shift))
   expect([numberOf(0, 90), numberOf(1, 10), numberOf(1, 55), numberOf(2, 55)]).toEqual([11, 3, 4, 2])
@@ -37,7 +37,7 @@ test('a member that leaves the usual times keeps only those that it has reached'
   expect([numberOf(1, 5), numberOf(1, 55), shifts]).toEqual([3, 5, [[1, 3]]])
 })
 
-test('bounds hold until a time comes in between, or before the latest of them', () => {
+test('bounds stay valid until a timestamp is inserted out of order or before the latest bound', () => {
   const numbering = numberingOf()
   for (const ms of [35, 5]) numbering.bound(ms, new Uint16Array(3))
   const changes = (ms: number): boolean => {
@@ -48,13 +48,13 @@ test('bounds hold until a time comes in between, or before the latest of them', 
   expect([10, 34, 35, 47, 41, 41].map(changes)).toEqual([false, true, false, false, true, false])
 })
 
-test('the usual times are reckoned as far as they are asked for', () => {
+test('the regular times are computed on demand', () => {
   const { table, reach } = usualTimes((place) => 10 * place)
   reach(20)
   expect(table).toEqual([0, 10, 20])
 })
 
-test('there are as many timestamps as two bytes have numbers, and a clock that is years ahead takes one', () => {
+test('ranks fill 16 bits, and a clock that is years ahead takes only one', () => {
   const { numberOf, boundOf } = numberingOf()
   expect([numberOf(1, 1e7), boundOf(0, 1e7), numberOf(0, 655_320)]).toEqual([2, 65_535, 65_534])
   expect(() => numberOf(0, 655_330)).toThrow(RangeError)

@@ -54,7 +54,7 @@ test.each(upTo(8))('the orders of neighbours are arrays of their own (seed %i)',
   }
 })
 
-test('in an order that goes round one member can take the place of another', () => {
+test('one member can replace another in a strided order', () => {
   const order = createOrders(4, { row: 1 })
   order.goRound(0, 1)
   order.splice(0, 1)

@@ -10,7 +10,7 @@ const MEMBERS = 24
 const STEPS = Math.max(400, share(2000))
 const FIRST = [0, Number.NEGATIVE_INFINITY, 1]
 
-test('rows hold what arrays would', () => {
+test('rows hold the same values as arrays', () => {
   const dice = openDice(1, 0, 0, 'rows')
   const rows = createRows(MEMBERS, FIRST)
   const arrays = Array.from({ length: MEMBERS }, () =>
@@ -40,7 +40,7 @@ test('rows hold what arrays would', () => {
   }
 })
 
-test('a row that is cleared uses none of its names any more', () => {
+test('a cleared row releases all its ids', () => {
   const rows = createRows(2, FIRST)
   for (let value = 0; value < 70_000; value++) {
     rows.write(0, 0, 1, value)
@@ -49,8 +49,8 @@ test('a row that is cleared uses none of its names any more', () => {
   expect([rows.read(0, 0, 1), rows.read(1, 0, 1)]).toEqual([0, 0])
 })
 
-describe('combinations', () => {
-  test('lose their names when nobody uses them, so that there are always enough', () => {
+describe('interned tuples', () => {
+  test('lose their ids when unused, so that ids do not run out', () => {
     const { likeBut, use, numberOf } = createCombinations([0, 0])
     const kept = likeBut(0, 1, 7)
     use(kept, 1)
@@ -60,7 +60,7 @@ describe('combinations', () => {
     expect(likeBut(0, 1, 7)).toBe(kept)
   })
 
-  test('do not go by a name that they have lost', () => {
+  test('are not found under an id that they have lost', () => {
     const { likeBut, use, numberOf } = createCombinations([0, 0])
     for (let value = 1; value < 65_534; value++) likeBut(0, 0, value)
     likeBut(0, 1, 7)
@@ -73,7 +73,7 @@ describe('combinations', () => {
     expect([numberOf(again, 0), numberOf(again, 1)]).toEqual([0, 7])
   })
 
-  test('are refused when all names are in use', () => {
+  test('are rejected when all ids are in use', () => {
     const { likeBut, use } = createCombinations([0])
     use(0, 1)
     expect(() => {
@@ -82,7 +82,7 @@ describe('combinations', () => {
   })
 })
 
-test('an order in little room does what an array does', () => {
+test('a compact order behaves like an array', () => {
   const dice = openDice(2, 0, 0, 'order')
   const order = createOrders(MEMBERS, { row: 4 })
   order.goRound(3, 5)
@@ -105,7 +105,7 @@ test('an order in little room does what an array does', () => {
   }
 })
 
-test('an order that goes round does so without whoever was taken out', () => {
+test('a strided order skips removed members', () => {
   const order = createOrders(64, { row: 7 })
   order.goRound(5, 27)
   const array = Array.from({ length: 64 }, (_, place) => (5 + 27 * place) % 64)
@@ -143,7 +143,7 @@ test.each([1, 2, 3, 4])(
   },
 )
 
-describe('those that differ from what a row was filled with', () => {
+describe('the members that differ from a row’s fill value', () => {
   test.each([17, 0, 1, 16, 256, 257])('are named as long as they are no more than 256: %i', (count) => {
     const rows = createRows(300, FIRST)
     const members = Array.from({ length: count }, (_, nth) => nth)
@@ -162,7 +162,7 @@ describe('those that differ from what a row was filled with', () => {
   })
 })
 
-test('what rows hold keeps its name when names run out, and all else gives its name back', () => {
+test('when ids run out, those in rows are kept and all others are reclaimed', () => {
   const rows = createRows(300, [0])
   const writeAll = (row: number, count: number, value: number): void => {
     for (let member = 0; member < count; member++) rows.write(row, 0, member, value)
@@ -185,7 +185,7 @@ test('what rows hold keeps its name when names run out, and all else gives its n
   expect([0, 1, 2, 3, 4].map((row) => rows.read(row, 0, 0))).toEqual([-1, -3, -4, 0, 0])
 })
 
-test('a row in which some differ is filled up to its end, and no further', () => {
+test('filling a row with exceptions covers exactly that row', () => {
   const rows = createRows(MEMBERS, [0])
   for (const row of [1, 0]) {
     rows.write(row, 0, 3, 9)

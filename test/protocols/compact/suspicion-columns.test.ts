@@ -16,13 +16,13 @@ function columnsOf(...members: number[]): Columns {
   return { ...columns, end: members.length, count: members.length }
 }
 
-test('who is not suspected has no place, not even in the room that is left', () => {
+test('an unsuspected member has no index, not even in the spare capacity', () => {
   const columns = columnsOf(5, 7)
   expect([7, 7, 5, 6, 0].map((member) => placeOf(columns, member))).toEqual([1, 1, 0, -1, -1])
   expect(placeOf(undefined, 5)).toBe(-1)
 })
 
-test('what is in use begins with the first that is still suspected', () => {
+test('the used range starts at the first remaining suspicion', () => {
   const columns = columnsOf(5, 6, 7, 8)
   const begins = [1, 0, 3, 2].map((place) => {
     strikeOut(columns, place)
@@ -31,7 +31,7 @@ test('what is in use begins with the first that is still suspected', () => {
   expect(begins).toEqual([0, 2, 2, 4])
 })
 
-test('moved together they have no gaps, and empty room for half as many more and four', () => {
+test('compacting removes the gaps and leaves half as many again plus four spare', () => {
   const columns = columnsOf(5, 6, 7, 8)
   for (const place of [1, 3]) strikeOut(columns, place)
   const { members, numbers, accusers, begin, end, count } = movedTogether(columns, 2)
@@ -43,7 +43,7 @@ test('moved together they have no gaps, and empty room for half as many more and
   ])
 })
 
-test('the accusers of one end where those of the next begin', () => {
+test('one suspicion’s accusers end where the next one’s begin', () => {
   const accusers = Uint16Array.of(1, 2, 3, NOBODY, 5, 6)
   expect([0, 2, 4].map((first) => accusersAt(accusers, first, 2))).toEqual([[1, 2], [3], [5, 6]])
 })

@@ -20,7 +20,7 @@ const suspicionOf = (member: number, ...accusers: number[]): Suspicion => ({
   accusers,
 })
 
-test('suspicions stay what they are when others are over and more come', () => {
+test('suspicions are unaffected as others end and begin', () => {
   const suspicions = createSuspicions(4, { row: 2 }, new Uint8Array(20))
   suspicions.clear(3)
   const accused = [1, 2, 3, 4].map((member) => suspicionOf(member, member + 10))
@@ -71,7 +71,7 @@ test.each([...Array(12).keys()])('suspicions in columns answer as a map does (se
   }
 })
 
-test('whoever starts anew suspects nobody, and the others go on as they did', () => {
+test('a restarted node has no suspicions, and other nodes keep theirs', () => {
   const turn = { row: 0 }
   const suspicions = createSuspicions(2, turn, new Uint8Array(4))
   for (turn.row of [0, 1]) suspicions.set(3, suspicionOf(3, 1))

@@ -32,7 +32,7 @@ test.each([false, true])(
   },
 )
 
-test('whoever starts twice at one tick remembers what the process before both knew', () => {
+test('a node restarted twice in one tick remembers the process before both', () => {
   const restarts = [false, true].map((memory) => ({ at: 30, kind: 'restart', node: 0, memory }))
   const scenario = scenarioOf({ protocol: 'swim', nodes: 4, params: { acquainted: true }, actions: restarts })
   const [whole, crowd] = [
@@ -48,7 +48,7 @@ test('whoever starts twice at one tick remembers what the process before both kn
 })
 
 for (const { name, scenario } of ordealsOf('swim'))
-  test(`members in rows do what others do: ${name}`, () => expectAlike(scenario()))
+  test(`compact SWIM matches plain SWIM: ${name}`, () => expectAlike(scenario()))
 
 /** What is seen of a member of Serf that hears of others, starts again, and loses its name, while a neighbour has turns too. */
 function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_PARAMETERS>): unknown[] {
@@ -76,6 +76,6 @@ function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_P
   return seen
 }
 
-test('a member in rows keeps names, addresses and plans as any other does', () => {
+test('a compact member keeps names, addresses and wake-up times like a plain one', () => {
   expect(lifeIn(createCompactSwim(5))).toEqual(lifeIn(swim))
 })

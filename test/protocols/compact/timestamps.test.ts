@@ -10,7 +10,7 @@ import { alone } from '../../support/alone.ts'
 import { ordealsOf } from '../../support/ordeals.ts'
 
 for (const { name, scenario } of ordealsOf('timestamps'))
-  test(`numbered timestamps do what others do: ${name}`, () => expectAlike(scenario()))
+  test(`compact timestamps match plain timestamps: ${name}`, () => expectAlike(scenario()))
 
 function nodeOf(params: Record<string, unknown>) {
   const memory = createListMemory(pagesFor(3))
@@ -24,7 +24,7 @@ function nodeOf(params: Record<string, unknown>) {
   return { protocol, node, held, meet, glance }
 }
 
-test('the live are counted when a round begins, and nothing is sent before the next', () => {
+test('live members are counted at the start of a round, and nothing is sent before the next', () => {
   const { node, meet, glance } = nodeOf({})
   meet(1, 0)
   expect(glance(1)?.live).toBe(1)
@@ -33,20 +33,20 @@ test('the live are counted when a round begins, and nothing is sent before the n
   expect([glance(1)?.live, node.state.sendTick]).toEqual([2, 20])
 })
 
-test('a timestamp may be as far ahead as is allowed, and no further', () => {
+test('a timestamp is accepted up to the skew limit and no further', () => {
   const { meet, glance } = nodeOf({ maxFutureMs: 1 })
   for (const member of [1, 2]) meet(member, member)
   expect([glance(1)?.belief, glance(2)?.belief]).toEqual([LIVE, UNKNOWN])
 })
 
-test('a process that starts after the first tick knows nothing of the last', () => {
+test('a process that starts after the first tick inherits nothing from the previous one', () => {
   const { protocol, node, meet, glance } = nodeOf({})
   meet(1, 0)
   protocol.start({ ...node.env, tick: 1 })
   expect(glance(1)?.belief).toBe(UNKNOWN)
 })
 
-test('when the clock is set back the removed stay so, until they call', () => {
+test('when the clock is set back, removed members stay removed until they call', () => {
   const { node, meet, glance } = nodeOf({ tFailMs: 10 })
   for (const member of [1, 2]) meet(member, 5)
   node.at(100)
@@ -56,7 +56,7 @@ test('when the clock is set back the removed stay so, until they call', () => {
   expect([glance(1)?.stamp, glance(2)?.belief]).toEqual([3, REMOVED])
 })
 
-test('beside 32 bounds and a list to work in, only the last snapshot of a process is held', () => {
+test('only 32 bounds, a scratch list and each process’s last snapshot are held', () => {
   const { protocol, node, held, meet } = nodeOf({ snapshot: true })
   for (const ms of [10, 20]) {
     node.at(ms)
@@ -67,7 +67,7 @@ test('beside 32 bounds and a list to work in, only the last snapshot of a proces
   expect(held.size).toBe(33)
 })
 
-test('an introduction is garbled only in what it says of its sender', () => {
+test('a single-timestamp message is only corrupted in its sender’s entry', () => {
   const { protocol } = nodeOf({})
   const garbled = [1, 2].map((subject) => protocol.garble?.({ member: 1, stampMs: 8 }, subject, 0))
   expect(garbled).toEqual([9, 8].map((stampMs) => ({ member: 1, stampMs })))

@@ -13,19 +13,19 @@ import { alone } from '../../support/alone.ts'
 
 const rulesOf = (form: string) => alone(phi, { nodes: 1, params: { form, estimateMs: 1001 } }).env.params
 
-test('of one that was never heard of Pekko thinks no ill, and the others can say nothing', () => {
+test('without any heartbeat, φ is 0 in Pekko and null in the other forms', () => {
   const forms = ['pekko', 'cassandra', 'chitchat']
   expect(forms.map((form) => phiAt(noArrivals(), 9000, rulesOf(form)))).toEqual([0, null, null])
   expect(variance(noArrivals())).toBe(0)
 })
 
-test('Pekko begins with two intervals, each a whole quarter away from the estimate', () => {
+test('Pekko starts with two intervals, a quarter below and above the estimate', () => {
   const arrivals = noArrivals()
   arrive(arrivals, 5, rulesOf('pekko'))
   expect(arrivals.intervals).toEqual([751, 1251])
 })
 
-test('forgotten intervals leave nothing behind, and a mean is a microsecond at least', () => {
+test('clearing the window resets it fully, and the mean is at least a microsecond', () => {
   const [arrivals, rules] = [noArrivals(), rulesOf('cassandra')]
   addInterval(arrivals, 700, rules)
   forgetIntervals(arrivals)

@@ -3,7 +3,7 @@ import { heartbeats } from '../../../src/protocols/heartbeats.ts'
 import { hear, resumeBeating } from '../../../src/protocols/parts/counters.ts'
 import { alone } from '../../support/alone.ts'
 
-test('for whoever goes on from what it remembers, the time between its two lives is nobody’s silence', () => {
+test('after a restart with memory, the downtime does not count towards timeouts', () => {
   const node = alone(heartbeats, { nodes: 3, clockMs: 100 })
   const { state } = node
   state.heardMs.set([100, 70, 40])
@@ -14,7 +14,7 @@ test('for whoever goes on from what it remembers, the time between its two lives
   expect(state.deadlineMs).toBe(1500)
 })
 
-test('a count is news if it has grown, and is no further ahead than is allowed', () => {
+test('a counter is accepted if it has grown and is within the skew limit', () => {
   const { state, env } = alone(heartbeats, { nodes: 2, params: { generation: true, maxFutureMs: 5 } })
   expect([6, 5, 5].map((count) => hear(state, 1, count, env.params, env))).toEqual([false, true, false])
 })

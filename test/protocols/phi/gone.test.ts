@@ -1,4 +1,4 @@
-/** How chitchat forgets its dead, and how they come back. */
+/** How chitchat removes dead members, and how they come back. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, REMOVED, STALE } from '../../../src/core/belief.ts'
 import { REQUEST } from '../../../src/protocols/phi/wire.ts'
@@ -9,7 +9,7 @@ import { watch } from '../../support/watch.ts'
 
 const GRACE_MS = 20_000
 
-describe('a dead member of chitchat’s', () => {
+describe('a dead member in chitchat', () => {
   /** A node that has known a dead member, and a live one, since 100 s. */
   const observer = () => {
     const params = { form: 'chitchat', roundMs: 1000, graceMs: GRACE_MS }
@@ -25,11 +25,11 @@ describe('a dead member of chitchat’s', () => {
     return list?.[1]
   }
 
-  test('is told of during the first half of the grace period only', () => {
+  test('is gossiped only during the first half of the grace period', () => {
     expect([saidAfter(GRACE_MS / 2), saidAfter(GRACE_MS / 2 + 1)]).toEqual([7, ABSENT])
   })
 
-  test('is forgotten when all of it is over', () => {
+  test('is forgotten when the grace period ends', () => {
     const one = observer()
     const beliefs = [GRACE_MS - 1, GRACE_MS].map((ms) => {
       one.at(100_000 + ms)
@@ -40,7 +40,7 @@ describe('a dead member of chitchat’s', () => {
     expect(one.state.stamps[1]).toBe(ABSENT)
   })
 
-  test('has died when it was first found dead, however often it is found so', () => {
+  test('keeps the time at which it was first convicted', () => {
     const one = observer()
     for (let second = 1; second < 20; second++) {
       one.at(100_000 + 1000 * second)
@@ -50,7 +50,7 @@ describe('a dead member of chitchat’s', () => {
   })
 })
 
-describe('in a cluster of chitchat’s', () => {
+describe('in a chitchat cluster', () => {
   /** What the others believe of a member that died in round 10, with one more thing that happens. */
   const beliefsAt = (rounds: readonly number[], ...actions: readonly object[]) => {
     const params = { form: 'chitchat', roundMs: 1000, fanout: 3, estimateMs: 1000, graceMs: GRACE_MS }
@@ -68,7 +68,7 @@ describe('in a cluster of chitchat’s', () => {
 
   test('all forget the dead', () => expect(beliefsAt([25, 60])).toEqual([all(STALE), all(REMOVED)]))
 
-  test('who was stopped for longer than the grace period brings the dead back to all, for one more', () => {
+  test('a node paused for longer than the grace period brings the dead back for another one', () => {
     const stopped = { at: 90, kind: 'freeze', node: 3, forTicks: 400 }
     const [before, after, last] = beliefsAt([48, 64, 110], stopped)
     expect(before?.slice(0, 3)).toEqual([REMOVED, REMOVED, REMOVED])

@@ -1,4 +1,4 @@
-/** CLUSTER FORGET: struck from one list, and for a minute nobody puts the member back. */
+/** CLUSTER FORGET: removal from one node's list, with a one-minute blacklist. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, SUSPECT } from '../../../src/core/belief.ts'
 import { CALLED } from '../../../src/protocols/redis/state.ts'
@@ -17,14 +17,14 @@ function forgetful(prepare: (one: Master) => void = () => undefined): Master {
   return one
 }
 
-describe('who is forgotten', () => {
-  test('is in the list no more, and called no more', () => {
+describe('a forgotten member', () => {
+  test('is no longer listed or pinged', () => {
     const one = forgetful()
     expect([one.state.stamps[1], one.state.beliefs[1]]).toEqual([ABSENT, REMOVED])
     expect(lookAt(one, 1700).map(({ to }) => to)).toEqual([2, 3, 4])
   })
 
-  test('gets an answer, but comes back by the word of others only, and after a minute', () => {
+  test('gets pongs, but returns only through gossip and after a minute', () => {
     const one = forgetful()
     const inList = () => [one.state.met[1], one.state.stamps[1], one.state.beliefs[1]]
     one.at(500 + MINUTE_MS - 1)
@@ -37,7 +37,7 @@ describe('who is forgotten', () => {
     expect(inList()).toEqual([CALLED, ABSENT, LIVE])
   })
 
-  test('comes back at once when it introduces itself', () => {
+  test('returns at once with a MEET', () => {
     const one = forgetful()
     one.hear(1, MEET, saying(1, 3, false))
     expect(lookAt(one, 700)).toMatchObject([{ to: 1, kind: PING }])
@@ -45,7 +45,7 @@ describe('who is forgotten', () => {
     expect(one.state.beliefs[1]).toBe(LIVE)
   })
 
-  test('has no vote any more, and nobody’s vote on it counts', () => {
+  test('loses its vote, and reports about it are dropped', () => {
     const one = forgetful((before) => {
       before.hear(1, PING, saying(1, 3, true))
       before.hear(2, PING, saying(2, 3, true))
@@ -55,7 +55,7 @@ describe('who is forgotten', () => {
     expect(one.state.reports.map((reports) => reports.map(({ by }) => by))).toEqual([[], [], [], [2], []])
   })
 
-  test('is whoever is in the list: of another nothing changes', () => {
+  test('must be listed; forgetting an unknown node changes nothing', () => {
     const one = forgetful()
     one.at(MINUTE_MS)
     redis.onRemove?.(one.state, 1, one.env)
@@ -64,7 +64,7 @@ describe('who is forgotten', () => {
     expect(one.state.beliefs[1], 'the minute runs from the first time').toBe(LIVE)
   })
 
-  test('leaves most of fewer masters to decide', () => {
+  test('no longer counts towards the majority', () => {
     const one = forgetful()
     one.state.beliefs[3] = SUSPECT
     one.hear(2, PING, saying(2, 3, true))

@@ -1,4 +1,4 @@
-/** How a node of a Redis Cluster looks after its links: whom it pings, whom it doubts, whose address it forgets. */
+/** Redis Cluster's cron: whom a node pings, whom it flags PFAIL, and which handshakes it abandons. */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT } from '../../../src/core/belief.ts'
 import { NEVER } from '../../../src/core/clock.ts'
@@ -25,8 +25,8 @@ test.each([
   expect(lookTicks({ ...env, params: { ...env.params, ticksPerRound } })).toBe(every)
 })
 
-describe('a member in the list', () => {
-  test('is pinged when it has been silent for more than half the time-out, and once only', () => {
+describe('a listed member', () => {
+  test('is pinged once after more than half the node timeout of silence', () => {
     const one = masterOf(4, TIMEOUT_MS)
     expect(lookAt(one, 1000)).toEqual([])
     expect(calls(lookAt(one, 1001))).toEqual(pings(1, 2, 3))
@@ -35,7 +35,7 @@ describe('a member in the list', () => {
     expect(lookAt(one, 1900)).toEqual([])
   })
 
-  test('is doubted when its ping is unanswered for more than the time-out, and nothing else was heard of it', () => {
+  test('is flagged PFAIL when its ping times out and it has sent nothing else', () => {
     const one = masterOf(4, TIMEOUT_MS)
     lookAt(one, 1001)
     one.at(2900)
@@ -48,7 +48,7 @@ describe('a member in the list', () => {
     expect([...one.state.beliefs]).toEqual([LIVE, SUSPECT, LIVE, SUSPECT])
   })
 
-  test('stays condemned, however long it is silent', () => {
+  test('stays FAIL however long it is silent', () => {
     const one = masterOf(4, TIMEOUT_MS)
     lookAt(one, 1001)
     one.state.beliefs[1] = DEAD
@@ -56,7 +56,7 @@ describe('a member in the list', () => {
     expect(one.state.beliefs[1]).toBe(DEAD)
   })
 
-  test('gets a new link when it has been silent for half the time-out on one that is as old as the time-out', () => {
+  test('gets a new link after half the timeout of silence on a link older than the timeout', () => {
     const one = masterOf(3, TIMEOUT_MS)
     const next = () => calls(lookAt(one, one.env.clockMs + 1))
     lookAt(one, 1001)
@@ -74,7 +74,7 @@ describe('a member in the list', () => {
   })
 })
 
-describe('a stranger that is to be met', () => {
+describe('an unknown node awaiting a MEET', () => {
   test.each([
     ['a second', 300, 1000],
     ['the time-out', 2000, 2000],
@@ -105,7 +105,7 @@ describe('a stranger that is to be met', () => {
 describe('once a round', () => {
   const ROUNDS = 300
 
-  test('of five by chance the one is pinged that answered longest ago', () => {
+  test('the oldest pong among five random members is pinged', () => {
     const one = masterOf(8, 1_000_000)
     one.state.roundTick = 0
     const seen = new Set<number>()
@@ -122,7 +122,7 @@ describe('once a round', () => {
     expect([...seen].sort(), 'three of seven may be the oldest of five').toEqual([1, 2, 3])
   })
 
-  test('nobody is pinged who has a ping to answer already', () => {
+  test('a member with an open ping is not pinged', () => {
     const one = masterOf(3, 1_000_000)
     one.state.roundTick = 200
     expect(lookAt(one, 100, 100)).toEqual([])

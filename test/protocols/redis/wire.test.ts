@@ -1,4 +1,4 @@
-/** What the nodes of a Redis Cluster say to each other, as cluster.c of redis-server 7.0 has it. */
+/** Redis Cluster's bus messages, as in cluster.c of redis-server 7.0. */
 import { describe, expect, test } from 'vitest'
 import { DEAD, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import {
@@ -35,7 +35,7 @@ describe('a heartbeat', () => {
     },
   )
 
-  test('speaks of all whom the node doubts, besides', () => {
+  test('also gossips about every PFAIL member', () => {
     const one = masterOf(9, 2000)
     for (const member of [4, 6]) one.state.beliefs[member] = SUSPECT
     one.state.beliefs[7] = DEAD
@@ -46,14 +46,14 @@ describe('a heartbeat', () => {
     for (const { member, belief } of entries) expect(belief).toBe(one.state.beliefs[member])
   })
 
-  test('says in whole seconds when somebody answered last', () => {
+  test('gives last pong times in whole seconds', () => {
     const one = masterOf(3, 2000)
     one.state.answeredMs.fill(5999)
     expect(entriesOf(one).map(({ answeredMs }) => answeredMs)).toEqual([5000])
   })
 })
 
-test('a verdict goes to everyone in the list, and says no more than that the member fails', () => {
+test('a FAIL message goes to every listed member and names only the failed one', () => {
   const one = masterOf(4, 2000)
   const outgoing = verdict(one.state, 2, one.env)
   expect(outgoing.map(({ to, kind, bytes }) => [to, kind, bytes])).toEqual(
@@ -63,14 +63,14 @@ test('a verdict goes to everyone in the list, and says no more than that the mem
     expect(body).toMatchObject({ sender: 0, epoch: 1, entries: [{ member: 2 }] })
 })
 
-test('a verdict on a stranger does not put it into the list', () => {
+test('a FAIL message does not add an unknown member', () => {
   const one = alone(redis, { nodes: 3, seeds: [1] })
   answer(one, 1)
   one.hear(1, FAIL, saying(1, 2, true))
   expect(one.state.beliefs[2]).toBe(UNKNOWN)
 })
 
-test('a node introduces itself to a seed that has called it, and not to one that has answered', () => {
+test('a node sends a MEET to a seed that has called it, but not to one that has answered', () => {
   const one = alone(redis, { nodes: 3, seeds: [1, 2] })
   one.state.roundTick = 99
   one.hear(1, MEET, saying(1, 0, false))

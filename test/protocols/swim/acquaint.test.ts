@@ -8,7 +8,7 @@ import { memberOf } from '../../support/member.ts'
 
 const { env } = memberOf({ nodes: 6, params: { dialect: 'memberlist', acquainted: true } })
 
-test('all that are there from the start are alive, and the others were never heard of', () => {
+test('a converged start lists the initial members as alive and the rest as unknown', () => {
   const state = freshState(env)
   acquaint(state, 1, { ...env, absent: new Set([2]) })
   const lists = [state.statuses, state.beliefs, state.changedTicks, state.incarnations, state.stamps]
@@ -25,7 +25,7 @@ test.each([[[]], [[2]]])('an order in little room becomes what an array does (ab
   expect(small).toEqual(array)
 })
 
-test('nobody is acquainted who comes later, was absent, or has the name or the address of another', () => {
+test('a converged start excludes late, absent and conflicting processes', () => {
   const ways = [{}, { tick: 1 }, { absent: new Set([0]) }, { self: 1 }, { postedAt: 1 }]
   expect(ways.map((way) => begin(freshState(env), { ...env, ...way }).order.length)).toEqual([6, 1, 1, 1, 1])
 })

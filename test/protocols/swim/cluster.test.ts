@@ -1,4 +1,4 @@
-/** What whole clusters make of news, of the slow and of the cut off. */
+/** Whole SWIM clusters: dissemination, slow members and partitions. */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../src/core/belief.ts'
 import { openDice } from '../../../src/core/dice.ts'
@@ -33,7 +33,7 @@ function infectedAfter(nodes: number, periods: number, trials: number): number {
   return known / trials
 }
 
-describe('news', () => {
+describe('dissemination', () => {
   measured(
     'reaches as many in λ ln n periods as the paper says',
     () => {
@@ -71,7 +71,7 @@ function opinions(raw: object, rounds: number, subject: number) {
 
 for (const dialect of ['memberlist', 'paper'])
   describe(`in the ${dialect} dialect`, () => {
-    test('who dies is suspected first, and then dead to all', () => {
+    test('a failed member is first suspected and then declared dead by all', () => {
       const actions = [{ at: 400, kind: 'kill', node: 3 }]
       // Not for so long that the dead are forgotten.
       expect(opinions({ params: { dialect }, actions }, 45, 3)).toMatchObject({
@@ -80,7 +80,7 @@ for (const dialect of ['memberlist', 'paper'])
       })
     })
 
-    test('who sleeps for a while is suspected, and objects in a newer incarnation when it wakes', () => {
+    test('a paused member is suspected, and refutes with a newer incarnation on resuming', () => {
       const actions = [{ at: 400, kind: 'freeze', node: 3, forTicks: 70 }]
       const { said, last, incarnation } = opinions({ params: { dialect }, actions }, 60, 3)
       expect(said).toEqual([LIVE, SUSPECT])
@@ -88,7 +88,7 @@ for (const dialect of ['memberlist', 'paper'])
       expect(incarnation).toBeGreaterThan(dialect === 'paper' ? 0 : 1)
     })
 
-    test('who leaves is removed by all, and never suspected', () => {
+    test('a leaving member is removed by all and never suspected', () => {
       const actions = [{ at: 400, kind: 'leave', node: 3 }]
       expect(opinions({ params: { dialect }, actions }, 60, 3)).toMatchObject({
         said: [REMOVED],
@@ -96,7 +96,7 @@ for (const dialect of ['memberlist', 'paper'])
       })
     })
 
-    test('a fresh process takes the place of a dead one', () => {
+    test('a new process replaces a dead one', () => {
       const actions = [
         { at: 400, kind: 'kill', node: 3 },
         { at: 1200, kind: 'restart', node: 3 },
@@ -104,7 +104,7 @@ for (const dialect of ['memberlist', 'paper'])
       expect(opinions({ params: { dialect }, actions }, 140, 3).last).toEqual([LIVE])
     })
 
-    test('two sides that were apart for too long do not find each other again', () => {
+    test('a partition that lasted too long does not heal', () => {
       const actions = [{ at: 400, kind: 'partition', members: '0-3', forTicks: 2000 }]
       const scenario = scenarioOf({ protocol: 'swim', nodes: 8, params: { dialect }, actions })
       const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
@@ -117,7 +117,7 @@ for (const dialect of ['memberlist', 'paper'])
     })
   })
 
-test('who left while some were cut off has left for those too, when Serf has brought them together again', () => {
+test('Serf spreads a leave to the partitioned members after reconnecting', () => {
   const actions = [
     { at: 400, kind: 'partition', members: '0-2', forTicks: 800 },
     { at: 500, kind: 'leave', node: 5 },
@@ -170,13 +170,13 @@ describe('Lifeguard', () => {
 
   // `npm test` has no time to ask each part alone.
   if (IS_FULL)
-    test('does so most of all by letting suspicions shrink', () => {
+    test('helps mostly through dynamic suspicion timeouts', () => {
       expect(falseDeaths({ awareness: true })).toBeLessThan(0.7 * without())
       expect(falseDeaths({ dynamicSuspicion: true })).toBeLessThan(0.1 * without())
     })
 })
 
-test('who comes up first under the name of another is found out, though all others know each other', () => {
+test('a process that starts under another’s name is detected, even in a converged cluster', () => {
   const actions = [{ at: 0, kind: 'conflict', node: 3, other: 2, running: true }]
   const params = { ...MEMBERLIST, acquainted: true }
   const scenario = scenarioOf({ protocol: 'swim', nodes: 6, params, actions })

@@ -3,7 +3,7 @@ import { join } from '../../../src/protocols/swim/exchange.ts'
 import { BURIED } from '../../../src/protocols/swim/state.ts'
 import { knows, memberOf } from '../../support/member.ts'
 
-test('in the paper whoever lists only the dead calls a seed, and first one that it has never heard of', () => {
+test('in the paper an isolated member contacts a seed, preferring an unknown one', () => {
   const member = memberOf({ nodes: 4 })
   for (const other of [1, 2]) knows(member, other, 0, BURIED)
   const called = (...seeds: number[]) => join(member.state, member.settings, { ...member.env, seeds })[0]?.to

@@ -1,4 +1,4 @@
-/** An operator says that a member has left, as `serf force-leave` does. */
+/** Force-leave, as in `serf force-leave`. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../../src/core/belief.ts'
 import { hearLeft } from '../../../src/protocols/swim/force-leave.ts'
@@ -22,8 +22,8 @@ const said = ({ state }: Member) =>
   state.queue.news.map(({ word, member, incarnation }) => [word, member, incarnation])
 const isDismissed = ({ state }: Member, other: number) => state.dismissed[other] === 1
 
-describe('whoever hears that a member has left', () => {
-  test('takes a failed one off its list, and passes it on once', () => {
+describe('a node that receives a leave intent', () => {
+  test('removes a failed member and rebroadcasts the intent once', () => {
     const one = member()
     expect(one.state.beliefs[1]).toBe(DEAD)
     dismiss(one, 1)
@@ -32,7 +32,7 @@ describe('whoever hears that a member has left', () => {
     expect(said(one)).toEqual([['left', 1, 4]])
   })
 
-  test('remembers it of one that is alive, for the case that it fails', () => {
+  test('remembers it for an alive member, in case that fails', () => {
     const one = member()
     dismiss(one, 2)
     expect(one.state.beliefs[2]).toBe(LIVE)
@@ -49,7 +49,7 @@ describe('whoever hears that a member has left', () => {
     expect(one.state.beliefs[2]).toBe(REMOVED)
   })
 
-  test('does not mind what is older than the member’s incarnation, or about one that it never heard of', () => {
+  test('ignores it for an older incarnation or an unknown member', () => {
     const one = member()
     const { state, settings, env } = one
     hearLeft(state, leftOf(1, 3), settings, env)
@@ -59,7 +59,7 @@ describe('whoever hears that a member has left', () => {
     expect(isDismissed(one, 1)).toBe(true)
   })
 
-  test('goes on in a new incarnation when it is the member itself, unless it is leaving', () => {
+  test('refutes one about itself with a new incarnation, unless it is leaving', () => {
     const one = member()
     const { state, settings, env } = one
     const before = state.incarnations[0] as number
@@ -73,7 +73,7 @@ describe('whoever hears that a member has left', () => {
   })
 })
 
-test('who is back after an operator has dismissed it can fail like any other', () => {
+test('a member that returns after a force-leave can fail like any other', () => {
   const one = member()
   const { state, settings, env } = one
   dismiss(one, 1)
@@ -82,7 +82,7 @@ test('who is back after an operator has dismissed it can fail like any other', (
   expect([state.beliefs[1], state.stamps[1]]).toEqual([DEAD, 5])
 })
 
-test('memberlist knows no such word', () => {
+test('memberlist has no force-leave', () => {
   const one = member('memberlist')
   dismiss(one, 1)
   expect([one.state.beliefs[1], said(one)]).toEqual([DEAD, []])

@@ -1,4 +1,4 @@
-/** Gossip apart from probing, and whole lists: who hears them, and what they say. */
+/** Dedicated gossip and push-pull: their recipients and contents. */
 import { expect, test } from 'vitest'
 import { pushPull } from '../../../src/protocols/swim/exchange.ts'
 import { gossip, strikeFrom } from '../../../src/protocols/swim/gossip.ts'
@@ -21,7 +21,7 @@ function member() {
   return one
 }
 
-test('gossip goes to the living, the suspected and those that died a while ago, as long as there is any', () => {
+test('gossip goes to alive, suspect and recently dead members while updates are queued', () => {
   const { state, settings, env } = member()
   expect(gossip(state, 9, settings, env)).toEqual([])
   enqueue(state.queue, 0, aliveOf(0, 2, 0, 0), 59)
@@ -31,7 +31,7 @@ test('gossip goes to the living, the suspected and those that died a while ago, 
   expect(gossip(state, 2, settings, env)).toHaveLength(2)
 })
 
-test('a whole list goes to one that is alive, and says of each what it is held for', () => {
+test('push-pull goes to an alive member and carries every member’s state', () => {
   const { state, settings, env } = member()
   const outgoing = pushPull(state, settings, env)
   expect(outgoing).toMatchObject([{ to: 1, transport: 'stream' }])
@@ -47,13 +47,13 @@ test('a whole list goes to one that is alive, and says of each what it is held f
   ])
 })
 
-test('a ticker keeps its beat when it may not strike before a tick', () => {
+test('a ticker keeps its phase when it skips ahead', () => {
   expect([90, 100, 101, 130, 131].map((first) => strikeFrom(100, 30, first))).toEqual([
     100, 100, 130, 130, 160,
   ])
 })
 
-test('one part of a datagram travels by itself, and several are bundled', () => {
+test('a single part is sent alone, and several form a compound message', () => {
   const accusation = accusationOf('dead', 2, 1, 3)
   const bytesIn = (dialect: 'memberlist' | 'paper') => {
     const { state, settings } = memberOf({ nodes: 4, params: { dialect } })

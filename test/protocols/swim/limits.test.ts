@@ -1,4 +1,4 @@
-/** The figures that memberlist and the papers print of their own formulas. */
+/** Checks the formulas against the figures that memberlist and the papers publish. */
 import { describe, expect, test } from 'vitest'
 import { failureDelta, scoreAfter } from '../../../src/protocols/swim/awareness.ts'
 import { patienceAmong, pushPullScale, retransmitLimit } from '../../../src/protocols/swim/limits.ts'
@@ -11,7 +11,7 @@ const paper = memberOf({ nodes: 1 }).settings
 const lifeguard = memberOf({ nodes: 1, params: { dynamicSuspicion: true, awareness: true } }).settings
 
 describe('memberlist on a LAN', () => {
-  test('is patient with a suspect for as long as its comments say', () => {
+  test('has the suspicion timeouts that its comments give', () => {
     const found = [3, 4, 10, 32, 100, 1000, 10_000].map((n) => {
       const { confirmations, leastMs, mostMs } = patienceAmong(n, lan)
       return [n, confirmations, leastMs, mostMs]
@@ -27,16 +27,16 @@ describe('memberlist on a LAN', () => {
     ])
   })
 
-  test('passes news on four times for each digit of the number of members', () => {
+  test('retransmits an update four times per decimal digit of the cluster size', () => {
     const limits = [0, 1, 9, 10, 98, 99, 100, 998, 999].map((n) => retransmitLimit(4, n, lan))
     expect(limits).toEqual([0, 4, 4, 8, 8, 8, 12, 12, 12])
   })
 
-  test('exchanges lists less often each time the cluster doubles beyond 32', () => {
+  test('lengthens the push-pull interval with each doubling beyond 32 members', () => {
     expect([1, 32, 33, 64, 65, 128, 129].map(pushPullScale)).toEqual([1, 1, 2, 2, 3, 3, 4])
   })
 
-  test('does so from the first time on, where all know each other from the start', () => {
+  test('does so from the first push-pull in a converged cluster', () => {
     const params = { dialect: 'memberlist', acquainted: true, pushPullMs: 30_000 } as const
     const firstTick = (nodes: number) => memberOf({ nodes, params }).state.pushPullTick
     expect(firstTick(32)).toBeLessThan(60_000)
@@ -44,7 +44,7 @@ describe('memberlist on a LAN', () => {
     expect(firstTick(100), 'the random delay is that of a small cluster').toBeLessThanOrEqual(120_001)
   })
 
-  test('waits for votes on a name for sixteen gossip intervals, where there are fewer than ten', () => {
+  test('times a name-conflict query out after sixteen gossip intervals below ten members', () => {
     const { state, settings, env } = memberOf({
       nodes: 3,
       params: { dialect: 'serf', gossipIntervalMs: 200 },
@@ -53,7 +53,7 @@ describe('memberlist on a LAN', () => {
     expect(state.vote?.endTick).toBe(16 * 200)
   })
 
-  test('trusts the nacks, where there are any, and stops one short of its worst health', () => {
+  test('trusts expected nacks, and caps the health score one below the maximum', () => {
     expect([failureDelta(3, 3, lan), failureDelta(3, 1, lan), failureDelta(0, 0, lan)]).toEqual([0, 2, 1])
     expect(scoreAfter(6, 5, lan)).toBe(7)
     expect(scoreAfter(0, -1, lan)).toBe(0)
@@ -61,14 +61,14 @@ describe('memberlist on a LAN', () => {
 })
 
 describe('the papers', () => {
-  test('let a suspicion last, and news go, three times the logarithm rounded up', () => {
+  test('use 3 ⌈log(n + 1)⌉ for the suspicion timeout and the retransmit limit', () => {
     const among = [2, 7, 8, 19, 20, 32].map((n) => patienceAmong(n, paper).leastMs / 1000)
     expect(among).toEqual([6, 9, 9, 9, 12, 12])
     expect([2, 7, 8, 19, 20, 32].map((n) => retransmitLimit(3, n, paper))).toEqual(among)
     expect(patienceAmong(32, paper).confirmations).toBe(0)
   })
 
-  test('shrink a suspicion with each accuser, from 30 s to 5 s', () => {
+  test('shorten a suspicion with each confirmation, from 30 s to 5 s', () => {
     const patience = { confirmations: 3, leastMs: 5000, mostMs: 30_000 }
     expect([0, 1, 2, 3, 4].map((c) => Math.round(timeoutMs(patience, c) / 10) / 100)).toEqual([
       30, 17.5, 10.19, 5, 5,

@@ -21,12 +21,12 @@ function changedMember() {
   return { state, knowing, env, settings, whole: listOf(state, 1, env), short: listOf(knowing, 1, env) }
 }
 
-test('only what has changed is written out, in the order of the list, and then who has left', () => {
+test('only changed entries are written out, in list order, followed by leave intents', () => {
   const entries = changedMember().short.updates.map(({ word, member, from }) => `${from}: ${member} ${word}`)
   expect(entries).toEqual(['4: 4 dead', '0: 2 dead', '0: 1 suspect', '4: 4 left'])
 })
 
-test('such a list says and weighs what the whole one does', () => {
+test('such a list has the same content and size as the full one', () => {
   const { state, settings, whole, short } = changedMember()
   expect([entriesFor(short), entriesFor(short, state)]).toEqual([whole.updates, whole.updates])
   expect([short, whole].map((list) => listTo(state, 3, PUSH_PULL, {}, list, settings).bytes)).toEqual([
@@ -40,7 +40,7 @@ test('a reader needs only what has changed for the writer or for itself', () => 
   expect(entries.map(({ member }) => member)).toEqual([4, 3, 2, 1, 4])
 })
 
-test('all is written out where the order is an array, or a name has changed hands', () => {
+test('everything is written out if the order is an array or there was a name conflict', () => {
   const { state, knowing, env, whole } = changedMember()
   expect(listOf({ ...knowing, order: state.order }, 1, env)).toEqual(whole)
   settle(knowing, 3, 6, env)

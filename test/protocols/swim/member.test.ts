@@ -1,4 +1,4 @@
-/** One member by itself: what it says, whom it lets in, and what its timers are worth. A tick is a millisecond. */
+/** One SWIM member in isolation: its messages, admission and timers. A tick is a millisecond. */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../src/core/belief.ts'
 import { clockAt } from '../../../src/core/clock.ts'
@@ -40,10 +40,10 @@ function member(others: number, params: Readonly<Record<string, unknown>> = {}):
   return one
 }
 
-describe('whoever pings', () => {
+describe('a ping', () => {
   const ping: SwimBody = { ...EMPTY, ping: 3, incarnation: 4 }
 
-  test('is answered, and let in by the paper, if it is not listed', () => {
+  test('is acked, and in the paper adds an unlisted sender', () => {
     const one = member(1)
     const [ack] = one.hear(2, PING, ping)
     expect([ack?.to, ack?.kind, bodyOf(ack).ping]).toEqual([2, ACK, 3])
@@ -51,13 +51,13 @@ describe('whoever pings', () => {
     expect(one.state.incarnations[2]).toBe(4)
   })
 
-  test('is answered by memberlist too, and nothing more', () => {
+  test('is only acked in memberlist', () => {
     const one = member(1, MEMBERLIST)
     expect(one.hear(2, PING, ping)).toHaveLength(1)
     expect(one.state.order).not.toContain(2)
   })
 
-  test('hears of what is news along with the answer, and it is not told back what it told', () => {
+  test('gets updates piggybacked on the ack, but not those that it carried', () => {
     const one = member(2)
     one.hear(1, GOSSIP, telling(accusationOf('suspect', 2, 1, 1)))
     const [ack] = one.hear(1, PING, { ...ping, updates: [aliveOf(2, 2, 0, 0)] })
@@ -66,7 +66,7 @@ describe('whoever pings', () => {
 })
 
 describe('a suspicion', () => {
-  test('is over in time, by confirmations sooner', () => {
+  test('times out on schedule, and sooner with confirmations', () => {
     const patience = (accusers: readonly number[]): number => {
       const one = member(8, MEMBERLIST)
       one.hear(1, GOSSIP, telling(...accusers.map((from) => accusationOf('suspect', 2, 1, from))))
@@ -81,7 +81,7 @@ describe('a suspicion', () => {
     expect(patience([1, 3])).toBeLessThan(11_800)
   })
 
-  test('is as long from its beginning on, however late it is confirmed', () => {
+  test('is timed from its start, however late it is confirmed', () => {
     const one = member(8, MEMBERLIST)
     const accuse = (from: number) => one.hear(1, GOSSIP, telling(accusationOf('suspect', 2, 1, from)))
     accuse(1)
@@ -93,7 +93,7 @@ describe('a suspicion', () => {
     expect(one.state.statuses[2]).toBe(BURIED)
   })
 
-  test('is dropped when the member objects, and only in a newer incarnation', () => {
+  test('is dropped only by a refutation with a newer incarnation', () => {
     const one = member(3)
     one.hear(1, GOSSIP, telling(accusationOf('suspect', 2, 1, 1)))
     expect(one.state.beliefs[2]).toBe(SUSPECT)
@@ -104,7 +104,7 @@ describe('a suspicion', () => {
     expect(one.state.beliefs[2]).toBe(LIVE)
   })
 
-  test('shows how many have confirmed it, as long as it lasts', () => {
+  test('shows its number of confirmations while it lasts', () => {
     const one = member(8, MEMBERLIST)
     for (const from of [1, 3, 3, 4, 5]) one.hear(1, GOSSIP, telling(accusationOf('suspect', 2, 1, from)))
     expect(one.state.notes[0][2]).toBe(2)
@@ -113,8 +113,8 @@ describe('a suspicion', () => {
   })
 })
 
-describe('whole lists', () => {
-  test('are answered as they were before the other was heard', () => {
+describe('push-pull lists', () => {
+  test('are answered with the state from before the merge', () => {
     const one = member(2, MEMBERLIST)
     const [reply] = one.hear(2, PUSH_PULL, telling(aliveOf(3, 1, 0, 0)))
     expect([reply?.to, reply?.kind]).toEqual([2, PUSH_PULL_REPLY])
@@ -126,7 +126,7 @@ describe('whole lists', () => {
     expect(one.state.beliefs[3]).toBe(LIVE)
   })
 
-  test('only raise a suspicion of whom the other holds dead, and are believed of whom has left', () => {
+  test('turn a remote dead into a suspicion, and accept a leave', () => {
     const one = member(3, MEMBERLIST)
     one.hear(1, PUSH_PULL_REPLY, telling(accusationOf('dead', 2, 1, 1), accusationOf('dead', 3, 1, 3)))
     expect(beliefs(one)).toEqual([LIVE, LIVE, SUSPECT, REMOVED, 0])
@@ -134,7 +134,7 @@ describe('whole lists', () => {
 })
 
 describe('a suspicion', () => {
-  test('of a newer incarnation takes the place of the old one, with a time of its own', () => {
+  test('at a newer incarnation replaces the old one, with its own timer', () => {
     const one = member(3)
     one.hear(3, GOSSIP, telling(accusationOf('suspect', 1, 1, 3)))
     const first = one.state.suspicions.get(1)
@@ -144,7 +144,7 @@ describe('a suspicion', () => {
     expect(one.state.suspicions.get(1)?.deadlineTick).toBe((first?.deadlineTick ?? 0) + 400)
   })
 
-  test('that comes true takes the dead out of the order in the paper, while memberlist keeps them for a while', () => {
+  test('that times out removes the member from the probe order in the paper, while memberlist keeps it for a while', () => {
     const isInOrder = (params: object) => {
       const one = member(2, { ...params })
       one.hear(1, GOSSIP, telling(accusationOf('dead', 2, 1, 1)))
@@ -154,7 +154,7 @@ describe('a suspicion', () => {
   })
 })
 
-test('to memberlist an unknown member in incarnation 0 is one that has died', () => {
+test('memberlist lists an unknown member at incarnation 0 as dead', () => {
   const one = member(1, MEMBERLIST)
   one.hear(1, GOSSIP, telling(aliveOf(2, 0, 0, 0)))
   expect([one.state.statuses[2], one.state.changedTicks[2]]).toEqual([BURIED, Number.NEGATIVE_INFINITY])
@@ -163,7 +163,7 @@ test('to memberlist an unknown member in incarnation 0 is one that has died', ()
   expect(paper.state.beliefs[2]).toBe(LIVE)
 })
 
-test('a process that starts again with its memory knows whom it knew, and suspects nobody', () => {
+test('a process restarted with memory keeps its members and suspects no one', () => {
   const { state: memory, env } = member(4, MEMBERLIST)
   memory.statuses.set([ALIVE, SUSPECTED, BURIED, GONE], 1)
   memory.incarnations.set([5, 6, 7, 8], 0)
@@ -174,14 +174,14 @@ test('a process that starts again with its memory knows whom it knew, and suspec
   expect([state?.addresses[1], state?.order]).toEqual([99, [0, 1, 2, 3, 4]])
 })
 
-test('a member that has to go is silent from then on', () => {
+test('a member that is shutting down sends nothing more', () => {
   const one = member(1)
   one.state.quitTick = 0
   expect(one.hear(1, PING, { ...EMPTY, ping: 3 })).toEqual([])
 })
 
-describe('who leaves', () => {
-  test('says so to as many as news is passed on to, and is removed, not dead', () => {
+describe('a leaving member', () => {
+  test('notifies as many members as the retransmit limit, and is removed rather than dead', () => {
     const one = member(8)
     const farewells = swim.onLeave?.(one.state, one.env) ?? []
     expect(farewells).toHaveLength(8)
@@ -204,7 +204,7 @@ describe('who leaves', () => {
 describe('a process at another address', () => {
   const params = { ...MEMBERLIST, deadReclaimMs: 5000 }
 
-  test('gets the name of a dead one only when it has been dead for long enough', () => {
+  test('reclaims a dead member’s name only after the reclaim time', () => {
     const one = member(2, params)
     one.hear(1, GOSSIP, telling(accusationOf('dead', 2, 1, 1)))
     one.advance(4000)
@@ -215,7 +215,7 @@ describe('a process at another address', () => {
     expect([one.state.beliefs[2], one.state.addresses[2]]).toEqual([LIVE, 99])
   })
 
-  test('never gets what is sent to the old one', () => {
+  test('never receives messages sent to the old address', () => {
     const one = member(2, { ...params, freshAddress: true })
     const own = one.state.addresses[0] as number
     expect(own).toBeGreaterThan(0)
@@ -235,7 +235,7 @@ describe('a timer', () => {
     tickAfterMonotonic: (ms) => (factor === 0 ? Number.MAX_SAFE_INTEGER : Math.ceil((ms + 1) / factor)),
   })
 
-  test('runs by the own clock, and does not stand still with it', () => {
+  test('runs on the node’s own clock, but still fires if that stops', () => {
     expect(tickIn(1000, at(1))).toBe(6000)
     expect(tickIn(1000, at(2))).toBe(5500)
     expect(tickIn(1000, at(0.5))).toBe(7000)
@@ -243,19 +243,19 @@ describe('a timer', () => {
     expect(tickIn(0, at(1))).toBe(5000)
   })
 
-  test('does not care what time it is', () => {
+  test('ignores the wall clock', () => {
     expect(clockAt(5000, { roundMs: 1000, ticksPerRound: 1000 })).toBe(5000)
     const set = { ...env, clockMs: 905_000, tickAfterClock: (ms: number) => ms - 900_000 + 1 }
     expect(tickIn(1000, set)).toBe(6000)
   })
 
-  test('that was not looked at for a while strikes on its old beat', () => {
+  test('keeps its phase after being idle', () => {
     expect([5, 6, 9, 10, 11].map((first) => strikeFrom(5, 5, first))).toEqual([5, 10, 10, 10, 15])
     expect(strikeFrom(50, 5, 3)).toBe(50)
   })
 })
 
-describe('a bit turned over on the way', () => {
+describe('a flipped bit', () => {
   test('changes the incarnation of one member in a copy, or nothing', () => {
     const body = telling(aliveOf(1, 4, 0, 0), accusationOf('suspect', 2, 6, 1))
     expect(garble(body, 2, 0).updates.map(({ incarnation }) => incarnation)).toEqual([4, 7])

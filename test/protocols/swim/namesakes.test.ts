@@ -1,6 +1,6 @@
 /**
- * Two processes with one name or one address, in periods of a second. The figures are those of seven members of memberlist
- * 0.2.2 on one machine, with the settings below; test/live/names.test.ts asks Serf itself.
+ * Name and address conflicts, with one-second periods. The figures come from seven memberlist 0.2.2 members
+ * on one machine, with the settings below; test/live/names.test.ts checks against Serf itself.
  */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT } from '../../../src/core/belief.ts'
@@ -40,7 +40,7 @@ function whenBelieved(scenario: ReturnType<typeof scenarioOf>, node: number, wan
 const killed = { at: (BEGIN + 10) * TICKS, kind: 'kill', node: FIRST }
 
 describe('of two processes with one name', () => {
-  test('nobody hears of the second while the first is there, but the delegates are told', () => {
+  test('the second stays unknown while the first is alive, but the delegates are notified', () => {
     const scenario = clusterOf({})
     const told = new Set<number>()
     const notes = findProtocol(scenario, LOCAL_REGISTRY).notes ?? []
@@ -52,7 +52,7 @@ describe('of two processes with one name', () => {
     expect(told.size).toBeGreaterThan(3)
   })
 
-  test('the second is let in when the first has been forgotten: 13 to 18 s after its death', () => {
+  test('the second is admitted once the first is reaped: 13 to 18 s after its death', () => {
     const seen = [1, 2, 3].flatMap((seed) =>
       whenBelieved(clusterOf({}, [killed], 'name', seed), SECOND, LIVE),
     )
@@ -63,19 +63,19 @@ describe('of two processes with one name', () => {
     }
   })
 
-  test('or sooner, where the name of the dead may be reclaimed: 10 s after its death', () => {
+  test('or sooner if dead names can be reclaimed: 10 s after its death', () => {
     const seen = whenBelieved(clusterOf({ deadReclaimMs: 2000 }, [killed]), SECOND, LIVE)
     expect(seen).toHaveLength(5)
     for (const periods of seen) expect(Math.abs(periods - 20)).toBeLessThan(3)
   })
 
-  test('or at the next exchange of lists, when the first has left', () => {
+  test('or at the next push-pull if the first has left', () => {
     const seen = whenBelieved(clusterOf({}, [{ ...killed, kind: 'leave' }]), SECOND, LIVE)
     expect(seen).toHaveLength(5)
     for (const periods of seen) expect(periods - 10).toBeLessThan(6)
   })
 
-  test('Serf ends the one that fewer mean, whichever was there first', () => {
+  test('Serf shuts down the one with fewer votes, whichever came first', () => {
     const serf = { dialect: 'serf', gossipToDeadMs: 30_000, pushPullMs: 30_000 }
     expect(endsOf(clusterOf(serf), 70).map(({ node }) => node)).toEqual([SECOND])
     // Four of seven are parted from the first, and know the second only.
@@ -85,7 +85,7 @@ describe('of two processes with one name', () => {
   })
 })
 
-test('Serf often ends who comes back at a new address before its death was noticed, and nobody who comes later', () => {
+test('Serf often shuts down a process that returns at a new address before its failure is detected, but never after', () => {
   const seeds = Array.from({ length: 8 }, (_, seed) => seed + 1)
   const endedAfter = (periods: number) =>
     seeds.filter((seed) => {
@@ -102,7 +102,7 @@ test('Serf often ends who comes back at a new address before its death was notic
   expect(endedAfter(15)).toBe(0)
 })
 
-test('who gives the address of another is dead to all 6 s later, and comes back with each exchange of lists', () => {
+test('a member advertising another’s address is dead to all after 6 s, and returns with each push-pull', () => {
   const scenario = clusterOf({}, [], 'address')
   const dead = whenBelieved(scenario, SECOND, DEAD)
   const back = whenBelieved(scenario, SECOND, LIVE, 6.5)
@@ -113,7 +113,7 @@ test('who gives the address of another is dead to all 6 s later, and comes back 
   for (const periods of back) expect(periods).toBeLessThan(10 + 5)
 })
 
-test('where members are known by where they are, it is just one more', () => {
+test('without member names, a conflicting process is just another member', () => {
   for (const protocol of ['timestamps', 'redis', 'phi']) {
     const actions = [{ at: 100, kind: 'conflict', node: 4, other: 1 }]
     const joined = [{ at: 100, kind: 'join', node: 4, through: 0 }]

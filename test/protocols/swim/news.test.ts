@@ -13,7 +13,7 @@ function hearer(params: Partial<SwimSettings>) {
   return { state, settings, env, hears }
 }
 
-test('a member refutes what is said in its own words only where they differ', () => {
+test('a member refutes an alive at its own incarnation only if the metadata differs', () => {
   const { state, hears } = hearer({ dialect: 'memberlist' })
   hears(aliveOf(0, 1, 0, 0))
   expect([state.incarnations[0], state.queue.news]).toEqual([1, []])
@@ -23,14 +23,14 @@ test('a member refutes what is said in its own words only where they differ', ()
   expect(state.incarnations[0]).toBe(6)
 })
 
-test('a stranger in incarnation 0 is listed by memberlist as dead, with all that it says', () => {
+test('memberlist lists an unknown member at incarnation 0 as dead, with its address and metadata', () => {
   const { state, hears } = hearer({ dialect: 'memberlist' })
   hears(aliveOf(1, 0, 7, 8, 2))
   const lists = [state.statuses, state.incarnations, state.addresses, state.metas]
   expect([...lists.map((list) => list[1]), placeOf(state, 1)]).toEqual([BURIED, 0, 7, 8, 2])
 })
 
-test('what a member said last of itself is kept, also by a process that remembers', () => {
+test('a member’s latest metadata is kept, also across a restart with memory', () => {
   const { state, settings, env, hears } = hearer({ dialect: 'memberlist' })
   for (const number of [1, 2]) hears(aliveOf(1, number, 7, number, 3))
   const next = freshState(env)
@@ -52,7 +52,7 @@ test.each([
   )
 })
 
-test('in the paper a death in an old incarnation is passed on in the one believed, and any other as it came', () => {
+test('in the paper a confirm at an old incarnation is rebroadcast at the stored one, and any other unchanged', () => {
   const { state, hears } = hearer({})
   for (const member of [1, 2, 3]) {
     hears(aliveOf(member, 2, 0, 0))
@@ -61,7 +61,7 @@ test('in the paper a death in an old incarnation is passed on in the one believe
   expect(state.queue.news.map(({ incarnation }) => incarnation)).toEqual([2, 2, 3])
 })
 
-test('in the paper a suspicion of a newer incarnation begins without confirmations', () => {
+test('in the paper a suspicion at a newer incarnation starts without confirmations', () => {
   const { state, hears } = hearer({ acquainted: true, dynamicSuspicion: true })
   for (const from of [2, 3]) hears(accusationOf('suspect', 1, 0, from))
   expect(state.notes[CONFIRMATIONS][1]).toBe(1)
@@ -69,7 +69,7 @@ test('in the paper a suspicion of a newer incarnation begins without confirmatio
   expect(state.notes[CONFIRMATIONS][1]).toBe(0)
 })
 
-test('a member that leaves is gone when it has heard its own farewell', () => {
+test('a leaving member has left once it has applied its own leave update', () => {
   const { state, env, hears } = hearer({})
   state.isLeaving = true
   expect(heldOf(state, 0, env)).toBe('leaving')

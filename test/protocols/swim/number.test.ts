@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { after, hasBit } from '../../../src/protocols/swim/number.ts'
 
-test('a number has 32 bits, and after the largest comes 0', () => {
+test('counters have 32 bits and wrap to 0', () => {
   const largest = 2 ** 32 - 1
   expect([0, largest - 1, largest].map(after)).toEqual([1, largest, 0])
   expect([0, 31, 32].map(hasBit)).toEqual([true, true, false])

@@ -1,4 +1,4 @@
-/** The order on beliefs against the rules as they are written down, cell by cell. */
+/** Checks the precedence tables against the written rules, cell by cell. */
 import { describe, expect, test } from 'vitest'
 import { verdictOn } from '../../../src/protocols/swim/order.ts'
 import type { Age, Held, UpdateVerdict, Word } from '../../../src/protocols/swim/verdict.ts'
@@ -35,11 +35,11 @@ for (const [dialect, rule] of [
     for (const word of WORDS)
       for (const held of OTHERS)
         for (const [age, sign] of Object.entries(AGES))
-          test(`makes of ${word}, ${age}, about a member held ${held}: ${rule(word, held, sign)}`, () => {
+          test(`${word}, ${age}, about a member held ${held}: ${rule(word, held, sign)}`, () => {
             expect(verdictOn({ dialect }, word, held, age as Age)).toBe(rule(word, held, sign))
           })
 
-    test('lets a stranger in only by an alive', () => {
+    test('adds an unknown member only on an alive', () => {
       for (const age of ['older', 'same', 'newer'] as const)
         expect(WORDS.map((word) => verdictOn({ dialect }, word, 'unknown', age))).toEqual([
           'enter',
@@ -48,14 +48,14 @@ for (const [dialect, rule] of [
         ])
     })
 
-    test('has a member refute any accusation that is not out of date', () => {
+    test('refutes any accusation that is not out of date', () => {
       for (const word of ['suspect', 'dead'] as const)
         expect(
           (['older', 'same', 'newer'] as const).map((age) => verdictOn({ dialect }, word, 'self', age)),
         ).toEqual(['ignore', 'refute', 'refute'])
     })
 
-    test('never lets a member that has left be talked back', () => {
+    test('never lets an update bring back a member that has itself left', () => {
       for (const word of WORDS)
         for (const age of ['older', 'same', 'newer'] as const)
           expect(verdictOn({ dialect }, word, 'gone', age)).toBe('ignore')
@@ -65,12 +65,12 @@ for (const [dialect, rule] of [
 describe('memberlist', () => {
   const from = (held: Held): UpdateVerdict => verdictOn({ dialect: 'memberlist' }, 'alive', held, 'elsewhere')
 
-  test('takes another address for a conflict, unless the name is free', () => {
+  test('treats another address as a conflict, unless the name is free', () => {
     expect([from('alive'), from('suspect'), from('self')]).toEqual(['conflict', 'conflict', 'conflict'])
     expect([from('dead'), from('left')]).toEqual(['reclaim', 'revive'])
   })
 
-  test('disputes what others say of itself in its own words', () => {
+  test('disputes an alive about itself at its own incarnation', () => {
     const about = (age: Age): UpdateVerdict => verdictOn({ dialect: 'memberlist' }, 'alive', 'self', age)
     expect([about('older'), about('same'), about('newer')]).toEqual(['ignore', 'dispute', 'refute'])
   })
@@ -91,7 +91,7 @@ test.each([
   },
 )
 
-test('in the paper nobody minds being called alive', () => {
+test('in the paper a member ignores an alive about itself', () => {
   for (const age of ['older', 'same', 'newer', 'elsewhere'] as const)
     expect(verdictOn({ dialect: 'paper' }, 'alive', 'self', age)).toBe('ignore')
 })

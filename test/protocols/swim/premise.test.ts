@@ -8,7 +8,7 @@ import { memberOf } from '../../support/member.ts'
 const settingsOf = (params: Partial<SwimSettings>) =>
   memberOf({ nodes: 1, params: { latencyMaxTicks: 10, ...params } }).settings
 
-test('an answer needs the time of two ways', () => {
+test('the probe timeout must cover a round trip', () => {
   expect(probePremise(settingsOf({ probeTimeoutMs: 20 }))).toBeNull()
   expect(probePremise(settingsOf({ probeTimeoutMs: 19 }))).toEqual(
     bad('answer-too-late', { name: 'probeTimeoutMs', neededMs: 20 }).problem,
@@ -26,6 +26,6 @@ test.each([
   expect(under(neededMs - 1)).toEqual(bad('help-too-late', { name: 'roundMs', neededMs }).problem)
 })
 
-test('a nack comes rather too soon than too late', () => {
+test('the nack delay is rounded down', () => {
   expect(nackMs(settingsOf({ probeTimeoutMs: 101 }))).toBe(80)
 })

@@ -1,4 +1,4 @@
-/** One member by itself: whom it pings, whom it asks, what it makes of silence. A tick is a millisecond. */
+/** One SWIM member's probes: pings, ping-reqs and timeouts. A tick is a millisecond. */
 import { describe, expect, test } from 'vitest'
 import type { Outgoing } from '../../../src/core/protocol.ts'
 import { sendNacks } from '../../../src/protocols/swim/relay.ts'
@@ -38,7 +38,7 @@ const bodyOf = ({ body }: Outgoing): SwimBody => body as SwimBody
 const kinds = (outgoing: readonly Outgoing[]): number[] => outgoing.map(({ kind }) => kind)
 
 describe('a probe', () => {
-  test('is a ping, then a request to k others at the timeout, and a suspicion at the end of the period', () => {
+  test('is a ping, then k ping-reqs at the timeout, and a suspicion at the end of the period', () => {
     const one = member(5, { indirectChecks: 3 })
     const [ping, ...more] = one.beginPeriod()
     expect([ping?.to, ping?.kind, more]).toEqual([1, PING, []])
@@ -56,7 +56,7 @@ describe('a probe', () => {
     expect(one.state.statuses[1]).toBe(SUSPECTED)
   })
 
-  test('is over with the first answer, whoever brings it', () => {
+  test('ends with the first ack, direct or indirect', () => {
     for (const from of [1, 3]) {
       const one = member(5)
       const ping = bodyOf(one.beginPeriod()[0] as Outgoing).ping
@@ -67,7 +67,7 @@ describe('a probe', () => {
     }
   })
 
-  test('does not mind an answer to another ping', () => {
+  test('ignores an ack for another ping', () => {
     const one = member(5)
     const ping = bodyOf(one.beginPeriod()[0] as Outgoing).ping
     one.hear(1, ACK, { ...EMPTY, ping: ping + 1 })
@@ -75,7 +75,7 @@ describe('a probe', () => {
     expect(one.state.statuses[1]).toBe(SUSPECTED)
   })
 
-  test('accuses nobody in an incarnation that was heard of since it began', () => {
+  test('does not accuse an incarnation newer than the one it started with', () => {
     const one = member(5, MEMBERLIST)
     one.beginPeriod()
     one.hear(2, GOSSIP, { ...EMPTY, updates: [aliveOf(1, 2, 0, 0)] })
@@ -83,7 +83,7 @@ describe('a probe', () => {
     expect([one.state.probe, one.state.statuses[1]]).toEqual([null, ALIVE])
   })
 
-  test('that is answered by a stream only ends well, but no sooner than it would have', () => {
+  test('acked only over a stream succeeds, but only at the end of the period', () => {
     const one = member(5, MEMBERLIST)
     one.state.score = 1
     const ping = bodyOf(one.beginPeriod()[0] as Outgoing).ping
@@ -94,7 +94,7 @@ describe('a probe', () => {
     expect([one.state.probe, one.state.score, one.state.statuses[1]]).toEqual([null, 0, ALIVE])
   })
 
-  test('ends in death at once where there is no suspicion', () => {
+  test('declares the target dead at once if suspicion is off', () => {
     const one = member(5, { suspicion: false })
     one.beginPeriod()
     one.advance(1000)
@@ -102,7 +102,7 @@ describe('a probe', () => {
     expect(one.state.queue.news.map(({ word }) => word)).toEqual(['dead'])
   })
 
-  test('goes on with the suspected, and tells them so where there is the buddy system', () => {
+  test('still targets suspects, and notifies them with the buddy system', () => {
     for (const dialect of ['paper', 'memberlist']) {
       const said = (buddy: boolean): string[] => {
         const one = member(3, { dialect, buddy })
@@ -117,8 +117,8 @@ describe('a probe', () => {
   })
 })
 
-describe('a member that takes itself for slow', () => {
-  test('gives a probe more time, and begins the next one when it is over', () => {
+describe('a member with a raised health score', () => {
+  test('lengthens the probe, and starts the next one when it ends', () => {
     const one = member(2, { ...MEMBERLIST, indirectChecks: 0 })
     one.state.score = 2
     one.beginPeriod()
@@ -132,7 +132,7 @@ describe('a member that takes itself for slow', () => {
     expect(pings.map(({ to, kind }) => [to, kind])).toEqual([[2, PING]])
   })
 
-  test('waits longer for an answer in the paper, and not in memberlist', () => {
+  test('lengthens the probe timeout in the paper, but not in memberlist', () => {
     for (const [dialect, timeout] of [
       ['paper', 1500],
       ['memberlist', 500],
@@ -145,7 +145,7 @@ describe('a member that takes itself for slow', () => {
     }
   })
 
-  test('recovers with each answer, and pays for each nack that did not come', () => {
+  test('recovers with each ack, and is penalised for each missed nack', () => {
     const one = member(4, MEMBERLIST)
     one.state.score = 3
     const ping = bodyOf(one.beginPeriod()[0] as Outgoing).ping
@@ -160,7 +160,7 @@ describe('a member that takes itself for slow', () => {
     expect(other.state.score).toBe(helpers.length - 1)
   })
 
-  test('is slower because it had to defend itself', () => {
+  test('is slower after a refutation', () => {
     const one = member(2, MEMBERLIST)
     one.hear(1, GOSSIP, { ...EMPTY, updates: [accusationOf('suspect', 0, 7, 2)] })
     expect(one.state.score).toBe(1)
@@ -172,7 +172,7 @@ describe('a member that takes itself for slow', () => {
 describe('a helper', () => {
   const asked = (target: number): SwimBody => ({ ...EMPTY, ping: 77, target, nack: true })
 
-  test('pings for another, and passes the answer on under its number', () => {
+  test('pings on request, and forwards the ack with the requester’s sequence number', () => {
     const one = member(3)
     const [ping] = one.hear(2, PING_REQ, asked(3))
     expect([ping?.to, ping?.kind]).toEqual([3, PING])
@@ -182,7 +182,7 @@ describe('a helper', () => {
     expect(one.hear(3, ACK, { ...EMPTY, ping: bodyOf(ping as Outgoing).ping })).toEqual([])
   })
 
-  test('says when no answer came: in the paper after 80 hundredths of the time, in memberlist after all of it', () => {
+  test('sends a nack after 80 % of the timeout in the paper, and after all of it in memberlist', () => {
     for (const [dialect, wait] of [
       ['paper', 400],
       ['memberlist', 500],
@@ -195,7 +195,7 @@ describe('a helper', () => {
     }
   })
 
-  test('still passes a late answer on in the paper, and no longer in memberlist', () => {
+  test('forwards a late ack in the paper, but not in memberlist', () => {
     for (const [dialect, passed] of [
       ['paper', 1],
       ['memberlist', 0],
@@ -208,7 +208,7 @@ describe('a helper', () => {
   })
 })
 
-test('a helper says that there was no answer when its time is over, and not before', () => {
+test('a helper sends its nack when the time is up, and not before', () => {
   const one = member(3, MEMBERLIST)
   one.hear(2, PING_REQ, { ...EMPTY, ping: 9, target: 1, nack: true })
   const nacksAt = (tick: number) =>
@@ -217,20 +217,20 @@ test('a helper says that there was no answer when its time is over, and not befo
 })
 
 describe('in the paper', () => {
-  test('nobody is pinged by a stream, whatever the settings say', () => {
+  test('no ping uses a stream, whatever the settings', () => {
     const member = memberOf({ nodes: 3, params: { acquainted: true, tcpPing: true } })
     member.beginPeriod()
     expect(member.advance(500).map(({ kind }) => kind)).toEqual([PING_REQ])
   })
 
-  test('a member that was stopped for all of its probe asks nobody, and misses no nack', () => {
+  test('a member paused for its whole probe sends no ping-req and misses no nack', () => {
     const member = memberOf({ nodes: 3, params: { acquainted: true, awareness: true } })
     member.beginPeriod()
     expect(swim.onTick(member.state, { ...member.env, tick: 1000 })).toEqual([])
     expect(member.state.notes[HEALTH][0]).toBe(1)
   })
 
-  test('a new process is not blamed for the ping that the last one left unanswered', () => {
+  test('a new process is not blamed for a ping that its predecessor left unanswered', () => {
     const member = memberOf({ nodes: 2 })
     knows(member, 1, 5)
     member.beginPeriod()

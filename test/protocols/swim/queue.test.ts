@@ -10,8 +10,8 @@ function queueOf(...news: readonly (readonly [subject: number, bytes: number])[]
   return queue
 }
 
-describe('what is to be passed on', () => {
-  test('goes those first that went least often, then the longest, then the newest', () => {
+describe('the broadcast queue', () => {
+  test('sends the least transmitted first, then the largest, then the newest', () => {
     const queue = queueOf([1, 10], [2, 30], [3, 10])
     expect(take(queue, { ...roomy, count: 1 })).toEqual(['2/30'])
     expect(take(queue, { ...roomy, count: 2 })).toEqual(['3/10', '1/10'])
@@ -19,7 +19,7 @@ describe('what is to be passed on', () => {
     expect(take(queue, { ...roomy, count: 1 })).toEqual(['new'])
   })
 
-  test('goes as often as the limit says, and at least once', () => {
+  test('sends an update up to the retransmit limit, and at least once', () => {
     const queue = queueOf([1, 10])
     for (let i = 0; i < 3; i++) expect(take(queue, roomy)).toEqual(['1/10'])
     expect(take(queue, roomy)).toEqual([])
@@ -28,7 +28,7 @@ describe('what is to be passed on', () => {
     expect(once.news).toEqual([])
   })
 
-  test('fills a message as far as the bytes and the count go, and lets what does not fit wait', () => {
+  test('fills a message up to its byte and count limits, and keeps the rest', () => {
     const queue = queueOf([1, 50], [2, 40], [3, 9])
     expect(take(queue, { ...roomy, bytes: 65 })).toEqual(['1/50', '3/9'])
     // What has just gone comes behind what has waited.
@@ -37,20 +37,20 @@ describe('what is to be passed on', () => {
     expect(take(many, { ...roomy, count: 6 })).toHaveLength(6)
   })
 
-  test('goes all at once only where there is room for what each piece adds, too', () => {
+  test('sends everything at once only if the per-update overhead fits too', () => {
     const queue = queueOf([1, 50], [2, 40])
     expect(take(queue, { ...roomy, bytes: 93 })).toEqual(['1/50'])
     expect(take(queueOf([1, 50], [2, 40]), { ...roomy, bytes: 94 })).toEqual(['1/50', '2/40'])
   })
 
-  test('is dropped where there is far too much of it, what would go last first', () => {
+  test('drops the lowest-priority updates when it overflows', () => {
     const much = queueOf(...Array.from({ length: 1025 }, (_, subject) => [subject, 10] as const))
     expect(much.news.length).toBe(768)
     expect(take(much, { ...roomy, count: 1 })).toEqual(['1024/10'])
     expect(much.subjects.includes(0)).toBe(false)
   })
 
-  test('is replaced by newer news of the same member, which begins anew', () => {
+  test('replaces an update with a newer one about the same member, resetting its count', () => {
     const queue = queueOf([1, 10], [2, 10])
     take(queue, roomy)
     take(queue, roomy)
@@ -86,7 +86,7 @@ test.each([...Array(12).keys()])(
   },
 )
 
-test('nothing is dropped of 1024 pieces', () => {
+test('a queue of 1024 updates drops nothing', () => {
   expect(queueOf(...Array.from({ length: 1024 }, (_, subject) => [subject, 10] as const)).news).toHaveLength(
     1024,
   )

@@ -5,7 +5,7 @@ import { reconnect } from '../../../src/protocols/swim/reconnect.ts'
 import { BURIED, NOT_LISTED } from '../../../src/protocols/swim/state.ts'
 import { knows, memberOf } from '../../support/member.ts'
 
-test('one of those that have failed is called, for certain where there are more of them than alive', () => {
+test('a failed member is contacted, always if the failed outnumber the alive', () => {
   const member = memberOf({ nodes: 4, tick: 9000, params })
   for (const other of [1, 2, 3]) knows(member, other, 7, BURIED)
   member.state.reconnectTick = 0
@@ -15,7 +15,7 @@ test('one of those that have failed is called, for certain where there are more 
 const diceAt = (tick: number) => (purpose: string) => openDice(1, 0, tick, purpose)
 const params = { dialect: 'serf', reconnectMs: 100, reconnectTimeoutMs: 5000 } as const
 
-test('so that in each interval all members together call each of the failed about once', () => {
+test('the cluster contacts each failed member about once per interval', () => {
   const ROUNDS = 400
   const member = memberOf({ nodes: 8, params })
   for (const other of [1, 2, 3, 4, 5]) knows(member, other, 7)
@@ -29,7 +29,7 @@ test('so that in each interval all members together call each of the failed abou
   expect(Math.abs(calls / ROUNDS - 2 / 6)).toBeLessThan(0.1)
 })
 
-test('Serf gives up whom memberlist has forgotten, when it has been gone for longer than the time-out', () => {
+test('Serf removes a reaped member after the reconnect timeout', () => {
   const member = memberOf({ nodes: 4, tick: 5001, params })
   const { state, settings, env } = member
   for (const other of [1, 2, 3]) {

@@ -3,7 +3,7 @@ import { help, sendNacks } from '../../../src/protocols/swim/relay.ts'
 import { letterTo, PING_REQ, type SwimBody } from '../../../src/protocols/swim/wire.ts'
 import { memberOf } from '../../support/member.ts'
 
-test('a helper forgets a ping when nobody waits for its answer any more', () => {
+test('a helper drops an expired ping-req', () => {
   const { state, settings, env } = memberOf({ nodes: 3, params: { acquainted: true } })
   help(state, 1, letterTo(state, 0, PING_REQ, { target: 2 }, [], settings).body as SwimBody, settings, env)
   const kept = [999, 1000].map((tick) => [sendNacks(state, settings, { ...env, tick }), state.relays.length])

@@ -6,7 +6,7 @@ import { knows, memberOf } from '../../support/member.ts'
 
 const oneOf = (nodes: number) => memberOf({ nodes, params: { dialect: 'memberlist', acquainted: true } })
 
-test('the departed are those in the order that are dead or have left, each once', () => {
+test('departed holds each dead or left member of the order once', () => {
   const { state, env } = oneOf(6)
   for (const member of [1, 2, 3, 4]) note(state, member, BURIED, 1, env)
   note(state, 1, ALIVE, 2, env)
@@ -15,7 +15,7 @@ test('the departed are those in the order that are dead or have left, each once'
   expect(state.departed).toEqual([4, 2])
 })
 
-test('a new incarnation alone is no change of status', () => {
+test('a new incarnation alone is not a status change', () => {
   const { state, env } = oneOf(2)
   note(state, 1, ALIVE, 2, { ...env, tick: 9 })
   expect([state.changedTicks[1], state.incarnations[1]]).toEqual([0, 2])

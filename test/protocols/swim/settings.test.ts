@@ -8,14 +8,14 @@ function applies(name: string, params: Partial<SwimSettings>): boolean | undefin
   return parameter?.applies?.(memberOf({ nodes: 1, params }).settings)
 }
 
-test('how long a suspicion lasts at most means nothing where nobody is suspected', () => {
+test('the maximum suspicion multiplier does not apply without suspicion', () => {
   const found = [true, false].map((suspicion) =>
     applies('suspicionMaxMult', { dialect: 'memberlist', suspicion }),
   )
   expect(found).toEqual([true, false])
 })
 
-test('to how many gossip goes means something whenever there is gossip', () => {
+test('the gossip fanout applies whenever gossip is on', () => {
   expect([0, 1].map((gossipIntervalMs) => applies('gossipNodes', { gossipIntervalMs }))).toEqual([
     false,
     true,

@@ -5,11 +5,11 @@ import { memberOf } from '../../support/member.ts'
 
 const PATIENCE = { confirmations: 1, leastMs: 100, mostMs: 600 }
 
-test('where one confirmation is waited for, it takes all the patience away', () => {
+test('a single expected confirmation brings the timeout to its minimum', () => {
   expect([0, 1].map((confirmed) => timeoutMs(PATIENCE, confirmed))).toEqual([600, 100])
 })
 
-test('only another accuser of a suspect counts, and no more than are waited for, however suspicions are kept', () => {
+test('only new accusers count, up to the expected number, in either storage', () => {
   const { env } = memberOf({ nodes: 5 })
   const packed = createSuspicions(1, { row: 0 }, new Uint8Array(5))
   packed.clear(2)

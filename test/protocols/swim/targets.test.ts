@@ -13,19 +13,19 @@ function walker(dialect: 'paper' | 'memberlist', next: number, ...statuses: read
   return () => nextTarget(state, settings, env)
 }
 
-test('the next to be probed is the next in the order that is not dead, the suspected among them', () => {
+test('the next target is the next alive or suspect member in the order', () => {
   for (const dialect of ['paper', 'memberlist'] as const) {
     const next = walker(dialect, 0, BURIED, SUSPECTED, ALIVE)
     expect([next(), next()]).toEqual([2, 3])
   }
 })
 
-test('whoever is left alone with one finds it in another turn of the order; memberlist looks once for each', () => {
+test('a single peer is found on the next pass; memberlist allows one check per member', () => {
   expect(walker('paper', 1, ALIVE, BURIED, BURIED)()).toBe(1)
   expect(walker('memberlist', 1, ALIVE, BURIED, BURIED)()).toBe(NOBODY)
 })
 
-test('who comes into the order makes nobody in it wait longer, nor be probed twice in a turn', () => {
+test('inserting a member neither delays another nor probes one twice in a pass', () => {
   const places = new Set<number>()
   for (let tick = 0; tick < 60; tick++) {
     const { state, settings, env } = memberOf({ nodes: 9, tick, params: { targets: 'round-robin' } })

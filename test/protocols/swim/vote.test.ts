@@ -38,7 +38,7 @@ test.each([
   expect([state.vote, state.quitTick]).toEqual([null, quitTick])
 })
 
-test('a question is answered once, with the node that is known by that name at that address', () => {
+test('a name-conflict query is answered once, with the holder of that name and address', () => {
   const member = voter(4, false)
   const { state, settings, env } = member
   knows(member, 1, 1)
@@ -49,7 +49,7 @@ test('a question is answered once, with the node that is known by that name at t
   for (const answer of [ask(1, 2, 9), ask(2, 3, 0)]) expect(answer).toMatchObject([{ body: { target: -1 } }])
 })
 
-test('questions, the words of operators and news of members do not take the place of each other', () => {
+test('queries, leave intents and membership updates do not replace each other in the queue', () => {
   const { state, settings, env } = voter()
   for (const other of [1, 2, 3]) {
     hear(state, aliveOf(other, 2, 0, 0), settings, env)

@@ -33,7 +33,7 @@ function writer(params: Partial<SwimSettings> = { dialect: 'memberlist' }) {
   return { state, settings, env, write }
 }
 
-test('an answer goes to the node that asked, and all else to the bearer of the name at its address', () => {
+test('a response goes to the asking node, and other messages to the name’s holder at its address', () => {
   const { state, env, write } = writer()
   state.addresses[1] = 7
   settle(state, 1, 2, env)
@@ -48,13 +48,13 @@ test.each([0, 2])('node %i gets the letters of whoever gives its address', (to) 
   })
 })
 
-test('each kind has its weight', () => {
+test('each message kind has its size', () => {
   const { write } = writer()
   expect(KINDS.map((kind) => write(kind, {}, []).bytes)).toEqual([70, 91, 0, 30, 20, 11, 30, 90])
   expect(KINDS.map((kind) => write(kind).bytes)).toEqual([135, 156, 59, 95, 85, 76, 95, 155])
 })
 
-test('those who say the same share a body, and nobody else does', () => {
+test('only equal messages share a body', () => {
   const { write } = writer()
   const plain = { address: 0, ping: 0, incarnation: 0, sender: 0, target: 0, nack: false, updates: [NEWS] }
   expect(write(PING).body).toBe(write(PING).body)
@@ -85,14 +85,14 @@ test.each([
   expect(bodies).toMatchObject([{ updates: [NEWS] }, { updates: [] }])
 })
 
-test('what must go first counts among the updates of a message', () => {
+test('updates that must go first count towards a message’s limit', () => {
   const { state, settings } = writer({ updatesPerMessage: 2 })
   const first = aliveOf(2, 1, 0, 0)
   for (const subject of [0, 1, 2]) enqueue(state.queue, subject, NEWS, 20)
   expect(laden(state, 1, PING, {}, settings, [first]).body).toMatchObject({ updates: [first, NEWS] })
 })
 
-test('only a bit that an incarnation has is turned, in the first news of the member', () => {
+test('only an incarnation’s 32 bits can be flipped, in the member’s first update', () => {
   const { body } = writer().write(GOSSIP, {}, [NEWS, NEWS])
   expect(garble(body, 1, 0).updates).toEqual([{ ...NEWS, incarnation: 5 }, NEWS])
   expect([garble(body, 1, 32), garble(body, 2, 0)]).toEqual([body, body])
