@@ -2,7 +2,6 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { element } from './scripts/element.ts'
 import { offline } from './scripts/offline/plugin.ts'
-import { oneLanguage } from './scripts/one-language.ts'
 import { plainExports } from './scripts/plain-exports.ts'
 import { securityHeaders } from './scripts/security-headers.ts'
 import { workers } from './scripts/workers.ts'
@@ -12,7 +11,7 @@ export default defineConfig({
   base: './',
   // One page and no routes: an address that is not there is an error, not the page again.
   appType: 'mpa',
-  plugins: [react(), securityHeaders(), oneLanguage(), element(), offline(), plainExports()],
+  plugins: [react(), securityHeaders(), element(), offline(), plainExports()],
   build: {
     target: 'es2022',
     modulePreload: {

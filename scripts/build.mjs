@@ -10,7 +10,6 @@ const sources = [
   'vite.config.ts',
   'scripts/element.ts',
   'scripts/offline',
-  'scripts/one-language.ts',
   'scripts/plain-exports.ts',
   'scripts/security-headers.ts',
   'scripts/workers.ts',

@@ -1,16 +1,18 @@
-/** What every language says of what is declared elsewhere. */
+/** Types that the message files of all languages share: the texts of a parameter, a protocol, a fault and so on. */
 import type { Action } from '../core/action.ts'
 import type { Pace } from '../core/clock.ts'
 import type { Format } from './format.ts'
 
-/** Of a parameter, or of a field of an action. */
+/** Texts keyed by the name under which a thing is registered. */
+export type ByName<Text> = Readonly<Record<string, Text>>
+
+/** The texts of a parameter, or of a field of an action. */
 export interface ParameterWords {
   readonly label: string
   /** What it does, in one line. */
   readonly hint: string
 }
 
-/** Of a protocol, where one is chosen. */
 export interface ProtocolWords {
   /** What it does, in one sentence. */
   readonly sentence: string
@@ -18,30 +20,77 @@ export interface ProtocolWords {
   readonly source: string
   /** What a class should watch for. */
   readonly watch: string
-  /** What its presets are called. */
-  readonly presets?: Readonly<Record<string, string>>
+  readonly presets?: ByName<string>
 }
 
-/** Of a fault. */
 export interface FaultWords {
-  /** What a button says that does it. */
+  /** The label of the button that injects it. */
   readonly name: string
-  /** The same where there is room for one word. */
+  /** A shorter label, for narrow buttons. */
   readonly brief?: string
   /** What it does, in one line. */
   readonly does: string
   /** What to watch for, in one line. */
   readonly expect: string
-  /** An action of this kind in a few words, with what it strikes, in a cluster of some pace. */
+  /** Returns a short label for one action of this kind, including its target. */
   of(action: Action, pace: Pace): string
 }
 
-/** The formats of a language, and how long so many ticks are. */
 export interface FaultFormat extends Format {
+  /** Formats a number of ticks as a duration. */
   lasting(ticks: unknown): string
 }
 
-/** The same as it is written down; left out, an action is the fault's name and what it strikes. */
+/** A fault as a message file writes it. Without `of`, an action's label is the fault's name and its target. */
 export interface FaultEntry extends Omit<FaultWords, 'of'> {
   of?(action: Action, format: FaultFormat): string
+}
+
+/** A glossary entry. */
+export interface TermWords {
+  readonly word: string
+  /** A regular expression that finds the term in a sentence. */
+  readonly finds: string
+  readonly means: string
+}
+
+/** The tooltip of a built-in or keyword of the teaching language. */
+export interface Meaning {
+  /** The signature or syntax. */
+  readonly written: string
+  readonly means: string
+}
+
+/** A lesson's entry in the list of lessons. */
+export interface LessonHeading {
+  readonly title: string
+  /** The question that the lesson answers. */
+  readonly asks: string
+}
+
+/** A find-the-bug task. */
+export interface TaskWords {
+  readonly title: string
+  /** The symptom of the bug. */
+  readonly seen: string
+  readonly hint: string
+}
+
+export interface ChallengeWords {
+  readonly title: string
+  readonly goal: string
+  readonly hint: string
+  /** Progress in figures; omitted where the graph shows it. */
+  readonly soFar?: string
+  /** Shown when the fault also defeats the protocol that should withstand it. */
+  readonly tooMuch?: string
+}
+
+/** How long after a failure the observers detected it, already formatted. */
+export interface Delays {
+  readonly first: string
+  readonly median: string
+  readonly last: string
+  /** How many observers share the earliest tick. */
+  readonly tied: number
 }

@@ -1,170 +1,24 @@
-/** What the page says when it opens, in English. */
-import { choicesIn, messageKindsIn, protocolNamesIn } from './declared/protocols.ts'
-import { VIEW_NAMES } from './declared/views.ts'
-import { enGraph } from './en-graph.ts'
-import { enStamps } from './en-stamps.ts'
-import { enTime } from './en-time.ts'
-import { enViews } from './en-views.ts'
+/** The English messages that the opening page needs. */
+import { enGraph } from './en/graph.ts'
+import { enChoices, enMessageKinds, enProtocolNames, enStamps } from './en/protocol-names.ts'
+import { enShell, enTime } from './en/shell.ts'
+import { enViewNames, enViews } from './en/views.ts'
 import { createFormat } from './format.ts'
 import type { Language } from './language.ts'
-import { nodeName } from './node-name.ts'
-import { inLanguage } from './table.ts'
 
 const format = createFormat('en')
-const { number, plural, roughly, seconds } = format
-const nodes = (count: number): string => `${number(count)} ${plural(count, 'node', 'nodes')}`
 
 export const en = {
   language: 'en' as Language,
   format,
-  title: 'Gossip Playground',
-  skip: 'Skip to the cluster',
-  nodes,
-  beliefs: {
-    live: 'alive',
-    stale: 'stale',
-    removed: 'removed',
-    suspect: 'suspect',
-    dead: 'dead',
-    unknown: 'unknown',
-    self: 'self',
-  },
-  ends: { killed: 'killed', crashed: 'crashed', left: 'left', quit: 'quit' },
-  truth: {
-    up: (sinceMs: number): string => (sinceMs === 0 ? 'up since the start' : `up since ${roughly(sinceMs)}`),
-    ended: (how: string, agoMs: number): string => `${how} ${roughly(agoMs)} ago`,
-    absent: 'not joined yet',
-    frozen: (forMs: number): string => `frozen for ${roughly(forMs)}`,
-  },
-  header: {
-    label: 'Playground',
-    summary: (count: number, protocol: string, manner: readonly string[], seed: number): string =>
-      `${nodes(count)} · ${[protocol, ...manner].join(', ')} · seed ${seed}`,
-    change: 'Change settings',
-    share: 'Share',
-    shareTitle: 'Copy a link to this run',
-    language: 'Language',
-    theme: 'Theme',
-    themes: { system: 'System', light: 'Light', dark: 'Dark', projector: 'Projector' },
-    help: 'Help and keys',
-    menu: 'Language, theme and help',
-    sizes: 'Nodes',
-  },
-  transport: {
-    label: 'Playback',
-    reset: 'Reset',
-    resetTitle: 'Back to the start (R)',
-    back: 'Back one round',
-    backTitle: 'Back one round (←)',
-    play: 'Play',
-    pause: 'Pause',
-    playTitle: 'Play or pause (Space)',
-    step: 'Next round',
-    stepTitle: 'Forward one round (→)',
-    nextMessage: 'Next message',
-    nextMessageTitle: 'Forward one message (])',
-    backMessage: 'Back one message',
-    backMessageTitle: 'Back one message ([)',
-    kill: (node: number): string => `Kill ${nodeName(node)}`,
-    restart: (node: number): string => `Restart ${nodeName(node)}`,
-    speed: 'Speed',
-    speedOf: (rounds: number): string => {
-      const fraction = rounds === 0.25 ? '¼' : rounds === 0.5 ? '½' : number(rounds)
-      return `${fraction} ${plural(Math.max(1, rounds), 'round', 'rounds')}/s`
-    },
-    fastest: 'full speed',
-    reached: (rounds: number): string => `reaches ${number(rounds)} ${plural(rounds, 'round', 'rounds')}/s`,
-    reachedTitle: (rounds: number): string =>
-      `Speed: this browser reaches about ${number(rounds)} rounds/s with this cluster`,
-    round: (round: number): string => `round ${number(round)}`,
-    time: (ms: number): string => seconds(ms),
-    onTheWay: (round: number): string => `to round ${number(round)} …`,
-    position: 'Position in the run',
-    positionOf: (round: number, ms: number): string => `round ${number(round)}, ${seconds(ms)}`,
-    starting: (count: number): string => `starting ${nodes(count)} …`,
-    ended: (node: number, how: string): string => `${nodeName(node)} ${how}`,
-    froze: (node: number): string => `${nodeName(node)} frozen`,
-    goesOn: (node: number): string => `${nodeName(node)} resumed`,
-    restarted: (node: number): string => `${nodeName(node)} restarted`,
-    firstNoticed: (node: number, observer: number): string =>
-      `${nodeName(observer)} notices ${nodeName(node)}`,
-    /** `belief` is what all believe, if it is the same. */
-    allNoticed: (node: number, belief: string | null): string => {
-      if (belief === 'suspect') return `all suspect ${nodeName(node)}`
-      return belief === 'dead' ? `all declared ${nodeName(node)} dead` : `all noticed ${nodeName(node)}`
-    },
-    /** Of nodes that run, be it a false alarm or because they are cut off. */
-    falseAlarm: (node: number): string => `${nodeName(node)} doubted`,
-    falseAlarms: (count: number): string => `${nodes(count)} doubted`,
-    agreed: 'converged',
-    more: (count: number): string => `+${number(count)}`,
-    ways: 'More controls',
-    recording: 'More controls; recording a video',
-    computing: 'Computing …',
-  },
-  graph: {
-    label: 'Graph of the cluster',
-    zoomIn: 'Zoom in (I)',
-    zoomOut: 'Show the whole cluster',
-    node: (name: string, truth: string, opinions: readonly string[]): string =>
-      `${name}, ${truth}; of the others, ${opinions.join(', ')}`,
-    opinions: {
-      live: (count: number): string => `${number(count)} believe it is alive`,
-      stale: (count: number): string => `${number(count)} believe it is stale`,
-      removed: (count: number): string => `${number(count)} have removed it`,
-      suspect: (count: number): string => `${number(count)} suspect it`,
-      dead: (count: number): string => `${number(count)} have declared it dead`,
-      unknown: (count: number): string => `${number(count)} do not know it`,
-    },
-    signs: {
-      ahead: (ms: number): string => (ms < 0 ? `−${roughly(-ms)}` : `+${roughly(ms)}`),
-      every: (ticks: number): string => `${number(ticks)}×`,
-      clock: (ahead: string): string => `clock off by ${ahead}`,
-      slow: (every: string): string => `slow, ${every}`,
-      cutOff: (count: number): string => `cut off from ${nodes(count)}`,
-    },
-  },
-  breaking: {
-    anything: 'Break something',
-    anythingTitle: 'All faults of nodes, links, messages and the whole cluster (X)',
-  },
+  ...enShell(format),
   ...enGraph(format),
-  dialogs: {
-    learn: 'Learn',
-    tasks: 'Find the mistake in the code',
-    measure: 'Measure',
-    crowd: 'Crowd',
-    settings: 'Settings',
-    share: 'Share this run',
-    help: 'Help',
-    close: 'Close',
-  },
-  panel: {
-    label: 'Details',
-    larger: 'Show more details',
-    smaller: 'Show fewer details',
-  },
-  intro: {
-    heading: 'What you are looking at',
-    /** `workers` is in how many Web Workers the nodes run; null when each has its own. */
-    text: (workers: number | null): string =>
-      `Each circle is a node, ${workers === null ? 'running in its own Web Worker' : `and ${workers} Web Workers run all of them`}. It keeps a list of the cluster’s members and sends messages to the others. No node is ever told that another has failed: it has to detect that.`,
-    newHere: 'New here? Start with this two-minute lesson:',
-    lesson: 'A rumour reaches everybody',
-  },
-  news: {
-    more: (count: number): string => `and ${number(count)} more ${plural(count, 'event', 'events')}`,
-    failed: 'The cluster is not running. Close other tabs with clusters, then try again. Your run is kept.',
-  },
-  protocolNames: protocolNamesIn('en'),
-  choices: choicesIn('en'),
-  messageKinds: messageKindsIn('en'),
+  protocolNames: enProtocolNames,
+  choices: enChoices,
+  messageKinds: enMessageKinds,
   stamps: enStamps(format),
   time: enTime(format),
-  views: { ...enViews(format), names: inLanguage(VIEW_NAMES, 'en') },
-  dismiss: 'Dismiss',
-  later: { loading: 'Loading …', failed: 'This part of the page could not be loaded.', again: 'Try again' },
+  views: { ...enViews(format), names: enViewNames },
 }
 
-/** What every language says when the page opens. */
-export type Messages = typeof en
+export type OpeningMessages = typeof en

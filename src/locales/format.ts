@@ -1,18 +1,18 @@
-/** Numbers and units as a language writes them, by Intl. Virtual time comes in ms. */
+/** Locale-aware formatting of numbers and units, built on Intl. Times are in ms. */
 export interface Format {
   number(value: number): string
-  /** In few letters, for the side of a chart: 20K, 0.0001. */
+  /** Compact, for chart axes: 20K, 0.0001. */
   brief(value: number): string
   percent(share: number): string
-  /** One place behind the point. */
+  /** One decimal. */
   tenths(value: number): string
-  /** Two places behind the point, without digit groups: seconds in a narrow column. */
+  /** Two decimals and no digit grouping, for seconds in a narrow column. */
   hundredths(value: number): string
-  /** Seconds with two places, so that numbers under each other line up. */
+  /** Seconds with two decimals, so that columns line up. */
   seconds(ms: number): string
-  /** Seconds with one place, for sentences that change while they are read. */
+  /** Seconds with one decimal, for sentences that change while they are read. */
   roughly(ms: number): string
-  /** Seconds with as many places as they need, up to three. */
+  /** Seconds with up to three decimals. */
   exactSeconds(ms: number): string
   /** A parameter's value, in ms or s, whichever is shorter. */
   duration(ms: number): string
@@ -20,7 +20,7 @@ export interface Format {
   plural(count: number, one: string, other: string): string
 }
 
-/** The formats of a language, for example "en" or "zh-CN". */
+/** Creates the formatters for a language tag such as "en" or "zh-CN". */
 export function createFormat(tag: string): Format {
   const number = new Intl.NumberFormat(tag, { maximumFractionDigits: 3 })
   const brief = new Intl.NumberFormat(tag, { notation: 'compact', maximumSignificantDigits: 3 })
@@ -52,18 +52,29 @@ export function createFormat(tag: string): Format {
   }
 }
 
-function unitFormat(tag: string, unit: string, least: number, most: number): Intl.NumberFormat {
+function unitFormat(tag: string, unit: string, minDigits: number, maxDigits: number): Intl.NumberFormat {
   return new Intl.NumberFormat(tag, {
     style: 'unit',
     unit,
     unitDisplay: 'narrow',
-    minimumFractionDigits: least,
-    maximumFractionDigits: most,
+    minimumFractionDigits: minDigits,
+    maximumFractionDigits: maxDigits,
   })
 }
 
-/** Intl's narrow units cling to the number; a space that does not break sets them apart, as in print. */
+/** Intl's narrow units touch the number; this puts a no-break space between them. */
 function spaced(format: Intl.NumberFormat, value: number): string {
   const parts = format.formatToParts(value).filter((part) => part.type !== 'literal')
   return parts.map((part) => (part.type === 'unit' ? `\u00a0${part.value}` : part.value)).join('')
+}
+
+const SUPERSCRIPTS = '⁰¹²³⁴⁵⁶⁷⁸⁹'
+/** Smaller probabilities are easier to read as a power of ten. */
+const MIN_PERCENT = 0.001
+
+/** Formats a probability as a percentage, or as a power of ten if it is tiny: "12 %", "0.46 %", "3·10⁻⁵". */
+export function probabilityIn({ number }: Format, probability: number): string {
+  if (probability >= MIN_PERCENT) return `${number(Number((100 * probability).toPrecision(2)))}\u00a0%`
+  const [digits, power] = probability.toExponential(0).split('e-') as [string, string]
+  return `${digits}·10⁻${[...power].map((digit) => SUPERSCRIPTS[Number(digit)]).join('')}`
 }

@@ -1,27 +1,31 @@
-/** The languages of the page. Each is fetched when it is spoken, so that nobody loads words that are not read. */
-import type { Messages } from './en.ts'
-import type { LaterMessages } from './en-later.ts'
+/** Loads the messages of one language on demand, so that nobody downloads a language they do not read. */
+import type { OpeningMessages } from './en.ts'
+import type { Messages } from './en-later.ts'
 import type { Language } from './language.ts'
 
-export type { Messages } from './en.ts'
-export type { LaterMessages } from './en-later.ts'
+export type { Messages, Messages as LaterMessages } from './en-later.ts'
 
-/** Fetches what a language says when the page opens; rejects when it cannot be had. */
+/**
+ * Loads the messages of the opening page; rejects if the download fails. The result has the full type so that all
+ * components share one hook. An architecture test checks that the opening page reads only the keys that are present.
+ */
 export async function loadMessages(language: Language): Promise<Messages> {
-  return language === 'zh' ? (await import('./zh.ts')).zh : (await import('./en.ts')).en
+  const opening: OpeningMessages =
+    language === 'zh' ? (await import('./zh.ts')).zh : (await import('./en.ts')).en
+  return opening as Messages
 }
 
-const complete = new Map<Language, LaterMessages>()
+const loaded = new Map<Language, Messages>()
 
-/** Fetches all that a language says, for the parts of the page that are fetched later; rejects likewise. */
-export async function loadLaterMessages(language: Language): Promise<LaterMessages> {
+/** Loads all messages, including those of lazily loaded features; rejects if the download fails. */
+export async function loadLaterMessages(language: Language): Promise<Messages> {
   const messages =
     language === 'zh' ? (await import('./zh-later.ts')).zhLater : (await import('./en-later.ts')).enLater
-  complete.set(language, messages)
+  loaded.set(language, messages)
   return messages
 }
 
-/** The same without waiting; null when it was not fetched yet. */
-export function laterMessages(language: Language): LaterMessages | null {
-  return complete.get(language) ?? null
+/** Returns all messages if they have been loaded, otherwise null. */
+export function laterMessages(language: Language): Messages | null {
+  return loaded.get(language) ?? null
 }

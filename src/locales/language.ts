@@ -1,18 +1,21 @@
-/** The languages that the page speaks. */
+/** The supported languages, and how one is chosen from the browser's preferences. */
 export const LANGUAGES = ['en', 'zh'] as const
 
 export type Language = (typeof LANGUAGES)[number]
 
-/** What each language calls itself. */
-export const LANGUAGE_NAMES: Readonly<Record<Language, string>> = { en: 'EN', zh: '中文' }
+/** One value for each language. */
+export type InAll<Value> = Readonly<Record<Language, Value>>
 
-/** What browsers and screen readers call it. */
-export const LANGUAGE_TAGS: Readonly<Record<Language, string>> = { en: 'en', zh: 'zh-CN' }
+/** Each language's own name for itself. */
+export const LANGUAGE_NAMES: InAll<string> = { en: 'EN', zh: '中文' }
 
-/** The first of the wished languages that the page speaks. */
-export function pickLanguage(wishes: readonly string[]): Language {
-  for (const wish of wishes) {
-    const language = LANGUAGES.find((candidate) => wish.toLowerCase().startsWith(candidate))
+/** BCP 47 tags, for browsers and screen readers. */
+export const LANGUAGE_TAGS: InAll<string> = { en: 'en', zh: 'zh-CN' }
+
+/** Returns the first supported language among the preferred tags, or English. */
+export function pickLanguage(preferred: readonly string[]): Language {
+  for (const tag of preferred) {
+    const language = LANGUAGES.find((candidate) => tag.toLowerCase().startsWith(candidate))
     if (language) return language
   }
   return 'en'

@@ -1,78 +1,64 @@
-/** All that the page says, in Chinese: to what it says when it opens, what its later parts say. */
+/** All Chinese messages: those of the opening page plus those of the lazily loaded features. */
 
-import { CHALLENGE_WORDS } from './declared/challenges.ts'
-import { CODE_NAMES } from './declared/code-names.ts'
-import { CODE_WORDS } from './declared/code-words.ts'
-import { EXPORT_NAMES } from './declared/exports.ts'
-import { faultFieldsIn, faultsIn } from './declared/faults.ts'
-import { GLOSSARY } from './declared/glossary.ts'
-import { LESSON_TITLES } from './declared/lessons.ts'
-import { parametersIn, protocolsIn } from './declared/protocols.ts'
-import { TASK_WORDS } from './declared/tasks.ts'
-import type { LaterMessages } from './en-later.ts'
+import type { Messages } from './en-later.ts'
 import { namesOf } from './label.ts'
-import { inLanguage } from './table.ts'
+import { zhChallenges } from './zh/challenges.ts'
+import { zhCodeErrors } from './zh/code-errors.ts'
+import { zhBuiltins, zhKeywords } from './zh/code-reference.ts'
+import { zhScriptTests, zhTasks } from './zh/code-tasks.ts'
+import { zhCodeView } from './zh/code-view.ts'
+import { zhCompare } from './zh/compare.ts'
+import { zhHeartbeats, zhMatrix, zhNode, zhSwim } from './zh/details.ts'
+import { zhErrors } from './zh/errors.ts'
+import { zhEvents } from './zh/events.ts'
+import { zhFaultMenu } from './zh/fault-menu.ts'
+import { zhFaultFields, zhFaults } from './zh/faults.ts'
+import { zhGlossary, zhGuide, zhHelp } from './zh/help.ts'
+import { zhLargeCluster } from './zh/large-cluster.ts'
+import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
+import { zhMeasure, zhTimeout } from './zh/measure.ts'
+import { zhProtocols } from './zh/protocols.ts'
+import { zhParameters, zhSettings } from './zh/settings.ts'
+import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
+import { zhSpread } from './zh/spread.ts'
 import { zh } from './zh.ts'
-import { zhActing } from './zh-acting.ts'
-import { zhCode } from './zh-code.ts'
-import { zhCodeView } from './zh-code-view.ts'
-import { zhCompare } from './zh-compare.ts'
-import { zhCrowd } from './zh-crowd.ts'
-import { zhGuide } from './zh-guide.ts'
-import { zhHeartbeats } from './zh-heartbeats.ts'
-import { zhHelp } from './zh-help.ts'
-import { zhLessons } from './zh-lessons.ts'
-import { zhMatrix } from './zh-matrix.ts'
-import { zhMeasure } from './zh-measure.ts'
-import { zhNews } from './zh-news.ts'
-import { zhNode } from './zh-node.ts'
-import { zhOwnText } from './zh-own-text.ts'
-import { zhPlaces } from './zh-places.ts'
-import { zhProblems } from './zh-problems.ts'
-import { zhRecording } from './zh-recording.ts'
-import { zhSettings } from './zh-settings.ts'
-import { zhSpacetime } from './zh-spacetime.ts'
-import { zhSwim } from './zh-swim.ts'
-import { zhTimeout } from './zh-timeout.ts'
 
 const { format } = zh
-const faultWords = faultsIn('zh', format)
-const faultFields = faultFieldsIn('zh')
-const parameters = parametersIn('zh')
+const faultWords = zhFaults(format)
 
-export const zhLater: LaterMessages = {
+export const zhLater: Messages = {
   ...zh,
   ...zhNode(format),
-  ...zhNews(format),
+  ...zhEvents(format),
   ...zhMatrix(format),
-  ...zhSpacetime(format),
+  ...zhSpread(format),
   ...zhSettings(format),
   ...zhHeartbeats(format),
-  ...zhPlaces,
+  ...zhEmbedding,
   ...zhCompare,
   ...zhMeasure(format),
   ...zhTimeout(format),
   faultWords,
-  faultFields,
+  faultFields: zhFaultFields,
   faults: namesOf(faultWords),
-  acting: zhActing(format),
-  exports: inLanguage(EXPORT_NAMES, 'zh'),
-  recording: zhRecording(format),
+  acting: zhFaultMenu(format),
+  exports: zhExportNames,
+  recording: zhSharing(format),
   lessons: zhLessons(format),
-  lessonTitles: inLanguage(LESSON_TITLES, 'zh'),
-  challengeWords: inLanguage(CHALLENGE_WORDS, 'zh'),
-  taskWords: inLanguage(TASK_WORDS, 'zh'),
+  lessonTitles: zhLessonTitles,
+  challengeWords: zhChallenges,
+  taskWords: zhTasks,
   help: zhHelp,
   guide: zhGuide,
-  glossary: inLanguage(GLOSSARY, 'zh'),
-  parameters,
-  problems: zhProblems(format, { ...faultFields, ...parameters }),
-  protocols: protocolsIn('zh'),
+  glossary: zhGlossary,
+  parameters: zhParameters,
+  problems: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
+  protocols: zhProtocols,
   swim: zhSwim(format),
-  code: zhCode(format),
+  code: zhCodeErrors(format),
   codeView: zhCodeView(format),
-  crowd: zhCrowd(format),
-  codeNames: inLanguage(CODE_NAMES, 'zh'),
-  codeWords: inLanguage(CODE_WORDS, 'zh'),
-  ownText: zhOwnText(format),
+  crowd: zhLargeCluster(format),
+  codeNames: zhBuiltins,
+  codeWords: zhKeywords,
+  ownText: zhScriptTests(format),
 }

@@ -1,154 +1,23 @@
-/** What the page says when it opens, in Chinese. */
+/** The Chinese messages that the opening page needs. */
 
-import { choicesIn, messageKindsIn, protocolNamesIn } from './declared/protocols.ts'
-import { VIEW_NAMES } from './declared/views.ts'
-import type { Messages } from './en.ts'
+import type { OpeningMessages } from './en.ts'
 import { createFormat } from './format.ts'
-import { nodeName } from './node-name.ts'
-import { inLanguage } from './table.ts'
-import { zhGraph } from './zh-graph.ts'
-import { zhStamps } from './zh-stamps.ts'
-import { zhTime } from './zh-time.ts'
-import { zhViews } from './zh-views.ts'
+import { zhGraph } from './zh/graph.ts'
+import { zhChoices, zhMessageKinds, zhProtocolNames, zhStamps } from './zh/protocol-names.ts'
+import { zhShell, zhTime } from './zh/shell.ts'
+import { zhViewNames, zhViews } from './zh/views.ts'
 
 const format = createFormat('zh-CN')
-const { number, roughly, seconds } = format
 
-export const zh: Messages = {
+export const zh: OpeningMessages = {
   language: 'zh',
   format,
-  title: 'Gossip Playground',
-  skip: '跳转到集群',
-  nodes: (count) => `${number(count)} 个节点`,
-  beliefs: {
-    live: '存活',
-    stale: '过期',
-    removed: '已移除',
-    suspect: '可疑',
-    dead: '失效',
-    unknown: '未知',
-    self: '自身',
-  },
-  ends: { killed: '被终止', crashed: '崩溃', left: '离开', quit: '退出' },
-  truth: {
-    up: (sinceMs) => (sinceMs === 0 ? '从开始一直运行' : `从 ${roughly(sinceMs)}起运行`),
-    ended: (how, agoMs) => `${roughly(agoMs)}前${how}`,
-    absent: '尚未加入',
-    frozen: (forMs) => `已冻结 ${roughly(forMs)}`,
-  },
-  header: {
-    label: '工具栏',
-    summary: (count, protocol, manner, seed) =>
-      `${number(count)} 个节点 · ${[protocol, ...manner].join('，')} · 随机种子 ${seed}`,
-    change: '更改设置',
-    share: '分享',
-    shareTitle: '复制本次运行的链接',
-    language: '语言',
-    theme: '主题',
-    themes: { system: '跟随系统', light: '浅色', dark: '深色', projector: '投影' },
-    help: '帮助与快捷键',
-    menu: '语言、主题与帮助',
-    sizes: '节点数',
-  },
-  transport: {
-    label: '播放控制',
-    reset: '重置',
-    resetTitle: '回到起点（R）',
-    back: '后退一轮',
-    backTitle: '后退一轮（←）',
-    play: '播放',
-    pause: '暂停',
-    playTitle: '播放或暂停（空格）',
-    step: '下一轮',
-    stepTitle: '前进一轮（→）',
-    nextMessage: '下一条消息',
-    nextMessageTitle: '前进一条消息（]）',
-    backMessage: '后退一条消息',
-    backMessageTitle: '后退一条消息（[）',
-    kill: (node) => `终止 ${nodeName(node)}`,
-    restart: (node) => `重启 ${nodeName(node)}`,
-    speed: '速度',
-    speedOf: (rounds) => `${rounds === 0.25 ? '¼' : rounds === 0.5 ? '½' : number(rounds)} 轮/秒`,
-    fastest: '全速',
-    reached: (rounds) => `实际 ${number(rounds)} 轮/秒`,
-    reachedTitle: (rounds) => `速度：此浏览器运行该集群约可达 ${number(rounds)} 轮/秒`,
-    round: (round) => `第 ${number(round)} 轮`,
-    time: (ms) => seconds(ms),
-    onTheWay: (round) => `正前往第 ${number(round)} 轮…`,
-    position: '运行中的位置',
-    positionOf: (round, ms) => `第 ${number(round)} 轮，${seconds(ms)}`,
-    starting: (count) => `正在启动 ${number(count)} 个节点……`,
-    ended: (node, how) => `${nodeName(node)} ${how}`,
-    froze: (node) => `${nodeName(node)} 冻结`,
-    goesOn: (node) => `${nodeName(node)} 恢复运行`,
-    restarted: (node) => `${nodeName(node)} 重启`,
-    firstNoticed: (node, observer) => `${nodeName(observer)} 发觉 ${nodeName(node)} 失效`,
-    allNoticed: (node, belief) => {
-      if (belief === 'suspect') return `全体怀疑 ${nodeName(node)}`
-      return belief === 'dead' ? `全体判定 ${nodeName(node)} 失效` : `全体已发觉 ${nodeName(node)} 失效`
-    },
-    falseAlarm: (node) => `${nodeName(node)} 被怀疑`,
-    falseAlarms: (count) => `${number(count)} 个节点被怀疑`,
-    agreed: '已收敛',
-    more: (count) => `+${number(count)}`,
-    ways: '更多操作',
-    recording: '更多操作；正在录制视频',
-    computing: '正在计算…',
-  },
-  graph: {
-    label: '集群拓扑图',
-    zoomIn: '放大（I）',
-    zoomOut: '显示整个集群',
-    node: (name, truth, opinions) => `${name}，${truth}；其他节点中 ${opinions.join('，')}`,
-    opinions: {
-      live: (count) => `${number(count)} 个认为它存活`,
-      stale: (count) => `${number(count)} 个将它标记为过期`,
-      removed: (count) => `${number(count)} 个已将它移除`,
-      suspect: (count) => `${number(count)} 个怀疑它`,
-      dead: (count) => `${number(count)} 个判定它失效`,
-      unknown: (count) => `${number(count)} 个不知道它`,
-    },
-    signs: {
-      ahead: (ms) => (ms < 0 ? `−${roughly(-ms)}` : `+${roughly(ms)}`),
-      every: (ticks) => `${number(ticks)}×`,
-      clock: (ahead) => `时钟偏差 ${ahead}`,
-      slow: (every) => `变慢 ${every}`,
-      cutOff: (count) => `与 ${number(count)} 个节点隔断`,
-    },
-  },
-  breaking: {
-    anything: '制造故障',
-    anythingTitle: '节点、链路、消息和整个集群的全部故障（X）',
-  },
+  ...zhShell(format),
   ...zhGraph(format),
-  dialogs: {
-    learn: '学习',
-    tasks: '找出代码中的错误',
-    measure: '测量',
-    crowd: '大集群',
-    settings: '设置',
-    share: '分享本次运行',
-    help: '帮助',
-    close: '关闭',
-  },
-  panel: { label: '详情', larger: '显示更多详情', smaller: '显示更少详情' },
-  intro: {
-    heading: '图中是什么',
-    text: (workers) =>
-      `每个圆是一个节点，${workers === null ? '运行在独立的 Web Worker 中' : `全部运行在 ${workers} 个 Web Worker 中`}。它维护一份成员列表，并与其他节点交换消息。节点失效时没有任何通知，只能靠其他节点检测。`,
-    newHere: '初次使用？先看两分钟的课程：',
-    lesson: '谣言传遍所有节点',
-  },
-  news: {
-    more: (count) => `另有 ${number(count)} 个事件`,
-    failed: '集群未在运行。请关闭其他运行集群的标签页后重试，当前运行会保留。',
-  },
-  protocolNames: protocolNamesIn('zh'),
-  choices: choicesIn('zh'),
-  messageKinds: messageKindsIn('zh'),
+  protocolNames: zhProtocolNames,
+  choices: zhChoices,
+  messageKinds: zhMessageKinds,
   stamps: zhStamps(format),
   time: zhTime(format),
-  views: { ...zhViews(format), names: inLanguage(VIEW_NAMES, 'zh') },
-  dismiss: '关闭',
-  later: { loading: '正在加载…', failed: '这部分页面加载失败。', again: '重试' },
+  views: { ...zhViews(format), names: zhViewNames },
 }

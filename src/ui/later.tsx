@@ -1,53 +1,54 @@
+/** Lazy loading of components and of the messages that they need. */
 import { type ComponentType, useEffect, useReducer, useState } from 'react'
 import { laterMessages, loadLaterMessages } from '../locales/index.ts'
-import { LaterWordsContext, useWords } from './words.ts'
+import { useWords, WordsContext } from './words.ts'
 
-/** How each part is fetched, in the order in which the page knows of them. */
-const parts: (() => Promise<void>)[] = []
+/** The loader of every lazy component, in order of registration. */
+const loaders: (() => Promise<void>)[] = []
 
 /**
- * A part of the page that is fetched when it is first shown, and with it the words of all such parts, so that opening
- * the page need not wait for them. Until then `Meanwhile` stands in its place, or nothing. Where they cannot be fetched,
- * it says so and offers to try again; everything else goes on.
+ * Wraps a component that is loaded when it is first rendered, together with the full set of messages, which it provides
+ * to its subtree. Renders `Fallback`, or nothing, until then. If loading fails, it shows an error with a retry button
+ * and the rest of the page keeps working.
  */
 export function later<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
-  Meanwhile?: ComponentType,
+  Fallback?: ComponentType,
 ): ComponentType<Props> {
-  let Part: ComponentType<Props> | null = null
-  const fetchPart = async (): Promise<void> => {
-    Part ??= await load()
+  let Component: ComponentType<Props> | null = null
+  const loadComponent = async (): Promise<void> => {
+    Component ??= await load()
   }
-  parts.push(fetchPart)
+  loaders.push(loadComponent)
   return function Later(props: Props) {
-    const { language, later: sentences } = useWords()
-    const words = laterMessages(language)
-    const isThere = Part !== null && words !== null
+    const { language, later: loading } = useWords()
+    const messages = laterMessages(language)
+    const isLoaded = Component !== null && messages !== null
     const [attempt, setAttempt] = useState(0)
-    const [, showFetched] = useReducer((times: number) => times + 1, 0)
+    const [, rerender] = useReducer((times: number) => times + 1, 0)
     const [failed, setFailed] = useState(false)
-    // biome-ignore lint/correctness/useExhaustiveDependencies: each attempt fetches once more.
+    // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt must load again.
     useEffect(() => {
-      if (isThere) return
-      let wanted = true
-      Promise.all([fetchPart(), loadLaterMessages(language)]).then(
-        () => wanted && showFetched(),
-        () => wanted && setFailed(true),
+      if (isLoaded) return
+      let isCurrent = true
+      Promise.all([loadComponent(), loadLaterMessages(language)]).then(
+        () => isCurrent && rerender(),
+        () => isCurrent && setFailed(true),
       )
       return () => {
-        wanted = false
+        isCurrent = false
       }
     }, [attempt, language])
-    if (Part && words)
+    if (Component && messages)
       return (
-        <LaterWordsContext value={words}>
-          <Part {...props} />
-        </LaterWordsContext>
+        <WordsContext value={messages}>
+          <Component {...props} />
+        </WordsContext>
       )
-    if (!failed) return Meanwhile ? <Meanwhile /> : null
+    if (!failed) return Fallback ? <Fallback /> : null
     return (
       <p className="note" role="alert">
-        {sentences.failed}{' '}
+        {loading.failed}{' '}
         <button
           type="button"
           onClick={() => {
@@ -55,7 +56,7 @@ export function later<Props extends object>(
             setAttempt(attempt + 1)
           }}
         >
-          {sentences.again}
+          {loading.again}
         </button>
       </p>
     )
@@ -63,10 +64,10 @@ export function later<Props extends object>(
 }
 
 /**
- * Fetches every part that was not shown yet, one after the other, so that nobody has to wait for one: the page calls it
- * once it is open. One that cannot be fetched now is tried again when it is shown.
+ * Prefetches all lazy components, one at a time. The page calls this once it has opened. A component that fails to load
+ * now is retried when it is rendered.
  */
 export async function fetchParts(): Promise<void> {
-  // A part that was fetched may know of more.
-  for (const fetchPart of parts) await fetchPart().catch(() => undefined)
+  // Loading a component can register more loaders; the loop picks them up.
+  for (const loadComponent of loaders) await loadComponent().catch(() => undefined)
 }

@@ -1,0 +1,93 @@
+/** Diagnostics of the teaching language, worded for beginners, in English. */
+import type { Complaint, ComplaintCode } from '../../core/complaint.ts'
+import type { Format } from '../format.ts'
+
+type Values = Complaint['values']
+
+/** The types of values, with their articles. */
+const KINDS: Readonly<Record<string, string>> = {
+  nothing: 'nothing (null)',
+  truth: 'true or false',
+  number: 'a number',
+  text: 'a string',
+  list: 'a list',
+  table: 'a list with a number for each member',
+  record: 'a record',
+}
+
+const SIZES: Readonly<Record<string, string>> = {
+  list: 'This list',
+  text: 'This string',
+  value: 'The copied value',
+  state: 'The node’s state',
+  messages: 'The number of messages',
+}
+
+const code = (text: string | number | undefined): string => `\`${String(text).slice(0, 40)}\``
+const meant = (name: string | number | undefined): string => (name ? ` Did you mean ${code(name)}?` : '')
+
+export const enCodeErrors = ({ number, plural }: Format) => {
+  const figure = (value: string | number | undefined): string =>
+    typeof value === 'number' && Number.isFinite(value) ? number(value) : String(value)
+  const sentences: Readonly<Record<ComplaintCode, (values: Values, piece: string) => string>> = {
+    syntax: (_, piece) =>
+      piece === ''
+        ? 'The script ends unexpectedly. Is a bracket missing?'
+        : `${code(piece)} is not expected here. Is a bracket, a comma or an operator missing before it?`,
+    'no-end': (_, piece) => `${code(piece)} is never closed.`,
+    'too-long': ({ maximum }) => `The script is too long: ${figure(maximum)} characters at most.`,
+    'too-deep': () => 'This is nested too deeply. Split it into several functions.',
+    'not-in-language': (_, piece) => `${code(piece)} is not part of this language.`,
+    otherwise: ({ wrote, write }) => `Write ${code(write)} here, not ${code(wrote)}.`,
+    'lonely-else': () => '`else` must come right after the `}` of an `if (…) { … }`.',
+    'no-print': () =>
+      'There is no print function. Run the script and step through a call: the values appear beside each line.',
+    'only-functions': () => 'Only functions, let and const are allowed here. Put this line into a function.',
+    'unknown-name': ({ name, meant: other }) => `${code(name)} is not defined.${meant(other)}`,
+    'new-name': ({ name, meant: other }) =>
+      other
+        ? `${code(name)} is not defined.${meant(other)}`
+        : `${code(name)} is new. Write ${code(`let ${name} = …`)} the first time.`,
+    'unknown-function': ({ name, meant: other }) => `There is no function ${code(name)}.${meant(other)}`,
+    'unknown-operator': ({ name, meant: other }) => `There is no operator ${code(name)}.${meant(other)}`,
+    'taken-name': ({ name }) => `${code(name)} is already defined. Choose another name.`,
+    constant: ({ name }) => `${code(name)} cannot be changed.`,
+    arguments: ({ name, count, least, most }) =>
+      least === most
+        ? `${code(name)} takes ${plural(Number(most), `${figure(most)} argument`, `${figure(most)} arguments`)}, not ${figure(count)}.`
+        : `${code(name)} takes ${figure(least)} to ${figure(most)} arguments, not ${figure(count)}.`,
+    'missing-name': ({ name }) =>
+      `The script must define ${code(name)}. Add a line such as ${code(`let ${name} = perMember(0)`)}.`,
+    'wrong-kind': ({ found, wanted }, piece) =>
+      `In ${code(piece)} there is ${KINDS[String(found)]} where ${KINDS[String(wanted)]} is needed.`,
+    'no-number': (_, piece) => `${code(piece)} has no result.`,
+    'not-whole': ({ value, minimum, maximum }) =>
+      `A whole number from ${figure(minimum)} to ${figure(maximum)} is needed here, not ${figure(value)}.`,
+    'no-entry': ({ index, length }, piece) =>
+      length === 0
+        ? `${code(piece)}: the list is empty.`
+        : `${code(piece)}: the list has no entry ${figure(index)}. The first is 0, and the last ${figure(Number(length) - 1)}.`,
+    'no-field': ({ name, meant: other }) => `This record has no field ${code(name)}.${meant(other)}`,
+    'too-many-steps': ({ maximum }) =>
+      `This took more than ${figure(maximum)} steps and was stopped. Is there an infinite loop?`,
+    'too-many-calls': () => 'Too many nested calls. Does a function call itself forever?',
+    'too-large': ({ what, maximum }) =>
+      maximum === undefined
+        ? `${SIZES[String(what)]} is too large, or contains itself.`
+        : `${SIZES[String(what)]} is too large: ${figure(maximum)} at most.`,
+    'to-itself': () => 'A node cannot send a message to itself.',
+    'unknown-kind': ({ name, kinds }) =>
+      `There is no message kind called ${code(name)}. The kinds are ${kinds}.`,
+    'unknown-transport': ({ name }) =>
+      `The transport must be ${code("'datagram'")} or ${code("'stream'")}, not ${code(name)}.`,
+    'not-per-member': ({ name }) =>
+      `${code(name)} must be a list with a number for each member, such as perMember(0).`,
+    'no-sense': () => 'It received a malformed message from a node that runs a custom script.',
+    'not-to-be-shown': ({ name, value }) => `${figure(value)} is not allowed in ${code(name)}.`,
+  }
+  return {
+    /** Formats a diagnostic, prefixed with its line number. */
+    complaint: ({ code: of, line, piece, values }: Complaint): string =>
+      `${line > 0 ? `Line ${number(line)}: ` : ''}${sentences[of](values, piece)}`,
+  }
+}

@@ -1,0 +1,125 @@
+/** Test results for a user’s script, the invariants, and the find-the-bug tasks, in English. */
+
+import type { ByName, TaskWords } from '../declared-words.ts'
+import type { Format } from '../format.ts'
+
+export const enScriptTests = ({ number, plural }: Format) => ({
+  heading: 'The nodes run a custom script',
+  whatBroke: 'What did I break?',
+  withoutIt: 'Run the built-in protocol',
+  task: 'Find the bug',
+  tasks: 'Find the bug in the code',
+  tasksLead:
+    'Each task is the protocol’s script with one bug. Watch the cluster, step through the code, and fix it.',
+  taskLead:
+    'Find the bug, fix it, and press “Run tests”. Close the editor to step through a call line by line.',
+  judge: 'Run tests',
+  cannotRun: 'Your script cannot run yet.',
+  mended: 'Fixed: every invariant holds, and the cluster behaves like the built-in protocol.',
+  trying: (runs: number): string => `Small clusters with random faults: ${number(runs)} tested …`,
+  over: (laws: number, runs: number): string =>
+    laws === 0
+      ? `Nothing: in ${number(runs)} runs with random faults every invariant held, and the cluster behaved like the built-in protocol.`
+      : `${plural(laws, 'One invariant', `${number(laws)} invariants`)} did not hold in ${number(runs)} runs with random faults.`,
+  brokenIn: (breaking: number, runs: number): string =>
+    `Violated in ${number(breaking)} of ${number(runs)} runs.`,
+  notYet:
+    'Not yet. “Show me” goes to a moment where the bug appears. Edit the script and run the tests again.',
+  nextTask: (title: string): string => `Next task: ${title}`,
+  allMended: 'You have fixed all of them.',
+  /** Describes where a run diverges from the built-in protocol. `here` and `there` are clauses without a full stop. */
+  parts: (when: string, here: string | null, there: string | null): string => {
+    const first = `The first difference is in ${when}.`
+    if (here === there)
+      return `${first} With both your script and the built-in protocol, ${here}, but not in the same way.`
+    if (here === null)
+      return `${first} With the built-in protocol, ${there}. With your script, that does not happen.`
+    if (there === null)
+      return `${first} With your script, ${here}. With the built-in protocol, that does not happen.`
+    return `${first} Next with the built-in protocol: ${there}. Next with your script: ${here}.`
+  },
+  falls: (when: string): string => `First violation: ${when}`,
+  back: 'Back to my run',
+  show: 'Show me',
+  lost: 'The worker that ran the tests has stopped.',
+  /** By invariant name. */
+  laws: {
+    alive: 'No node crashes.',
+    accounted: 'Every message arrives, is lost, or is still in flight.',
+    obeyed: 'Only a fault keeps a message from arriving.',
+    timely: 'A message goes to another node and takes time to arrive.',
+    numbered: 'A node numbers its messages consecutively.',
+    silent: 'A node that is down or paused does nothing.',
+    selfish: 'No node marks itself stale or removed.',
+    forward: 'A timestamp in a list never decreases.',
+    invented: 'No timestamp is invented: each one was issued by its member.',
+    continuous: 'Each belief change starts from the previous belief.',
+    aged: 'What a node believes of a member follows from the age of its timestamp.',
+    judged: 'A belief change uses the timestamp’s age at that moment.',
+    mortal: 'No node believes a failed node is alive for longer than T_fail.',
+    roused: 'A node that resumes checks its list before it reads queued messages.',
+    called: 'Each round a node contacts as many members as the fanout says.',
+    carried: 'A full member list is sent over a stream.',
+    aloof: 'No node contacts a member that it has removed.',
+    patient: 'No member is declared dead before it has been silent for T_fail.',
+    ascending: 'A member’s counter never decreases.',
+    echoed: 'No member is marked alive before it has replied.',
+    quarantined: 'No node accepts updates about a removed member during its quarantine.',
+    voted: 'No member is declared dead before two members have suspected it.',
+    unique: 'No node lists two processes with the same name at once.',
+    same: 'The cluster behaves as it does with the built-in protocol.',
+  },
+})
+
+export const enTasks: ByName<TaskWords> = {
+  mute: {
+    title: 'No messages',
+    seen: 'The rounds go by, and no node hears of any other.',
+    hint: 'What does a node do each round? One of its functions is empty.',
+  },
+  unstamped: {
+    title: 'Stale while running',
+    seen: 'All nodes run, but after a while they mark each other stale.',
+    hint: 'A timestamp says when its node last gossiped. Where does a node update its own?',
+  },
+  backward: {
+    title: 'Only old updates',
+    seen: 'Lists are sent, but no node learns anything from them.',
+    hint: 'Step through a node that reads a message, and look at isNewer for each member.',
+  },
+  thrifty: {
+    title: 'Fanout has no effect',
+    seen: 'Set the fanout to 3: updates spread no faster than before.',
+    hint: 'Gossip decides how many nodes are contacted. What does it pass to selectRandomNode?',
+  },
+  loyal: {
+    title: 'Always the same peer',
+    seen: 'Every node contacts the same peer. When it is killed, updates hardly spread.',
+    hint: 'Gossip should choose at random. Where is the random choice?',
+  },
+  hoarder: {
+    title: 'No cleanup',
+    seen: 'Kill a node and wait until it is removed: its timestamp is still in the lists.',
+    hint: 'What happens to an entry that is older than T_cleanup?',
+  },
+  undead: {
+    title: 'Stale members are gossiped',
+    seen: 'Messages contain members that their sender marked stale long ago.',
+    hint: 'Which members does a node leave out of the list that it sends? It never leaves out itself.',
+  },
+  credulous: {
+    title: 'Back from the dead',
+    seen: 'A killed node is marked alive again when another node resumes with an old list.',
+    hint: 'Pause a node for longer than T_fail. What does the first node that hears from it believe?',
+  },
+  oversleeper: {
+    title: 'Late detection',
+    seen: 'A node stays alive in a list for a moment longer than T_fail.',
+    hint: 'A node wakes when its alarm is due. Where is the alarm set when a new timestamp arrives?',
+  },
+  punctual: {
+    title: 'To the millisecond',
+    seen: 'A node is marked stale when its timestamp is exactly as old as T_fail, and not older.',
+    hint: 'One character is missing. Check each place where an age is compared with T_fail.',
+  },
+}

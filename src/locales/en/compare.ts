@@ -1,0 +1,83 @@
+/** The Compare view, in English. */
+
+export const enCompare = {
+  compare: {
+    lead: 'A comparison run repeats this run with one thing changed. Both run side by side on one timeline.',
+    try: 'The same, but …',
+    tooLarge: (most: number): string =>
+      `Two clusters of up to ${most} nodes can be compared. Choose fewer nodes in the settings.`,
+    what: 'What if this were different:',
+    value: 'Value',
+    noFaults: 'Without scheduled faults',
+    start: 'Compare',
+    end: 'Stop comparing',
+    change: 'Change',
+    picture: 'Picture',
+    here: 'This run',
+    there: 'Comparison run',
+    difference: 'Difference',
+    same: '=',
+    nothing: 'The same run',
+    is: (name: string, value: string): string => `${name}: ${value}`,
+    with: (deed: string): string => `With “${deed}”`,
+    without: (deed: string): string => `Without “${deed}”`,
+    more: (count: number): string => `${count} more`,
+    slider: 'Share of the view for each run',
+    both: 'Break both',
+    bothTitle: 'A fault applies to both runs. If off, it applies only to the run in which you inject it.',
+    alike: 'The two runs are identical so far.',
+    atOnce: 'The two runs differ from the start.',
+    otherPace: 'The two runs have rounds of different lengths, so they have no events in common.',
+    parted: 'runs diverge',
+    part: (time: string): string => `The runs diverge in ${time}.`,
+    /** Short descriptions of events, by type. */
+    deeds: {
+      send: (node: string, other: string): string => `${node} contacts ${other}`,
+      deliver: (node: string): string => `${node} receives a message`,
+      drop: (node: string): string => `a message to ${node} is lost`,
+      up: (node: string): string => `${node} starts`,
+      down: (node: string): string => `${node} goes down`,
+      pause: (node: string): string => `${node} pauses or resumes`,
+      touch: (node: string, other: string): string =>
+        `a message from ${node} to ${other} is affected by a fault`,
+      learn: (node: string, other: string): string =>
+        node === other ? `${node} updates its own entry` : `${node} hears of ${other}`,
+      note: (node: string, other: string): string => `${node} updates its state for ${other}`,
+    },
+    instead: (node: string, there: string, here: string): string =>
+      `In the comparison run ${node} contacts ${there} instead of ${here}.`,
+    /** The same message has a different latency in the two runs. */
+    takes: (node: string, other: string, isLonger: boolean): string =>
+      `In the comparison run the message from ${node} to ${other} takes ${isLonger ? 'longer' : 'less time'}.`,
+    otherwise: (deed: string): string => `In both runs ${deed}, but not in the same way.`,
+    onlyHere: (deed: string): string => `Only in this run ${deed}.`,
+    onlyThere: (deed: string): string => `Only in the comparison run ${deed}.`,
+    each: (here: string, there: string): string => `In this run ${here}; in the comparison run ${there}.`,
+    before: (count: string, isOne: boolean): string =>
+      `${count} ${isOne ? 'event' : 'events'} identical before`,
+    after: (share: string): string => `${share} of the deliveries after`,
+    comma: ', ',
+    /** A badge on a node: how many beliefs about it differ between the runs. */
+    sign: (count: number): string => `≠${count}`,
+    /** How many beliefs are different now, and about whom; `more` says that there are others. */
+    differ: (count: number, nodes: readonly string[], more: boolean): string =>
+      `Now ${count === 1 ? '1 belief differs' : `${count} beliefs differ`} (marked), about ${nodes.join(', ')}${more ? ' and others' : ''}.`,
+    lit: 'Messages with a ring, and bold lines, are in only one of the two runs.',
+    rows: {
+      noticed: 'Failures detected by all',
+      noticingFirst: 'Time to first detection',
+      noticing: 'Time until all detected it',
+      declaring: 'Time until all treated it as failed',
+      doubts: 'False positives',
+      messages: 'Messages per node and round',
+      bytes: 'Bytes per node and round',
+      spread: 'Rounds until all had the followed timestamp',
+    },
+    oneSeed: 'This is the result of one seed.',
+    measure: 'Measure over many runs',
+    withoutThis: 'Compare without this',
+    withThis: 'Compare with this changed',
+    branch: 'Compare',
+    branchTitle: (name: string): string => `Compare this run with “${name}”`,
+  },
+}

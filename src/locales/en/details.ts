@@ -1,0 +1,133 @@
+/** Details of a node, a message or a matrix cell, in English. */
+import { type Format, probabilityIn } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const enNode = ({ number, plural }: Format) => ({
+  observer: {
+    see: (node: number): string => `View as ${nodeName(node)}`,
+    seeTitle: 'Show the cluster as this node sees it (E)',
+    heading: (node: number): string => `Viewing as ${nodeName(node)}`,
+    text: 'Centres and rings show what it believes. Where it is wrong, a small badge shows the actual state.',
+    ended: 'This process has ended and has no beliefs.',
+    mistaken: (count: number): string =>
+      count === 0
+        ? 'All its beliefs are correct.'
+        : `It is wrong about ${number(count)} ${plural(count, 'member', 'members')}.`,
+    stop: 'Show the actual state',
+  },
+  node: {
+    worker: (name: string): string => `worker ${name}`,
+    clock: (time: string): string => `clock: ${time}`,
+    actions: (node: number): string => `Actions for ${nodeName(node)}`,
+    more: 'More',
+    close: 'Close the member list',
+    holders: {
+      heading: (node: number): string => `What the others hold for ${nodeName(node)}`,
+      rule: {
+        timestamp: (timeout: string): string =>
+          `An entry goes stale ${timeout} after its timestamp (T_fail).`,
+        heartbeat: (timeout: string): string =>
+          `An entry goes stale ${timeout} after its heartbeat last increased (T_fail).`,
+      },
+      runOn: 'Run to the next event',
+    },
+  },
+  /** One-line tooltips for the hovered or focused element. */
+  tips: {
+    body: (name: string, state: string): string => `${name}: ${state}`,
+    ring: (name: string, opinions: readonly string[]): string =>
+      opinions.length === 0 ? `No other node is running` : `${name}’s ring: ${opinions.join(', ')}`,
+    message: (kind: string, from: string, to: string): string =>
+      `${from} → ${to}: ${kind}. Click to open it.`,
+  },
+  faultOn: (fault: string, node: number): string => `${fault} ${nodeName(node)}`,
+  message: {
+    sent: (kind: string, ago: string, bytes: number): string =>
+      `${kind}, sent ${ago} ago, ${number(bytes)} ${plural(bytes, 'byte', 'bytes')}`,
+    carries: 'in the message',
+    held: (receiver: string): string => `${receiver} holds`,
+    isNew: '▲ new',
+    empty: 'It carries no entries.',
+    actions: 'Actions',
+  },
+  members: {
+    heading: 'Member list',
+    caption: (observer: number, time: string): string => `what ${nodeName(observer)} believes at ${time}`,
+    member: 'member',
+    none: '–',
+    ended: 'This process has ended and has no beliefs.',
+    follow: (member: number, stamp: string): string => `Follow ${nodeName(member)}’s ${stamp}`,
+    followTitle: 'Follow it through the cluster',
+  },
+  twin: {
+    caption: 'All nodes: actual state, and what the others believe',
+    node: 'node',
+    truth: 'actual state',
+    ages: 'age at the others',
+    actions: 'action',
+    range: (least: string, most: string): string => (least === most ? least : `${least} – ${most}`),
+    select: (node: number): string => `Show ${nodeName(node)}’s member list`,
+  },
+})
+
+export const enMatrix = ({ number, plural }: Format) => ({
+  matrix: {
+    label: 'Matrix: observers down, members across',
+    lead: 'Each row shows what one node believes about the others. Select a cell for details.',
+    leadAges:
+      'Each row shows what one node believes about the others. The paler a cell, the older its information. Select a cell for details.',
+    sort: 'Sort by',
+    sorts: { id: 'id', age: 'age', side: 'side' },
+  },
+  answer: {
+    heading: (observer: number, member: number): string =>
+      `What ${nodeName(observer)} knows about ${observer === member ? 'itself' : nodeName(member)}`,
+    close: 'Close',
+    chain: (hops: number): string =>
+      hops === 0
+        ? 'No message brought this.'
+        : `${number(hops)} ${plural(hops, 'message', 'messages')} brought it here:`,
+    origin: (node: number): string => `${nodeName(node)} itself`,
+    lost: {
+      'let-go': (node: number): string => `${nodeName(node)}; the rounds before are no longer in memory`,
+      unexplained: (node: number): string => `${nodeName(node)}, from an unknown source`,
+    },
+    hop: (from: string, to: string): string => `${from} → ${to}`,
+    times: (sent: string, read: string): string => `${sent} → ${read}`,
+    seek: 'Go to the moment it was read',
+    follow: (member: number): string => `Follow this information about ${nodeName(member)}`,
+  },
+})
+
+export const enHeartbeats = (format: Format) => ({
+  phi: {
+    column: 'φ',
+    heading: (node: number): string => `φ of ${nodeName(node)} at each other node`,
+    summary: (highest: string, threshold: number, reached: number, all: number): string =>
+      `highest ${highest} · ${format.number(reached)} of ${format.number(all)} reached ${format.number(threshold)}`,
+  },
+  rumour: {
+    heading: 'Rumour',
+    phases: [
+      'susceptible: has not heard it',
+      'infected: is spreading it',
+      'removed: has stopped spreading it',
+    ],
+    told: (times: number, misses: number): string =>
+      `sent ${format.number(times)} ${format.plural(times, 'time', 'times')} · ${format.number(misses)} useless in a row`,
+  },
+  /** The probability of a false positive. */
+  mistake: {
+    unbounded:
+      'P(mistake): there is no useful bound for these settings. Run them and count the false positives.',
+    atMost: (probability: number): string => `P(mistake) ≤ ${probabilityIn(format, probability)}`,
+    below: (probability: number): string => `P(mistake) < ${probabilityIn(format, probability)}`,
+  },
+})
+
+export const enSwim = ({ number, plural }: Format) => ({
+  healthy: 'local health: good',
+  slow: (score: number): string => `local health: degraded, timeouts ×${number(score + 1)}`,
+  confirmed: (count: number): string => `confirmed by ${number(count)} ${plural(count, 'other', 'others')}`,
+  conflict: 'conflict',
+})

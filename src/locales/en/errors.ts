@@ -1,0 +1,90 @@
+/** Errors in scenarios, links, files and API calls, each with its remedy, in English. */
+import type { Problem, ProblemCode } from '../../core/problem.ts'
+import type { ParameterWords } from '../declared-words.ts'
+import type { Format } from '../format.ts'
+import { labelOf } from '../label.ts'
+
+/** Labels for keys of scenarios, actions and API calls that are not parameters. */
+const KEYS: Readonly<Record<string, ParameterWords>> = {
+  nodes: { label: 'The number of nodes', hint: '' },
+  at: { label: 'The tick of an action', hint: '' },
+  node: { label: 'The node', hint: '' },
+  rounds: { label: 'The number of rounds', hint: '' },
+  tick: { label: 'The tick', hint: '' },
+  stamp: { label: 'The timestamp', hint: '' },
+  kind: { label: 'The kind of an action', hint: '' },
+}
+
+const quoted = (text: string | number | undefined): string => `“${String(text).slice(0, 40)}”`
+
+/** Messages by error code. `parameters` supplies the labels of parameters and action fields. */
+export const enErrors = (
+  { number }: Format,
+  parameters: Readonly<Record<string, ParameterWords>>,
+): Readonly<Record<ProblemCode, (values: Problem['values']) => string>> => {
+  const named = { ...parameters, ...KEYS }
+  const label = (name: string | number | undefined): string => labelOf(named, String(name))
+  const figure = (value: string | number | undefined): string =>
+    typeof value === 'number' ? number(value) : String(value)
+  return {
+    'not-a-scenario': () =>
+      'This is not a scenario. A scenario is an object such as { "version": 1, "nodes": 12, "seed": 7 }.',
+    'unknown-version': ({ value }) =>
+      `This scenario has version ${quoted(value)}, but this page reads version 1. Set the version to 1, or open it on a newer page.`,
+    'unknown-key': ({ name }) =>
+      `A scenario has no field called ${quoted(name)}. Remove it or check the spelling. The fields are version, protocol, nodes, seed, params, actions and code.`,
+    'unknown-protocol': ({ value }) =>
+      `There is no protocol called ${quoted(value)}. Choose one from the settings.`,
+    'not-a-name': ({ name }) =>
+      `${quoted(name)} is not a valid name. Use letters and digits, start with a letter, and use each name once.`,
+    'unknown-parameter': ({ name }) =>
+      `There is no parameter called ${quoted(name)}. Remove it or check the spelling.`,
+    'unknown-action': ({ value, kinds }) =>
+      `There is no action called ${quoted(value)}. The actions are ${kinds}.`,
+    'not-a-number': ({ name }) => `${label(name)} must be a number. Use digits.`,
+    'not-whole': ({ name, value }) =>
+      `${label(name)} must be a whole number, not ${figure(value)}. Round it up or down.`,
+    'not-a-choice': ({ name, choices }) => `${label(name)} must be one of: ${choices}.`,
+    'not-a-switch': ({ name }) => `${label(name)} must be true or false.`,
+    'not-members': ({ name, maximum }) =>
+      `${label(name)} must be a list of nodes such as 0-5,8, none above ${figure(maximum)}.`,
+    'not-some': ({ name }) =>
+      `${label(name)} must be some of the nodes, but not all. Include at least one, and leave out at least one.`,
+    'already-there': ({ node }) =>
+      `n${node} is in the cluster from the start and cannot join. Kill it first, or let the next node join.`,
+    'not-there-yet': ({ node }) => `n${node} has not joined by then. Choose a later time or another node.`,
+    'to-itself': ({ name }) => `${label(name)} is the same node twice. Choose two different nodes.`,
+    'out-of-range': ({ name, value, minimum, maximum }) =>
+      `${label(name)} must be between ${figure(minimum)} and ${figure(maximum)}, not ${figure(value)}.`,
+    'out-of-order': ({ low, high }) =>
+      `${label(high)} must not be less than ${label(low)}. Raise the first or lower the second.`,
+    missing: ({ name }) => `An action is incomplete. Add this field: ${label(name)}.`,
+    'no-such-action': () => 'This is no longer scheduled.',
+    'too-many-actions': ({ value, maximum }) =>
+      `${figure(value)} actions are too many: a run can have ${figure(maximum)}. Remove some, or reset the run.`,
+    'not-a-lesson': ({ name }) =>
+      `This is not a lesson that the page can open: “${name}” is missing or wrong. Ask for the link again.`,
+    'not-json': () => 'No run could be read here. The link or file may be incomplete: copy all of it again.',
+    'too-long': ({ maximum }) => `This is too long to open. The limit is ${figure(maximum)} characters.`,
+    'too-long-for-file': ({ maximum }) =>
+      `With all its branches this run is too long for a file: the limit is ${figure(maximum)} characters. Share the current branch as a link instead.`,
+    'too-long-for-link': () => 'This run is too long for a link. Save it as a file instead.',
+    'other-digest': () =>
+      'This run differs from the original: the digests do not match. It may come from another version of the page.',
+    'other-rules': () =>
+      'This run differs from when it was shared, because the rules of its protocol or of a fault were corrected since.',
+    'silence-too-short': ({ name, neededMs }) =>
+      `${label(name)} must be longer than a round and a message together, ${figure(neededMs)} ms. Otherwise there will be false positives.`,
+    'answer-too-late': ({ name, neededMs }) =>
+      `A ping and its ack can take ${figure(neededMs)} ms, and ${label(name)} is shorter. Healthy nodes will seem not to answer.`,
+    'help-too-late': ({ name, neededMs }) =>
+      `Indirect probes can take ${figure(neededMs)} ms, and ${label(name)} is shorter. Their acks arrive after the probe has ended.`,
+    'intervals-too-long': ({ name, neededMs }) =>
+      `A heartbeat comes every ${figure(neededMs)} ms, and ${label(name)} is shorter. No interval will be recorded.`,
+    'too-many-branches': ({ maximum }) =>
+      `The page keeps at most ${figure(maximum)} branches. Save the run as a file, then reload the page to start again.`,
+    'no-news': ({ rounds }) =>
+      `No such event for ${rounds} rounds. Kill a node, or wait for another kind of event.`,
+    'no-cluster': () => 'The cluster is not running, so nothing was done. Reload the page: the run is kept.',
+  }
+}

@@ -1,0 +1,103 @@
+/** The event log, in English. */
+import type { Belief } from '../../core/belief.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+import { type Believes, enBelieves } from './views.ts'
+
+const isFirst: Believes = {
+  ...enBelieves,
+  stale: (observer, member) => `${nodeName(observer)} is the first to mark ${nodeName(member)} stale`,
+  removed: (observer, member) => `${nodeName(observer)} is the first to remove ${nodeName(member)}`,
+  suspect: (observer, member) => `${nodeName(observer)} is the first to suspect ${nodeName(member)}`,
+  dead: (observer, member) => `${nodeName(observer)} is the first to declare ${nodeName(member)} dead`,
+}
+
+function byAll(name: string, belief: Belief | null): string {
+  switch (belief) {
+    case 'stale':
+      return `all nodes have marked ${name} stale`
+    case 'suspect':
+      return `all nodes suspect ${name}`
+    case 'dead':
+      return `all nodes have declared ${name} dead`
+    case 'removed':
+      return `all nodes have removed ${name}`
+    default:
+      return `no node believes ${name} is alive`
+  }
+}
+
+function action(name: string, belief: Belief): string {
+  switch (belief) {
+    case 'stale':
+      return `mark ${name} stale`
+    case 'dead':
+      return `declare ${name} dead`
+    case 'removed':
+      return `remove ${name}`
+    default:
+      return `suspect ${name}`
+  }
+}
+
+export const enEvents = ({ number, plural }: Format) => ({
+  happened: {
+    killed: (node: number): string => `${nodeName(node)} was killed`,
+    crashed: (node: number): string => `${nodeName(node)} crashed`,
+    left: (node: number): string => `${nodeName(node)} left`,
+    quit: (node: number): string => `${nodeName(node)} quit`,
+    froze: (node: number): string => `${nodeName(node)} was paused`,
+    goesOn: (node: number): string => `${nodeName(node)} resumed`,
+    restarted: (node: number): string => `${nodeName(node)} restarted`,
+    agreed: 'converged: all beliefs are correct',
+    joined: (sentences: readonly string[]): string => `${sentences.join('; ')}.`,
+    isFirst,
+    /** Several observers reach the same belief in one tick, before any other. */
+    tie: (count: number, member: number, belief: Belief): string =>
+      `${number(count)} nodes ${action(nodeName(member), belief)} at the same moment`,
+    /** The same, short enough for a timeline mark. */
+    tieMark: (count: number, member: number, belief: Belief): string =>
+      `${number(count)} nodes ${action(nodeName(member), belief)}`,
+    falseAlarm: (what: string): string => `false positive: ${what}`,
+    over: (what: string): string => `ended: ${what}`,
+    cutOff: (what: string): string => `cut off: ${what}`,
+    /** All other nodes hold `belief`. Null means that their beliefs differ, but none is alive. */
+    byAll: (member: number, belief: Belief | null): string => byAll(nodeName(member), belief),
+    doubted: {
+      of: (count: number, member: number): string =>
+        `${number(count)} ${plural(count, 'node no longer believes', 'nodes no longer believe')} ${nodeName(member)} is alive`,
+      by: (observer: number, count: number): string =>
+        `${nodeName(observer)} no longer believes ${number(count)} ${plural(count, 'other is', 'others are')} alive`,
+      /** Counted over an interval, so nearly all beliefs may be correct at any one moment. */
+      all: (count: number): string =>
+        `${number(count)} nodes were each suspected or marked as failed by another`,
+    },
+    again: {
+      one: (observer: number, member: number): string =>
+        `${nodeName(observer)} believes ${nodeName(member)} is alive again`,
+      of: (count: number, member: number): string =>
+        `${number(count)} ${plural(count, 'node believes', 'nodes believe')} ${nodeName(member)} is alive again`,
+      by: (observer: number, count: number): string =>
+        `${nodeName(observer)} believes ${number(count)} ${plural(count, 'other is', 'others are')} alive again`,
+      all: (count: number): string => `${number(count)} nodes are believed alive again`,
+    },
+  },
+  newsList: {
+    none: 'No events yet.',
+    noneSuch: 'No such events yet.',
+    seek: (round: string, seconds: string): string => `Go to ${round} (${seconds})`,
+    ahead: (count: number): string => `${number(count)} later`,
+    aheadTitle: 'Go to the next one',
+    older: (count: number): string => `${number(count)} earlier`,
+    filter: 'Filter events',
+    kinds: {
+      deaths: 'Failures',
+      noticed: 'Detected',
+      alarms: 'Suspicions',
+      agreed: 'Converged',
+      faults: 'Faults',
+    },
+    node: 'Node',
+    everyNode: 'all nodes',
+  },
+})

@@ -1,0 +1,93 @@
+/** The fault menu, its forms and the timeline of scheduled faults, in English. */
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const enFaultMenu = ({ number }: Format) => {
+  return {
+    /** Dialog headings, by the kind of target. */
+    headings: {
+      link: (from: number, to: number): string => `Link ${nodeName(from)} – ${nodeName(to)}`,
+      message: (from: number, to: number): string => `Message ${nodeName(from)} → ${nodeName(to)}`,
+      cluster: 'The whole cluster',
+      scheduled: 'Scheduled',
+    },
+    crashNotice: (nodes: readonly number[], message: string): string => {
+      const [first = 0, last = first] = [nodes[0], nodes.at(-1)]
+      const who =
+        first === last
+          ? nodeName(first)
+          : `A worker with ${number(nodes.length)} nodes (${nodeName(first)} to ${nodeName(last)})`
+      return `${who} crashed (${message}). The other nodes keep running.`
+    },
+    lanes: {
+      label: 'Scheduled',
+      at: (what: string, when: string): string => `${what}, ${when}`,
+      whenOpen: (from: string): string => `from ${from} on`,
+      keys: 'Left and right move it by one round; with Shift they move its end, with Alt its start. Up and down select another. Delete removes it, Enter shows more.',
+      many: (count: number, when: string): string => `${number(count)} scheduled in ${when}: show all`,
+      fewer: 'Show fewer lanes',
+    },
+    menu: {
+      moreFor: (node: number): string => `More actions for ${nodeName(node)}`,
+      more: (name: string): string => `${name} …`,
+      adjust: (name: string): string => `${name}: options and time`,
+      how: 'Click a fault to apply it now. The button beside it sets the options and the round.',
+      nothing: 'Nothing to do here right now.',
+      back: 'Back',
+      change: (what: string): string => `Change to: ${what}`,
+      remove: 'Remove',
+      removeThis: (what: string): string => `Remove: ${what}`,
+      removeAll: (count: number): string => `Clear the schedule (${number(count)})`,
+      scheduledCount: (count: number): string => `Scheduled faults (${number(count)})`,
+      scheduledDoes: 'Change, move or remove them.',
+      nothingScheduled: 'Nothing is scheduled.',
+    },
+    pick: {
+      label: 'What to break',
+      kinds: { node: 'Node', link: 'Link', message: 'Message', cluster: 'Cluster' },
+      node: 'Node',
+      from: 'Between',
+      to: 'and',
+      message: 'Message',
+      noMessage: 'No message is in flight right now.',
+      /** `left` is the time until it arrives; null once it has. */
+      messageOf: (kind: string, from: number, to: number, left: string | null): string =>
+        `${nodeName(from)} → ${nodeName(to)}: ${kind}, ${left === null ? 'arrived, not yet read' : `arrives in ${left}`}`,
+      truths: { up: 'up', frozen: 'paused', down: 'down' },
+    },
+    form: {
+      when: 'Round',
+      now: 'now',
+      whenHint: 'Leave empty for now. You can move it later on the timeline.',
+      newNode: (node: number): string => `${nodeName(node)} (new)`,
+      sideA: 'A',
+      sideB: 'B',
+      firstHalf: 'First half',
+      everyOther: 'Every other',
+      invert: 'Invert',
+    },
+    storm: {
+      name: 'Fault storm',
+      brief: 'Many random faults from one seed.',
+      does: (duration: string): string => `Random faults for the next ${duration}.`,
+      expect: 'When it is over, the cluster should converge again.',
+      intensity: 'Intensity',
+      intensities: { breeze: 'Light', gale: 'Strong', hurricane: 'Extreme' },
+      start: 'Start the storm',
+      remove: (count: number): string => `Remove the storm (${number(count)})`,
+    },
+    cutting: {
+      label: 'Partition the cluster',
+      open: 'Draw the partition in the graph',
+      draw: 'Draw a line through the cluster, or select the nodes of side A.',
+      nobody: 'One side has no nodes.',
+      partition: 'Partition',
+      again: 'Draw again',
+      cancel: 'Cancel',
+    },
+    undo: (what: string): string => `Undo: ${what}`,
+    undoBranch: 'Undo: back to the previous run',
+    undoEdit: (what: string): string => `Undo the change to: ${what}`,
+    undoRemoval: (what: string): string => `Undo: restore ${what}`,
+  }
+}

@@ -1,0 +1,109 @@
+/** The member lists on the graph, its caption and its legend, in English. */
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+/** How the nodes that run stand to one that is down or paused. */
+export interface Failure {
+  readonly node: number
+  readonly isFrozen: boolean
+  readonly observers: number
+  readonly believers: number
+  readonly noticed: number
+  /** Until the next entry for it times out; null if no timeout is running. */
+  readonly nextMs: number | null
+}
+
+export const enGraph = ({ number, plural, seconds }: Format) => {
+  const count = (amount: number, one: string, other: string): string =>
+    `${number(amount)} ${plural(amount, one, other)}`
+  const entries = (amount: number): string => (amount === 0 ? 'no entry' : count(amount, 'entry', 'entries'))
+  const are = (amount: number): string => (amount > 1 ? 'are' : 'is')
+  return {
+    lists: {
+      label: 'Member lists',
+      of: (node: number): string => `${nodeName(node)}’s member list`,
+      message: (from: string, to: string): string => `Message from ${from} to ${to}`,
+      stamps: {
+        timestamp: 'timestamp',
+        heartbeat: 'heartbeat',
+        incarnation: 'incarnation',
+        rumour: 'rumour',
+      },
+      timeLeft: 'time left',
+      localTime: 'local time',
+      phi: 'φ',
+      headroom: 'headroom',
+      state: 'state',
+      timer: 'timer',
+      reports: 'failure reports',
+      pfail: 'PFAIL',
+      fail: 'FAIL',
+      sent: 'sent',
+      phases: ['susceptible', 'infected', 'removed'] as readonly string[],
+      more: (amount: number): string => `+${number(amount)} more`,
+      actually: (truth: string): string => `actually ${truth}`,
+    },
+    merge: {
+      sender: (node: number): string => `${nodeName(node)} sent`,
+      message: 'message',
+      receiver: (node: number): string => `${nodeName(node)} after the merge`,
+      missed: (node: number): string => `${nodeName(node)} receives nothing`,
+      down: (node: number): string => `${nodeName(node)} is down`,
+      empty: 'no entries',
+    },
+    narration: {
+      phases: { pick: 'Pick', send: 'Send', merge: 'Merge', reply: 'Reply' },
+      start: 'No message has been sent yet.',
+      picking: (nodes: number): string => `${count(nodes, 'node chooses', 'nodes choose')} whom to contact.`,
+      sending: (messages: number): string => `${count(messages, 'message is', 'messages are')} in flight.`,
+      replying: (replies: number): string => `${count(replies, 'reply is', 'replies are')} on the way back.`,
+      merging: (messages: number, updated: number): string =>
+        `${count(messages, 'message arrives', 'messages arrive')}, and ${entries(updated)} ${are(updated)} updated.`,
+      merged: (from: number, to: number, newer: number): string =>
+        `${nodeName(to)} merges the list from ${nodeName(from)}: ${entries(newer)} ${are(newer)} newer.`,
+      received: (from: number, to: number, kind: string, updated: number): string =>
+        `${nodeName(to)} receives ${nodeName(from)}’s ${kind}: ${entries(updated)} ${are(updated)} updated.`,
+      updated: (from: number, to: number, kind: string, member: number, old: string, now: string): string =>
+        `${nodeName(to)} receives ${nodeName(from)}’s ${kind} and updates ${nodeName(member)}: ${old} → ${now}.`,
+      lost: (from: number, to: number, isDown: boolean): string =>
+        `The message from ${nodeName(from)} to ${nodeName(to)} is lost${isDown ? `: ${nodeName(to)} is down` : ''}.`,
+      informed: (informed: number, nodes: number): string =>
+        `${number(informed)} of ${count(nodes, 'node', 'nodes')} ${plural(informed, 'has', 'have')} heard the rumour.`,
+      spread: (node: number, stamp: string, holders: number, others: number): string =>
+        `${nodeName(node)}’s latest ${stamp} has reached ${number(holders)} of ${count(others, 'other node', 'other nodes')}.`,
+      listed: (node: number, believers: number, others: number): string =>
+        `${nodeName(node)} is listed as alive by ${number(believers)} of ${count(others, 'other node', 'other nodes')}.`,
+      falsePositive: (node: number, noticed: number, others: number): string =>
+        `${nodeName(node)} is running, but is no longer listed as alive by ${number(noticed)} of ${count(others, 'other node', 'other nodes')}.`,
+      failed: ({ node, isFrozen, observers, believers, noticed, nextMs }: Failure): string => {
+        const what = `${nodeName(node)} is ${isFrozen ? 'paused' : 'down'}`
+        if (believers === 0)
+          return `${what}. ${number(noticed)} of ${count(observers, 'node', 'nodes')} ${plural(noticed, 'has', 'have')} detected it.`
+        const next = nextMs === null ? '' : ` Next timeout in ${seconds(nextMs)}.`
+        return `${what}, but ${count(believers, 'node still lists', 'nodes still list')} it as alive.${next}`
+      },
+    },
+    legend: {
+      label: 'Legend',
+      body: 'centre: actual state',
+      ring: 'ring: what others believe',
+      timeLeft: 'bar: time left until stale',
+      headroom: 'bar: headroom below the φ threshold',
+      focus: (node: number): string => `entry for ${nodeName(node)}`,
+      changed: 'just changed',
+      isNew: 'new to the receiver',
+      hopsSign: '2',
+      hops: 'hops from the source',
+      stream: 'double line: TCP',
+      states: {
+        frozen: 'paused',
+        slow: 'slow',
+        clock: 'wrong clock',
+        left: 'left',
+        absent: 'not joined yet',
+        cut: 'link cut',
+        lost: 'message lost',
+      },
+    },
+  }
+}

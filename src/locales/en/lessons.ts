@@ -1,0 +1,145 @@
+/** Lesson titles and the controls around a lesson, in English. */
+
+import type { ByName, LessonHeading } from '../declared-words.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const enLessonTitles: ByName<LessonHeading> = {
+  rumour: {
+    title: 'How fast gossip spreads',
+    asks: 'How many rounds does it take, and what if the cluster is much larger?',
+  },
+  asking: { title: 'Push and pull', asks: 'Which reaches the last few nodes sooner?' },
+  noticing: { title: 'Detecting a failure', asks: 'A node dies. How do the others find out?' },
+  suspicion: {
+    title: 'SWIM: suspicion and refutation',
+    asks: 'A ping gets no ack. What happens before the node is declared dead?',
+  },
+  patience: { title: 'Timeouts and false positives', asks: 'How often is a healthy node marked as failed?' },
+  growing: { title: 'Timeouts and cluster size', asks: 'What gets worse as a cluster grows?' },
+  pause: {
+    title: 'Process pauses',
+    asks: 'A node is paused for a while. What does it believe when it resumes?',
+  },
+  clock: { title: 'Clock skew', asks: 'Can timestamps from two clocks be compared?' },
+  zombies: { title: 'Zombies and cleanup', asks: 'How can a cluster forget a dead node for good?' },
+  healing: { title: 'Partitions and healing', asks: 'The network has healed. Has the cluster?' },
+  accused: {
+    title: 'Lifeguard: slow nodes and false positives',
+    asks: 'Slow nodes suspect healthy ones. What protects the healthy ones?',
+  },
+  learning: {
+    title: 'Phi accrual: an adaptive timeout',
+    asks: 'The network slows down. Which detector adapts?',
+  },
+  watchman: { title: 'Centralised monitoring', asks: 'One node monitors all the others. What if it fails?' },
+  cost: {
+    title: 'The message cost of failure detection',
+    asks: 'How many messages does it take to know who is alive?',
+  },
+}
+
+export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
+  units: {
+    rounds: (value: number): string => `${number(value)} ${plural(value, 'round', 'rounds')}`,
+    ms: (value: number): string => roughly(value),
+    nodes: (value: number): string =>
+      `${value === 0 ? 'no' : number(value)} ${plural(value, 'node', 'nodes')}`,
+    node: (value: number): string => nodeName(value),
+    percent: (value: number): string => percent(value / 100),
+    messages: (value: number): string => `${number(value)} ${plural(value, 'message', 'messages')}`,
+    bytes: (value: number): string => `${number(value)} ${plural(value, 'byte', 'bytes')}`,
+    alarms: (value: number): string =>
+      `${value === 0 ? 'no' : number(value)} ${plural(value, 'false positive', 'false positives')}`,
+    count: (value: number): string => number(value),
+  },
+  lead: 'Make a prediction, then see what happens.',
+  minutes: (count: number): string => `${number(count)} min`,
+  done: 'done',
+  start: 'Start',
+  leave: 'Leave the lesson',
+  progress: (step: number, steps: number): string => `Question ${number(step)} of ${number(steps)}`,
+  yourTurn: 'Your turn',
+  run: 'Run it',
+  runClass: 'Run it',
+  skip: 'Run without a prediction',
+  running: 'Watch the cluster.',
+  skipRun: 'Skip to the end',
+  stopped: 'It has happened. What did you see?',
+  didNotHappen: (rounds: number): string =>
+    `It did not happen in the first ${number(rounds)} ${plural(rounds, 'round', 'rounds')}.`,
+  showAnswer: 'Show the answer',
+  askWhy: 'Why?',
+  because: 'Why',
+  next: 'Continue',
+  back: 'Back',
+  print: 'Print a worksheet',
+  printTitle: 'Prints this question: without the solution before the run, with it afterwards',
+  copyAnswers: 'Copy my answers',
+  copied: 'Copied',
+  finish: 'Finish',
+  finished: 'You have finished this lesson.',
+  nextLesson: 'Next lesson',
+  toYourRun: 'Back to your run',
+  hands: 'Raise your hands: who expects what?',
+  away: 'This is not the lesson’s run. Look around as long as you like.',
+  comeBack: 'Back to the lesson',
+  home: 'Your run',
+  branch: (title: string, question: number): string => `${title} (${number(question)})`,
+  source: (source: string): string => `Source: ${source}`,
+  you: 'you',
+  thisRun: 'this run',
+  others: (count: number): string =>
+    `${number(count)} other ${plural(count, 'run, with', 'runs, each with')} another random seed`,
+  youSaid: (answer: string): string => `You said ${answer}.`,
+  noGuess: 'You made no prediction.',
+  tryAnything: 'Change anything you like, and see what happens.',
+  goal: (round: number): string => `Goal: ${number(round)}`,
+  goalAt: (round: number): string => `Goal: round ${number(round)}`,
+  challenges: {
+    one: 'A challenge',
+    heading: 'Challenges',
+    lead: 'Inject faults yourself to reach a goal. The page checks the run as it plays.',
+    leave: 'Leave the challenge',
+    notYet: (par: number): string =>
+      `Not reached yet. It can be done with ${number(par)} ${plural(par, 'action', 'actions')}. Click a node or “Break something”, and press play.`,
+    notYetSet: 'Not reached yet. Open the settings at the top, change them, and press play.',
+    comparing: 'Reached. Now the same fault is tested against the other configuration.',
+    won: (round: number, actions: number): string =>
+      actions === 0
+        ? `Reached in round ${number(round)}.`
+        : `Reached in round ${number(round)}, with ${number(actions)} ${plural(actions, 'action', 'actions')}.`,
+    hint: 'A hint',
+    again: 'Start again',
+  },
+  make: {
+    heading: 'Create a question about this moment',
+    tooEarly: 'First play to the moment that you want to ask about. Then come back here.',
+    question: 'Your question',
+    kind: 'Type of answer',
+    kinds: { choice: 'One of a few answers', number: 'A number', nodes: 'A node' },
+    answers: 'The answers. Mark the right one.',
+    answer: (place: number): string => `Answer ${number(place)}`,
+    isRight: (place: number): string => `Answer ${number(place)} is right`,
+    rightNumber: 'The right number',
+    rightNode: 'The right node',
+    before: 'Ask this many rounds earlier',
+    why: 'Explanation (optional)',
+    finish: 'Create a link for the class',
+    save: 'Save as a file',
+  },
+  slider: 'Your prediction',
+  unset: 'Move the slider',
+  order: {
+    help: 'Press the events in the order in which you expect them. Press one again to undo it.',
+    you: (place: number): string => `you: ${number(place)}`,
+  },
+  curve: {
+    label: 'Your curve',
+    help: 'Draw with a finger or the mouse. Or use the arrow keys: left and right choose the round, up and down the height.',
+    at: (round: number, nodes: number): string => `after round ${number(round)}: ${number(nodes)} nodes`,
+    rounds: 'rounds',
+    hint: 'Draw here',
+    happened: (points: readonly string[]): string => `What happened: ${points.join('; ')}.`,
+  },
+})

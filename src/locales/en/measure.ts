@@ -1,0 +1,192 @@
+/** The Measure dialog and its timeout advisor, in English. */
+import type { Format } from '../format.ts'
+
+export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
+  measure: {
+    lead: 'One run is one random sample. Here the same cluster runs many times, each time with a different seed.',
+    leftOut: 'Scheduled faults are left out, except for loss that lasts from the start.',
+    patient: (ms: number, setMs: number): string =>
+      `T_fail is ${duration(ms)} here, not ${duration(setMs)} as in your run. With a shorter timeout, false positives in a large cluster would slow down the updates.`,
+    what: 'Measure',
+    names: {
+      noticing: 'Failure detection time',
+      spreading: 'How fast an update spreads',
+      telling: 'How many nodes a rumour misses',
+      calm: 'False positives and cost',
+    } as Readonly<Record<string, string>>,
+    about: {
+      noticing: 'A random node is killed at a random moment.',
+      spreading: 'A random node issues an update, and the others gossip it.',
+      telling: 'The rumour spreads until every node has stopped sending it.',
+      calm: 'No node is killed.',
+    } as Readonly<Record<string, string>>,
+    outcome: 'Show',
+    never: 'This did not happen in any run.',
+    outcomes: {
+      firstSuspicion: 'First detected',
+      allSuspicion: 'Detected by all',
+      firstDead: 'First declared dead',
+      allDead: 'Declared dead by all',
+      halfKnow: 'Half of the nodes know',
+      allKnow: 'All nodes know',
+      falseAlarms: 'False positives',
+      falseDeaths: 'Healthy nodes declared dead',
+      falsePairs: 'Running nodes believed failed',
+      residue: 'Never heard it',
+      traffic: 'Times it was sent',
+      lastHeard: 'Heard for the last time',
+      messages: 'Messages',
+      bytes: 'Bytes',
+    } as Readonly<Record<string, string>>,
+    logarithmic: 'logarithmic scale',
+    units: {
+      ms: 'seconds',
+      rounds: 'rounds',
+      times: 'per pause',
+      percent: '%',
+      'messages/node': 'per node',
+      'bytes/node': 'per node',
+      'alarms/node/hour': 'per node and hour',
+      'messages/node/s': 'per node and second',
+      'bytes/node/s': 'per node and second',
+    },
+    across: 'For different',
+    values: 'Values',
+    lines: 'One line for each',
+    oneLine: 'no lines',
+    rows: 'An ellipsis continues a series: 10 20 … 100, or 8 16 32 … 256.',
+    wrongValues: 'Give up to 12 different numbers that this setting can have, separated by spaces.',
+    trials: 'Runs for each point',
+    start: 'Measure',
+    pause: 'Pause',
+    goOn: 'Continue',
+    cancel: 'Cancel',
+    clear: 'Clear results',
+    old: 'The fields above have changed since these results. Measure again to update them.',
+    cancelled: (done: number, all: number): string =>
+      `Cancelled after ${number(done)} of ${number(all)} runs. The results so far are kept`,
+    done: (done: number, all: number): string => `${number(done)} of ${number(all)} runs`,
+    left: (ms: number): string =>
+      ms > 120_000
+        ? `about ${number(Math.ceil(ms / 60_000))} minutes left`
+        : `about ${duration(Math.max(1, Math.ceil(ms / 1000)) * 1000)} left`,
+    finished: (all: number): string => `${number(all)} runs, done.`,
+    failed:
+      'The measurement stopped, because a worker could not run. The results so far are kept: continue, or measure fewer nodes.',
+    key: 'Lines',
+    measured: 'measured',
+    theoryLine: {
+      spread: 'theory: grows with log n',
+      mistake: 'theory: upper bound',
+      firstDetection: 'theory',
+      lists: 'theory',
+    },
+    /** `line` holds the fitted coefficients, or null if the chart has several lines. */
+    growth: (line: { readonly first: number; readonly each: number } | null): string =>
+      line
+        ? `growth with log n, fitted: ${tenths(line.first)} + ${tenths(line.each)} · log₂ n`
+        : 'growth with log n, fitted to each line',
+    legend: 'Line: the median. Band: 90 % of runs.',
+    legendOfCounts: 'Line: the mean. Band: 90 % of runs.',
+    /** The meaning and source of the dotted line. */
+    theories: {
+      spread:
+        'Dotted: the theoretical mean, computed exactly as a Markov chain (Pittel 1987, Demers et al. 1987, Karp et al. 2000).',
+      mistake:
+        'Dotted: the theoretical upper bound P_mistake (van Renesse et al. 1998), computed for nodes that all gossip at once.',
+      firstDetection: 'Dotted: the theoretical mean (Das, Gupta and Motivala 2002).',
+      lists:
+        'Dotted: the theoretical cost. Each message holds the whole list, so the cluster’s messages grow with n and its bytes with n².',
+    },
+    worst: 'Open the worst run',
+    dots: 'Show every run',
+    someDots: (most: number): string => `Only the first ${number(most)} runs are drawn.`,
+    openRun: 'Open this run in a new tab',
+    table: {
+      heading: 'In numbers',
+      median: 'Median',
+      ninth: '90 % of runs',
+      mean: 'Mean (90 % confidence)',
+      below: (most: string): string => `below ${most}`,
+      never: (rounds: number): string => `Not within ${number(rounds)} rounds`,
+      look: 'Open a run',
+      typical: 'typical',
+      slowest: 'highest',
+    },
+    neverIn: (never: number, trials: number): string =>
+      `${number(never)} of ${number(trials)} ${plural(trials, 'run', 'runs')}`,
+    csv: 'Save as CSV',
+    results: 'Save as JSON',
+    picture: 'Save as SVG',
+    json: 'Save the plan',
+    link: 'Link to this measurement',
+    noPlan: 'The link holds no plan that can be measured here. Larger plans can run in a terminal.',
+    planHint:
+      'The plan is in each of these files and in the link. It gives the same results everywhere, including a terminal: npm run -s lab -- sweep PLAN.json',
+  },
+})
+
+/** The inputs that the advice repeats. */
+interface Asked {
+  readonly nodes: number
+  readonly loss: number
+  readonly regionMs: number
+}
+
+export const enTimeout = ({ number, duration }: Format) => ({
+  timeout: {
+    heading: 'Which timeout?',
+    question: 'Measure the cluster on the page',
+    systems: 'Systems',
+    fields: {
+      nodes: 'Nodes',
+      loss: 'Lost messages (%)',
+      latencyMs: 'Latency, one way (ms)',
+      regionMs: 'Latency between two regions (ms), 0: one region',
+      pauseMs: 'Longest pause of a process (ms)',
+      trials: 'Runs for each setting',
+    },
+    about:
+      'Each run starts without faults. Then a random node pauses, as in a garbage collection, and finally one is killed. Each system is tried with several values of one setting.',
+    wrong: 'Choose at least one system, and whole numbers.',
+    pauses: 'Such pauses, per node and day',
+    up: 'Healthy nodes declared dead, per node and day (logarithmic scale)',
+    across: 'Seconds until all nodes detect a failure (median, logarithmic scale)',
+    chart: 'Detection time against the false positive rate',
+    legend:
+      'Lower and further left is better. The labelled marker is the system’s default. Dotted: the 90 % confidence interval, which more runs would narrow.',
+    advice: {
+      heading: 'Recommendation',
+      quickest: (setting: string, time: string): string =>
+        `The fastest setting with no false positive so far: ${setting}. All nodes detect a failure after ${time}.`,
+      calmest: (setting: string, time: string, rate: string): string =>
+        `Every setting had false positives. The lowest rate was with ${setting}: ${rate} per node and day. All nodes detect a failure after ${time}.`,
+      bound: (most: string): string =>
+        `The true rate may still be up to ${most} per node and day. More runs would narrow the estimate.`,
+      amongAll: (most: string): string => `For the whole cluster, that is up to ${most} a day.`,
+      /** Used when the system's default is slower but had no false positive either. */
+      shipped: (value: string, time: string): string =>
+        `The default, ${value}, had no false positive either. It detects a failure after ${time}, and leaves a margin for conditions that these runs did not cover. Keep it unless you have a reason not to.`,
+      measuredFor: ({ nodes, loss, regionMs }: Asked): string =>
+        `Measured with ${number(nodes)} nodes, ${number(loss)}% of messages lost${regionMs > 0 ? `, two regions ${duration(regionMs)} apart` : ''}.`,
+      holds: (pauseMs: number): string =>
+        pauseMs > 0
+          ? `This holds if no node pauses for longer than ${duration(pauseMs)}.`
+          : 'This holds if no node ever pauses.',
+      tooFew: 'There are too few runs of each setting to recommend one.',
+      moreRuns: (runs: number): string => `Measure ${number(runs)} more of each`,
+      choose: 'Show its configuration',
+      more: (runs: number, goal: string): string =>
+        `Measure ${runs} more of each, to know whether it stays below ${goal}`,
+    },
+    write: 'Configuration',
+    openRun: 'Open a run with these settings',
+    table: {
+      setting: 'Setting',
+      noticed: 'Detection time: median (range of 90 % of runs)',
+      falseDeaths: 'False positives, per node and day (90 % confidence)',
+      bytes: 'Bytes per node and second',
+      shipped: '(default)',
+    },
+  },
+})

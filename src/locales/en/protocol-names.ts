@@ -1,0 +1,92 @@
+/** Names of protocols, message kinds, parameter choices and stamps, in English. Loaded with the opening page. */
+
+import type { ByName } from '../declared-words.ts'
+import type { Format } from '../format.ts'
+
+export const enProtocolNames: ByName<string> = {
+  timestamps: 'timestamps',
+  rumour: 'rumour mongering',
+  heartbeats: 'heartbeat counters',
+  phi: 'phi accrual',
+  redis: 'Redis Cluster',
+  'all-to-all': 'all-to-all heartbeats',
+  ring: 'ring heartbeats',
+  central: 'central monitor',
+  swim: 'SWIM',
+  own: 'My own protocol',
+}
+
+export const enMessageKinds: ByName<string> = {
+  push: 'member list (push)',
+  request: 'request',
+  reply: 'reply',
+  rumour: 'rumour',
+  news: 'feedback: new',
+  known: 'feedback: already known',
+  beat: 'heartbeat',
+  meet: 'MEET',
+  fail: 'FAIL',
+  hello: 'join message',
+  gone: 'failure notice',
+  back: 'alive notice',
+  farewell: 'leave notice',
+  echo: 'echo',
+  'echo-reply': 'echo reply',
+  removal: 'removal notice',
+  ping: 'ping',
+  'ping-req': 'ping request (ping-req)',
+  ack: 'ack',
+  nack: 'nack',
+  gossip: 'gossip',
+  'push-pull': 'full member list (push-pull)',
+  'push-pull-reply': 'push-pull reply',
+  vote: 'vote on a name',
+}
+
+/** By parameter name, then by choice. */
+export const enChoices: ByName<ByName<string>> = {
+  transport: {
+    both: 'all messages',
+    datagrams: 'UDP messages',
+    streams: 'TCP messages',
+  },
+  spread: {
+    gossip: 'gossip',
+    broadcast: 'broadcast',
+  },
+  exchange: {
+    push: 'push',
+    pull: 'pull',
+    'push-pull': 'push-pull',
+  },
+  interest: {
+    counter: 'after k in a row',
+    coin: 'with probability 1/k',
+  },
+  form: {
+    pekko: 'Pekko',
+    cassandra: 'Cassandra',
+    chitchat: 'chitchat',
+  },
+  carrier: {
+    gossip: 'by gossip',
+    direct: 'directly',
+  },
+  dialect: {
+    paper: 'SWIM paper',
+    memberlist: 'memberlist',
+    serf: 'Serf',
+  },
+  targets: {
+    random: 'random targets',
+    'round-robin': 'round-robin',
+  },
+}
+
+/** The name of a stamp, by the kind of value that the protocol keeps per member. */
+export const enStamps = ({ number, seconds }: Format) => ({
+  timestamp: { name: 'timestamp', of: (ms: number): string => `timestamp ${seconds(ms)}` },
+  heartbeat: { name: 'heartbeat', of: (count: number): string => `heartbeat ${number(count)}` },
+  incarnation: { name: 'incarnation number', of: (count: number): string => `incarnation ${number(count)}` },
+  rumour: { name: 'rumour', of: (count: number): string => `rumour ${number(count)}` },
+})

@@ -1,0 +1,89 @@
+/** Protocol descriptions for the settings dialog, in English. */
+import type { ByName, ProtocolWords } from '../declared-words.ts'
+
+export const enProtocols: ByName<ProtocolWords> = {
+  timestamps: {
+    sentence:
+      'Each node puts its own clock time into its member list and gossips the list. The newer timestamp wins.',
+    source: 'A small system written in Go, with the functions selectRandomNode, Call, Gossip and Receive.',
+    watch:
+      'Kill a node and watch its timestamp age. Then lower T_fail until there are false positives, or skew a clock.',
+  },
+  rumour: {
+    sentence:
+      'A node that hears a rumour sends it to random nodes. It stops after too many of them already knew it.',
+    source: 'A. Demers and others: Epidemic Algorithms for Replicated Database Maintenance, 1987.',
+    watch:
+      'Follow n0’s rumour. Some nodes may never hear it: the residue. Raise k: fewer are left out, but it takes more messages. This protocol does not detect failures.',
+    presets: {
+      table1: 'push, feedback, counter',
+      table2: 'push, no feedback, probability',
+      table3: 'pull, feedback, counter',
+    },
+  },
+  heartbeats: {
+    sentence:
+      'Each node increments its own heartbeat counter and gossips all counters. A member whose counter does not increase for too long is stale.',
+    source: 'R. van Renesse, Y. Minsky, M. Hayden: A Gossip-Style Failure Detection Service, 1998.',
+    watch:
+      'Kill a node, then switch off “Withhold failed members”: the dead node keeps coming back from other lists.',
+    presets: { withheld: 'Failed members withheld', zombies: 'Failed members gossiped' },
+  },
+  phi: {
+    sentence:
+      'Each node learns the usual interval between heartbeats. The longer a member is silent, the higher its suspicion level φ.',
+    source:
+      'N. Hayashibara, X. Défago, R. Yared, T. Katayama: The φ Accrual Failure Detector, 2004; Apache Pekko, Apache Cassandra, chitchat.',
+    watch:
+      'Kill a node in each implementation: the same threshold of 8 gives three detection times. Then raise the latency: φ adapts.',
+    presets: { pekko: 'Pekko', cassandra: 'Cassandra', chitchat: 'chitchat' },
+  },
+  redis: {
+    sentence:
+      'A node that does not answer a ping within the node timeout is suspected (PFAIL). It is declared dead (FAIL) once most masters suspect it.',
+    source: 'Redis Cluster, as in redis-server 7.0.',
+    watch:
+      'Kill a node: suspicions add up to a majority. Then partition off a minority: it suspects all others, but can declare none dead.',
+    presets: { standard: 'Redis defaults', impatient: 'Timeout 2 s' },
+  },
+  'all-to-all': {
+    sentence:
+      'Every round, each node sends a heartbeat to every other node. A member that is silent for too long is stale.',
+    source: 'The usual baseline, as in R. van Renesse and others, 1998.',
+    watch:
+      'Kill a node: all others detect it at once. Then double the number of nodes and compare the messages.',
+  },
+  ring: {
+    sentence:
+      'Each node sends heartbeats to its successor and monitors its predecessor. If the predecessor is silent, it tells all others.',
+    source: 'A classic design; here a node can refute its own failure.',
+    watch: 'It needs the fewest messages. Kill two neighbours, or raise the latency of a single link.',
+  },
+  central: {
+    sentence: 'Every node sends heartbeats to n0. n0 alone decides who has failed, and tells the others.',
+    source: 'The usual design of load balancers and primary nodes.',
+    watch: 'It is cheap and fast. Then kill n0: failures are no longer detected.',
+  },
+  swim: {
+    sentence:
+      'Each round, a node pings one member. If neither a direct nor an indirect ping is answered, the member is suspected. If it does not refute that in time, it is declared dead.',
+    source:
+      'A. Das, I. Gupta, A. Motivala: SWIM, 2002; hashicorp/memberlist, and hashicorp/serf, which Consul runs too; A. Dadgar, J. Phillips, J. Currey: Lifeguard, 2017.',
+    watch:
+      'Kill a node: it is suspected first and declared dead later. Then pause one for a short time: when it resumes, it refutes the suspicion with a new incarnation number.',
+    presets: {
+      paper: 'SWIM paper',
+      'round-robin': 'Round-robin',
+      lan: 'memberlist, LAN',
+      wan: 'memberlist, WAN',
+      local: 'memberlist, local',
+      serf: 'Serf and Consul',
+      'no-lifeguard': 'memberlist without Lifeguard',
+    },
+  },
+  own: {
+    sentence: 'You define its messages, parameters and script in the Code view.',
+    watch: 'Do all nodes discover each other? What happens when a node is killed?',
+    source: 'You. It is stored in this browser and in saved runs.',
+  },
+}

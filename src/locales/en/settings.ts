@@ -1,0 +1,232 @@
+/** The settings form, and the label and hint of every parameter, in English. */
+
+import type { ByName, ParameterWords } from '../declared-words.ts'
+import type { Format } from '../format.ts'
+
+export const enSettings = ({ number, plural }: Format) => ({
+  settings: {
+    lead: 'New settings start a new run, and scheduled faults stay. You can restore the current run.',
+    protocol: 'Protocol',
+    watch: 'Try',
+    source: 'Source',
+    presets: 'Presets',
+    cluster: 'Cluster',
+    messages: 'Network',
+    network: 'More: rounds, clocks',
+    /** `product` shows the factors of the minimum suspicion timeout. `most` is null unless confirmations shorten it. */
+    suspected: (nodes: number, product: string, least: string, most: string | null): string =>
+      `${product} = ${least} with ${number(nodes)} ${plural(nodes, 'node', 'nodes')}${most === null ? '' : `, up to ${most} until others confirm it`}`,
+    retransmitted: (nodes: number, times: number): string =>
+      `${number(times)} times with ${number(nodes)} ${plural(nodes, 'node', 'nodes')}`,
+    /** Explains why a timeout is shorter than the real system's default. */
+    realTimeout: (usual: string): string =>
+      `Real default: ${usual}. It is shorter here, because with the default the nack of a failed indirect probe always arrives too late.`,
+    anotherSeed: 'Another seed',
+    /** `each` is how many nodes a worker has on average. */
+    workers: (workers: number, each: number): string =>
+      `${number(workers)} workers, ${each === 1 ? 'one node each' : `${number(Math.floor(each))}${Number.isInteger(each) ? '' : ` or ${number(Math.ceil(each))}`} nodes each`}`,
+    /** Lists the scheduled faults that the new settings would drop. */
+    goes: (actions: readonly string[], more: number): string =>
+      `Scheduled faults stay, except: ${actions.join(', ')}${more > 0 ? ` and ${number(more)} more` : ''}.`,
+    apply: 'Start new run',
+    /** Replaces `apply` while the run starts. */
+    starting: 'Starting …',
+    cancel: 'Cancel',
+    rounds: (rounds: number): string => `${number(rounds)} ${plural(rounds, 'round', 'rounds')}`,
+    range: (least: number, most: number): string => `${number(least)} to ${number(most)}`,
+    on: 'on',
+    off: 'off',
+  },
+  units: {
+    count: '',
+    ms: 'ms',
+    ticks: 'ticks',
+    member: '',
+    percent: '%',
+    ppt: '‰',
+    bit: '',
+    message: '',
+  } as Readonly<Record<string, string>>,
+})
+
+/** By parameter name. */
+export const enParameters: ByName<ParameterWords> = {
+  nodes: { label: 'Nodes', hint: 'Up to 64 have a Web Worker each; more of them share four.' },
+  loss: { label: 'Loss', hint: 'The percentage of messages lost throughout the run.' },
+  seed: { label: 'Random seed', hint: 'The same seed gives the same run.' },
+  roundMs: { label: 'Round', hint: 'How often a node gossips, in the cluster’s time.' },
+  ticksPerRound: {
+    label: 'Ticks per round',
+    hint: 'The resolution of time. A message takes at least one tick.',
+  },
+  stagger: { label: 'Staggered rounds', hint: 'Nodes start their rounds at different moments.' },
+  latencyMinTicks: { label: 'Minimum latency', hint: 'The shortest time a message takes.' },
+  latencyMaxTicks: { label: 'Maximum latency', hint: 'The longest time a message takes.' },
+  seeds: { label: 'Seed nodes', hint: 'How many members a new node knows at the start.' },
+  spread: {
+    label: 'Send to',
+    hint: 'Gossip sends to a few random members each round, broadcast to all that are believed alive.',
+  },
+  exchange: {
+    label: 'Exchange',
+    hint: 'Push sends the node’s list, pull requests the peer’s, push-pull does both.',
+  },
+  fanout: { label: 'Fanout', hint: 'How many members a node contacts each round.' },
+  maxFutureMs: {
+    label: 'Maximum clock lead',
+    hint: 'Timestamps further ahead of the node’s clock are rejected. 0: no limit.',
+  },
+  snapshot: {
+    label: 'Snapshot replies',
+    hint: 'A reply carries the state at the start of the round, as assumed in the papers.',
+  },
+  feedback: {
+    label: 'Feedback',
+    hint: 'The receiver reports whether the rumour was new. If off, every contact counts as useless.',
+  },
+  interest: {
+    label: 'Stop spreading',
+    hint: 'After k useless contacts in a row, or with probability 1/k after each useless one.',
+  },
+  k: { label: 'k', hint: 'Higher: fewer nodes miss the rumour, but it takes more messages.' },
+  nodeTimeoutMs: {
+    label: 'Node timeout (cluster-node-timeout)',
+    hint: 'A member that does not answer a ping for this long is suspected.',
+  },
+  tFailMs: {
+    label: 'Stale after (T_fail)',
+    hint: 'The failure timeout: a member not heard from for this long is marked stale. With ring heartbeats or a central monitor it is declared dead.',
+  },
+  tCleanupMs: {
+    label: 'Removed after (T_cleanup)',
+    hint: 'A member not heard from for this long is removed from the list.',
+  },
+  withhold: {
+    label: 'Withhold failed members',
+    hint: 'Stale members are left out of messages. If off, removed members can come back from other lists.',
+  },
+  generation: {
+    label: 'Continue counter after restart',
+    hint: 'A restarted node takes its counter from the clock. If off, it starts at zero and is ignored until it has caught up.',
+  },
+  form: {
+    label: 'Implementation',
+    hint: 'Pekko assumes normally distributed intervals, Cassandra and chitchat exponential ones.',
+  },
+  carrier: {
+    label: 'Heartbeats sent',
+    hint: 'In gossiped lists of counters, or directly to every node each round.',
+  },
+  threshold: { label: 'φ threshold', hint: 'A member is marked stale when φ reaches this value.' },
+  window: { label: 'Window', hint: 'The number of recent intervals used to compute φ.' },
+  estimateMs: {
+    label: 'First estimate',
+    hint: 'The assumed interval before any was measured. chitchat counts it five times.',
+  },
+  maxIntervalMs: {
+    label: 'Longest interval',
+    hint: 'Longer intervals are ignored. Cassandra and chitchat only.',
+  },
+  graceMs: {
+    label: 'Grace period',
+    hint: 'A stale member is removed after this time, and left out of messages after half of it. chitchat only.',
+  },
+  quarantineMs: {
+    label: 'Quarantine',
+    hint: 'All messages about a removed member are ignored for this long. Cassandra only.',
+  },
+  minSdMs: {
+    label: 'Minimum standard deviation',
+    hint: 'Lower bound for the measured deviation. Pekko only.',
+  },
+  pauseMs: { label: 'Acceptable pause', hint: 'Extra silence that is tolerated. Pekko only.' },
+  dialect: {
+    label: 'Implementation',
+    hint: 'The SWIM paper, the memberlist library, or Serf and Consul, which also try to reach failed members again.',
+  },
+  probeTimeoutMs: {
+    label: 'Ping timeout',
+    hint: 'If there is no ack by then, other members are asked to ping it (indirect probe).',
+  },
+  indirectChecks: {
+    label: 'Indirect probes (k)',
+    hint: 'How many members are asked to ping a member that did not answer.',
+  },
+  targets: {
+    label: 'Ping targets',
+    hint: 'Random, or round-robin in an order that is shuffled after each pass.',
+  },
+  suspicion: {
+    label: 'Suspicion',
+    hint: 'A member that does not answer is suspected first and can refute that. If off, it is declared dead at once.',
+  },
+  suspicionMult: {
+    label: 'Suspicion multiplier',
+    hint: 'Suspicion timeout = multiplier × f × round. f is log₁₀(nodes), at least 1; in the SWIM paper ln(nodes + 1), rounded up.',
+  },
+  awareness: {
+    label: 'Local health (LHA-Probe)',
+    hint: 'A node that misses replies assumes that it is slow itself, and waits longer.',
+  },
+  awarenessMax: {
+    label: 'Maximum health score',
+    hint: 'Upper limit of the local health score. Higher means less healthy.',
+  },
+  dynamicSuspicion: {
+    label: 'Dynamic suspicion timeout (LHA-Suspicion)',
+    hint: 'The timeout starts long and shrinks each time another node confirms the suspicion.',
+  },
+  suspicionMaxMult: {
+    label: 'Maximum suspicion multiplier',
+    hint: 'Longest suspicion timeout, as a multiple of the shortest.',
+  },
+  buddy: {
+    label: 'Buddy system',
+    hint: 'A ping tells a suspected member about the suspicion, so that it can refute it at once.',
+  },
+  retransmitMult: {
+    label: 'Retransmit multiplier (λ)',
+    hint: 'Each update is sent λ × log(nodes + 1) times, with the logarithm rounded up.',
+  },
+  updatesPerMessage: {
+    label: 'Updates per message',
+    hint: 'Maximum number. 0: as many as fit in 1400 bytes.',
+  },
+  gossipIntervalMs: {
+    label: 'Gossip interval',
+    hint: 'How often updates are sent on their own, besides being piggybacked on pings. 0: never.',
+  },
+  gossipNodes: { label: 'Gossip nodes', hint: 'How many members receive each gossip.' },
+  gossipToDeadMs: {
+    label: 'Gossip to dead members for',
+    hint: 'They stay in the list for this long, so that they can refute their death.',
+  },
+  pushPullMs: {
+    label: 'Push-pull interval',
+    hint: 'How often a node exchanges its full member list with another. 0: never.',
+  },
+  deadReclaimMs: {
+    label: 'Dead node reclaim time',
+    hint: 'After this, a process at another address can take a dead member’s name. 0: never.',
+  },
+  tcpPing: {
+    label: 'TCP fallback ping',
+    hint: 'A member that does not answer a UDP ping is also pinged over TCP.',
+  },
+  reconnectMs: {
+    label: 'Reconnect interval',
+    hint: 'How often a node tries to reach one failed member again. 0: never.',
+  },
+  reconnectTimeoutMs: {
+    label: 'Reconnect timeout',
+    hint: 'After this, a failed member is no longer contacted.',
+  },
+  freshAddress: {
+    label: 'New address after a restart',
+    hint: 'A restarted node gets a new address, as containers do.',
+  },
+  acquainted: {
+    label: 'All members known at the start',
+    hint: 'All nodes have each other in their lists when the run begins, and none has to join.',
+  },
+}

@@ -1,0 +1,169 @@
+/** Header, playback controls, dialog titles and times, in English. Loaded with the opening page. */
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const enShell = ({ number, plural, roughly, seconds }: Format) => {
+  const nodes = (count: number): string => `${number(count)} ${plural(count, 'node', 'nodes')}`
+  return {
+    title: 'Gossip Playground',
+    skip: 'Skip to the cluster',
+    nodes,
+    beliefs: {
+      live: 'alive',
+      stale: 'stale',
+      removed: 'removed',
+      suspect: 'suspect',
+      dead: 'dead',
+      unknown: 'unknown',
+      self: 'self',
+    },
+    ends: { killed: 'killed', crashed: 'crashed', left: 'left', quit: 'quit' },
+    truth: {
+      up: (sinceMs: number): string =>
+        sinceMs === 0 ? 'up since the start' : `up since ${roughly(sinceMs)}`,
+      ended: (how: string, agoMs: number): string => `${how} ${roughly(agoMs)} ago`,
+      absent: 'not joined yet',
+      frozen: (forMs: number): string => `paused for ${roughly(forMs)}`,
+    },
+    header: {
+      label: 'Playground',
+      summary: (count: number, protocol: string, manner: readonly string[], seed: number): string =>
+        `${nodes(count)} · ${[protocol, ...manner].join(', ')} · seed ${seed}`,
+      change: 'Change settings',
+      share: 'Share',
+      shareTitle: 'Copy a link to this run',
+      language: 'Language',
+      theme: 'Theme',
+      themes: { system: 'System', light: 'Light', dark: 'Dark', projector: 'Projector' },
+      help: 'Help and keys',
+      menu: 'Language, theme and help',
+      sizes: 'Nodes',
+    },
+    transport: {
+      label: 'Playback',
+      reset: 'Reset',
+      resetTitle: 'Back to the start (R)',
+      back: 'Back one round',
+      backTitle: 'Back one round (←)',
+      play: 'Play',
+      pause: 'Pause',
+      playTitle: 'Play or pause (Space)',
+      step: 'Next round',
+      stepTitle: 'Forward one round (→)',
+      nextMessage: 'Next message',
+      nextMessageTitle: 'Forward one message (])',
+      backMessage: 'Back one message',
+      backMessageTitle: 'Back one message ([)',
+      kill: (node: number): string => `Kill ${nodeName(node)}`,
+      restart: (node: number): string => `Restart ${nodeName(node)}`,
+      speed: 'Speed',
+      speedOf: (rounds: number): string => {
+        const fraction = rounds === 0.25 ? '¼' : rounds === 0.5 ? '½' : number(rounds)
+        return `${fraction} ${plural(Math.max(1, rounds), 'round', 'rounds')}/s`
+      },
+      fastest: 'full speed',
+      reached: (rounds: number): string => `reaches ${number(rounds)} ${plural(rounds, 'round', 'rounds')}/s`,
+      reachedTitle: (rounds: number): string =>
+        `Speed: this browser reaches about ${number(rounds)} rounds/s with this cluster`,
+      round: (round: number): string => `round ${number(round)}`,
+      time: (ms: number): string => seconds(ms),
+      onTheWay: (round: number): string => `to round ${number(round)} …`,
+      position: 'Position in the run',
+      positionOf: (round: number, ms: number): string => `round ${number(round)}, ${seconds(ms)}`,
+      starting: (count: number): string => `starting ${nodes(count)} …`,
+      ended: (node: number, how: string): string => `${nodeName(node)} ${how}`,
+      froze: (node: number): string => `${nodeName(node)} paused`,
+      goesOn: (node: number): string => `${nodeName(node)} resumed`,
+      restarted: (node: number): string => `${nodeName(node)} restarted`,
+      firstNoticed: (node: number, observer: number): string =>
+        `${nodeName(observer)} detects ${nodeName(node)}`,
+      /** `belief` is what all believe, if it is the same. */
+      allNoticed: (node: number, belief: string | null): string => {
+        if (belief === 'suspect') return `all suspect ${nodeName(node)}`
+        return belief === 'dead' ? `all declared ${nodeName(node)} dead` : `all detected ${nodeName(node)}`
+      },
+      /** For running nodes: a false positive, or the result of a partition. */
+      falseAlarm: (node: number): string => `${nodeName(node)} suspected`,
+      falseAlarms: (count: number): string => `${nodes(count)} suspected`,
+      agreed: 'converged',
+      more: (count: number): string => `+${number(count)}`,
+      ways: 'More controls',
+      recording: 'More controls; recording a video',
+      computing: 'Computing …',
+    },
+    graph: {
+      label: 'Graph of the cluster',
+      zoomIn: 'Zoom in (I)',
+      zoomOut: 'Show the whole cluster',
+      node: (name: string, truth: string, opinions: readonly string[]): string =>
+        `${name}, ${truth}; of the others, ${opinions.join(', ')}`,
+      opinions: {
+        live: (count: number): string => `${number(count)} believe it is alive`,
+        stale: (count: number): string => `${number(count)} believe it is stale`,
+        removed: (count: number): string => `${number(count)} have removed it`,
+        suspect: (count: number): string => `${number(count)} suspect it`,
+        dead: (count: number): string => `${number(count)} have declared it dead`,
+        unknown: (count: number): string => `${number(count)} do not know it`,
+      },
+      signs: {
+        ahead: (ms: number): string => (ms < 0 ? `−${roughly(-ms)}` : `+${roughly(ms)}`),
+        every: (ticks: number): string => `${number(ticks)}×`,
+        clock: (ahead: string): string => `clock off by ${ahead}`,
+        slow: (every: string): string => `slow, ${every}`,
+        cutOff: (count: number): string => `cut off from ${nodes(count)}`,
+      },
+    },
+    breaking: {
+      anything: 'Break something',
+      anythingTitle: 'All faults of nodes, links, messages and the whole cluster (X)',
+    },
+    dialogs: {
+      learn: 'Learn',
+      tasks: 'Find the bug in the code',
+      measure: 'Measure',
+      crowd: 'Large cluster',
+      /** The header has room for one short word. */
+      crowdButton: 'Scale',
+      settings: 'Settings',
+      share: 'Share this run',
+      help: 'Help',
+      close: 'Close',
+    },
+    panel: {
+      label: 'Details',
+      larger: 'Show more details',
+      smaller: 'Show fewer details',
+    },
+    intro: {
+      heading: 'What you are looking at',
+      /** `workers` is the number of Web Workers that host the nodes; null when each has its own. */
+      text: (workers: number | null): string =>
+        `Each circle is a node, ${workers === null ? 'running in its own Web Worker' : `and ${workers} Web Workers run all of them`}. It keeps a list of the cluster’s members and sends messages to the others. No node is ever told that another has failed: it has to detect that.`,
+      newHere: 'New here? Start with this two-minute lesson:',
+      lesson: 'How fast gossip spreads',
+    },
+    news: {
+      more: (count: number): string => `and ${number(count)} more ${plural(count, 'event', 'events')}`,
+      failed: 'The cluster is not running. Close other tabs with clusters, then try again. Your run is kept.',
+    },
+    dismiss: 'Dismiss',
+    later: { loading: 'Loading …', failed: 'This part of the page could not be loaded.', again: 'Try again' },
+  }
+}
+
+/** Virtual time: rounds, with seconds beside them. `roundMs` is the length of one round. */
+export const enTime = ({ number, plural, exactSeconds }: Format) => ({
+  moment: (round: number, roundMs: number): string =>
+    `round ${number(round)} (${exactSeconds(round * roundMs)})`,
+  range: (from: number, until: number, roundMs: number): string =>
+    `rounds ${number(from)} – ${number(until)} (${number((from * roundMs) / 1000)} – ${exactSeconds(until * roundMs)})`,
+  duration: (rounds: number, roundMs: number): string =>
+    `${number(rounds)} ${plural(rounds, 'round', 'rounds')} (${exactSeconds(rounds * roundMs)})`,
+  /** A label on a time axis. The one at the origin names the unit. */
+  axisLabel: (round: number, roundMs: number): string =>
+    round === 0 ? 'round 0' : `${number(round)} (${exactSeconds(round * roundMs)})`,
+  /** The title of an axis that is too narrow for seconds at each label. */
+  axisTitle: (title: string, roundMs: number): string => `${title} (1 round = ${exactSeconds(roundMs)})`,
+  /** The unit beside an input. */
+  rounds: 'rounds',
+})

@@ -1,0 +1,182 @@
+/** Following an update: the Spread view and the space–time diagram, in English. */
+
+import type { Delays } from '../declared-words.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+/** Whether a failed node is back, and how many observers never knew it. */
+interface Outage {
+  readonly isOver: boolean
+  readonly strangers: number
+}
+
+export const enSpread = ({ number, plural }: Format) => {
+  const rounds = (count: number): string => `${number(count)} ${plural(count, 'round', 'rounds')}`
+  const unaware = (strangers: number): string =>
+    strangers === 0 ? '' : `; ${number(strangers)} ${plural(strangers, 'does', 'do')} not know it`
+  /** Follows a count of observers. Names no first observer when several reacted in the same tick. */
+  const when = (count: number, { first, median, last, tied }: Delays, withMedian: boolean): string => {
+    if (count === 1) return `, after ${first}`
+    if (tied === count) return `, all at the same moment, after ${first}`
+    const earliest = tied === 1 ? 'the first' : `${number(tied)} at the same moment`
+    return `: ${earliest} after ${first}, ${withMedian ? `half after ${median}, ` : ''}the last after ${last}`
+  }
+  const chain = (first: string, names: readonly string[]): string =>
+    `${[`${first} ${names[1]}`, ...names.slice(2).map((name) => `who heard it from ${name}`)].join(', ')}.`
+  return {
+    followed: {
+      heading: (member: number, stamp: string): string => `Following ${nodeName(member)}’s ${stamp}`,
+      /** Prefixes the progress announcement with the update being followed. */
+      announced: (heading: string): string => `${heading}:`,
+      stop: 'Stop following',
+      next: (name: string, stamp: string): string => `Following ${name}’s next ${stamp}`,
+      followNext: (stamp: string): string => `Follow its next ${stamp}`,
+      notMade: 'It does not exist yet.',
+      nobody: 'No node has it.',
+      some: (have: number, up: number): string => `${number(have)} of ${number(up)} have it.`,
+      someAfter: (have: number, up: number, count: number): string =>
+        `${number(have)} of ${number(up)} have it after ${rounds(count)}.`,
+      all: (up: number, count: number): string =>
+        `All ${number(up)} have it; the last got it within ${rounds(count)}.`,
+      notYet: (name: string): string => `${name} does not have it.`,
+      itself: (name: string): string => `It is ${name}’s own.`,
+      unknown: (name: string): string => `${name} has it. Who sent it is no longer in memory.`,
+      chain: (names: readonly string[]): string => chain(`${names[0]} heard it from`, names),
+      newerChain: (names: readonly string[]): string =>
+        chain(`${names[0]} has a newer one and heard it from`, names),
+      fromStart: (name: string): string => `${name} had it when it started.`,
+      letGo: 'Earlier senders are no longer in memory.',
+    },
+    spread: {
+      heading: 'Spread',
+      nothing: (stamp: string): string =>
+        `Follow one ${stamp} to see how many nodes have it after each round, against theory.`,
+      follow: (name: string, stamp: string): string => `Follow ${name}’s next ${stamp}`,
+      rounds: 'rounds since it was sent',
+      roundAxis: 'round',
+      sinceOutage: 'rounds since the failure',
+      numbers: 'As a table',
+      thisRun: 'this run',
+      expected: 'expected mean',
+      band: '5 % to 95 % of runs',
+      ends: (from: number, to: number, share: string): string =>
+        `${share} of runs finish after ${number(from)} to ${number(to)} rounds`,
+      endsSign: 'where about 90 % of runs finish',
+      point: (round: number, count: number, nodes: number): string =>
+        `after ${rounds(round)}: ${number(count)} of ${number(nodes)}`,
+      /** How many had it at the end of some rounds. */
+      soFar: (
+        had: number,
+        nodes: number,
+        round: number,
+        expected: number,
+        low: number,
+        high: number,
+      ): string =>
+        `After ${rounds(round)}, ${number(had)} of ${number(nodes)} had it. Expected: ${number(expected)}, and ${low === high ? number(low) : `${number(low)} to ${number(high)}`} in 90 % of runs.`,
+      took: (nodes: number, count: number, mean: number, from: number, to: number, share: string): string =>
+        `All ${number(nodes)} had it within ${rounds(count)}. Expected: ${number(mean)} on average, and ${from === to ? number(from) : `${number(from)} to ${number(to)}`} in ${share} of runs.`,
+      manners: { push: 'push', pull: 'pull', 'push-pull': 'push-pull' },
+      source: (nodes: number, manner: string, fanout: number): string =>
+        `Computed exactly as a Markov chain over the number of nodes that have it: ${number(nodes)} nodes, ${manner}, fanout ${number(fanout)}. It assumes synchronous rounds, uniformly random targets, replies with the state at the start of the round, and no failures. After Frieze and Grimmett 1985, Pittel 1987 (push), Demers et al. 1987 (pull), Karp et al. 2000 (push-pull). The range is in whole rounds, so its share is only close to 90 %.`,
+      lacks: {
+        protocol: 'No theory curve: there is no exact one for this protocol.',
+        stagger:
+          'No theory curve: it assumes that all nodes start their rounds together. Switch off “Staggered rounds” to see it.',
+        late: 'No theory curve: it assumes that messages and replies arrive within the round, and here they can take longer.',
+        replies:
+          'No theory curve: it assumes that replies carry the state at the start of the round. Switch on “Snapshot replies” to see it.',
+        strangers: 'No theory curve: the cluster had not converged when this was sent.',
+        disturbed: 'No theory curve: there was a fault or a false positive while this spread.',
+        'let-go': 'No theory curve: the rounds in which this was sent are no longer in memory.',
+      },
+      table: {
+        byRound: 'Round by round',
+        byNode: 'Node by node',
+        round: 'round',
+        have: 'have it',
+        expected: 'expected',
+        band: '5–95 %',
+        range: (low: number, high: number): string =>
+          low === high ? number(low) : `${number(low)} – ${number(high)}`,
+        node: 'node',
+        when: 'when',
+        from: 'from',
+        hops: 'hops',
+      },
+      ratesHeading: 'Network load',
+      rates: (messages: number, bytes: number): string =>
+        `In the last round, a node sent ${number(messages)} ${plural(messages, 'message', 'messages')} and ${number(bytes)} bytes on average.`,
+      messages: 'messages per node and round',
+      bytes: 'bytes per node and round',
+      rateAt: (round: number, value: number): string => `round ${number(round)}: ${number(value)}`,
+      believedHeading: 'Believed alive and actually up',
+      believed: (mean: number, least: number, most: number, up: number): string =>
+        `${number(up)} are up. A node believes ${number(mean)} are alive on average (${number(least)} to ${number(most)}).`,
+      believedMean: 'believed alive (mean)',
+      believedRange: 'minimum to maximum',
+      truth: 'actually up',
+      outagesHeading: 'Detection times',
+      noOutages: 'No node has failed. Kill one to see how long the others take to detect it.',
+      noticed: (
+        name: string,
+        count: number,
+        all: number,
+        delays: Delays,
+        { isOver, strangers }: Outage,
+      ): string =>
+        `${name}: ${number(count)} of ${number(all)} ${isOver ? 'had detected it before it was back' : plural(count, 'has detected it', 'have detected it')}${when(count, delays, true)}${unaware(strangers)}.`,
+      unnoticed: (name: string, all: number, since: string, { isOver, strangers }: Outage): string =>
+        isOver
+          ? `${name}: none of ${number(all)} had detected it when it was back after ${since}${unaware(strangers)}.`
+          : `${name}: none of ${number(all)} has detected it after ${since}${unaware(strangers)}.`,
+      declared: (count: number, delays: Delays): string =>
+        `${number(count)} ${plural(count, 'has', 'have')} declared it dead${when(count, delays, false)}.`,
+      strokes: 'Above the line: suspected. Below: declared dead.',
+      declaredBy: (name: string, after: string): string => `${name} declares it dead after ${after}`,
+      noticedBy: (name: string, after: string): string => `${name}: after ${after}`,
+    },
+    spaceTime: {
+      label: 'Space–time diagram: one lane per node, time runs to the right, arrows are messages',
+      keys: 'Arrow keys select an event, Enter goes to it, Escape deselects it. + and − zoom, 0 follows the cursor.',
+      starts: (name: string): string => `${name} starts`,
+      startsAgain: (name: string): string => `${name} restarts`,
+      wakes: (name: string): string => `${name}’s timer fires`,
+      reads: (name: string, kind: string, from: string, time: string): string =>
+        `${name} reads from ${from}: ${kind}, sent in ${time}`,
+      readsUnknown: (name: string, from: string): string => `${name} reads a message from ${from}`,
+      learns: (count: number): string =>
+        `receives updates about ${number(count)} ${plural(count, 'member', 'members')}`,
+      sends: (kind: string, to: string): string => `sends to ${to}: ${kind}`,
+      more: (count: number): string => `${number(count)} more`,
+      joined: (parts: readonly string[]): string => parts.join('; '),
+      cone: (past: number, future: number): string =>
+        `Of the events in view, ${number(past)} may have influenced it (●) and it may influence ${number(future)} (○).`,
+      clear: 'Deselect this event',
+      goTo: 'Go to this moment',
+      earlier: 'Earlier',
+      later: 'Later',
+      closer: 'Zoom in',
+      wider: 'Zoom out',
+      withCursor: 'Follow the cursor',
+      allLanes: 'Show all lanes',
+      asTable: 'As a table',
+      legend: {
+        news: 'solid: carries updates',
+        old: 'hollow: nothing new',
+        lost: 'lost',
+        up: 'restarted',
+        frozen: 'paused',
+        wrong: 'false positive',
+        several: 'changes',
+      },
+      table: {
+        caption: (name: string | null, shown: number, all: number): string =>
+          `Events in view${name === null ? '' : ` of ${name}`}${shown < all ? `: the last ${number(shown)} of ${number(all)}` : ''}`,
+        time: 'when',
+        node: 'node',
+        what: 'what',
+      },
+    },
+  }
+}

@@ -1,0 +1,139 @@
+/** View names, table cells and the cluster status panel, in English. Loaded with the opening page. */
+import type { Belief } from '../../core/belief.ts'
+import type { ByName } from '../declared-words.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const enViewNames: ByName<string> = {
+  graph: 'Graph',
+  matrix: 'Matrix',
+  'space-time': 'Space–time',
+  spread: 'Spread',
+  compare: 'Compare',
+  code: 'Code',
+  table: 'Table',
+}
+
+/** A node that is down, paused or has left, and how many others have detected it. */
+export interface Noticed {
+  readonly node: number
+  readonly truth: 'up' | 'frozen' | 'down' | 'left'
+  readonly observers: number
+  readonly noticed: number
+  readonly suspicious: number
+  readonly givenUp: number
+  readonly strangers: number
+}
+
+/** For each belief, a sentence about an observer and a member. */
+export type Believes = Readonly<Record<Belief, (observer: number, member: number) => string>>
+
+export const enBelieves: Believes = {
+  live: (observer, member) => `${nodeName(observer)} believes ${nodeName(member)} is alive`,
+  stale: (observer, member) => `${nodeName(observer)} believes ${nodeName(member)} is stale`,
+  removed: (observer, member) => `${nodeName(observer)} has removed ${nodeName(member)}`,
+  suspect: (observer, member) => `${nodeName(observer)} suspects ${nodeName(member)}`,
+  dead: (observer, member) => `${nodeName(observer)} declares ${nodeName(member)} dead`,
+  unknown: (observer, member) => `${nodeName(observer)} does not know ${nodeName(member)}`,
+}
+
+export const enViews = ({ number, percent, plural }: Format) => ({
+  label: 'View',
+  more: 'More',
+  moreLabel: 'More views',
+  besideLabel: 'Second view',
+  beside: 'Second view',
+  besideTitle: 'Show a second view beside this one (B)',
+  endPresenting: 'End the presentation (P)',
+  believes: enBelieves,
+  events: {
+    heading: 'Events',
+  },
+  cell: {
+    ended: (node: number): string => `${nodeName(node)} has ended and has no beliefs`,
+    self: (node: number, stamp: string | null): string =>
+      stamp === null ? `${nodeName(node)} itself` : `${nodeName(node)} itself, with ${stamp}`,
+    by: (stamp: string, age: string, counts: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour'): string =>
+      counts === 'timestamp' ? `${stamp}, ${age} old` : `${stamp}, learned ${age} ago`,
+    truth: (node: number, truth: string): string => `actual state of ${nodeName(node)}: ${truth}`,
+    sentence: (believes: string, by: string | null, truth: string): string =>
+      `${believes}${by === null ? '' : ` (${by})`}; ${truth}`,
+  },
+  filter: {
+    title: 'Select an entry to hide or show it',
+    show: 'Show:',
+  },
+  observer: {
+    body: (node: number): string => `body and ring: what ${nodeName(node)} believes`,
+    sign: 'small badge: actual state',
+    inTruth: (name: string, truth: string): string => `${name}, actual state: ${truth}`,
+  },
+  truth: {
+    heading: 'Cluster status',
+    conditions: {
+      converged: 'Converged',
+      waiting: 'Waiting',
+      split: 'Partitioned',
+      healing: 'False positives',
+      overlooked: 'Detecting',
+      meeting: 'Joining',
+    },
+    converged: 'All beliefs are correct.',
+    waiting: 'It is correct to suspect a paused node, but not to declare it dead.',
+    cut: (sizes: readonly number[]): string =>
+      `${sizes.map(number).join(' + ')} nodes cannot reach each other.`,
+    split: (sizes: readonly number[]): string =>
+      `${number(sizes.length)} sides suspect each other: ${sizes.map(number).join(' + ')} nodes.`,
+    healing: 'Some running nodes are not believed alive.',
+    overlooked: 'Not every node knows yet who is down or paused.',
+    meeting: 'Some nodes do not know each other yet.',
+    /** Used when exactly one pair has not met. */
+    unmet: (observer: number, member: number): string =>
+      `${nodeName(observer)} does not know ${nodeName(member)} yet.`,
+    /** In a protocol that spreads a rumour and detects no failures. */
+    heard: (have: number, up: number): string =>
+      `${number(have)} of ${number(up)} nodes know the rumour. This protocol does not detect failures.`,
+    nobody: 'No node is up.',
+    /** The label of the count of running nodes, with the number that are impaired. */
+    up: (frozen: number, slow: number, wrongClocks: number): string =>
+      [
+        'Up',
+        ...(frozen > 0 ? [`${number(frozen)} paused`] : []),
+        ...(slow > 0 ? [`${number(slow)} slow`] : []),
+        ...(wrongClocks > 0 ? [`${number(wrongClocks)} with a wrong clock`] : []),
+      ].join(' · '),
+    upOf: (up: number, all: number): string => `${number(up)} of ${number(all)}`,
+    right: 'Correct beliefs',
+    rightOf: (right: number, all: number): string =>
+      all === 0 ? '–' : percent(right === all ? 1 : Math.min(0.99, right / all)),
+    unnoticed: 'Undetected failures',
+    falseAlarms: 'False positives',
+    acrossCut: 'Suspicions across the partition',
+    oldest: {
+      timestamp: 'Oldest timestamp not yet stale',
+      heartbeat: 'Oldest heartbeat not yet stale',
+    },
+    lastAcked: 'Longest since last ack',
+    oldestOf: (observer: number, member: number): string => `${nodeName(member)} at ${nodeName(observer)}`,
+    noneTrusted: '–',
+    /** For a node that is down or paused. Counts of zero are omitted. */
+    noticed: (notice: Noticed): string => {
+      const { node, truth, observers, noticed, suspicious, givenUp, strangers } = notice
+      const what = `${nodeName(node)} ${truth === 'left' ? 'has left' : `is ${truth === 'frozen' ? 'paused' : truth}`}`
+      if (strangers === observers) return `${what}: no other node knows it`
+      return [
+        `${what}: ${number(noticed)} of ${number(observers)} have detected it`,
+        ...(suspicious > 0
+          ? [`${number(suspicious)} only ${plural(suspicious, 'suspects', 'suspect')} it`]
+          : []),
+        ...(truth === 'frozen' && givenUp > 0
+          ? [`${number(givenUp)} ${plural(givenUp, 'believes', 'believe')} it is dead`]
+          : []),
+        ...(strangers > 0 ? [`${number(strangers)} ${plural(strangers, 'does', 'do')} not know it`] : []),
+      ].join(', ')
+    },
+    alarm: (node: number, count: number): string =>
+      `${nodeName(node)} is up, but ${number(count)} ${plural(count, 'other no longer believes', 'others no longer believe')} it is alive`,
+    more: (count: number): string => `and ${number(count)} more`,
+  },
+})

@@ -1,0 +1,117 @@
+/** Test results for a user’s script, the invariants, and the find-the-bug tasks, in Chinese. */
+
+import type { ByName, TaskWords } from '../declared-words.ts'
+import type { enScriptTests } from '../en/code-tasks.ts'
+import type { Format } from '../format.ts'
+
+export const zhScriptTests = ({ number }: Format): ReturnType<typeof enScriptTests> => ({
+  heading: '节点正在运行自定义代码',
+  whatBroke: '我破坏了什么？',
+  withoutIt: '运行内置协议',
+  task: '找出错误',
+  tasks: '找出代码中的错误',
+  tasksLead: '协议的代码中有一处错误。请观察集群的行为，逐行调试并修复。',
+  taskLead: '找出并修复错误，然后点击“运行测试”。关闭编辑器后可以逐行调试。',
+  judge: '运行测试',
+  cannotRun: '你的代码还不能运行。',
+  mended: '已修复：所有不变量都成立，集群的行为与内置协议一致。',
+  trying: (runs) => `正在小集群中注入随机故障：已测试 ${number(runs)} 次 …`,
+  over: (laws, runs) =>
+    laws === 0
+      ? `没有：在 ${number(runs)} 次带随机故障的运行中，所有不变量都成立，集群的行为与内置协议一致。`
+      : `在 ${number(runs)} 次带随机故障的运行中，有 ${number(laws)} 个不变量不成立。`,
+  brokenIn: (breaking, runs) => `${number(runs)} 次运行中有 ${number(breaking)} 次不成立。`,
+  notYet: '测试未通过。点击“查看”可跳到出错的时刻，修改代码后请重新测试。',
+  nextTask: (title) => `下一题：${title}`,
+  allMended: '全部错误均已修复。',
+  parts: (when, here, there) => {
+    const first = `第一处不同在 ${when}。`
+    if (here === there) return `${first}你的代码与内置协议中都是 ${here}，但具体情况不同。`
+    if (here === null) return `${first}内置协议中，此时 ${there}。你的代码中，这没有发生。`
+    if (there === null) return `${first}你的代码中，此时 ${here}。内置协议中，这不会发生。`
+    return `${first}内置协议中，接下来：${there}。你的代码中，接下来：${here}。`
+  },
+  falls: (when) => `首次违反不变量：${when}`,
+  back: '回到我的运行',
+  show: '查看',
+  lost: '运行测试的 Worker 已停止。',
+  laws: {
+    alive: '没有节点崩溃。',
+    accounted: '每条消息要么到达，要么丢失，要么仍在途中。',
+    obeyed: '只有故障才会阻止消息到达。',
+    timely: '消息发往其他节点，并需要一定时间。',
+    numbered: '节点为发出的消息连续编号。',
+    silent: '已停止或暂停的节点不做任何事。',
+    selfish: '没有节点认为自己过期或已移除。',
+    forward: '列表中的时间戳从不倒退。',
+    invented: '时间戳不会凭空出现：每个时间戳都由对应的成员产生。',
+    continuous: '判断的每次变化都以上一个判断为起点。',
+    aged: '节点对成员的判断取决于其时间戳距今多久。',
+    judged: '节点改变判断时，依据的是时间戳距当时多久。',
+    mortal: '没有节点把已失效的节点当作存活超过 T_fail。',
+    roused: '暂停后恢复的节点先检查自己的列表，再处理积压的消息。',
+    called: '节点每轮联系的成员数与扇出相同。',
+    carried: '完整的成员列表通过流传输。',
+    aloof: '没有节点联系自己已移除的成员。',
+    patient: '成员无消息的时间未满 T_fail 时，不会被判定失效。',
+    ascending: '成员的计数从不倒退。',
+    echoed: '成员应答之前，没有节点认为它存活。',
+    quarantined: '隔离期结束之前，节点不接受关于已移除成员的更新。',
+    voted: '至少有两个成员认为其可疑之后，才会判定一个成员失效。',
+    unique: '没有节点同时列出两个同名的进程。',
+    same: '集群的行为与内置协议一致。',
+  },
+})
+
+export const zhTasks: ByName<TaskWords> = {
+  mute: {
+    title: '没有消息',
+    seen: '运行多轮后，仍没有节点收到任何消息。',
+    hint: '节点在每轮中做什么？有一个函数是空的。',
+  },
+  unstamped: {
+    title: '运行中却过期',
+    seen: '所有节点都在运行，过了一段时间却互相标记为过期。',
+    hint: '时间戳说明节点最近一次 gossip 的时间。节点自己的时间戳由谁写入？',
+  },
+  backward: {
+    title: '只接受旧的更新',
+    seen: '列表在传播，却没有任何条目被更新。',
+    hint: '逐行查看节点处理消息的过程，查看每个成员的 isNewer。',
+  },
+  thrifty: {
+    title: '扇出不起作用',
+    seen: '把扇出设为 3，更新的传播并未加快。',
+    hint: '联系几个节点由 Gossip 决定。它传给 selectRandomNode 的是什么？',
+  },
+  loyal: {
+    title: '总是同一个目标',
+    seen: '所有节点都联系同一个节点；它被终止后，更新几乎不再传播。',
+    hint: 'Gossip 应当随机选择目标。代码在哪里用到了随机数？',
+  },
+  hoarder: {
+    title: '从不清理',
+    seen: '终止一个节点，等到它被移除：它的时间戳仍在列表中。',
+    hint: '比 T_cleanup 更旧的条目会怎样？',
+  },
+  undead: {
+    title: '传播过期的成员',
+    seen: '消息中含有发送方早已标记为过期的成员。',
+    hint: '节点发送列表时，会略去哪些成员？它从不略去自己。',
+  },
+  credulous: {
+    title: '死而复生',
+    seen: '有节点带着旧列表恢复后，已终止的节点又被标记为存活。',
+    hint: '让一个节点暂停超过 T_fail。第一个收到它消息的节点会怎样判断？',
+  },
+  oversleeper: {
+    title: '检测过晚',
+    seen: '某个节点在列表中保持存活的时间比 T_fail 稍长。',
+    hint: 'alarm 到期时节点被唤醒。收到新时间戳后，alarm 在哪里设置？',
+  },
+  punctual: {
+    title: '分毫不差',
+    seen: '时间戳距今恰好等于 T_fail 时，节点就被标记为过期。',
+    hint: '少了一个符号。请检查所有与 T_fail 比较的地方。',
+  },
+}

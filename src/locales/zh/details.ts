@@ -1,0 +1,116 @@
+/** Details of a node, a message or a matrix cell, in Chinese. */
+
+import type { enHeartbeats, enMatrix, enNode, enSwim } from '../en/details.ts'
+import { type Format, probabilityIn } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
+  observer: {
+    see: (node) => `切换到 ${nodeName(node)} 的视角`,
+    seeTitle: '显示该节点看到的集群（E）',
+    heading: (node) => `${nodeName(node)} 的视角`,
+    text: '圆心和圆环显示它的判断；判断有误时，小标记显示实际状态。',
+    ended: '该进程已结束，没有任何判断。',
+    mistaken: (count) => (count === 0 ? '它的判断全部正确。' : `它误判了 ${number(count)} 个成员。`),
+    stop: '显示实际状态',
+  },
+  node: {
+    worker: (name) => `Worker ${name}`,
+    clock: (time) => `本地时钟 ${time}`,
+    actions: (node) => `对 ${nodeName(node)} 的操作`,
+    more: '更多',
+    close: '关闭成员列表',
+    holders: {
+      heading: (node) => `其他节点中 ${nodeName(node)} 的条目`,
+      rule: {
+        timestamp: (timeout) => `时间戳超过 ${timeout}（T_fail）未更新，条目即过期。`,
+        heartbeat: (timeout) => `心跳计数超过 ${timeout}（T_fail）未增加，条目即过期。`,
+      },
+      runOn: '运行到下一个事件',
+    },
+  },
+  tips: {
+    body: (name, state) => `${name}：${state}`,
+    ring: (name, opinions) =>
+      opinions.length === 0 ? '没有其他运行中的节点' : `${name} 的圆环：${opinions.join('，')}`,
+    message: (kind, from, to) => `${from} → ${to}：${kind}。点击查看内容。`,
+  },
+  faultOn: (fault, node) => `${fault} ${nodeName(node)}`,
+  message: {
+    sent: (kind, ago, bytes) => `${kind}，${ago}前发出，${number(bytes)} 字节`,
+    carries: '消息中',
+    held: (receiver) => `${receiver} 现有`,
+    isNew: '▲ 新',
+    empty: '该消息不含条目。',
+    actions: '操作',
+  },
+  members: {
+    heading: '成员列表',
+    caption: (observer, time) => `${nodeName(observer)} 在 ${time}时的判断`,
+    member: '成员',
+    none: '–',
+    ended: '该进程已结束，没有任何判断。',
+    follow: (member, stamp) => `跟踪 ${nodeName(member)} 的${stamp}`,
+    followTitle: '跟踪它在集群中的传播',
+  },
+  twin: {
+    caption: '全部节点：实际状态与其他节点的判断',
+    node: '节点',
+    truth: '实际状态',
+    ages: '其他节点所持信息距今',
+    actions: '操作',
+    range: (least, most) => (least === most ? least : `${least} – ${most}`),
+    select: (node) => `显示 ${nodeName(node)} 的成员列表`,
+  },
+})
+
+export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
+  matrix: {
+    label: '矩阵：每行一个观察者，每列一个成员',
+    lead: '每行是一个节点对其他节点的判断。选择单元格查看详情。',
+    leadAges: '每行是一个节点对其他节点的判断。颜色越浅，信息越旧。选择单元格查看详情。',
+    sort: '排序',
+    sorts: { id: '编号', age: '距今时间', side: '分区' },
+  },
+  answer: {
+    heading: (observer, member) =>
+      `${nodeName(observer)} 对${observer === member ? '自己' : ` ${nodeName(member)} `}的了解`,
+    close: '关闭',
+    chain: (hops) => (hops === 0 ? '并非由消息带来。' : `由 ${number(hops)} 条消息带到这里：`),
+    origin: (node) => `${nodeName(node)} 自己`,
+    lost: {
+      'let-go': (node) => `${nodeName(node)}；更早的轮次已不在内存中`,
+      unexplained: (node) => `${nodeName(node)}，来源未知`,
+    },
+    hop: (from, to) => `${from} → ${to}`,
+    times: (sent, read) => `${sent} → ${read}`,
+    seek: '转到处理该消息的时刻',
+    follow: (member) => `跟踪 ${nodeName(member)} 的这条信息`,
+  },
+})
+
+export const zhHeartbeats = (format: Format): ReturnType<typeof enHeartbeats> => ({
+  phi: {
+    column: 'φ',
+    heading: (node) => `其他节点对 ${nodeName(node)} 的 φ`,
+    summary: (highest, threshold, reached, all) =>
+      `最高 ${highest} · ${format.number(all)} 个节点中有 ${format.number(reached)} 个达到 ${format.number(threshold)}`,
+  },
+  rumour: {
+    heading: '谣言',
+    phases: ['易感：尚未收到', '感染：正在传播', '移除：已停止传播'],
+    told: (times, misses) => `已发送 ${format.number(times)} 次 · 连续 ${format.number(misses)} 次无效`,
+  },
+  mistake: {
+    unbounded: '误报概率：已知的上界在这里没有意义。请运行并查看误报数。',
+    atMost: (probability) => `误报概率 ≤ ${probabilityIn(format, probability)}`,
+    below: (probability) => `误报概率 < ${probabilityIn(format, probability)}`,
+  },
+})
+
+export const zhSwim = ({ number }: Format): ReturnType<typeof enSwim> => ({
+  healthy: '本地健康度：良好',
+  slow: (score) => `本地健康度：下降，超时 ×${number(score + 1)}`,
+  confirmed: (count) => `另有 ${number(count)} 个成员确认`,
+  conflict: '名称冲突',
+})

@@ -1,0 +1,77 @@
+/** Errors in scenarios, links, files and API calls, each with its remedy, in Chinese. */
+import type { Problem, ProblemCode } from '../../core/problem.ts'
+import type { ParameterWords } from '../declared-words.ts'
+import type { Format } from '../format.ts'
+import { labelOf } from '../label.ts'
+
+/** Labels for keys of scenarios, actions and API calls that are not parameters. */
+const KEYS: Readonly<Record<string, ParameterWords>> = {
+  at: { label: '操作的时刻（tick）', hint: '' },
+  node: { label: '节点编号', hint: '' },
+  rounds: { label: '轮数', hint: '' },
+  tick: { label: 'tick', hint: '' },
+  stamp: { label: '时间戳', hint: '' },
+  kind: { label: '操作类型', hint: '' },
+}
+
+const quoted = (text: string | number | undefined): string => `“${String(text).slice(0, 40)}”`
+
+/** Messages by error code. `parameters` supplies the labels of parameters and action fields. */
+export const zhErrors = (
+  { number }: Format,
+  parameters: Readonly<Record<string, ParameterWords>>,
+): Readonly<Record<ProblemCode, (values: Problem['values']) => string>> => {
+  const named = { ...parameters, ...KEYS }
+  const label = (name: string | number | undefined): string => `“${labelOf(named, String(name))}”`
+  const figure = (value: string | number | undefined): string =>
+    typeof value === 'number' ? number(value) : String(value)
+  return {
+    'not-a-scenario': () =>
+      '这不是有效的场景。场景是一个对象，例如 { "version": 1, "nodes": 12, "seed": 7 }。',
+    'unknown-version': ({ value }) =>
+      `场景版本为${quoted(value)}，本页面仅支持版本 1。请将版本改为 1，或使用更新的页面打开。`,
+    'unknown-key': ({ name }) =>
+      `场景中没有名为${quoted(name)}的字段。请删除或检查拼写。可用字段：version、protocol、nodes、seed、params、actions 和 code。`,
+    'unknown-protocol': ({ value }) => `没有名为${quoted(value)}的协议。请选择设置中列出的协议。`,
+    'not-a-name': ({ name }) => `${quoted(name)}不能用作名称：请使用字母和数字，以字母开头，且不要重复。`,
+    'unknown-parameter': ({ name }) => `没有名为${quoted(name)}的参数。请删除或检查拼写。`,
+    'unknown-action': ({ value, kinds }) => `没有名为${quoted(value)}的操作。可用的操作有：${kinds}。`,
+    'not-a-number': ({ name }) => `${label(name)}必须是数字。`,
+    'not-whole': ({ name, value }) => `${label(name)}必须是整数，不能是 ${figure(value)}。`,
+    'not-a-choice': ({ name, choices }) => `${label(name)}只能取以下值之一：${choices}。`,
+    'not-a-switch': ({ name }) => `${label(name)}必须为 true 或 false。`,
+    'not-members': ({ name, maximum }) =>
+      `${label(name)}必须是形如 0-5,8 的节点列表，且编号不超过 ${figure(maximum)}。`,
+    'not-some': ({ name }) => `${label(name)}必须是部分节点，不能为空，也不能包含全部节点。`,
+    'already-there': ({ node }) => `n${node} 一开始就在集群中，不能再加入。请先终止它，或让下一个节点加入。`,
+    'not-there-yet': ({ node }) => `届时 n${node} 尚未加入。请选择更晚的时间或其他节点。`,
+    'to-itself': ({ name }) => `${label(name)}重复选择了同一个节点。请选择两个不同的节点。`,
+    'out-of-range': ({ name, value, minimum, maximum }) =>
+      `${label(name)}必须在 ${figure(minimum)} 到 ${figure(maximum)} 之间，不能是 ${figure(value)}。`,
+    'out-of-order': ({ low, high }) => `${label(high)}不能小于${label(low)}。请调大前者或调小后者。`,
+    missing: ({ name }) => `操作缺少字段：${label(name)}。请补充。`,
+    'no-such-action': () => '该计划已不存在。',
+    'too-many-actions': ({ value, maximum }) =>
+      `${figure(value)} 个操作超出上限：一次运行最多 ${figure(maximum)} 个。请删除一些，或重置运行。`,
+    'not-a-lesson': ({ name }) => `这不是本页能打开的课程：“${name}”缺失或有误。请重新索取链接。`,
+    'not-json': () => '无法读取运行。链接或文件可能不完整，请重新完整复制。',
+    'too-long': ({ maximum }) => `内容过长，无法打开：最多 ${figure(maximum)} 个字符。`,
+    'too-long-for-file': ({ maximum }) =>
+      `包含所有分支的运行过长，无法保存为文件：最多 ${figure(maximum)} 个字符。请用链接分享当前分支。`,
+    'too-long-for-link': () => '运行过长，无法生成链接。请保存为文件。',
+    'other-digest': () => '本次运行与原运行不一致：摘要不匹配。它可能来自其他版本的页面。',
+    'other-rules': () => '本次运行与分享时不同：之后修正了其协议或某种故障的规则。',
+    'silence-too-short': ({ name, neededMs }) =>
+      `${label(name)}必须大于一轮与一次消息传输的时间之和（${figure(neededMs)} 毫秒），否则会出现误报。`,
+    'answer-too-late': ({ name, neededMs }) =>
+      `ping 与 ack 往返最多需要 ${figure(neededMs)} 毫秒，而${label(name)}更短：正常的成员也会显得没有应答。`,
+    'help-too-late': ({ name, neededMs }) =>
+      `间接探测最多需要 ${figure(neededMs)} 毫秒，而${label(name)}更短：应答到达时，本次探测已经结束。`,
+    'intervals-too-long': ({ name, neededMs }) =>
+      `每 ${figure(neededMs)} 毫秒才有一次心跳，而${label(name)}更短：不会记录任何心跳间隔。`,
+    'too-many-branches': ({ maximum }) =>
+      `页面最多保留 ${figure(maximum)} 个分支。请将运行保存为文件，然后刷新页面重新开始。`,
+    'no-news': ({ rounds }) => `${rounds} 轮内没有发生此类事件。请终止一个节点，或选择其他事件。`,
+    'no-cluster': () => '集群未在运行，未执行任何操作。请重新加载页面，当前运行会保留。',
+  }
+}

@@ -1,0 +1,88 @@
+/** The member lists on the graph, its caption and its legend, in Chinese. */
+import type { enGraph } from '../en/graph.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph> => {
+  const updated = (count: number): string =>
+    count === 0 ? '没有条目被更新' : `更新了 ${number(count)} 个条目`
+  return {
+    lists: {
+      label: '成员列表',
+      of: (node) => `${nodeName(node)} 的成员列表`,
+      message: (from, to) => `${from} 发给 ${to} 的消息`,
+      stamps: { timestamp: '时间戳', heartbeat: '心跳计数', incarnation: 'incarnation', rumour: '谣言' },
+      timeLeft: '剩余时间',
+      localTime: '本地时间',
+      phi: 'φ',
+      headroom: '距阈值',
+      state: '状态',
+      timer: '计时器',
+      reports: '下线报告数',
+      pfail: '主观下线',
+      fail: '客观下线',
+      sent: '已发送',
+      phases: ['易感', '已感染', '已移除'],
+      more: (count) => `另有 ${number(count)} 个`,
+      actually: (truth) => `实际：${truth}`,
+    },
+    merge: {
+      sender: (node) => `${nodeName(node)} 发送时`,
+      message: '消息',
+      receiver: (node) => `${nodeName(node)} 合并后`,
+      missed: (node) => `${nodeName(node)} 未收到`,
+      down: (node) => `${nodeName(node)} 已停止`,
+      empty: '不含条目',
+    },
+    narration: {
+      phases: { pick: '选择', send: '发送', merge: '合并', reply: '应答' },
+      start: '尚未发送任何消息。',
+      picking: (nodes) => `${number(nodes)} 个节点选择通信对象。`,
+      sending: (messages) => `${number(messages)} 条消息正在传输。`,
+      replying: (replies) => `${number(replies)} 条应答正在返回。`,
+      merging: (messages, count) => `${number(messages)} 条消息到达，${updated(count)}。`,
+      merged: (from, to, newer) => `${nodeName(to)} 合并来自 ${nodeName(from)} 的列表：${updated(newer)}。`,
+      received: (from, to, kind, count) =>
+        `${nodeName(to)} 收到 ${nodeName(from)} 的“${kind}”：${updated(count)}。`,
+      updated: (from, to, kind, member, old, now) =>
+        `${nodeName(to)} 收到 ${nodeName(from)} 的“${kind}”，更新 ${nodeName(member)}：${old} → ${now}。`,
+      lost: (from, to, isDown) =>
+        `${nodeName(from)} 发给 ${nodeName(to)} 的消息丢失${isDown ? `：${nodeName(to)} 已停止` : ''}。`,
+      informed: (informed, nodes) => `${number(nodes)} 个节点中，${number(informed)} 个已收到谣言。`,
+      spread: (node, stamp, holders, others) =>
+        `${nodeName(node)} 的最新${stamp} 已传到其余 ${number(others)} 个节点中的 ${number(holders)} 个。`,
+      listed: (node, believers, others) =>
+        `其余 ${number(others)} 个节点中，${number(believers)} 个认为 ${nodeName(node)} 存活。`,
+      falsePositive: (node, noticed, others) =>
+        `${nodeName(node)} 仍在运行，但其余 ${number(others)} 个节点中有 ${number(noticed)} 个不再认为它存活。`,
+      failed: ({ node, isFrozen, observers, believers, noticed, nextMs }) => {
+        const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已停止'}`
+        if (believers === 0) return `${what}。${number(observers)} 个节点中，${number(noticed)} 个已检测到。`
+        const next = nextMs === null ? '' : `距下一次超时还有 ${seconds(nextMs)}。`
+        return `${what}，但 ${number(believers)} 个节点仍认为它存活。${next}`
+      },
+    },
+    legend: {
+      label: '图例',
+      body: '圆心：实际状态',
+      ring: '圆环：其他节点的判断',
+      timeLeft: '长条：距过期的剩余时间',
+      headroom: '长条：φ 距阈值的余量',
+      focus: (node) => `${nodeName(node)} 的条目`,
+      changed: '刚刚更新',
+      isNew: '对接收方是新条目',
+      hopsSign: '2',
+      hops: '距来源的跳数',
+      stream: '双线：TCP',
+      states: {
+        frozen: '暂停',
+        slow: '变慢',
+        clock: '时钟偏差',
+        left: '已离开',
+        absent: '尚未加入',
+        cut: '链路被切断',
+        lost: '消息丢失',
+      },
+    },
+  }
+}

@@ -1,0 +1,136 @@
+/** The settings form, and the label and hint of every parameter, in Chinese. */
+
+import type { ByName, ParameterWords } from '../declared-words.ts'
+import type { enSettings } from '../en/settings.ts'
+import type { Format } from '../format.ts'
+
+export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> => ({
+  settings: {
+    lead: '新的设置会开始新的运行，计划的故障保留。当前运行可以恢复。',
+    protocol: '协议',
+    cluster: '集群',
+    watch: '试试',
+    source: '出处',
+    presets: '预设',
+    messages: '网络',
+    network: '更多：轮次、时钟',
+    suspected: (nodes, product, least, most) =>
+      `${number(nodes)} 个节点时：${product} = ${least}${most === null ? '' : `；其他节点确认之前最长 ${most}`}`,
+    retransmitted: (nodes, times) => `${number(nodes)} 个节点时发送 ${number(times)} 次`,
+    realTimeout: (usual) =>
+      `真实系统默认 ${usual}。这里更短，因为按默认值，间接探测失败的通知（nack）总会迟到。`,
+    anotherSeed: '更换随机种子',
+    workers: (workers, each) =>
+      `${number(workers)} 个 Worker，每个 ${number(Math.floor(each))}${Number.isInteger(each) ? '' : ` 或 ${number(Math.ceil(each))}`} 个节点`,
+    goes: (actions, more) =>
+      `计划的故障会保留，以下除外：${actions.join('、')}${more > 0 ? `，另有 ${number(more)} 项` : ''}。`,
+    apply: '开始新的运行',
+    starting: '正在启动…',
+    cancel: '取消',
+    rounds: (rounds) => `${number(rounds)} 轮`,
+    range: (least, most) => `${number(least)} 到 ${number(most)}`,
+    on: '开',
+    off: '关',
+  },
+  units: {
+    count: '',
+    ms: 'ms',
+    ticks: 'tick',
+    member: '',
+    percent: '%',
+    ppt: '‰',
+    bit: '',
+    message: '',
+  },
+})
+
+export const zhParameters: ByName<ParameterWords> = {
+  nodes: { label: '节点数', hint: '64 个以内，每个节点有自己的 Worker；更多时共用四个。' },
+  loss: { label: '丢包率', hint: '整个运行期间消息丢失的百分比。' },
+  seed: { label: '随机种子', hint: '种子相同，运行过程就相同。' },
+  roundMs: { label: '每轮时长', hint: '节点发起 Gossip 的间隔（集群时间）。' },
+  ticksPerRound: { label: '每轮 tick 数', hint: '时间的精度。消息至少需要一个 tick。' },
+  stagger: { label: '错开轮次', hint: '各节点在不同时刻开始每一轮。' },
+  latencyMinTicks: { label: '最小延迟', hint: '消息传输的最短时间。' },
+  latencyMaxTicks: { label: '最大延迟', hint: '消息传输的最长时间。' },
+  seeds: { label: '种子节点数', hint: '新节点启动时已知的成员数。' },
+  spread: { label: '传播方式', hint: 'Gossip 每轮发给几个随机成员，广播发给所有被认为存活的成员。' },
+  exchange: {
+    label: '交换方式',
+    hint: '推（push）发送自己的列表，拉（pull）请求对方的列表，推拉（push-pull）两者兼有。',
+  },
+  fanout: { label: '扇出（fanout）', hint: '节点每轮联系的成员数。' },
+  maxFutureMs: { label: '最大时钟超前', hint: '拒收超前本地时钟更多的时间戳；0 表示不限。' },
+  snapshot: { label: '快照式应答', hint: '应答携带本轮开始时的状态，与论文的假设一致。' },
+  feedback: { label: '反馈', hint: '接收方告知谣言是否为新消息。关闭后，每次联系都算无效。' },
+  interest: { label: '停止传播', hint: '连续 k 次无效联系之后，或每次无效联系后以 1/k 的概率。' },
+  k: { label: 'k', hint: '越大，收不到谣言的节点越少，但消息越多。' },
+  nodeTimeoutMs: {
+    label: '节点超时（cluster-node-timeout）',
+    hint: '超过这段时间未应答 ping 的成员标记为主观下线 (PFAIL)。',
+  },
+  tFailMs: {
+    label: '过期超时（T_fail）',
+    hint: '超过这段时间没有收到其消息的成员标记为过期；在环形心跳和集中式监控中则判定为失效。',
+  },
+  tCleanupMs: { label: '移除超时（T_cleanup）', hint: '超过这段时间没有收到其消息的成员从列表中移除。' },
+  withhold: {
+    label: '不传播失效成员',
+    hint: '消息中不含过期成员。关闭后，已移除的成员可能从其他列表重新出现。',
+  },
+  generation: {
+    label: '重启后延续计数',
+    hint: '重启的节点以时钟读数作为计数起点。关闭后从零开始，追上之前会被忽略。',
+  },
+  form: {
+    label: '实现版本',
+    hint: 'Pekko 假设间隔服从正态分布，Cassandra 与 chitchat 假设服从指数分布。',
+  },
+  carrier: { label: '心跳发送方式', hint: '随 Gossip 计数列表传播，或每轮直接发给所有节点。' },
+  threshold: { label: 'φ 的阈值', hint: 'φ 达到此值时，成员标记为过期。' },
+  window: { label: '窗口', hint: '计算 φ 所用的最近间隔数。' },
+  estimateMs: { label: '初始估计', hint: '尚无测量值时假定的间隔；chitchat 将它计为五个。' },
+  maxIntervalMs: { label: '最长间隔', hint: '忽略更长的间隔；仅用于 Cassandra 与 chitchat。' },
+  graceMs: {
+    label: '宽限期',
+    hint: '过期成员在这段时间后移除；过半后不再写入消息。仅用于 chitchat。',
+  },
+  quarantineMs: { label: '隔离期', hint: '成员被移除后，这段时间内忽略有关它的一切消息。仅用于 Cassandra。' },
+  minSdMs: { label: '最小标准差', hint: '标准差的下限；仅用于 Pekko。' },
+  pauseMs: { label: '可接受的暂停', hint: '额外容许的心跳中断时间；仅用于 Pekko。' },
+  dialect: {
+    label: '实现版本',
+    hint: 'SWIM 论文、memberlist 库，或 Serf 与 Consul；后者还会尝试重新联系失效成员。',
+  },
+  probeTimeoutMs: { label: 'ping 超时', hint: '超时未收到 ack，则请其他成员间接探测。' },
+  indirectChecks: { label: '间接探测节点数（k）', hint: '没有应答时，请多少个成员间接探测。' },
+  targets: { label: '探测目标', hint: '随机选择，或轮询；每轮询一遍后重新打乱顺序。' },
+  suspicion: { label: '怀疑机制', hint: '没有应答的成员先标记为可疑，可以反驳。关闭后立即判定为失效。' },
+  suspicionMult: {
+    label: '怀疑超时系数',
+    hint: '怀疑超时 = 系数 × f × 每轮时长；f 为 log₁₀(节点数)，至少为 1；SWIM 论文中为 ln(节点数 + 1)，向上取整。',
+  },
+  awareness: { label: '本地健康度（LHA-Probe）', hint: '节点收不到应答时，先假定是自己变慢，并延长超时。' },
+  awarenessMax: { label: '健康度分数上限', hint: '分数越高，越不健康。' },
+  dynamicSuspicion: {
+    label: '动态怀疑超时（LHA-Suspicion）',
+    hint: '超时起初较长，每有一个节点确认怀疑就缩短。',
+  },
+  suspicionMaxMult: { label: '最大怀疑超时倍数', hint: '最长怀疑超时是最短的多少倍。' },
+  buddy: { label: '伙伴机制（Buddy）', hint: 'ping 可疑成员时告知它被怀疑，使其能立即反驳。' },
+  retransmitMult: { label: '重传系数（λ）', hint: '每条更新发送 λ × log(节点数 + 1) 次，对数向上取整。' },
+  updatesPerMessage: { label: '每条消息的更新数', hint: '最大数量；0 表示以 1400 字节为限。' },
+  gossipIntervalMs: { label: 'Gossip 间隔', hint: '除由 ping 捎带外，单独发送更新的间隔；0 表示从不。' },
+  gossipNodes: { label: 'Gossip 节点数', hint: '每次 Gossip 发给多少个成员。' },
+  gossipToDeadMs: { label: '向失效成员 Gossip 的时长', hint: '失效成员在列表中保留这么久，以便反驳误判。' },
+  pushPullMs: { label: 'push-pull 间隔', hint: '与另一个成员交换完整列表的间隔；0 表示从不。' },
+  deadReclaimMs: {
+    label: '失效节点名回收时间',
+    hint: '此后，其他地址上的进程可以使用失效成员的名称；0 表示从不。',
+  },
+  tcpPing: { label: 'TCP 备用探测', hint: 'UDP ping 没有应答时，再通过 TCP 探测。' },
+  reconnectMs: { label: '重连间隔', hint: '每隔多久尝试重新联系一个失效成员；0 表示从不。' },
+  reconnectTimeoutMs: { label: '重连超时', hint: '超过这段时间后不再联系失效成员。' },
+  freshAddress: { label: '重启后换地址', hint: '重启的节点使用新地址，与容器相同。' },
+  acquainted: { label: '初始即知全部成员', hint: '运行开始时，各节点的成员列表中已有全部节点，无需加入。' },
+}

@@ -1,0 +1,100 @@
+/** Branches, sharing, exports and embedding, in Chinese. */
+
+import type { ByName } from '../declared-words.ts'
+import type { enEmbedding, enSharing } from '../en/sharing.ts'
+import type { Format } from '../format.ts'
+
+export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
+  branches: {
+    heading: '分支',
+    lead: '在过去的时刻进行操作会产生新分支。之前的运行保留在这里，可随时返回。',
+    open: (branch, count) => `分支 ${format.number(branch)} / ${format.number(count)}`,
+    short: (branch, count) => `${format.number(branch)}/${format.number(count)}`,
+    name: (branch) => `分支 ${format.number(branch)}`,
+    cause: {
+      act: (what, when) => `${when}${what}`,
+      edit: (what, when) => `修改：${when}${what}`,
+      removal: (what, when) => `删除：${when}${what}`,
+    },
+    seen: (duration) => `已运行 ${duration}`,
+    current: '当前分支',
+    go: '打开',
+    choose: (name) => `打开${name}`,
+    rename: (name) => `${name}的名称`,
+  },
+  share: {
+    link: '链接',
+    linkHelp: '链接包含整个运行，打开后会重现同样的运行并停在当前时刻。',
+    onlyHere: '此链接只能在本机打开。要发给别人，请在下方把运行保存为文件。',
+    options: {
+      caption: '附上说明',
+      fromStart: '从头开始',
+      inLanguage: (language) => `用当前语言（${language}）`,
+      present: '以演示模式打开',
+    },
+    copy: '复制',
+    copied: '已复制',
+    code: '链接二维码',
+    enlarge: '放大，便于全班扫描',
+    shrink: '缩小',
+    codeTooLong: '运行过长，无法生成二维码。请使用链接或文件。',
+    file: '文件',
+    fileHelp: '包含所有分支的文件。将文件拖放到页面即可打开。',
+    save: '保存',
+    open: '打开…',
+    export: '导出',
+    exportHelp: '导出当前运行，供其他工具使用。',
+    shivizParser: 'ShiViz 解析表达式：',
+    picture: '图片',
+    svg: '图片（SVG）',
+    png: '图片（PNG）',
+    record: '录制视频',
+    stopRecording: '停止录制并保存',
+    noVideo: '此浏览器不支持录制视频。',
+  },
+  more: {
+    playBackward: '倒放',
+    messageBack: '上一条消息',
+    untilNews: '运行到',
+    conditions: {
+      any: '下一个事件',
+      'first-noticed': '有节点检测到故障',
+      'all-noticed': '全体已检测到故障',
+      'false-alarm': '运行中的节点被怀疑',
+      agreed: '集群已收敛',
+    },
+    go: '开始',
+    present: '演示模式',
+    clicker: '翻页笔每次前进',
+    clickerSteps: { round: '一轮', event: '一个事件' },
+    clearPlan: '清除计划',
+  },
+})
+
+export const zhEmbedding: typeof enEmbedding = {
+  dropHere: '将保存的运行文件拖放到此处',
+  toast: {
+    started: '已开始新的运行。',
+    restore: '恢复之前的运行',
+  },
+  newVersion: {
+    isThere: '本页面有新版本。加载后，当前的运行会继续。',
+    load: '加载新版本',
+  },
+  embed: {
+    heading: '嵌入其他页面',
+    help: '把这行代码放进网页、课程或幻灯片。读者看到的就是当前的画面。',
+    width: '宽度',
+    height: '高度',
+    panel: '在画面旁显示详情',
+    line: '嵌入代码',
+    copy: '复制代码',
+    noCommand: (name) => `没有名为“${name}”的命令。window.playground 上的命令见 docs/scripting.md。`,
+  },
+}
+
+export const zhExportNames: ByName<string> = {
+  'json-lines': '事件（JSON lines）',
+  shiviz: '向量时钟（ShiViz）',
+  'member-lists': '成员列表（CSV）',
+}

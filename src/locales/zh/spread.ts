@@ -1,0 +1,150 @@
+/** Following an update: the Spread view and the space–time diagram, in Chinese. */
+
+import type { Delays } from '../declared-words.ts'
+import type { enSpread } from '../en/spread.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
+  const chain = (names: readonly string[]): string =>
+    `${names
+      .slice(1)
+      .map((name, i) => `${names[i]} 从 ${name} 得知`)
+      .join('，')}。`
+  const when = (count: number, { first, median, last, tied }: Delays, withMedian: boolean): string => {
+    if (count === 1) return `用时 ${first}`
+    if (tied === count) return `均在同一时刻，用时 ${first}`
+    const earliest = tied === 1 ? '最早' : `最早的 ${number(tied)} 个同时在`
+    return `${earliest} ${first}后，${withMedian ? `半数 ${median}后，` : ''}最晚 ${last}后`
+  }
+  const unaware = (strangers: number): string => (strangers === 0 ? '' : `，${number(strangers)} 个不知道它`)
+  return {
+    followed: {
+      heading: (member, stamp) => `正在跟踪 ${nodeName(member)} 的${stamp}`,
+      announced: (heading) => `${heading}：`,
+      stop: '停止跟踪',
+      next: (name, stamp) => `正在跟踪 ${name} 的下一个${stamp}`,
+      followNext: (stamp) => `跟踪它的下一个${stamp}`,
+      notMade: '尚未产生。',
+      nobody: '没有节点收到。',
+      some: (have, up) => `${number(have)} / ${number(up)} 个节点已收到。`,
+      someAfter: (have, up, count) => `${number(count)} 轮后，${number(have)} / ${number(up)} 个节点已收到。`,
+      all: (up, count) => `全部 ${number(up)} 个节点在 ${number(count)} 轮内收到。`,
+      notYet: (name) => `${name} 尚未收到。`,
+      itself: (name) => `由 ${name} 产生。`,
+      unknown: (name) => `${name} 已收到；来源已不在内存中。`,
+      chain,
+      newerChain: (names) => `${names[0]} 有更新的一条：${chain(names)}`,
+      fromStart: (name) => `${name} 启动时已有。`,
+      letGo: '更早的来源已不在内存中。',
+    },
+    spread: {
+      heading: '传播',
+      nothing: (stamp) => `跟踪一个${stamp}，查看每轮后有多少节点收到，并与理论值对比。`,
+      follow: (name, stamp) => `跟踪 ${name} 的下一个${stamp}`,
+      rounds: '产生后的轮数',
+      roundAxis: '轮',
+      sinceOutage: '失效后的轮数',
+      numbers: '以表格显示',
+      thisRun: '本次运行',
+      expected: '理论均值',
+      band: '5% 到 95% 的运行',
+      ends: (from, to, share) => `${share}的运行在 ${number(from)} 到 ${number(to)} 轮后完成`,
+      endsSign: '约 90% 的运行在此范围内完成',
+      point: (round, count, nodes) => `${number(round)} 轮后：${number(count)} / ${number(nodes)}`,
+      soFar: (had, nodes, round, expected, low, high) =>
+        `${number(round)} 轮后，${number(had)} / ${number(nodes)} 个节点已收到。理论均值 ${number(expected)} 个，90% 的运行为 ${low === high ? number(low) : `${number(low)} 到 ${number(high)}`} 个。`,
+      took: (nodes, count, mean, from, to, share) =>
+        `全部 ${number(nodes)} 个节点在 ${number(count)} 轮内收到。理论均值 ${number(mean)} 轮，${share}的运行需要 ${from === to ? number(from) : `${number(from)} 到 ${number(to)}`} 轮。`,
+      manners: { push: 'push', pull: 'pull', 'push-pull': 'push-pull' },
+      source: (nodes, manner, fanout) =>
+        `理论值由已收到节点数的马尔可夫链精确计算：${number(nodes)} 个节点，${manner}，扇出 ${number(fanout)}。假设各轮同步、目标均匀随机、应答携带本轮开始时的状态，且没有失效。依据 Frieze 与 Grimmett 1985、Pittel 1987（push），Demers 等 1987（pull），Karp 等 2000（push-pull）。范围以整数轮计，因此比例仅接近 90%。`,
+      lacks: {
+        protocol: '没有理论曲线：该协议没有精确的理论值。',
+        stagger: '没有理论曲线：理论假设所有节点同时开始每一轮。关闭“错开轮次”即可显示。',
+        late: '没有理论曲线：理论假设消息和应答在本轮内到达，而这里可能更久。',
+        replies: '没有理论曲线：理论假设应答携带本轮开始时的状态。打开“快照式应答”即可显示。',
+        strangers: '没有理论曲线：发送时集群尚未收敛。',
+        disturbed: '没有理论曲线：传播期间发生了故障或误报。',
+        'let-go': '没有理论曲线：发送时的轮次已不在内存中。',
+      },
+      table: {
+        byRound: '逐轮',
+        byNode: '逐节点',
+        round: '轮',
+        have: '已收到',
+        expected: '理论均值',
+        band: '5–95%',
+        range: (low, high) => (low === high ? number(low) : `${number(low)} – ${number(high)}`),
+        node: '节点',
+        when: '时间',
+        from: '来自',
+        hops: '跳数',
+      },
+      ratesHeading: '网络开销',
+      rates: (messages, bytes) =>
+        `上一轮每个节点平均发出 ${number(messages)} 条消息，共 ${number(bytes)} 字节。`,
+      messages: '每节点每轮消息数',
+      bytes: '每节点每轮字节数',
+      rateAt: (round, value) => `第 ${number(round)} 轮：${number(value)}`,
+      believedHeading: '被认为存活与实际运行',
+      believed: (mean, least, most, up) =>
+        `${number(up)} 个节点在运行。每个节点平均认为 ${number(mean)} 个存活（${number(least)} 到 ${number(most)}）。`,
+      believedMean: '被认为存活（平均）',
+      believedRange: '最少到最多',
+      truth: '实际运行',
+      outagesHeading: '检测时间',
+      noOutages: '没有节点失效。终止一个节点，查看其他节点多久后检测到。',
+      noticed: (name, count, all, delays, { isOver, strangers }) =>
+        `${name}：${isOver ? '恢复之前，' : ''}${number(count)} / ${number(all)} 个节点已检测到，${when(count, delays, true)}${unaware(strangers)}。`,
+      unnoticed: (name, all, since, { isOver, strangers }) =>
+        isOver
+          ? `${name}：${since}后恢复，此前 ${number(all)} 个节点均未检测到${unaware(strangers)}。`
+          : `${name}：${since}后，${number(all)} 个节点均未检测到${unaware(strangers)}。`,
+      declared: (count, delays) => `${number(count)} 个已判定其失效，${when(count, delays, false)}。`,
+      strokes: '线上方：标记为可疑；线下方：判定为失效。',
+      declaredBy: (name, after) => `${name}：${after}后判定其失效`,
+      noticedBy: (name, after) => `${name}：${after}后`,
+    },
+    spaceTime: {
+      label: '时空图：每个节点一条泳道，时间向右，箭头表示消息',
+      keys: '方向键选择事件，Enter 跳转到该时刻，Esc 取消选择；+ 和 − 缩放，0 跟随光标。',
+      starts: (name) => `${name} 启动`,
+      startsAgain: (name) => `${name} 重启`,
+      wakes: (name) => `${name} 定时器触发`,
+      reads: (name, kind, from, time) => `${name} 读取 ${from} 在${time}发出的${kind}`,
+      readsUnknown: (name, from) => `${name} 读取 ${from} 的一条消息`,
+      learns: (count) => `收到 ${number(count)} 个成员的更新`,
+      sends: (kind, to) => `向 ${to} 发出${kind}`,
+      more: (count) => `另外 ${number(count)} 个`,
+      joined: (parts) => parts.join('；'),
+      cone: (past, future) =>
+        `可见事件中，${number(past)} 个可能影响了它（●），它可能影响 ${number(future)} 个（○）。`,
+      clear: '取消选择',
+      goTo: '跳转到该时刻',
+      earlier: '更早',
+      later: '更晚',
+      closer: '放大',
+      wider: '缩小',
+      withCursor: '跟随光标',
+      allLanes: '显示全部泳道',
+      asTable: '以表格显示',
+      legend: {
+        news: '实心：带有更新',
+        old: '空心：没有更新',
+        lost: '丢失',
+        up: '重启',
+        frozen: '暂停',
+        wrong: '误报',
+        several: '个变化',
+      },
+      table: {
+        caption: (name, shown, all) =>
+          `可见范围内${name === null ? '' : ` ${name} `}的事件${shown < all ? `：共 ${number(all)} 个，显示最后 ${number(shown)} 个` : ''}`,
+        time: '时间',
+        node: '节点',
+        what: '内容',
+      },
+    },
+  }
+}

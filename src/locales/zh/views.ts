@@ -1,0 +1,109 @@
+/** View names, table cells and the cluster status panel, in Chinese. Loaded with the opening page. */
+
+import type { ByName } from '../declared-words.ts'
+import type { Believes, enViews } from '../en/views.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const zhViewNames: ByName<string> = {
+  graph: '拓扑图',
+  matrix: '矩阵',
+  'space-time': '时空图',
+  spread: '传播',
+  compare: '对比',
+  code: '代码',
+  table: '表格',
+}
+
+export const zhBelieves: Believes = {
+  live: (observer, member) => `${nodeName(observer)} 认为 ${nodeName(member)} 存活`,
+  stale: (observer, member) => `${nodeName(observer)} 将 ${nodeName(member)} 标记为过期`,
+  removed: (observer, member) => `${nodeName(observer)} 已移除 ${nodeName(member)}`,
+  suspect: (observer, member) => `${nodeName(observer)} 怀疑 ${nodeName(member)}`,
+  dead: (observer, member) => `${nodeName(observer)} 判定 ${nodeName(member)} 失效`,
+  unknown: (observer, member) => `${nodeName(observer)} 不知道 ${nodeName(member)}`,
+}
+
+export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews> => ({
+  label: '视图',
+  more: '更多',
+  moreLabel: '更多视图',
+  besideLabel: '第二个视图',
+  beside: '第二个视图',
+  besideTitle: '并排显示第二个视图（B）',
+  endPresenting: '退出演示（P）',
+  believes: zhBelieves,
+  events: {
+    heading: '事件记录',
+  },
+  cell: {
+    ended: (node) => `${nodeName(node)} 已结束，没有任何判断`,
+    self: (node, stamp) => (stamp === null ? `${nodeName(node)} 自身` : `${nodeName(node)} 自身，${stamp}`),
+    by: (stamp, age, counts) => (counts === 'timestamp' ? `${stamp}，${age}前` : `${stamp}，${age}前得知`),
+    truth: (node, truth) => `${nodeName(node)} 的实际状态：${truth}`,
+    sentence: (believes, by, truth) => `${believes}${by === null ? '' : `（${by}）`}；${truth}`,
+  },
+  filter: {
+    title: '选择图例项可隐藏或显示对应内容',
+    show: '显示：',
+  },
+  observer: {
+    body: (node) => `圆心和圆环：${nodeName(node)} 的判断`,
+    sign: '小标记：实际状态',
+    inTruth: (name, truth) => `${name}，实际状态：${truth}`,
+  },
+  truth: {
+    heading: '集群状态',
+    conditions: {
+      converged: '已收敛',
+      waiting: '等待中',
+      split: '网络分区',
+      healing: '有误报',
+      overlooked: '检测中',
+      meeting: '加入中',
+    },
+    converged: '所有判断均正确。',
+    waiting: '怀疑暂停的节点是合理的，判定其失效则属于误报。',
+    cut: (sizes) => `${sizes.map(number).join(' + ')} 个节点之间无法通信。`,
+    split: (sizes) => `${number(sizes.length)} 方互相怀疑：${sizes.map(number).join(' + ')} 个节点。`,
+    healing: '部分运行中的节点被误报为故障。',
+    overlooked: '部分节点尚未检测到已停止或暂停的成员。',
+    meeting: '部分节点尚未发现彼此。',
+    unmet: (observer, member) => `${nodeName(observer)} 尚未发现 ${nodeName(member)}。`,
+    heard: (have, up) => `${number(have)} / ${number(up)} 个节点已收到谣言。该协议不做故障检测。`,
+    nobody: '没有运行中的节点。',
+    up: (frozen, slow, wrongClocks) =>
+      [
+        '运行中',
+        ...(frozen > 0 ? [`${number(frozen)} 个暂停`] : []),
+        ...(slow > 0 ? [`${number(slow)} 个变慢`] : []),
+        ...(wrongClocks > 0 ? [`${number(wrongClocks)} 个时钟偏差`] : []),
+      ].join(' · '),
+    upOf: (up, all) => `${number(up)} / ${number(all)}`,
+    right: '正确的判断',
+    rightOf: (right, all) => (all === 0 ? '–' : percent(right === all ? 1 : Math.min(0.99, right / all))),
+    unnoticed: '未检测到的故障',
+    falseAlarms: '误报',
+    acrossCut: '跨分区的怀疑',
+    oldest: {
+      timestamp: '未过期的最旧时间戳距今',
+      heartbeat: '未过期的最旧心跳距今',
+    },
+    lastAcked: '距上次 ack 最久',
+    oldestOf: (observer, member) => `${nodeName(observer)} 中的 ${nodeName(member)}`,
+    noneTrusted: '–',
+    noticed: ({ node, truth, observers, noticed, suspicious, givenUp, strangers }) => {
+      const states = { up: '在运行', frozen: '已暂停', down: '已停止', left: '已离开' }
+      const what = `${nodeName(node)} ${states[truth]}`
+      if (strangers === observers) return `${what}：其他节点都不知道它`
+      return [
+        `${what}：${number(noticed)} / ${number(observers)} 个节点已检测到`,
+        ...(suspicious > 0 ? [`其中 ${number(suspicious)} 个仅怀疑`] : []),
+        ...(truth === 'frozen' && givenUp > 0 ? [`${number(givenUp)} 个判定它失效`] : []),
+        ...(strangers > 0 ? [`${number(strangers)} 个不知道它`] : []),
+      ].join('，')
+    },
+    alarm: (node, count) => `${nodeName(node)} 仍在运行，但 ${number(count)} 个节点不再认为它存活`,
+    more: (count) => `另有 ${number(count)} 个`,
+  },
+})
