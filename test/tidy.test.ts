@@ -3,7 +3,7 @@ import { noCircles } from './tidy/circles.ts'
 import { documents, linkedInVain, namedInVain, readDocument } from './tidy/documents.ts'
 import { importsResolve, importTable, noDeadFiles, tableIsThere } from './tidy/imports.ts'
 import { differences, type Messages } from './tidy/messages.ts'
-import { laterWordsComeLater } from './tidy/opening.ts'
+import { openingReadsLoadedMessages } from './tidy/opening.ts'
 import { chineseOnlyInLocales, namesComeFromLocales, wordsComeFromLocales } from './tidy/page.ts'
 import { hasNamesItsSubject, sheetsAreLayered } from './tidy/sheets.ts'
 import { readHouse, sourcesOf } from './tidy/source.ts'
@@ -24,7 +24,7 @@ const rules = [
   wordsComeFromLocales,
   namesComeFromLocales,
   chineseOnlyInLocales,
-  laterWordsComeLater,
+  openingReadsLoadedMessages,
 ]
 
 describe('architecture rules', () => {
@@ -47,19 +47,19 @@ describe('each rule detects a violation', () => {
     })
 })
 
-describe('the documents', () => {
-  test.each(documents)('%s names and links only what is there', (name) => {
+describe('the docs', () => {
+  test.each(documents)('%s names and links only files that exist', (name) => {
     expect(namedInVain(readDocument(name))).toEqual([])
     expect(linkedInVain(name, readDocument(name))).toEqual([])
   })
 
-  test('may link a page and its headings, and nothing else', () => {
+  test('may link only to existing pages and headings', () => {
     const read = (path: string) => (path === 'docs/b.md' ? '# One\n\n## The second part' : null)
     const text = '[a](b.md) [b](b.md#the-second-part) [c](b.md#third) [d](../c.md) [e](https://a.b/c)'
     expect(linkedInVain('docs/a.md', text, read)).toEqual(['b.md#third', '../c.md'])
   })
 
-  test('may name a file that is to come, and no other', () => {
+  test('may name a missing file only as a placeholder', () => {
     const text = 'See `src/a.ts`, `test/b`, `src/NAME.ts` and `npm test`.'
     expect(namedInVain(text, (path) => path === 'test/b')).toEqual(['src/a.ts'])
   })
@@ -70,14 +70,14 @@ describe('the two languages', () => {
     eager: true,
   })
 
-  test('say the same messages', () => {
+  test('have the same keys', () => {
     const { enLater: en } = tables['../src/locales/en-later.ts'] ?? {}
     const { zhLater: zh } = tables['../src/locales/zh-later.ts'] ?? {}
     expect(Boolean(en), 'en-later.ts exports `enLater`, and zh-later.ts exports `zhLater`').toBe(true)
     expect(differences(en, zh)).toEqual([])
   })
 
-  test('say nothing anew in the parts that are fetched later', () => {
+  test('do not override an opening message in the lazily loaded set', () => {
     for (const language of ['en', 'zh']) {
       const opening = tables[`../src/locales/${language}.ts`]?.[language] ?? {}
       const later = tables[`../src/locales/${language}-later.ts`]?.[`${language}Later`] ?? {}
@@ -87,7 +87,7 @@ describe('the two languages', () => {
     }
   })
 
-  test('are compared down to the kind of each message', () => {
+  test('are compared down to the type of each message', () => {
     const en = { play: 'Play', kill: { node: (id: string) => `Kill ${id}` } }
     expect(differences(en, { play: 'x', kill: { node: () => 'x' } })).toEqual([])
     expect(differences(en, { play: 'x', kill: {} })).toEqual(['zh lacks kill.node (function)'])

@@ -14,7 +14,7 @@ test('a run is seen beside another in which one thing is different, and both sta
   await page.getByLabel('Value').press('Enter')
   const twin = page.getByRole('region', { name: 'Stale after (T_fail): 1,000 ms' })
   await expect(twin.locator('.graph-node')).toHaveCount(12)
-  await expect(page.locator('.compare-parting')).toHaveText('Both runs are alike so far.')
+  await expect(page.locator('.compare-parting')).toHaveText('The two runs are identical so far.')
   // What is done to the run is done to its twin.
   await call(page, 'act', { kind: 'kill', node: 4 })
   await call(page, 'step', 12)
@@ -23,13 +23,13 @@ test('a run is seen beside another in which one thing is different, and both sta
   await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
   await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .* 0 believe it is alive/)
   await expect(page.locator('.compare-parting')).toContainText(
-    /Here they part, in round \d+ \(1(\.\d+)?\ss\)\..* \d+ events alike before/,
+    /The runs diverge in round \d+ \(1(\.\d+)?\ss\)\..* \d+ events identical before/,
   )
   await expect(page.locator('.compare-parting')).toContainText(/[1-9]\d* beliefs differ \(marked\), about n/)
-  await expect(page.getByRole('columnheader').first()).toHaveText('Failures noticed by all')
+  await expect(page.getByRole('columnheader').first()).toHaveText('Failures detected by all')
   for (const [heading, noticed] of Object.entries({
     'This run': '0',
-    'The other run': '1',
+    'Comparison run': '1',
     Difference: '+1',
   }))
     await expect(page.getByRole('row', { name: heading }).getByRole('cell').first()).toHaveText(noticed)

@@ -10,20 +10,20 @@ test('a thousand nodes gossip beside the page, and a death is noticed by all', a
   await openPage(page)
   // So patient that nobody is doubted while news spreads through all of them.
   await call(page, 'load', { protocol: 'timestamps', params: { fanout: 4, tFailMs: 3000 } })
-  await page.getByRole('button', { name: 'Crowd' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  await page.getByRole('button', { name: 'Scale' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
   const suggested = dialog.getByRole('img', { name: '4,096 nodes, and what each believes of n2389' })
   await expect(suggested).toBeVisible({ timeout: 60_000 })
   await dialog.getByRole('combobox', { name: 'Nodes' }).selectOption('1024')
-  await dialog.getByRole('button', { name: 'Start anew' }).click()
-  await expect(dialog.getByText('n597 is up, and nobody doubts it.')).toBeVisible({ timeout: 60_000 })
+  await dialog.getByRole('button', { name: 'Start again' }).click()
+  await expect(dialog.getByText('n597 is up, with no false positives.')).toBeVisible({ timeout: 60_000 })
   await dialog.getByLabel('Member', { exact: true }).fill('17')
   // Nobody would ever miss a member that ends before it has called anybody.
-  await expect(dialog.getByText('n17 is up, and nobody doubts it.', { exact: true })).toBeVisible({
+  await expect(dialog.getByText('n17 is up, with no false positives.', { exact: true })).toBeVisible({
     timeout: 60_000,
   })
   await dialog.getByRole('button', { name: 'Kill n17' }).click()
-  await expect(dialog.getByText('n17 is down. 1,023 of 1,023 others have noticed.')).toBeVisible({
+  await expect(dialog.getByText('n17 is down. 1,023 of 1,023 others have detected it.')).toBeVisible({
     timeout: 120_000,
   })
   await dialog.getByRole('button', { name: 'Close' }).click()
@@ -35,19 +35,19 @@ test('a crowd speaks a protocol that is chosen for it, and the page keeps its ow
   await openPage(page)
   await call(page, 'load', { protocol: 'redis' })
   const before = await call(page, 'link')
-  await page.getByRole('button', { name: 'Crowd' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  await page.getByRole('button', { name: 'Scale' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
   const start = dialog.getByRole('button', { name: /^Start/ })
   await expect(start).toBeDisabled({ timeout: 30_000 })
   await dialog.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
-  await expect(dialog.getByText(/runs SWIM, with its usual settings/)).toBeVisible()
+  await expect(dialog.getByText(/runs SWIM, with its default settings/)).toBeVisible()
   await dialog.getByRole('combobox', { name: 'Nodes' }).selectOption('1024')
   await start.click()
-  await expect(dialog.getByText('n597 is up, and nobody doubts it.')).toBeVisible({ timeout: 60_000 })
+  await expect(dialog.getByText('n597 is up, with no false positives.')).toBeVisible({ timeout: 60_000 })
   await expect(dialog.locator('.crowd-form b')).toHaveText(/1,024.*SWIM/)
   await dialog.getByRole('button', { name: 'Close' }).click()
   expect(await call(page, 'link')).toBe(before)
-  await page.getByRole('button', { name: 'Crowd' }).click()
+  await page.getByRole('button', { name: 'Scale' }).click()
   await expect(dialog.getByRole('combobox', { name: 'Protocol' })).toHaveValue('swim')
 })
 
@@ -73,8 +73,8 @@ test('a link to a crowd opens on a phone, with what was done to it and the membe
   await page.setViewportSize({ width: 390, height: 844 })
   await openPage(page)
   await page.getByRole('button', { name: 'More controls' }).click()
-  await page.getByRole('button', { name: 'Crowd' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  await page.getByRole('button', { name: 'Scale' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
   await dialog.getByRole('button', { name: 'Break something' }).click({ timeout: 60_000 })
   const menu = page.getByRole('dialog', { name: 'Break something' })
   await menu.getByRole('radio', { name: 'Cluster' }).check()
@@ -111,14 +111,14 @@ test('a crowd whose worker finds no memory says who was in it, and another can b
     await route.fulfill({ response, body })
   })
   await openPage(page)
-  await page.getByRole('button', { name: 'Crowd' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
-  await expect(dialog.getByRole('alert')).toContainText('the worker in which all 4,096 nodes ran was lost', {
+  await page.getByRole('button', { name: 'Scale' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
+  await expect(dialog.getByRole('alert')).toContainText('the worker that ran all 4,096 nodes failed', {
     timeout: 60_000,
   })
   await dialog.getByRole('combobox', { name: 'Nodes' }).selectOption('1024')
-  await dialog.getByRole('button', { name: 'Start anew' }).click()
-  await expect(dialog.getByText('n597 is up, and nobody doubts it.')).toBeVisible({ timeout: 60_000 })
+  await dialog.getByRole('button', { name: 'Start again' }).click()
+  await expect(dialog.getByText('n597 is up, with no false positives.')).toBeVisible({ timeout: 60_000 })
   await expect(dialog.getByRole('alert')).toBeHidden()
 })
 
@@ -134,25 +134,25 @@ test('a crowd says what it runs and that a member is frozen, and shows no node t
     actions: [{ at: 1, kind: 'freeze', node: 7 }],
   }
   await page.goto(linkTo({ scenario, member: 7, close: 3, round: 4 }))
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
   await expect(dialog.getByText('Round 4', { exact: true })).toBeVisible({ timeout: 60_000 })
   await expect(dialog.getByText('100 nodes run SWIM.')).toBeVisible()
-  await expect(dialog.getByText(/^n7 is frozen/)).toBeVisible()
-  await expect(dialog.getByText('holds it alive')).toBeInViewport()
+  await expect(dialog.getByText(/^n7 is paused/)).toBeVisible()
+  await expect(dialog.getByText('believes it is alive')).toBeInViewport()
 
   await dialog.getByRole('button', { name: 'Break something' }).click()
   const menu = page.getByRole('dialog', { name: 'Break something' })
   await expect(menu).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(menu).toBeHidden()
-  await dialog.getByRole('button', { name: 'Thaw n7' }).click()
+  await dialog.getByRole('button', { name: 'Resume n7' }).click()
   await expect(dialog.getByText(/^n7 is up/)).toBeVisible({ timeout: 60_000 })
 
   await dialog.getByRole('button', { name: 'Back' }).click()
   await expect(dialog.getByText(/Its list: /)).toBeVisible()
-  await dialog.getByLabel('Up close', { exact: true }).fill('5')
-  await expect(dialog.getByText(/Its list was not kept/)).toBeVisible()
-  await dialog.getByRole('button', { name: 'Stop looking up close' }).click()
+  await dialog.getByLabel('Node details', { exact: true }).fill('5')
+  await expect(dialog.getByText(/Its list was not recorded/)).toBeVisible()
+  await dialog.getByRole('button', { name: 'Close the node details' }).click()
   await expect(dialog.getByText(/Its list/)).toBeHidden()
 })
 
@@ -161,7 +161,7 @@ test('a crowd that came by a link stays where it is when the window gets narrow 
 }) => {
   test.setTimeout(240_000)
   await page.goto(linkTo({ scenario: { protocol: 'rumour', nodes: 2000 }, round: 1 }))
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
   const shows = (round: number) =>
     expect(dialog.getByText(`Round ${round}`, { exact: true })).toBeVisible({ timeout: 60_000 })
   await shows(1)
@@ -185,8 +185,8 @@ for (const scenario of CROWDS)
     await call(page, 'load', scenario)
     await expectAsInOneThread((wish) => page.evaluate(hearCrowd, wish))
     await expect(page.getByText('4 workers, 256 nodes each.')).toBeVisible()
-    await page.getByRole('dialog', { name: 'Crowd' }).getByRole('button', { name: 'Close' }).click()
-    await page.getByRole('button', { name: 'Crowd' }).click()
+    await page.getByRole('dialog', { name: 'Large cluster' }).getByRole('button', { name: 'Close' }).click()
+    await page.getByRole('button', { name: 'Scale' }).click()
     await expect(page.getByRole('combobox', { name: 'Workers' })).toHaveValue('4')
   })
 
@@ -203,13 +203,13 @@ test('a shard that is refused memory is named with its nodes, and what was seen 
   })
   const scenario = { protocol: 'swim', nodes: 300, params: { acquainted: true } }
   await page.goto(linkTo({ scenario, round: 3 }))
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
   await expect(dialog.getByText('Round 3', { exact: true })).toBeVisible({ timeout: 60_000 })
   await expect(dialog.getByText('3 workers, 100 nodes each.')).toBeVisible()
   const shards = () => page.workers().filter((worker) => worker.url().includes('crowd.worker'))
   expect(shards()).toHaveLength(3)
   await dialog.getByRole('button', { name: 'Next round' }).click()
-  await expect(dialog.getByRole('alert')).toContainText('worker 2 of 3, in which n100–n199 ran, was lost')
+  await expect(dialog.getByRole('alert')).toContainText('worker 2 of 3, which ran n100–n199, failed')
   await expect(dialog.getByRole('alert')).not.toContainText('RangeError')
   await expect(dialog.getByRole('alert')).toHaveAttribute('data-thrown', /RangeError/)
   await expect.poll(() => shards().length, { timeout: 30_000 }).toBe(0)
@@ -221,8 +221,8 @@ test('ten thousand that join at once are stopped before their lists end the tab'
   test.setTimeout(240_000)
   const scenario = { protocol: 'swim', nodes: 10_000, params: { dialect: 'memberlist' } }
   await page.goto(linkTo({ scenario, round: 3 }))
-  await expect(page.getByRole('dialog', { name: 'Crowd' }).getByRole('alert')).toContainText(
-    'for want of memory',
+  await expect(page.getByRole('dialog', { name: 'Large cluster' }).getByRole('alert')).toContainText(
+    'may be out of memory',
     { timeout: 200_000 },
   )
   expect((await call(page, 'state')).nodes).toHaveLength(12)
@@ -232,7 +232,7 @@ test('keys step a crowd, and what an act in its past has put aside comes back', 
   test.setTimeout(240_000)
   const scenario = { nodes: 300, actions: [{ at: 100, kind: 'kill', node: 7 }] }
   await page.goto(linkTo({ scenario, member: 7, round: 11 }))
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
   const shows = (round: number) =>
     expect(dialog.getByText(`Round ${round}`, { exact: true })).toBeVisible({ timeout: 60_000 })
   await shows(11)
@@ -263,8 +263,8 @@ test('keys step a crowd, and what an act in its past has put aside comes back', 
 test('a link to a heavy crowd says what it takes before any worker starts', async ({ page }) => {
   test.setTimeout(240_000)
   await page.goto(linkTo({ scenario: { nodes: 10_000 }, round: 0 }))
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
-  await expect(dialog.getByText(/10,000 nodes, which takes \d{3} MB/)).toBeVisible({ timeout: 60_000 })
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
+  await expect(dialog.getByText(/10,000 nodes, which needs \d{3} MB/)).toBeVisible({ timeout: 60_000 })
   expect(page.workers().filter((worker) => worker.url().includes('crowd.worker'))).toEqual([])
   await dialog.getByRole('button', { name: 'Open it' }).click()
   await expect(dialog.getByRole('img', { name: /^10,000 nodes/ })).toBeVisible({ timeout: 120_000 })
@@ -275,20 +275,20 @@ test('a crowd without a theory says how to get one, and has it when it pushes', 
   test.setTimeout(240_000)
   await openPage(page)
   await call(page, 'load', { params: { exchange: 'push-pull' } })
-  await page.getByRole('button', { name: 'Crowd' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Crowd' })
-  const hint = dialog.getByText('Start anew with push')
+  await page.getByRole('button', { name: 'Scale' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Large cluster' })
+  const hint = dialog.getByText('Start again with push')
   await expect(hint).toBeVisible({ timeout: 60_000 })
   await dialog.getByRole('combobox', { name: 'Nodes' }).selectOption('1024')
   await dialog.getByRole('combobox', { name: 'Exchange' }).selectOption('push')
-  await dialog.getByRole('button', { name: 'Start anew' }).click()
-  await expect(dialog.getByText('n597 is up, and nobody doubts it.', { exact: true })).toBeVisible({
+  await dialog.getByRole('button', { name: 'Start again' }).click()
+  await expect(dialog.getByText('n597 is up, with no false positives.', { exact: true })).toBeVisible({
     timeout: 60_000,
   })
   await expect(hint).toBeHidden()
   await expect(async () => {
     await dialog.getByRole('button', { name: 'Follow its newest timestamp' }).click()
-    await expect(dialog.getByText('to be expected')).toBeVisible({ timeout: 2000 })
+    await expect(dialog.getByText('expected by theory')).toBeVisible({ timeout: 2000 })
   }).toPass({ timeout: 60_000 })
 })
 

@@ -1,6 +1,10 @@
 import { expect, openPage, test } from './fixture.ts'
 
-const DIALOGS = ['Learn', 'Measure', 'Crowd'] as const
+const DIALOGS = [
+  ['Learn', 'Learn'],
+  ['Measure', 'Measure'],
+  ['Scale', 'Large cluster'],
+] as const
 
 test('a dialog is as large before its part has come as after', async ({ page }) => {
   let letThrough = (): void => {}
@@ -14,8 +18,8 @@ test('a dialog is as large before its part has come as after', async ({ page }) 
   await openPage(page)
   const sizes = async (isThere: boolean): Promise<unknown[]> => {
     const boxes: unknown[] = []
-    for (const name of DIALOGS) {
-      await page.getByRole('button', { name, exact: true }).click()
+    for (const [button, name] of DIALOGS) {
+      await page.getByRole('button', { name: button, exact: true }).click()
       const dialog = page.getByRole('dialog', { name })
       await expect(dialog.getByText('Loading …')).toBeVisible({ visible: !isThere })
       boxes.push(await dialog.boundingBox())

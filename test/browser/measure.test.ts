@@ -103,7 +103,7 @@ test('cancelling keeps what was found, closing keeps what was typed, and clearin
   await expect(page.getByLabel('Nodes', { exact: true })).toHaveValue('48')
   await expect(page.getByLabel('Latency, one way')).toHaveValue('7')
   await expect(page.locator('.timeout-chart .setting').first()).toBeVisible()
-  await expect(page.getByRole('region', { name: 'What these runs say' })).toContainText('with 48 nodes')
+  await expect(page.getByRole('region', { name: 'Recommendation' })).toContainText('with 48 nodes')
   await page.getByRole('button', { name: 'Continue' }).click()
   await page.getByRole('button', { name: 'Pause' }).click()
   await page.getByRole('button', { name: 'Clear results' }).click()

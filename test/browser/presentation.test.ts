@@ -56,8 +56,10 @@ test('who presents opens a crowd, and shows a dialog that is open in large lette
   await page.keyboard.press('p')
   await expect(page.locator('header')).toBeHidden()
   await page.getByRole('button', { name: 'More controls' }).click()
-  await page.getByRole('button', { name: 'Crowd' }).click()
-  const heading = page.getByRole('dialog', { name: 'Crowd' }).getByRole('heading', { name: 'Crowd' })
+  await page.getByRole('button', { name: 'Scale' }).click()
+  const heading = page
+    .getByRole('dialog', { name: 'Large cluster' })
+    .getByRole('heading', { name: 'Large cluster' })
   const size = () => heading.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
   const large = await size()
   await page.keyboard.press('p')
@@ -68,7 +70,7 @@ test('who presents opens a crowd, and shows a dialog that is open in large lette
 
 test('who presents goes on presenting when a lesson is opened', async ({ page }) => {
   await openPage(page)
-  await page.getByText('A rumour reaches everybody').click()
+  await page.getByText('How fast gossip spreads').click()
   await page.keyboard.press('p')
   await expect(page.getByText('Following n0’s rumour'), 'the lesson has come').toBeAttached()
   await expect(page.locator('header')).toBeHidden()

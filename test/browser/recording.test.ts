@@ -72,7 +72,7 @@ test('the run goes on until something happens, and stops right behind it', async
   await call(page, 'step', 20)
   await call(page, 'act', { kind: 'kill', node: 7 })
   await page.getByRole('button', { name: 'More controls' }).click()
-  await page.getByLabel('Run until').selectOption('all nodes have noticed a failure')
+  await page.getByLabel('Run until').selectOption('all nodes have detected a failure')
   await page.getByRole('button', { name: 'Go' }).click()
   await expect.poll(() => tickOf(page)).toBeGreaterThan(300)
   const { beliefs } = await call(page, 'frame')

@@ -15,7 +15,7 @@ test('faults stay when settings change, and what goes is named before it goes', 
   const dialog = page.getByRole('dialog')
   await expect(dialog.getByText('Scheduled faults stay, except')).toHaveCount(0)
   await dialog.getByLabel('Nodes', { exact: true }).fill('6')
-  await expect(dialog.getByText('Scheduled faults stay, except: Freeze n9.')).toBeVisible()
+  await expect(dialog.getByText('Scheduled faults stay, except: Pause process n9.')).toBeVisible()
   await dialog.getByRole('button', { name: 'Start new run' }).click()
   await expect(page.locator('.graph-node')).toHaveCount(6)
   await call(page, 'step', 6)

@@ -60,7 +60,7 @@ test('in the space-time view every step is reached by the keyboard, told in word
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await call(page, 'state')).tick).toBeLessThan(64)
   await page.keyboard.press('Escape')
-  await expect(caption).toContainText('solid: brings news')
+  await expect(caption).toContainText('solid: carries updates')
   expect((await call(page, 'state')).playing).toBe(false)
 })
 
@@ -129,7 +129,7 @@ test('the spread view draws the band where arithmetic knows it, and tells the sa
   await expect(row.locator('td').first()).toHaveText(String(have))
   await call(page, 'act', { kind: 'kill', node: 5 })
   await call(page, 'step', 30)
-  await expect(spread).toContainText('n5: 11 of 11 have noticed')
+  await expect(spread).toContainText('n5: 11 of 11 have detected it')
   await call(page, 'load', { nodes: 12, params: { stagger: true } })
   await call(page, 'step', 14)
   await call(page, 'follow', 0, 3000)

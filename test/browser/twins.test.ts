@@ -31,7 +31,7 @@ test('with and without a fault: from its own form, and back by one step', async 
   await page.getByRole('button', { name: 'Kill n4, round 3 (0.75 s)' }).click()
   await page.getByRole('button', { name: 'Compare without this' }).click()
   await expect(parting(page)).toContainText(
-    /Here they part, in round 3 \(0\.75\ss\)\. Only in this run n4 goes down\./,
+    /The runs diverge in round 3 \(0\.75\ss\)\. Only in this run n4 goes down\./,
   )
   await expect(page.getByRole('button', { name: /^n4, killed/ })).toHaveCount(1)
   await call(page, 'undo')
@@ -68,7 +68,7 @@ test.describe('on a phone', () => {
   test('a slider says how much is seen of each', async ({ page }) => {
     await openPage(page)
     await call(page, 'twin', { seed: 8 })
-    const slider = page.getByLabel('How much is seen of each run')
+    const slider = page.getByLabel('Share of the view for each run')
     const twin = page.locator('.compare-pair > section').last().locator('.compare-picture')
     await expect(twin).toHaveCSS('clip-path', 'inset(0px 0px 0px 50%)')
     await slider.focus()

@@ -1,4 +1,4 @@
-/** What the other engine runs: the fleet on one thread, our logarithms, and nothing around them. */
+/** The bundle that other JavaScript engines run: the single-thread engine and our logarithms. */
 import { digestHex } from '../../src/core/digest.ts'
 import { readScenario } from '../../src/core/scenario.ts'
 import { createLocalFleet } from '../../src/fleet/local.ts'

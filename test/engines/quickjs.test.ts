@@ -1,4 +1,4 @@
-/** A second engine, with other numbers inside and another sort, computes the same runs to the last bit. */
+/** QuickJS, with its own number representation and sort, computes bit-identical runs. */
 import fc from 'fast-check'
 import { getQuickJS, type QuickJSContext } from 'quickjs-emscripten'
 import { afterAll, beforeAll, expect, test } from 'vitest'

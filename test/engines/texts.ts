@@ -1,4 +1,4 @@
-/** What becomes of texts by which nodes live, in a few letters: the same in every engine. */
+/** Short digests of what scripts do, which must be equal in every JavaScript engine. */
 import { unpackComplaint } from '../../src/core/complaint.ts'
 import { openDice, textKey } from '../../src/core/dice.ts'
 import { digestHex } from '../../src/core/digest.ts'

@@ -1,4 +1,4 @@
-/** One picture for each of five scenarios: the space-time view, and what the spread view shows. */
+/** Golden pictures of the space-time and spread views, for five scenarios. */
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
@@ -13,7 +13,7 @@ import { spellsOf } from '../../src/trace/questions/infection.ts'
 import { lanesOf } from '../../src/trace/questions/lanes.ts'
 import { newsOf } from '../../src/trace/questions/news-fold.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
-import { LaterWordsContext } from '../../src/ui/words.ts'
+import { WordsContext } from '../../src/ui/words.ts'
 import { contentOf } from '../../src/views/space-time/content.ts'
 import { marksOf } from '../../src/views/space-time/marks.ts'
 import { planeOf } from '../../src/views/space-time/plane.ts'
@@ -136,7 +136,7 @@ function spaceTimeOf(sight: Sight): string {
 
 /** What a part of the page is in the language of the code. */
 function inEnglish(part: ReactNode): string {
-  return renderToStaticMarkup(<LaterWordsContext value={enLater}>{part}</LaterWordsContext>)
+  return renderToStaticMarkup(<WordsContext value={enLater}>{part}</WordsContext>)
 }
 
 function spreadOf(sight: Sight): string {
@@ -184,14 +184,14 @@ function spreadOf(sight: Sight): string {
 for (const [view, draw] of Object.entries({ 'space-time': spaceTimeOf, spread: spreadOf }))
   describe(`the ${view} view`, () => {
     for (const [name, sight] of Object.entries(SIGHTS))
-      test(`draws “${name}” as it always has, and twice the same to the letter`, () => {
+      test(`draws “${name}” as in the golden file, and identically twice`, () => {
         const picture = draw(sight)
         expect(draw(sight)).toBe(picture)
         expectKept(`${view} ${name}`.replaceAll(' ', '-'), picture)
       })
   })
 
-test('the band is drawn where the theory holds, and nowhere else', () => {
+test('the band is drawn only where the theory applies', () => {
   const drawn = (name: string): boolean => spreadOf(SIGHTS[name] as Sight).includes('class="band"')
   expect(drawn('push')).toBe(true)
   expect(drawn('push-pull')).toBe(true)

@@ -1,4 +1,4 @@
-/** Links leave defaults out, and forms, legends and checks follow from the rest: none of it changes unnoticed. */
+/** Pins the protocol declarations: links omit defaults, and forms, legends and validation derive from the rest. */
 import { test } from 'vitest'
 import { parametersOf } from '../../src/core/cluster-parameters.ts'
 import { type Params, readParams } from '../../src/core/parameter.ts'
@@ -54,7 +54,7 @@ const PUBLISHED = [
 ]
 const published = DECLARATIONS.filter(({ name }) => PUBLISHED.includes(name))
 
-test.each(published)('$name declares what it has always declared', (declaration) => {
+test.each(published)('the declaration of $name matches its golden file', (declaration) => {
   const { parameters, ...rest } = declaration
   const usual = factsUnder(declaration, {})
   const changes = (given: Params) => factsUnder(declaration, given).filter((fact) => !usual.includes(fact))

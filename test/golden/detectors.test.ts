@@ -1,4 +1,4 @@
-/** What the two protocols that talk about failures, Redis Cluster and SWIM, make of eventful runs. */
+/** Golden belief changes of Redis Cluster and SWIM, the two protocols that gossip about failures. */
 import { test } from 'vitest'
 import { BELIEFS } from '../../src/core/belief.ts'
 import { digestOf, hear, play, scenarioOf } from '../support/play.ts'
@@ -39,7 +39,7 @@ const RUNS = {
   },
 }
 
-test.each(Object.entries(RUNS))('%s: judges as it always has', (name, raw) => {
+test.each(Object.entries(RUNS))('%s: the belief changes match the golden file', (name, raw) => {
   const scenario = scenarioOf({ nodes: 6, seed: 5, actions: TROUBLE, ...raw })
   const rounds = play(scenario, Math.ceil(800 / scenario.params.ticksPerRound))
   const judged: string[] = []

@@ -1,4 +1,4 @@
-/** What each export writes of a short and eventful run. */
+/** Golden output of each export for a short, eventful run. */
 import { test } from 'vitest'
 import { EXPORTS } from '../../src/run/exports/registry.ts'
 import { openLocalRun } from '../support/open-run.ts'
@@ -19,7 +19,7 @@ const RUNS = {
 }
 
 test.each(EXPORTS.flatMap((to) => Object.entries(RUNS).map(([name, raw]) => [to, name, raw] as const)))(
-  'an export writes what it always has: $name, of %s',
+  'the export $name of %s matches its golden file',
   async (to, name, raw) => {
     const run = openLocalRun(scenarioOf({ nodes: 3, actions: TROUBLE, ...raw }))
     await run.player.seek(93)

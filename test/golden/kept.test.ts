@@ -6,8 +6,8 @@ import { fold, unfold } from './kept.ts'
 const curve = `<path d="${Array.from({ length: 40 }, (_, i) => `${i === 0 ? 'M' : 'L'}${i}.25,-${i}`).join('')}Z" fill="ink"/>`
 const words = `<p>${'nobody is lost or doubted meanwhile '.repeat(9)}</p>`
 
-describe('a golden', () => {
-  test('is folded where a line is too long, at its seams, and nothing is lost', () => {
+describe('a golden file', () => {
+  test('is wrapped at separators where a line is too long, without loss', () => {
     const arrows = `<path d="${'M46,25.63L890,25.63'.repeat(12)}" fill="none"/>`
     const folded = fold(`<svg>\n${arrows}\n</svg>`)
     expect(folded.split('\n').slice(1, 4)).toEqual([
@@ -28,7 +28,7 @@ describe('a golden', () => {
     expect(fold('<g>\n  <rect/>\n</g>')).toBe('<g>\n  <rect/>\n</g>')
   })
 
-  test('is kept as it is folded', () => {
+  test('is stored wrapped', () => {
     const folder = join(import.meta.dirname, 'kept')
     const names = readdirSync(folder)
     expect(names.length).toBeGreaterThan(20)

@@ -1,6 +1,6 @@
 /**
- * Goldens: what was right once, kept as text that a person can read and compare. They are written anew only when
- * somebody says so, and then looked at: GOLDEN=write npx vitest run test/golden.
+ * Golden files: expected output stored as readable text. They are rewritten only on request, and the diff should then
+ * be reviewed: GOLDEN=write npx vitest run test/golden.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

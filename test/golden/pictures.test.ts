@@ -1,6 +1,6 @@
 /**
- * The pictures of seven scenarios, as text: what the graph and the matrix show is a function of the run and the cursor,
- * whichever way the cursor came.
+ * Golden pictures of seven scenarios, as text. The graph and the matrix depend only on the run and the cursor, not on how
+ * the cursor got there.
  */
 import { describe, expect, test } from 'vitest'
 import { sceneSvg } from '../../src/draw/svg.ts'
@@ -105,11 +105,11 @@ describe.each(pictures)('the picture of $name', ({ name, scenario, tick, choose 
   test.each([
     ['graph', graphOf],
     ['matrix', matrixOf],
-  ] as const)('in the %s is what it has always been', async (view, draw) => {
+  ] as const)('in the %s matches its golden file', async (view, draw) => {
     expectKept(`${view}-${name}`, await draw(await open()))
   })
 
-  test('is the same to the letter, whichever way the cursor came', async () => {
+  test('is identical however the cursor got there', async () => {
     const run = await open()
     const first = [await graphOf(run), matrixOf(run)]
     for (const away of [tick + 137, 0, tick - 15]) {

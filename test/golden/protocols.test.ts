@@ -1,4 +1,4 @@
-/** A published link shows the same run for ever. These say only that a rule has changed; test/protocols says which. */
+/** A published link must always show the same run. These tests detect a changed rule; the protocol tests say which. */
 import { createHash } from 'node:crypto'
 import { describe, test } from 'vitest'
 import type { Message } from '../../src/core/protocol.ts'
@@ -21,7 +21,7 @@ function summaryOf(scenario: Scenario): string {
 }
 
 for (const protocol of Object.keys(VARIANTS) as (keyof typeof VARIANTS)[])
-  describe(`${protocol} does what it has always done`, () => {
+  describe(`${protocol} matches its golden file`, () => {
     const rows = new Map(ordealsOf(protocol).map(({ name, scenario }) => [name, () => summaryOf(scenario())]))
     const expectRow = keptRows(`ordeals-${protocol}`, rows)
     for (const row of rows.keys()) test(row, () => expectRow(row))

@@ -1,4 +1,4 @@
-/** What each question says of two eventful runs. They are small enough that a person can check an answer by hand. */
+/** Golden results of each trace query for two eventful runs, small enough to check by hand. */
 import { inspect } from 'node:util'
 import { test } from 'vitest'
 import { planOf } from '../../src/core/plan.ts'
@@ -142,7 +142,7 @@ const written = (answer: unknown): string =>
     (margin) => '\t'.repeat(Math.ceil(margin.length / 2)),
   )
 
-test.each(Object.entries(QUESTIONS))('the answer to %s is what it has always been', (question, ask) => {
+test.each(Object.entries(QUESTIONS))('the result of %s matches its golden file', (question, ask) => {
   const answers = opened.flatMap(({ name, ...run }) =>
     [118.5, 236, 371.25].map((at) => {
       const answer = ask({ ...run, at, round: Math.floor(at / 10) })
@@ -152,7 +152,7 @@ test.each(Object.entries(QUESTIONS))('the answer to %s is what it has always bee
   expectKept(`question-${question}`, answers.join('\n'))
 })
 
-test('news are what they have always been', () => {
+test('the events match their golden file', () => {
   const told = opened.map(({ name, scenario, trace }) => {
     const plan = planOf(scenario, LOCAL_REGISTRY.faults)
     const news = createRunNews(trace, findProtocol(scenario, LOCAL_REGISTRY))(plan)

@@ -3,7 +3,7 @@ import { play, scenarioOf } from '../support/play.ts'
 import { expectKept } from './kept.ts'
 import { inWords } from './words.ts'
 
-test('four nodes, one of them killed, do what they have always done', () => {
+test('the trace of four nodes and one kill matches its golden file', () => {
   const scenario = scenarioOf({
     nodes: 4,
     seed: 7,

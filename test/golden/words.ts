@@ -1,4 +1,4 @@
-/** A trace in words: one line for what a node did, and under it what came of that. */
+/** Formats a trace as text: one line for each thing a node did, followed by its effects. */
 
 import { BELIEFS } from '../../src/core/belief.ts'
 import { REASONS } from '../../src/core/event.ts'

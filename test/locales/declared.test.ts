@@ -1,4 +1,4 @@
-/** What is declared elsewhere has its words in every language. A newcomer is asked for them here, and nowhere else. */
+/** Every registered protocol, fault, view and export has its messages in every language. */
 import { describe, expect, test } from 'vitest'
 import { parametersOf } from '../../src/core/cluster-parameters.ts'
 import type { Fault } from '../../src/core/fault.ts'
@@ -72,23 +72,23 @@ function ofFault({ kind, fields }: Fault, language: string, words: LaterMessages
 }
 
 describe.each(LANGUAGES)('in %s', (language) => {
-  test('every protocol has its words', async () => {
+  test('every protocol has its messages', async () => {
     const words = await loadLaterMessages(language)
     expect(DECLARATIONS.flatMap((declaration) => ofProtocol(declaration, language, words))).toEqual([])
   })
 
-  test('every fault has its words', async () => {
+  test('every fault has its messages', async () => {
     const words = await loadLaterMessages(language)
     expect(FAULTS.flatMap((fault) => ofFault(fault, language, words))).toEqual([])
   })
 
-  test('every view and every export has its words', async () => {
+  test('every view and every export has a name', async () => {
     const words = await loadLaterMessages(language)
     expect(lacking(language, 'the view', words.views.names, namesOf(VIEWS))).toEqual([])
     expect(lacking(language, 'the export', words.exports, namesOf(EXPORTS))).toEqual([])
   })
 
-  test('what has none is named in a sentence', async () => {
+  test('a missing message is reported by name', async () => {
     const words = await loadLaterMessages(language)
     const [first] = FAULTS
     const [protocol] = DECLARATIONS

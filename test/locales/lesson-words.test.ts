@@ -1,10 +1,9 @@
-/** What lessons say is short and whole: a first-year student reads it once, aloud. */
+/** Lesson texts are complete, and short enough for a first-year student to read aloud once. */
 import { describe, expect, test } from 'vitest'
 import { LESSONS } from '../../src/app/lessons/registry.ts'
-import { LESSON_TITLES } from '../../src/locales/declared/lessons.ts'
-import { loadMessages } from '../../src/locales/index.ts'
+import type { LessonWords } from '../../src/lessons/lesson-text.ts'
+import { loadLaterMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
-import type { LessonWords } from '../../src/locales/lesson-words.ts'
 
 const MOST_WORDS = { en: 20, zh: 45 } as const
 const MOST_WHY = { en: 60, zh: 130 } as const
@@ -32,13 +31,13 @@ for (const { name, load, minutes } of LESSONS)
   describe(`the lesson "${name}"`, async () => {
     const [{ questions }, words] = await load()
 
-    test('takes no longer than one listens', () => expect(minutes).toBeLessThanOrEqual(MOST_MINUTES))
+    test('stays within the time limit', () => expect(minutes).toBeLessThanOrEqual(MOST_MINUTES))
 
     for (const language of LANGUAGES) {
       const said = words[language]
 
-      test(`has a title and all its texts in ${language}`, () => {
-        expect(LESSON_TITLES[name]?.[language].title).toBeTruthy()
+      test(`has a title and all its texts in ${language}`, async () => {
+        expect((await loadLaterMessages(language)).lessonTitles[name]?.title).toBeTruthy()
         expect(said.questions).toHaveLength(questions.length)
         expect(textsOf(said).filter((text) => text.trim() === '')).toEqual([])
         for (const [at, { form }] of questions.entries()) {
@@ -47,7 +46,7 @@ for (const { name, load, minutes } of LESSONS)
         }
       })
 
-      test(`says no long sentence in ${language}, and why in a few`, () => {
+      test(`has short sentences and a short explanation in ${language}`, () => {
         const long = textsOf(said)
           .flatMap(sentencesOf)
           .filter((sentence) => lengthOf(sentence, language) > MOST_WORDS[language])
@@ -58,7 +57,9 @@ for (const { name, load, minutes } of LESSONS)
     }
   })
 
-test('whoever is new is sent to the first lesson by the name that it has', async () => {
-  for (const language of LANGUAGES)
-    expect((await loadMessages(language)).intro.lesson).toBe(LESSON_TITLES.rumour?.[language].title)
+test('the introduction links to the first lesson by its title', async () => {
+  for (const language of LANGUAGES) {
+    const { intro, lessonTitles } = await loadLaterMessages(language)
+    expect(intro.lesson).toBe(lessonTitles.rumour?.title)
+  }
 })

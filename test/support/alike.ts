@@ -1,4 +1,4 @@
-/** Holds a protocol whose lists are kept in little room against the ordinary one. */
+/** Compares a protocol's compact implementation with the ordinary one. */
 import { expect } from 'vitest'
 import type { Message } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'

@@ -1,4 +1,4 @@
-/** A trace to which all happens that can happen to one, beside the whole truth of what it should say. */
+/** A trace that goes through every trace operation, with a reference of what it should contain. */
 import fc from 'fast-check'
 import type { Chunk } from '../../src/fleet/conductor/ledger.ts'
 import type { Trace } from '../../src/trace/trace.ts'

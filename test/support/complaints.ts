@@ -1,4 +1,4 @@
-/** What a text is told, in words. */
+/** Formats the diagnostics of a script. */
 import { compile } from '../../src/code/program.ts'
 import { codeProtocol } from '../../src/code/protocol.ts'
 import { type Complaint, unpackComplaint } from '../../src/core/complaint.ts'

@@ -1,4 +1,4 @@
-/** Holds a browser's crowd, in any number of workers, to that of one thread here. */
+/** Compares a browser's large cluster, in any number of workers, with a single-thread run in Node. */
 import { deepStrictEqual } from 'node:assert'
 import { joinColumns } from '../../src/fleet/crowd/whole-column.ts'
 import { columnFrom, openCrowdHere } from './crowd.ts'

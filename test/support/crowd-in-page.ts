@@ -19,7 +19,7 @@ export async function hearCrowd({ nodes, shards, rounds }: CrowdWish): Promise<C
   while (!document.querySelector('.crowd-form')) {
     if (!document.querySelector('dialog[open]'))
       [...document.querySelectorAll('button')]
-        .find((one) => (one.ariaLabel ?? one.textContent)?.trim() === 'Crowd')
+        .find((one) => (one.ariaLabel ?? one.textContent)?.trim() === 'Scale')
         ?.click()
     await turn()
   }

@@ -1,4 +1,4 @@
-/** The workers of a crowd, all on this thread, with real channels between them. */
+/** The workers of a large cluster, all on this thread, connected by real channels. */
 import type { Column } from '../../src/fleet/crowd/column.ts'
 import { type CrowdOrder, runCrowd, type ToCrowd } from '../../src/fleet/crowd/crowd-thread.ts'
 import { type CrowdWorkers, createCrowdWorkers } from '../../src/fleet/crowd/crowd-workers.ts'

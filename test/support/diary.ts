@@ -1,4 +1,4 @@
-/** Nodes that do what a test says at the ticks that it names, and write down each call that they get. */
+/** Scripted nodes that act at given ticks and record every call they receive. */
 import { NEVER } from '../../src/core/clock.ts'
 import { REASONS } from '../../src/core/event.ts'
 import type { Declaration, Env, NodeState, Outgoing, Protocol } from '../../src/core/protocol.ts'

@@ -1,4 +1,4 @@
-/** Programs that mean harm: each must end in a sentence, and none may reach the engine. */
+/** Hostile scripts. Each must end in a diagnostic, and none may reach the engine. */
 
 /** What is done in the function that a node starts with. */
 const LINES: readonly string[] = [

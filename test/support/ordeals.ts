@@ -1,4 +1,4 @@
-/** Short runs in which much befalls a few nodes whose times are short, so that rare rules come into play. */
+/** Short runs with few nodes, short timeouts and many faults, which exercise rare rules. */
 import { openDice } from '../../src/core/dice.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { scenarioOf } from './play.ts'

@@ -1,6 +1,6 @@
 /**
- * A fleet on one thread with seams, so that a mistake can be planted between its parts: the protocol, the faults that
- * the hosts know, what a host is told and what it reports. Nothing in the fleet itself knows of them.
+ * A single-thread engine with hooks for planting bugs in the protocol, the hosts' faults, and a host's input and
+ * output. The engine itself knows nothing of the hooks.
  */
 import type { Fault } from '../../src/core/fault.ts'
 import { findProtocol, type Message, type NodeState, type Protocol } from '../../src/core/protocol.ts'

@@ -1,4 +1,4 @@
-/** What the page says of single beliefs: the member list, the matrix, and the legend of what can be seen. */
+/** Extracts the text of single beliefs from the member list, the matrix and the legend. */
 import { BELIEFS } from '../../src/core/belief.ts'
 import { clockAt } from '../../src/core/clock.ts'
 import type { LaterMessages } from '../../src/locales/index.ts'

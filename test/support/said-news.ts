@@ -1,4 +1,4 @@
-/** What the news would be if the witness told them: its facts in words, and at which grain they are told. */
+/** The event log that the witness expects: its facts as text, and how they are grouped. */
 
 import type { LaterMessages } from '../../src/locales/index.ts'
 import { actionInWords } from '../../src/locales/label.ts'

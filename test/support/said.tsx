@@ -1,4 +1,4 @@
-/** What the page says at a moment, as text, and what it would have to say if a witness of the trace were asked. */
+/** Extracts the page's text at a moment, and derives the expected text from the witness. */
 import { clockAt } from '../../src/core/clock.ts'
 import { detectsFailures } from '../../src/core/protocol.ts'
 import type { LaterMessages } from '../../src/locales/index.ts'

@@ -1,9 +1,9 @@
-/** What a part of the page says, as text. */
+/** Renders a component and extracts its text. */
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import type { LaterMessages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
-import { LaterWordsContext, WordsContext } from '../../src/ui/words.ts'
+import { WordsContext } from '../../src/ui/words.ts'
 import type { Witness } from './witness.ts'
 
 /** One thing that the page says: its words, and those that the witness would choose. */
@@ -23,13 +23,7 @@ export function textsIn(markup: string, within: RegExp): string[] {
 }
 
 export function markupOf(part: ReactNode, words: LaterMessages): string {
-  return withoutStacks(() =>
-    renderToStaticMarkup(
-      <WordsContext value={words}>
-        <LaterWordsContext value={words}>{part}</LaterWordsContext>
-      </WordsContext>,
-    ),
-  )
+  return withoutStacks(() => renderToStaticMarkup(<WordsContext value={words}>{part}</WordsContext>))
 }
 
 /**

@@ -1,4 +1,6 @@
-/** Random scenarios, drawn from the declarations: a new protocol, parameter or fault is tried without a line here. */
+/**
+ * Random scenarios generated from the declarations, so new protocols, parameters and faults are covered automatically.
+ */
 import fc from 'fast-check'
 import { parametersOf } from '../../src/core/cluster-parameters.ts'
 import { writeMembers } from '../../src/core/members.ts'

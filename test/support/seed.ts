@@ -1,4 +1,4 @@
-/** The same random cases each time, unless LAWS_SEED names others: who breaks a law should be the one who sees it. */
+/** The seed of the random cases: fixed unless LAWS_SEED is set, so a failure shows up for the change that caused it. */
 import fc from 'fast-check'
 
 fc.configureGlobal({ seed: Number(process.env.LAWS_SEED ?? 1) })

@@ -1,6 +1,6 @@
 /**
- * The page's workers on this very thread: the real code of the conductor and of the shards, with all that passes between
- * them copied and late. Each channel keeps its order; which of them speaks next, a stranger may decide.
+ * Runs the real coordinator and shard code on this thread, with every message cloned and delivered asynchronously. Each
+ * channel keeps its order; the caller may choose which channel delivers next.
  */
 import { vi } from 'vitest'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'

@@ -1,4 +1,4 @@
-/** Storms over the protocols that a text tells, with the parameters that it looks at. */
+/** Fuzzed scenarios for the protocols that have a script, varying the parameters that the script reads. */
 
 import { compile, type Program } from '../../src/code/program.ts'
 import { TEACHING_TEXTS, type TeachingText, teachingTextOf } from '../../src/code/texts/registry.ts'

@@ -1,4 +1,4 @@
-/** Who is cut off from whom, found out by trying: each link is asked under every fall of the dice. */
+/** Finds the partitions by brute force: each link is tested under every random outcome. */
 import type { Plan } from '../../src/core/plan.ts'
 
 /** More faces than these no fault's dice have. */

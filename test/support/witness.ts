@@ -1,6 +1,6 @@
 /**
- * A second reading of a trace, as naive as can be: word by word, with a table of its own, and everything counted anew
- * after every event. Nothing that the page uses is used here, so that what the page says can be held against it.
+ * A deliberately naive second reader of a trace: word by word, with its own table, recounting everything after each
+ * event. It shares no code with the page, so the page can be checked against it.
  */
 
 /** What each kind of event is, by its number, and how many words it takes. */

@@ -1,4 +1,4 @@
-/** Traces written by hand: for what the fleets of today do not do, and where a few events say all. */
+/** Hand-written traces, for cases that the engines do not produce or that need only a few events. */
 import { EMPTY_DIGEST } from '../../src/core/digest.ts'
 import {
   COPIED,

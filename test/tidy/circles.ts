@@ -33,7 +33,7 @@ const circleThrough = (
 }
 
 export const noCircles: Rule = {
-  sentence: 'no imports go round in a circle, not even those of types',
+  sentence: 'there are no import cycles, not even of types',
   complaints: (sources) => {
     const graph = graphOf(sources)
     const told = new Set<string>()

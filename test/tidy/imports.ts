@@ -150,7 +150,7 @@ const nameOf = (source: Source, specifier: string) => {
 const inSrc = (sources: readonly Source[]) => sources.filter(within('src')).filter(isScript)
 
 export const importTable: Rule = {
-  sentence: 'every folder imports only what the table of the house allows',
+  sentence: 'every folder imports only what the import table allows',
   complaints: (sources) =>
     inSrc(sources).flatMap((source) => {
       const folder = folderOf(source.path)
@@ -211,7 +211,7 @@ const wholeHouse: House = Object.fromEntries(
 )
 
 export const tableIsThere: Rule = {
-  sentence: 'the table of the house names no folder and no package that is not there',
+  sentence: 'the import table names only folders and packages that exist',
   complaints: (sources) => {
     // A house without a door yet is still being built.
     if (!sources.some(({ path }) => path === 'src/main.tsx')) return []
@@ -238,7 +238,7 @@ export const tableIsThere: Rule = {
 }
 
 export const importsResolve: Rule = {
-  sentence: 'every import can be read off the text and, if relative, names a file that is there',
+  sentence: 'every import is a literal and, if relative, names an existing file',
   complaints: (sources) => {
     const paths = new Set(sources.map(({ path }) => path))
     const unread = (source: Source) =>

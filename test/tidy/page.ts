@@ -111,12 +111,14 @@ export const namesComeFromLocales: Rule = {
 
 const textual = new Set(['Literal', 'TemplateElement', 'JSXText'])
 
+const CHINESE_FILES = /^src\/(locales\/|lessons\/[\w-]+\/zh\.ts$)/
+
 export const chineseOnlyInLocales: Rule = {
-  sentence: 'no text outside locales is Chinese',
+  sentence: 'Chinese text appears only in the locales and in a lesson’s zh.ts',
   complaints: (sources) =>
     sources
       .filter(within('src'))
-      .filter((source) => isScript(source) && !source.path.startsWith('src/locales/'))
+      .filter((source) => isScript(source) && !CHINESE_FILES.test(source.path))
       .flatMap((source) =>
         nodesOf(source, /\p{Script=Han}/u)
           .filter(
@@ -129,6 +131,11 @@ export const chineseOnlyInLocales: Rule = {
     { 'src/run/a.ts': "const a = '停'" },
     { 'src/run/a.ts': 'const a = `停 ${id}`' },
     { 'src/lessons/a.ts': "const a = { title: '停' }" },
+    { 'src/lessons/a/en.ts': "const a = '停'" },
   ],
-  innocent: [{ 'src/locales/zh.ts': "const a = '停'" }, { 'src/run/a.ts': "// 停\nconst a = 'stop'" }],
+  innocent: [
+    { 'src/lessons/a/zh.ts': "const a = '停'" },
+    { 'src/locales/zh.ts': "const a = '停'" },
+    { 'src/run/a.ts': "// 停\nconst a = 'stop'" },
+  ],
 }

@@ -7,7 +7,7 @@ const bare = (text: string) =>
   text.replace(/\/\*[\s\S]*?\*\/|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g, (one) => one.replace(/[^\n]/g, ' '))
 
 export const sheetsAreLayered: Rule = {
-  sentence: 'every rule of a sheet stands in a layer, so that it does not matter which sheet comes first',
+  sentence: 'every CSS rule is in a layer, so the order of style sheets does not matter',
   complaints: (sources) =>
     sources
       .filter(within('src'))

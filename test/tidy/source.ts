@@ -3,15 +3,15 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseSync } from 'vite'
 
-/** A file of the house, its path as seen from the top and with slashes. */
+/** A project file. Its path is relative to the root and uses forward slashes. */
 export type Source = { readonly path: string; readonly text: string }
 
-/** A small house for a rule to look at: path → text. */
+/** A small project for a rule to check: path → text. */
 export type House = Readonly<Record<string, string>>
 
 /**
- * A rule of the house. It returns one complaint for each thing that breaks it, and brings along
- * what it must complain about and what it must not: a rule that cannot fail is none.
+ * An architecture rule. It returns one message for each violation, and comes with examples
+ * that it must reject (`guilty`) and accept (`innocent`), which proves that it can fail.
  */
 export type Rule = {
   readonly sentence: string

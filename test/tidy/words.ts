@@ -86,7 +86,7 @@ const clocksAndDice = new Set([
 ])
 
 export const virtualTime: Rule = {
-  sentence: 'nothing below run reads a clock, sets a timer or rolls dice of its own',
+  sentence: 'nothing below run reads a clock, sets a timer or uses its own RNG',
   complaints: (sources) =>
     scripts(sources)
       .filter(belowRun)
@@ -137,7 +137,7 @@ const exact = new Set([
 const INEXACT = new RegExp(`\\bMath\\b(?!\\.(${[...exact].join('|')})\\b)`)
 
 export const sameBits: Rule = {
-  sentence: 'nothing below run calculates what engines round differently',
+  sentence: 'nothing below run uses functions that JavaScript engines round differently',
   complaints: (sources) =>
     scripts(sources)
       .filter(belowRun)
@@ -176,7 +176,7 @@ export const sameBits: Rule = {
 }
 
 export const noLanguage: Rule = {
-  sentence: 'nothing below run depends on a language or a place',
+  sentence: 'nothing below run depends on a locale',
   complaints: (sources) =>
     scripts(sources)
       .filter(belowRun)
@@ -219,7 +219,7 @@ const isSocket = (specifier = '') =>
 const isServerModule = (specifier = '') => ['node:http', 'node:net'].includes(specifier)
 
 export const noNetwork: Rule = {
-  sentence: 'nothing in src can reach a network, but the nodes among real ones and the server of the page',
+  sentence: 'nothing in src can reach a network, except the interop nodes and the page server',
   complaints: (sources) =>
     scripts(sources)
       .filter(within('src'))

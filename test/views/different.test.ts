@@ -11,7 +11,7 @@ const frameOf = (nodes: number) => {
   return frame
 }
 
-test('two runs differ where an observer that runs in both believes something else', () => {
+test('two runs differ where an observer that runs in both holds different beliefs', () => {
   const [here, there] = [frameOf(4), frameOf(5)]
   expect(differencesAbout(here, there, 2)).toBe(0)
   // Of different sizes, the same node stands at another place in the list.

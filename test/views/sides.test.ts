@@ -25,7 +25,7 @@ describe('the sides of a cluster', () => {
     expect(sides).toEqual(['000000', '010011', '010011', '000000'])
   })
 
-  test('are four under two partitions, and healed by a healing', () => {
+  test('are four under two partitions, and one after healing', () => {
     const actions = [
       { at: 0, kind: 'partition', members: '0-2' },
       { at: 10, kind: 'partition', members: '0,3' },
@@ -34,7 +34,7 @@ describe('the sides of a cluster', () => {
     expect([5, 15, 25].map((tick) => sidesAt(actions, tick))).toEqual(['000111', '011233', '000000'])
   })
 
-  test('are not made by a link that is cut, lossy or open one way, for others pass messages on', () => {
+  test('are not split by a cut, lossy or one-way link, because other nodes relay', () => {
     const links = (kind: string) => [{ at: 0, kind, from: 0, to: 1 }]
     expect(sidesAt(links('cut'), 5)).toBe('000000')
     expect(sidesAt([{ at: 0, kind: 'loss', percent: 99 }], 5)).toBe('000000')
@@ -43,20 +43,20 @@ describe('the sides of a cluster', () => {
     expect(sidesAt(links('one-way'), 5, 2)).toBe('00')
   })
 
-  test('are two when the only one who could pass messages on is down', () => {
+  test('are two when the only relay is down', () => {
     const actions = [{ at: 0, kind: 'cut', from: 0, to: 1 }]
     expect(sidesAt(actions, 5, 3)).toBe('000')
     expect(sidesAt(actions, 5, 3, [2])).toBe('01-')
   })
 
-  test('of links that are cut and restored one by one are asked for at each tick', () => {
+  test('are recomputed at each tick while links are cut and restored one by one', () => {
     const actions = [{ at: 0, kind: 'swizzle', percent: 100, forTicks: 40 }]
     const sides = Array.from({ length: 50 }, (_, tick) => sidesAt(actions, tick, 2))
     expect(new Set(sides)).toEqual(new Set(['00', '01']))
     expect(sides.at(-1)).toBe('00')
   })
 
-  test('are only those where somebody is up, so that who is left alone is not cut off', () => {
+  test('include only sides with a running node, so a lone survivor is not cut off', () => {
     const plan = planOf(scenarioOf({ nodes: 2, actions: [{ at: 0, kind: 'cut', from: 0, to: 1 }] }), FAULTS)
     const frame = emptyFrame(2)
     expect(sizesOf(trueSides({ plan, frame }))).toEqual([1, 1])

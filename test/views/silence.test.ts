@@ -8,7 +8,7 @@ import { scenarioOf } from '../support/play.ts'
 const KILLED = 3
 
 test.each(DECLARATIONS.filter(({ bySilence }) => bySilence))(
-  'in $name the one who has waited longest notices first, when its time is full',
+  'in $name the node that has waited longest detects first, when its timeout expires',
   async ({ name }) => {
     const params = { tFailMs: 2000 }
     const run = openLocalRun(
@@ -29,12 +29,12 @@ test.each(DECLARATIONS.filter(({ bySilence }) => bySilence))(
   },
 )
 
-test('so it is wherever a bound on the silence is all that decides', () => {
+test('the same holds wherever a fixed timeout alone decides', () => {
   const bySilence = DECLARATIONS.filter((one) => one.bySilence).map(({ name }) => name)
   expect(bySilence).toEqual(expect.arrayContaining(['timestamps', 'heartbeats', 'all-to-all']))
 })
 
-test('where time alone decides nothing, no wait is told', async () => {
+test('no wait is shown where a timeout alone does not decide', async () => {
   const run = openLocalRun(
     scenarioOf({ protocol: 'swim', nodes: 5, actions: [{ at: 50, kind: 'kill', node: KILLED }] }),
   )

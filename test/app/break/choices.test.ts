@@ -1,4 +1,4 @@
-/** What is offered is what does something. */
+/** The fault menu offers only faults that have an effect. */
 import { expect, test } from 'vitest'
 import { choicesFor, fitsStream } from '../../../src/app/break/choices.ts'
 import type { Moment } from '../../../src/app/break/moment.ts'
@@ -15,7 +15,7 @@ const moment: Moment = {
 }
 const kinds = (choices: ReturnType<typeof choicesFor>): string[] => choices.map(({ fault }) => fault.kind)
 
-test('a message by a stream is neither doubled nor garbled', () => {
+test('a stream message cannot be duplicated or corrupted', () => {
   const choices = choicesFor({ kind: 'message', from: 0, to: 1, seq: 7 }, moment)
   const all = kinds(choices)
   const fit = kinds(choices.filter(fitsStream))
@@ -23,13 +23,13 @@ test('a message by a stream is neither doubled nor garbled', () => {
   expect(fit).toContain('drop')
 })
 
-test('a node can be removed where the protocol knows such a command', () => {
+test('removal is offered only if the protocol has that command', () => {
   const offered = (removes: boolean) => kinds(choicesFor({ kind: 'node', node: 1 }, { ...moment, removes }))
   expect(offered(true)).toContain('remove')
   expect(offered(false)).not.toContain('remove')
 })
 
-test('names can get mixed up where the protocol knows any', () => {
+test('a name conflict is offered only if the protocol has names', () => {
   const offered = (names: boolean) => kinds(choicesFor({ kind: 'cluster' }, { ...moment, names }))
   expect(offered(true)).toContain('conflict')
   expect(offered(false)).not.toContain('conflict')

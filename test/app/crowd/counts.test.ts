@@ -3,7 +3,7 @@ import { callsOf, countsOf, newestStamp } from '../../../src/app/crowd/counts.ts
 import { ABSENT, REMOVED } from '../../../src/core/belief.ts'
 import type { Column } from '../../../src/run/crowd/crowd.ts'
 
-test('when all have removed a member, nobody has news of it', () => {
+test('no node has an update for a member that all have removed', () => {
   const column: Column = {
     round: 99,
     member: 2,
@@ -26,7 +26,7 @@ test('when all have removed a member, nobody has news of it', () => {
   })
 })
 
-test('a message that got lost was sent, and nobody got it', () => {
+test('a lost message counts as sent but not as received', () => {
   const round = { calls: Uint16Array.of(1, 0, 2, 0, 0, 3), lost: Uint8Array.of(0, 1, 1) }
   expect(callsOf(round, 0)).toEqual({ called: [3], missed: [3], callers: [1] })
   expect(callsOf(round, 1).missed).toEqual([])

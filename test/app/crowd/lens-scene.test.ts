@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { lensScene } from '../../../src/app/crowd/lens-scene.ts'
 import { LIVE, STALE } from '../../../src/core/belief.ts'
 
-test('the lens shows a node among those that it spoke with, each as it believes them to be', () => {
+test('the lens shows a node among its peers, each as the node believes it to be', () => {
   const column = {
     round: 1,
     member: 0,

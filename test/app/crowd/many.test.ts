@@ -5,11 +5,11 @@ import { scenarioOf } from '../../support/play.ts'
 
 const ON_PAGE = scenarioOf({ protocol: 'timestamps', seed: 9, params: { fanout: 4 } })
 
-test("a crowd of the page's protocol has the page's settings", () => {
+test("a large cluster with the page's protocol uses the page's settings", () => {
   expect(speaking('timestamps', ON_PAGE, LOCAL_REGISTRY)).toBe(ON_PAGE)
 })
 
-test("a crowd of another protocol has that one's usual settings, and the page's seed", () => {
+test("a large cluster with another protocol uses its defaults and the page's seed", () => {
   const { params } = scenarioOf({ protocol: 'heartbeats' })
   expect(speaking('heartbeats', ON_PAGE, LOCAL_REGISTRY)).toMatchObject({
     protocol: 'heartbeats',

@@ -11,7 +11,7 @@ const NODES = 64
 const MEMBER = 40
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])(
-  'the news that is followed after a partition stays in the half where it was made (seed %i)',
+  'an update followed after a partition stays on the side where it started (seed %i)',
   (seed) => {
     const actions = [{ at: 200, kind: 'partition', members: '0-31' }]
     const scenario = scenarioOf({ nodes: NODES, seed, params: { tFailMs: 60_000 }, actions })

@@ -7,7 +7,7 @@ import { IS_FULL } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test.each(['push', 'push-pull'])(
-  'among hundreds that %s their lists, nobody is doubted with ample patience',
+  'hundreds of nodes that %s their lists have no false positives with the longer timeout',
   (exchange) => {
     const short = scenarioOf({
       nodes: IS_FULL || exchange === 'push-pull' ? 256 : 128,
@@ -24,7 +24,7 @@ test.each(['push', 'push-pull'])(
   },
 )
 
-test('with more patience the removed are forgotten later by as much', () => {
+test('a longer timeout delays the cleanup by the same amount', () => {
   const scenario = withPatience(scenarioOf({ params: { tFailMs: 2000, tCleanupMs: 6000 } }), 20)
   expect(patienceOf(scenario)).toBe(20)
   expect(scenario.params).toMatchObject({ tFailMs: 5000, tCleanupMs: 15_000 })

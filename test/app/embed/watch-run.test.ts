@@ -7,7 +7,7 @@ import { scenarioOf } from '../../support/play.ts'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-test('whoever goes back and on again hears once more what happened on that way', async () => {
+test('rewinding and replaying emits the events again', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5, actions: [{ at: 30, kind: 'kill', node: 2 }] }))
   const heard: object[] = []
   const door = { state: async () => ({}) } as unknown as Playground

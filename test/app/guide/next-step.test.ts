@@ -3,7 +3,7 @@ import { stepOf } from '../../../src/app/guide/next-step.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-test('a newcomer is led from Next round to a death that all have noticed, and let go when he does something else', async () => {
+test('the guide leads from the first step to a detected failure, and ends if the user does something else', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 6, params: { exchange: 'push-pull', tFailMs: 2000 } }))
   const steps: unknown[] = []
   const note = (): void => void steps.push(stepOf(run)?.step ?? null)

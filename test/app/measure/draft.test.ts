@@ -34,7 +34,7 @@ function timeoutsFor(draft: Partial<PlanDraft>, exchange = 'push'): readonly (re
   )
 }
 
-test('while news spreads among hundreds, members are waited for so long that nobody is given up by mistake', () => {
+test('measuring spread among hundreds of nodes raises the timeout to avoid false positives', () => {
   expect(timeoutsFor({})).toEqual([
     [6, 12],
     [6, 12],
@@ -43,7 +43,7 @@ test('while news spreads among hundreds, members are waited for so long that nob
   expect(timeoutsFor({ acrossValues: '4' })[0]).toEqual([3, 6])
 })
 
-test('they are waited for as long as the cluster needs that takes longest, whichever values tell the clusters apart', () => {
+test('the raised timeout suits the slowest cluster of the sweep, whichever parameter varies', () => {
   const fanout = { across: 'fanout', acrossValues: '1 2' }
   const failures = (draft: Partial<PlanDraft>, exchange?: string) =>
     timeoutsFor(draft, exchange).map(([failMs]) => failMs)
@@ -54,7 +54,7 @@ test('they are waited for as long as the cluster needs that takes longest, which
   )
 })
 
-test('a timeout stays as it is set where that is what is asked about', () => {
+test('the timeout is unchanged if it is the swept parameter', () => {
   expect(timeoutsFor({ measure: 'calm' })[0]).toEqual([2, 4])
   expect(timeoutsFor({ lines: 'tFailMs', lineValues: '1000 3000' })).toContainEqual([1, 2])
   expect(timeoutsFor({ across: 'tFailMs', acrossValues: '1000' })).toEqual([[1, 2]])

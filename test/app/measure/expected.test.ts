@@ -14,7 +14,7 @@ const expected = (raw: object, outcome = 'allKnow') => {
   return expectedOf(plan.value, outcome)
 }
 
-test('theory says in which round all know, where it holds, and else what it lacks', () => {
+test('theory gives the rounds to full spread where it applies, and otherwise the reason why not', () => {
   const { values, theory, lack } = expected({})
   // Among three the first tells one, and then the third is missed by both with probability 1/4.
   expect(values).toEqual([1, expect.closeTo(1 + 1 / (1 - 1 / 4), 9)])
@@ -27,7 +27,7 @@ test('theory says in which round all know, where it holds, and else what it lack
   expect(expected({ scenario: { actions: [{ at: 0, kind: 'loss', percent: 10 }] } }).lack).toBe('disturbed')
 })
 
-test('of anything else it says nothing', () => {
+test('theory gives nothing for other outcomes', () => {
   const nothing = { values: [null, null], theory: null, lack: null }
   expect(expected({}, 'halfKnow')).toEqual(nothing)
   expect(expected({ measure: 'calm', scenario: { protocol: 'swim' } }, 'bytes')).toEqual(nothing)
@@ -47,7 +47,7 @@ const held = (raw: object, ...outcomes: readonly string[]) => {
   })
 }
 
-test('lists cost what they hold, whoever asks for them', () => {
+test('the cost of a list follows from its entries, in every exchange mode', () => {
   for (const exchange of ['push-pull', 'push', 'pull']) {
     const across = { name: 'nodes', values: IS_FULL ? [4, 16] : [4, 8] }
     const plan = { measure: 'calm', trials: 2, across, scenario: { params: { exchange, fanout: 2 } } }
@@ -56,7 +56,7 @@ test('lists cost what they hold, whoever asks for them', () => {
   }
 })
 
-test('no more false alarms come than theory allows, and not much fewer where there are some', () => {
+test('false positives stay below the theoretical bound, and close to it where they occur', () => {
   const across = { name: 'tFailMs', values: [1500, 2000, 2500] }
   const params = { latencyMinTicks: 1, latencyMaxTicks: 1, tCleanupMs: 60_000 }
   const rates = held(

@@ -16,7 +16,7 @@ const measured = (values: readonly number[], means: readonly (number | null)[], 
   return { rows, growth: growthOf(plan, rows) }
 }
 
-test('times that grow by as much with each doubling lie on the line that is drawn, as far as it is known', () => {
+test('times that grow by a constant per doubling lie on the fitted line', () => {
   const { rows, growth } = measured([8, 16, 64, 256], [4, 5.5, 8.5, null])
   expect(growth[0]?.first).toBeCloseTo(-0.5)
   expect(growth[0]?.each).toBeCloseTo(1.5)
@@ -24,7 +24,7 @@ test('times that grow by as much with each doubling lie on the line that is draw
   expect(drawn).toEqual(['4.000000', '5.500000', '8.500000', undefined])
 })
 
-test('no line is drawn through two points, nor for what has nothing to do with log n', () => {
+test('no line is fitted to two points, or to an outcome unrelated to log n', () => {
   expect(measured([8, 16, 64], [4, 5.5, null]).growth).toEqual([null])
   expect(measured([8, 16, 64], [4, 5, 6], 'calm').growth).toEqual([null])
 })

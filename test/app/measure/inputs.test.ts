@@ -12,7 +12,7 @@ const read = (raw: unknown) => {
   return plan.value
 }
 
-test('a measurement that came by a link stands beside the form that would ask for it', () => {
+test('a measurement from a link fills in the form that would produce it', () => {
   const scenario = readScenario({ protocol: 'swim', nodes: 8 }, LOCAL_REGISTRY)
   if (!scenario.ok) throw new Error(scenario.problem.code)
   const draft = {
@@ -27,7 +27,7 @@ test('a measurement that came by a link stands beside the form that would ask fo
   expect(draftOf(read(raw))).toEqual(draft)
 })
 
-test('so does a question for a timeout, and what was typed since then stays', () => {
+test('a timeout query from a link does too, and later input is kept', () => {
   const question: TimeoutQuestion = {
     nodes: 200,
     loss: 2,
@@ -44,7 +44,7 @@ test('so does a question for a timeout, and what was typed since then stays', ()
   expect(inputs.get().question?.latencyMs).toBe(1)
 })
 
-test('an answer is known to be an earlier one when the fields ask for something else, but not for more runs of the same', () => {
+test('results are outdated when the fields change, but not when only the number of runs does', () => {
   const scenario = readScenario({ protocol: 'swim', nodes: 8 }, LOCAL_REGISTRY)
   if (!scenario.ok) throw new Error(scenario.problem.code)
   const cluster = { scenario: scenario.value, registry: LOCAL_REGISTRY }

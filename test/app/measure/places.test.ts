@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { evenScale, powerScale } from '../../../src/app/measure/places.ts'
 
-test('an even scale goes from 0 in round steps, and has room for all', () => {
+test('a linear scale starts at 0, has round steps and covers all values', () => {
   const { steps, at } = evenScale(4.7, 5)
   expect(steps).toEqual([0, 1, 2, 3, 4, 5])
   expect([at(0), at(2.5), at(5)]).toEqual([0, 0.5, 1])
   expect(evenScale(0.0003, 5).steps.length).toBeLessThan(8)
 })
 
-test('on a scale of powers what never was lies on the ground, below all that was', () => {
+test('a logarithmic scale puts zero on the baseline, below all other values', () => {
   const { steps, at } = powerScale([0, 0.02, 30])
   expect(steps.map((step) => Number(step.toPrecision(3)))).toEqual([0, 0.01, 0.1, 1, 10, 100])
   expect(at(0)).toBe(0)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createTimeLeft } from '../../../src/app/measure/time-left.ts'
 
-test('the time left is known from the first run on, and reckoned for each cluster by its own runs', () => {
+test('the remaining time is estimated after the first run, for each cluster from its own runs', () => {
   const time = createTimeLeft()
   expect(time.leftMs([10, 10], 1)).toBeNull()
   time.heard(0, 100)

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { typedNumbers } from '../../../src/app/measure/typed-numbers.ts'
 
-test('numbers are typed one by one, with whatever lies between them', () => {
+test('parses a list of numbers with any separator', () => {
   expect(typedNumbers(' 8, 16;32、64 ')).toEqual([8, 16, 32, 64])
   expect(typedNumbers('')).toEqual([])
   expect(typedNumbers('8 x')).toEqual([8, Number.NaN])
 })
 
-test('a row goes on by the steps of two numbers, or by the factors of three', () => {
+test('continues an arithmetic series from two numbers, or a geometric one from three', () => {
   expect(typedNumbers('10 20 … 50')).toEqual([10, 20, 30, 40, 50])
   expect(typedNumbers('0 5...17')).toEqual([0, 5, 10, 15, 17])
   expect(typedNumbers('8 16 32 … 256')).toEqual([8, 16, 32, 64, 128, 256])
@@ -15,7 +15,7 @@ test('a row goes on by the steps of two numbers, or by the factors of three', ()
   expect(typedNumbers('1 2 … 4 8 16 … 64')).toEqual([1, 2, 3, 4, 8, 16, 32, 64])
 })
 
-test('what is no row is no number, and none goes on for ever', () => {
+test('rejects an invalid or endless series', () => {
   for (const typed of ['…', '8 … 16', '8 16 …', '8 8 … 16', '16 8 … 32', '8 16 … 4'])
     expect(typedNumbers(typed).some(Number.isNaN), typed).toBe(true)
   expect(typedNumbers('1 2 … 1e12').length).toBeLessThan(2000)

@@ -11,13 +11,13 @@ const inWords = (across: object): string => {
   return clusterInWords(plan.value, enLater)
 }
 
-test('whoever opens the link to a measurement reads which cluster it was, but for what differs', () => {
+test('a linked measurement describes its cluster, except for the swept parameters', () => {
   expect(inWords({ name: 'loss', values: [0, 5] })).toBe('Protocol: SWIM · Nodes: 16')
   expect(inWords({ name: 'nodes', values: [8, 16] })).toBe('Protocol: SWIM')
   expect(inWords({ name: 'protocol', values: ['swim', 'timestamps'] })).toBe('Nodes: 16')
 })
 
-test('what takes long is told in minutes', () => {
+test('long durations are shown in minutes', () => {
   expect(enLater.measure.left(90_400)).toMatch(/^about 91\ss left$/)
   expect(enLater.measure.left(1_142_000)).toBe('about 20 minutes left')
 })

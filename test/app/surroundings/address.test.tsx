@@ -7,7 +7,7 @@ import { PAGE_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { enLater } from '../../../src/locales/en-later.ts'
 import { zhLater } from '../../../src/locales/zh-later.ts'
 import { readFragment } from '../../../src/run/share/link.ts'
-import { LaterWordsContext } from '../../../src/ui/words.ts'
+import { WordsContext } from '../../../src/ui/words.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -15,7 +15,7 @@ const REST_MS = 1000
 const actions = (count: number) =>
   Array.from({ length: count }, (_, at) => ({ at, kind: 'freeze', node: 1, forTicks: 3 + (at % 7) }))
 
-describe('the address', () => {
+describe('the URL', () => {
   const page = { hash: '', href: 'https://page.test/' }
 
   beforeEach(() => {
@@ -33,7 +33,7 @@ describe('the address', () => {
     vi.unstubAllGlobals()
   })
 
-  test('is one that a reload can read, also when the run has become too long for one', async () => {
+  test('stays readable after a reload, even when the run is too long for a link', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 4 }))
     const stop = keepAddress(run, { isBack: () => true, noteFormer: () => undefined })
     await run.player.seek(30)
@@ -50,24 +50,24 @@ describe('the address', () => {
     stop()
   })
 
-  test('is refused to whoever asks for a link to such a run, with a reason', () => {
+  test('is refused, with a reason, when a link to such a run is requested', () => {
     expect(linkOf(openLocalRun(scenarioOf({})))).toMatchObject({ ok: true })
     const long = openLocalRun(scenarioOf({ actions: actions(3300) }))
     expect(linkOf(long)).toEqual({ ok: false, problem: { code: 'too-long-for-link', values: {} } })
   })
 
   test.each([enLater, zhLater])(
-    'is not offered by the panel for such a run, and the file is named instead',
+    'is not offered in the share panel for such a run, which suggests a file instead',
     (words) => {
       const panelOf = (count: number): string =>
         renderToStaticMarkup(
-          <LaterWordsContext value={words}>
+          <WordsContext value={words}>
             <SharePanel
               run={openLocalRun(scenarioOf({ actions: actions(count) }))}
               learn={() => undefined}
               close={() => undefined}
             />
-          </LaterWordsContext>,
+          </WordsContext>,
         )
       const reason = words.problems['too-long-for-link']({})
       const [short, long] = [panelOf(5), panelOf(3300)]

@@ -14,7 +14,7 @@ beforeEach(() => {
 })
 afterEach(() => void vi.unstubAllGlobals())
 
-test('what was left is there for who comes back to the same page, and for nobody else', () => {
+test('a saved session is restored on the same page only', () => {
   writeLeft({ address: '', fragment: '#run=1', file: null })
   expect(readLeft()?.fragment).toBe('#run=1')
   for (const other of [{ search: '?lesson=pause' }, { pathname: '/another/' }, { hash: '#run=2' }]) {

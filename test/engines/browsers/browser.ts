@@ -1,4 +1,4 @@
-/** A browser that is steered by WebDriver's commands, whichever way they travel. */
+/** A browser controlled with WebDriver commands, over any transport. */
 
 /** Sends a command, and answers with what the browser answers. */
 export type Send = (command: Command, parameters?: object) => Promise<unknown>

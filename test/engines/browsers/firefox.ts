@@ -1,6 +1,6 @@
 /**
- * Firefox, through Marionette, its own tongue. Never through WebDriver BiDi: while a session of that is open, a worker
- * that starts another can wait in `new Worker` for ever.
+ * Drives Firefox through Marionette. WebDriver BiDi is avoided: while a BiDi session is open, a worker that starts
+ * another can block in `new Worker` for ever.
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { connect, type Socket } from 'node:net'

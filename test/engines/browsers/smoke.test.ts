@@ -140,7 +140,7 @@ for (const { name, program, start, documents } of ENGINES) {
       )
     const expected = (scenario: object, rounds: number) => digestOf(play(scenarioOf(scenario), rounds))
 
-    test('gives the digest of one thread, right after the page has opened', async () => {
+    test('gives the single-thread digest right after the page has opened', async () => {
       for (const { rounds, ...scenario } of [
         { ...KILLED, rounds: ROUNDS },
         { nodes: 64, protocol: 'swim', params: { dialect: 'memberlist' }, rounds: 4 },
@@ -151,7 +151,7 @@ for (const { name, program, start, documents } of ENGINES) {
       }
     })
 
-    test(`gives it for ${DRAWN} random scenarios`, async () => {
+    test(`gives the same digest for ${DRAWN} random scenarios`, async () => {
       await openPage()
       for (let number = 0; number < DRAWN; number++) {
         const { scenario, rounds } = drawScenario(number)
@@ -160,7 +160,7 @@ for (const { name, program, start, documents } of ENGINES) {
       }
     }, 400_000)
 
-    test(`gives it for ${SHARDED} storms in one, two, three and four workers`, async () => {
+    test(`gives the same digest for ${SHARDED} fuzzed scenarios in one to four workers`, async () => {
       await openPage()
       for (let number = 0; number < SHARDED; number++) {
         const { scenario, rounds } = drawSchedule(7, number, LOCAL_REGISTRY)
@@ -172,7 +172,7 @@ for (const { name, program, start, documents } of ENGINES) {
       }
     }, 400_000)
 
-    test('makes the link that every engine makes, and opens it, and the file that was saved', async () => {
+    test('creates the same link as every engine, and opens it and the saved file', async () => {
       await openPage()
       const digested = await load(KILLED, ROUNDS)
       const link = await browser.run(() => window.playground.link())
@@ -192,7 +192,7 @@ for (const { name, program, start, documents } of ENGINES) {
       await soon(async () => expect(await digest()).toBe(digested))
     })
 
-    test('measures many runs, and finds what a terminal finds, to the letter', async () => {
+    test('measures many runs with exactly the results of the command line', async () => {
       const file = join(await mkdtemp(join(tmpdir(), 'gossip-plan-')), 'plan.json')
       await writeFile(file, JSON.stringify(PLAN))
       const { stdout } = await cli(['sweep', file])
@@ -201,7 +201,7 @@ for (const { name, program, start, documents } of ENGINES) {
       expect(await savedBy('Save as JSON')).toBe(stdout)
     })
 
-    test('has room for all on a narrow window, and no bar to scroll a pixel by', async () => {
+    test('fits a narrow window without a scrollbar', async () => {
       await openPage()
       await load({ ...KILLED, actions: [...KILLED.actions, { at: 20, kind: 'kill', node: 5 }] }, ROUNDS)
       const tooLong = () =>
@@ -227,7 +227,7 @@ for (const { name, program, start, documents } of ENGINES) {
       await browser.resize(1280, 900)
     })
 
-    test('writes in a text where its letters are seen, in lines that go on below too', async () => {
+    test("keeps the editor's caret aligned with the text, also in wrapped lines", async () => {
       await openPage()
       await browser.resize(500, 900)
       await browser.click('.more-views')
@@ -258,14 +258,14 @@ for (const { name, program, start, documents } of ENGINES) {
       await browser.resize(1280, 900)
     })
 
-    test('forgets the clusters of the pages that were left', async () => {
+    test('releases the clusters of closed pages', async () => {
       for (const nodes of documents) {
         await openPage()
         expect(await load({ nodes }, 1), `${nodes} nodes, page ${pages}`).toBe(expected({ nodes }, 1))
       }
     })
 
-    test('is stepped, played and struck by the keyboard', async () => {
+    test('can be stepped, played and given faults by keyboard', async () => {
       await openPage()
       await browser.press('ArrowRight', 'ArrowRight', 'ArrowLeft')
       await soon(async () => expect((await state()).round).toBe(1))
@@ -297,7 +297,7 @@ for (const { name, program, start, documents } of ENGINES) {
       }
     })
 
-    test('comes back from another page to the moment that was left', async () => {
+    test('returns to the same moment after navigating back', async () => {
       await openPage()
       const before = await load(KILLED, ROUNDS)
       await browser.run(() => {
@@ -315,7 +315,7 @@ for (const { name, program, start, documents } of ENGINES) {
     })
 
     test.each(CROWDS)(
-      'a crowd of $protocol tells the same in one to four workers as in Node',
+      'a large cluster of $protocol gives the same result in one to four workers as in Node',
       async (scenario) => {
         await openPage()
         await load(scenario, 1)

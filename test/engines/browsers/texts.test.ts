@@ -1,4 +1,4 @@
-/** Texts by which nodes live come to the same in Firefox and WebKit as here: runs, mistakes and harm. */
+/** Scripts give the same results in Firefox and WebKit as in Node, including faulty and hostile ones. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findProgram } from '../../../scripts/programs.mjs'
 import { TEACHING_TEXTS } from '../../support/told.ts'
@@ -63,7 +63,7 @@ for (const { name, program, start } of ENGINES) {
       }
     })
 
-    test('texts with mistakes, and those that mean harm', async () => {
+    test('faulty and hostile scripts', async () => {
       for (let from = 0; from < ENDS; from += PART) {
         const there = await browser.run((...which) => window.endsInBrief(...which), from, from + PART)
         expect(there, `from ${from} on`).toBe(inBrief(endsOf(from, from + PART)))

@@ -1,4 +1,4 @@
-/** WebKit, the engine of Safari, in the small browser that comes with WebKitGTK: plain requests, on a screen of its own. */
+/** Drives WebKit, Safari's engine, in WebKitGTK's MiniBrowser: plain HTTP requests, on a virtual display. */
 import { type Browser, COMMANDS, steer } from './browser.ts'
 import { end, freePort, start, until } from './process.ts'
 

@@ -1,4 +1,4 @@
-/** What the page says of an action is what the action does. */
+/** The label of an action matches what the action does. */
 import { expect, test } from 'vitest'
 import { enLater } from '../../../src/locales/en-later.ts'
 import { actionInWords } from '../../../src/locales/label.ts'
@@ -6,7 +6,7 @@ import { zhLater } from '../../../src/locales/zh-later.ts'
 
 const PACE = { roundMs: 250, ticksPerRound: 250 }
 
-test('a cut of which one transport alone knows is not called a cut of the link', () => {
+test('the label of a cut names the transport if only one is cut', () => {
   const cut = (transport: string) => ({ at: 0, kind: 'cut', from: 0, to: 1, transport })
   const said = (words: typeof enLater, transport: string) =>
     actionInWords(words.faultWords, cut(transport), PACE)

@@ -5,7 +5,7 @@ import { isLettered } from '../../../src/views/legend/lettered.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test.each(DECLARATIONS.map((protocol) => [protocol.name, protocol] as const))(
-  'no two kinds of messages of %s have the same sign',
+  'no two message kinds of %s have the same symbol',
   (name, protocol) => {
     const { params } = scenarioOf({ protocol: name })
     const signs = kindsInUse(protocol, params).map(({ shape, letter }) =>

@@ -23,8 +23,8 @@ const rooms: fc.Arbitrary<MatrixRoom> = fc.record({
   coarse: fc.boolean(),
 })
 
-describe('the matrix’ geometry', () => {
-  test('keeps all cells in their room, and between device pixels', () => {
+describe('the geometry of the matrix', () => {
+  test('keeps all cells within bounds and aligned to device pixels', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, (nodes, room) => {
         const { cell, left, top, side } = geometryOf(nodes, room)
@@ -40,7 +40,7 @@ describe('the matrix’ geometry', () => {
     )
   })
 
-  test('finds every cell again at its middle, in the matrix and in the lens', () => {
+  test('finds every cell at its centre, in the matrix and in the lens', () => {
     let lenses = 0
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, fc.nat(), fc.nat(), (nodes, room, a, b) => {
@@ -65,7 +65,7 @@ describe('the matrix’ geometry', () => {
     expect(lenses).toBeGreaterThan(0)
   })
 
-  test('has a lens where cells are too small to be read, or to be hit by a finger', () => {
+  test('has a lens when cells are too small to read or to tap', () => {
     const room = { width: 1000, height: 560, scale: 1, textScale: 1, coarse: false }
     expect(geometryOf(12, room).lens).toBe(null)
     expect(geometryOf(256, room).lens).toMatchObject({ cells: 11, over: false })
@@ -109,7 +109,7 @@ describe('a cell', () => {
     return [...styles]
   }
 
-  test('shows belief and age; of itself a node says nothing, and the dead say nothing at all', () => {
+  test('shows belief and age, but nothing on the diagonal or for a failed observer', () => {
     expect(stylesOf({})).toEqual([
       SELF,
       styleOf(LIVE, 1 / 9),
@@ -124,7 +124,7 @@ describe('a cell', () => {
     expect([styleOf(LIVE, 1), styleOf(LIVE, 7)]).toEqual(Array(2).fill(LIVE * SHADES + SHADES - 1))
   })
 
-  test('is empty when its belief is out of sight', () => {
+  test('is empty when its belief is filtered out', () => {
     expect(stylesOf({ muted: new Set([LIVE]) }).slice(0, 6)).toEqual([
       SELF,
       NOTHING,
@@ -135,7 +135,7 @@ describe('a cell', () => {
     ])
   })
 
-  test('stands where the order says', () => {
+  test('is placed by the sort order', () => {
     expect(stylesOf({ order: new Int32Array([1, 0, 2]) }).slice(0, 3)).toEqual([
       SELF,
       styleOf(LIVE, 3 / 9),
@@ -159,13 +159,13 @@ describe('the nodes are sorted', () => {
     frame.beliefs[b * 5 + a] = STALE
   }
 
-  test('by side, the dead last, with a border between two sides', () => {
+  test('by side, failed nodes last, with a border between sides', () => {
     const order = orderOf(frame, 'side', sidesOf(frame), () => 0)
     expect([...order]).toEqual([0, 3, 2, 4, 1])
     expect(bordersOf(sidesOf(frame), order)).toEqual([2, 4])
   })
 
-  test('by the age of what the others have of them, in bands that keep still', () => {
+  test("by the age of the others' entries for them, in stable bands", () => {
     const ages = [0.3, 0.9, 0.31, 0.32, 0.05]
     expect([...orderOf(frame, 'age', sidesOf(frame), (pair) => ages[pair % 5] as number)]).toEqual([
       4, 0, 2, 3, 1,

@@ -20,15 +20,15 @@ const news: readonly News[] = [
 const all: NewsWish = { groups: new Set(NEWS_GROUPS), node: null }
 const ticks = (lines: readonly NewsLine[]) => lines.flatMap((line) => line.map(({ tick }: NewsItem) => tick))
 
-describe('an excerpt of the news', () => {
-  test('is what happened before the cursor, the newest first, and says what lies ahead', () => {
+describe('an excerpt of the event log', () => {
+  test('lists the events before the cursor, newest first, and counts those ahead', () => {
     const { latest, older, ahead, next } = excerptOf(news, 23, all, 3)
     expect(ticks(latest)).toEqual([22, 20, 10])
     expect([older, ahead, next?.tick]).toEqual([1, 3, 23])
     expect(excerptOf(news, 99, all, 99)).toMatchObject({ ahead: 0, next: null, older: 0 })
   })
 
-  test('holds only the groups and the node that are wanted', () => {
+  test('holds only the selected groups and node', () => {
     const alarms = excerptOf(news, 99, { groups: new Set(['alarms'] as const), node: null }, 99)
     expect(alarms.latest.map((line) => line.map(({ tick }) => tick))).toEqual([[24], [22, 23]])
     const ofTwo = excerptOf(news, 99, { ...all, node: 2 }, 99)
@@ -38,7 +38,7 @@ describe('an excerpt of the news', () => {
     expect(ticks(excerptOf(news, 99, { groups: new Set(), node: null }, 99).latest)).toEqual([])
   })
 
-  test('counts a death that is none among the false alarms', () => {
+  test('counts a wrong declaration of death as a false positive', () => {
     expect(news.map(groupOf)).toEqual([
       'agreed',
       'deaths',
@@ -50,7 +50,7 @@ describe('an excerpt of the news', () => {
     ])
   })
 
-  test('holds faults as a group of their own, and those of one node for that node', () => {
+  test("lists faults as their own group, and a node's faults under that node", () => {
     const actions: readonly Action[] = [
       { at: 5, kind: 'slow', node: 2, every: 10, forTicks: 4 },
       { at: 6, kind: 'partition', members: '0-2', forTicks: 0 },

@@ -5,7 +5,7 @@ import { zhLater } from '../../../src/locales/zh-later.ts'
 import type { PassingNews } from '../../../src/trace/questions/news-lines.ts'
 import { passingInWords } from '../../../src/views/news/news-words.ts'
 
-test('doubts of many by many, one after the other, do not read as if nobody were believed alive now', () => {
+test('many successive suspicions do not read as if no node were believed alive now', () => {
   const doubt = (tick: number, node: number, observer: number): PassingNews => ({
     kind: 'false-alarm',
     tick,
@@ -15,7 +15,7 @@ test('doubts of many by many, one after the other, do not read as if nobody were
   })
   const items = [doubt(80, 1, 2), doubt(95, 3, 4)] as const
   expect(passingInWords(items, false, enLater)).toBe(
-    'false alarm: 2 nodes were doubted, each by at least one other',
+    'false positive: 2 nodes were each suspected or marked as failed by another',
   )
-  expect(passingInWords(items, false, zhLater)).toContain('2 个节点各被至少一个其他节点怀疑过')
+  expect(passingInWords(items, false, zhLater)).toContain('2 个节点曾被其他节点怀疑或判为故障')
 })

@@ -1,4 +1,4 @@
-/** φ as it is drawn is φ as the node would find it: at the cursor, and at every moment that the curve goes through. */
+/** The φ that is drawn equals the φ that the node would compute, at the cursor and along the whole curve. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT } from '../../../src/core/belief.ts'
 import { clockAt, type Pace } from '../../../src/core/clock.ts'
@@ -47,7 +47,7 @@ function expectSame(found: number | null, wanted: number | null, where: string):
   if (!close) throw new Error(`${where}: ${found} is drawn and ${wanted} is true`)
 }
 
-describe.each(['cassandra', 'pekko', 'chitchat'])('in the form of %s', (form) => {
+describe.each(['cassandra', 'pekko', 'chitchat'])('as implemented by %s', (form) => {
   const scenario = scenarioIn(form)
   const rules = phiRules(phi, scenario.params) as PhiRules
   const pace: Pace = scenario.params
@@ -64,7 +64,7 @@ describe.each(['cassandra', 'pekko', 'chitchat'])('in the form of %s', (form) =>
     })
   }
 
-  test('φ at the cursor is what the node would find', () => {
+  test('φ at the cursor is what the node would compute', () => {
     const trace = traceOf(scenario, play(scenario, ROUNDS))
     const frame = emptyFrame(NODES, 2)
     for (let tick = 1; tick < ROUNDS * 10; tick += 7) {
@@ -78,7 +78,7 @@ describe.each(['cassandra', 'pekko', 'chitchat'])('in the form of %s', (form) =>
     }
   })
 
-  test('φ on the curve is what the node found then', () => {
+  test('φ on the curve is what the node computed then', () => {
     const trace = traceOf(scenario, play(scenario, ROUNDS))
     const frame = emptyFrame(NODES, 2)
     let compared = 0
@@ -105,7 +105,7 @@ describe.each(['cassandra', 'pekko', 'chitchat'])('in the form of %s', (form) =>
   })
 })
 
-test('a curve rises in silence, falls when somebody is heard, and is not drawn where nothing is known', () => {
+test('a curve rises during silence, falls on a heartbeat, and is not drawn for an unknown member', () => {
   const rules = phiRules(phi, scenarioIn('cassandra').params) as PhiRules
   const clock = { at: (tick: number): number => tick * 100 }
   const silences = [

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { DECLARATIONS } from '../../../src/protocols/registry.ts'
 import { panelOf } from '../../../src/views/panel/registry.ts'
 
-test('every panel that a protocol names is there', () => {
+test('every panel that a protocol names exists', () => {
   const named = DECLARATIONS.flatMap(({ panel }) => panel ?? [])
   expect(named.length).toBeGreaterThan(0)
   expect(named.filter((name) => panelOf(name) === null)).toEqual([])
 })
 
-test('what is no panel is none', () => {
+test('an unknown name gives no panel', () => {
   expect(panelOf(undefined)).toBe(null)
   expect(panelOf('constructor')).toBe(null)
 })

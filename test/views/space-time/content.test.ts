@@ -9,7 +9,7 @@ import { some } from '../../support/some.ts'
 const FROM = 100
 const TO = 160
 
-test('a part of a run shows every message that was under way in it, however long a fault lets it take', () => {
+test('a window of a run shows every message in flight in it, however long a fault delays it', () => {
   const slow = { at: 0, kind: 'latency', from: '', to: '', minTicks: 5, maxTicks: 45 }
   const scenario = scenarioOf({ nodes: 6, actions: [slow] })
   const chunks = play(scenario, 30)
@@ -30,7 +30,7 @@ test('a part of a run shows every message that was under way in it, however long
   expect(arrows.filter(({ end }) => end === 'under-way')).toEqual([])
 })
 
-test('a message that was delayed on its way, and a copy that was made of it, are drawn to where they go now', () => {
+test('a delayed message and its duplicate are drawn to their new arrival times', () => {
   const plain = scenarioOf({ nodes: 6 })
   const sent: { from: number; seq: number; dueTick: number; at: number }[] = []
   hear(play(plain, 3), {

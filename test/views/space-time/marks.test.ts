@@ -7,7 +7,7 @@ import { contentOf } from '../../../src/views/space-time/content.ts'
 import { marksOf } from '../../../src/views/space-time/marks.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
-test('who doubts a node from which it is cut off raises no false alarm', () => {
+test('suspecting a node across a partition is not a false positive', () => {
   const scenario = scenarioOf({
     nodes: 4,
     params: { exchange: 'push-pull', tFailMs: 2000 },

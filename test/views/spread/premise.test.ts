@@ -32,36 +32,35 @@ function premiseFor({ raw, madeRound = MADE_ROUND, budgetBytes }: Wish): Premise
 const lackOf = (params: object, more: object = {}): string | null =>
   premiseFor({ raw: { params: { ...plain, ...params }, ...more } }).lack
 
-describe('a theory is drawn', () => {
-  test.each(['timestamps', 'heartbeats'])('for %s, where all gossip at once', (protocol) => {
+describe('a theory curve is drawn', () => {
+  test.each(['timestamps', 'heartbeats'])('for %s with synchronous rounds', (protocol) => {
     const { theory, lack } = premiseFor({ raw: { protocol, params: { ...plain, fanout: 2 } } })
     expect(lack).toBe(null)
     expect(theory).toMatchObject({ nodes: 6, exchange: 'push', fanout: 2 })
   })
 
-  test('with whom a broadcast reaches', () =>
+  test('with the fanout of a broadcast', () =>
     expect(premiseFor({ raw: { params: { ...plain, spread: 'broadcast' } } }).theory?.fanout).toBe(5))
 
-  test('where the others were all that were up when the stamp was made', () => {
+  test('for the nodes that were up when the stamp was issued', () => {
     const params = { ...plain, spread: 'broadcast', tFailMs: 500 }
     const raw = { params, actions: [{ at: 35, kind: 'kill', node: 3 }] }
     expect(premiseFor({ raw }).theory?.nodes).toBe(5)
   })
 })
 
-describe('no theory is drawn', () => {
+describe('no theory curve is drawn', () => {
   const others = LOCAL_REGISTRY.protocols.filter(({ name }) => !['timestamps', 'heartbeats'].includes(name))
 
   test.each(others.map(({ name }) => name))(
-    'of %s, which does not tell whole lists to somebody at random',
+    'for %s, which does not send full lists to random peers',
     (protocol) =>
       expect(premiseFor({ raw: { protocol, params: plain } })).toEqual({ theory: null, lack: 'protocol' }),
   )
 
-  test('where each node begins its rounds at a phase of its own', () =>
-    expect(lackOf({ stagger: true })).toBe('stagger'))
+  test('with staggered rounds', () => expect(lackOf({ stagger: true })).toBe('stagger'))
 
-  test('where a message may arrive after the next round has begun, or an answer may', () => {
+  test('if a message or a reply may arrive after the next round has begun', () => {
     expect(lackOf({ latencyMaxTicks: 9 })).toBe(null)
     expect(lackOf({ latencyMaxTicks: 10 })).toBe('late')
     const pulled = (most: number) =>
@@ -69,7 +68,7 @@ describe('no theory is drawn', () => {
     expect([pulled(4), pulled(5)]).toEqual([null, 'late'])
   })
 
-  test('where an answer carries what has come in since the round began', () => {
+  test('if a reply carries updates received during the round', () => {
     expect(lackOf({ exchange: 'push-pull' })).toBe('replies')
     expect(lackOf({ exchange: 'push-pull', snapshot: true })).toBe(null)
     const pulled = (latencyMaxTicks: number) =>
@@ -77,7 +76,7 @@ describe('no theory is drawn', () => {
     expect([pulled(3), pulled(4)]).toEqual([null, 'replies'])
   })
 
-  test('where something was done while it spread, or was still in force', () => {
+  test('if a fault was injected or active during the spread', () => {
     const loss = { kind: 'loss', from: '', to: '', percent: 1 }
     const struck = (at: number, forTicks: number) => lackOf({}, { actions: [{ ...loss, at, forTicks }] })
     const made = MADE_ROUND * plain.ticksPerRound
@@ -85,15 +84,15 @@ describe('no theory is drawn', () => {
     expect([struck(made - 9, 9), struck(ROUNDS * plain.ticksPerRound, 1)]).toEqual([null, null])
   })
 
-  test('where somebody was doubted while it spread', () =>
+  test('if a node was suspected during the spread', () =>
     expect(lackOf({ tFailMs: 750, tCleanupMs: 5000 })).toBe('disturbed'))
 
-  test('while not all knew each other when the stamp was made', () => {
+  test('if the cluster had not converged when the stamp was issued', () => {
     const { theory, lack } = premiseFor({ raw: { params: plain }, madeRound: 1 })
     expect([theory, lack]).toEqual([null, 'strangers'])
   })
 
-  test('where the round in which it was made is no longer at hand', () => {
+  test('if the round in which it was issued is no longer in memory', () => {
     const { theory, lack } = premiseFor({ raw: { params: plain }, budgetBytes: 1 })
     expect([theory, lack]).toEqual([null, 'let-go'])
   })

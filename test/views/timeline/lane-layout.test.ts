@@ -34,7 +34,7 @@ describe('lanes', () => {
     least: fc.constantFrom(20, 40),
   })
 
-  test('show everything once, as itself or in a group, and nothing upon anything else', () => {
+  test('show each fault once, alone or in a group, without overlap', () => {
     fc.assert(
       fc.property(items, rooms, (list, room) => {
         const { bars, groups, rows } = placeLanes(list, room)
@@ -52,7 +52,7 @@ describe('lanes', () => {
     )
   })
 
-  test('are none when nothing is scheduled, and one for one thing', () => {
+  test('number zero when nothing is scheduled, and one for one fault', () => {
     const room = { width: 600, rows: 3, least: 20 }
     expect(placeLanes([], room).rows).toBe(0)
     expect(placeLanes([{ key: 0, x: 50, width: 0, label: 60 }], room)).toMatchObject({
@@ -61,14 +61,14 @@ describe('lanes', () => {
     })
   })
 
-  test('give a label a row of its own before they cut it off', () => {
+  test('give a label its own row before truncating it', () => {
     const room = { width: 600, rows: 2, least: 20 }
     const close = [0, 30].map((x, key) => ({ key, x: 50 + x, width: 0, label: 80 }))
     expect(placeLanes(close, room).bars.map(({ row }) => row)).toEqual([0, 1])
     expect(placeLanes(close, { ...room, rows: 1 }).bars.map(({ row }) => row)).toEqual([0, 0])
   })
 
-  test('count what lies in one place', () => {
+  test('count the faults at one position', () => {
     const room = { width: 600, rows: 1, least: 40 }
     const storm = [100, 110, 120, 400].map((x, key) => ({ key, x, width: 0, label: 80 }))
     const { bars, groups } = placeLanes(storm, room)
@@ -77,8 +77,8 @@ describe('lanes', () => {
   })
 })
 
-describe('what is scheduled', () => {
-  test('that happens at once moves, and by any grip', () => {
+describe('a scheduled fault', () => {
+  test('that is instantaneous moves by any handle', () => {
     const kill = spanOf({ at: 50, kind: 'kill', node: 1 })
     expect(lasts(kill)).toBe(false)
     for (const grip of ['whole', 'start', 'end'] as const)
@@ -86,7 +86,7 @@ describe('what is scheduled', () => {
     expect(moved(kill, 'whole', -80, LAST).at).toBe(0)
   })
 
-  test('that lasts moves as a whole, and is stretched at either end', () => {
+  test('that has a duration moves as a whole, and is resized at either end', () => {
     const span = spanOf(partition(100, 50))
     expect(moved(span, 'whole', 30, LAST)).toEqual(partition(130, 50))
     expect(moved(span, 'start', -30, LAST)).toEqual(partition(70, 80))
@@ -95,7 +95,7 @@ describe('what is scheduled', () => {
     expect(moved(span, 'end', -90, LAST)).toEqual(partition(100, 1))
   })
 
-  test('whose end is moved beyond the time line goes on until it is ended, and gets an end when it is moved back', () => {
+  test('becomes open-ended when its end is dragged past the timeline, and finite when dragged back', () => {
     expect(moved(spanOf(partition(100, 50)), 'end', LAST, LAST)).toEqual(partition(100, 0))
     const open = spanOf(partition(100, 0))
     expect(isOpen(open)).toBe(true)
@@ -104,13 +104,13 @@ describe('what is scheduled', () => {
     expect(moved(open, 'start', 50, LAST)).toEqual(partition(150, 0))
   })
 
-  test('that another action ends is stretched from there', () => {
+  test('that another action ends is resized from there', () => {
     const healed = spanOf(partition(100, 0), { at: 180, kind: 'heal' })
     expect(isOpen(healed)).toBe(false)
     expect(moved(healed, 'end', -20, LAST)).toEqual(partition(100, 60))
   })
 
-  test('keeps to the bounds that its fault declares', () => {
+  test('stays within its declared bounds', () => {
     const swizzle = spanOf({ at: 100, kind: 'swizzle', percent: 50, forTicks: 40 })
     expect(moved(swizzle, 'end', -90, LAST).forTicks).toBe(2)
     expect(moved(swizzle, 'end', 5000, LAST).forTicks).toBe(5040)

@@ -21,12 +21,12 @@ function labels(marks: readonly TimelineMark[]): readonly string[] {
   return placeMarks(marks, room).map(({ label, lane }) => `${label}@${lane}`)
 }
 
-describe('marks on the time line', () => {
-  test('stand in the lower lane with what they say', () => {
+describe('marks on the timeline', () => {
+  test('appear in the lower lane with their labels', () => {
     expect(labels([mark(100, 'n3 killed'), mark(400, 'n7 killed')])).toEqual(['n3 killed@0', 'n7 killed@0'])
   })
 
-  test('are all there before any of them says a word', () => {
+  test('are all placed before any gets a label', () => {
     const placed = placeMarks([mark(300, 'n7 killed'), mark(335, 'n3 restarted', 1)], room)
     expect(placed.map(({ text, hidden }) => [text, hidden])).toEqual([
       ['n7 killed', 0],
@@ -35,19 +35,19 @@ describe('marks on the time line', () => {
     expect(placed.map(({ label }) => label)).toEqual(['n7 killed', 'n3 restarted'])
   })
 
-  test('say how many others stand where there is no more room', () => {
+  test('show a count of the others where there is no more room', () => {
     const marks = [0, 1, 2, 3, 4, 5].map((at) => mark(300 + at, `n${at} killed`))
     const placed = placeMarks(marks, room)
     expect(placed).toHaveLength(1)
     expect(placed[0]).toMatchObject({ hidden: 5, label: 'n0 killed +5' })
   })
 
-  test('say less at the end of the line than they would like to', () => {
+  test('use shorter labels at the end of the timeline', () => {
     const marks = [0, 1, 2].map((at) => mark(560 + at, `n${at} killed`))
     expect(labels(marks)).toEqual(['+2@0'])
   })
 
-  test('cry wolf once in a place', () => {
+  test('merge false positives at one position', () => {
     const wolves = Array.from({ length: 500 }, (_, i) => mark(300 + (i % 9), 'false alarm', 4))
     // Nine ticks are two places on this line.
     expect(placeMarks(wolves, room).map(({ label, hidden }) => [label, hidden])).toEqual([
@@ -55,7 +55,7 @@ describe('marks on the time line', () => {
     ])
   })
 
-  test('never lie upon each other, and none is lost', () => {
+  test('never overlap, and none is lost', () => {
     const marks = fc.array(fc.record({ tick: fc.nat(600), rank: fc.nat(3), size: fc.nat(20) }), {
       maxLength: 60,
     })

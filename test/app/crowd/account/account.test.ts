@@ -30,7 +30,7 @@ function tell(rounds: number, said: object, marks: readonly number[] = [0]): (ro
   return (round) => accountOf(state, columns[round] as Column)
 }
 
-test('of a member that has ended it says since when, and who noticed first', () => {
+test('reports when a member failed and who detected it first', () => {
   const at = run(60, { at: 200, kind: 'kill', node: MEMBER }, { at: 550, kind: 'heal' })
   expect(at(20).ending).toBe(null)
   expect(at(21).ending).toEqual({ round: 20, doubts: 0, first: null })
@@ -41,7 +41,7 @@ test('of a member that has ended it says since when, and who noticed first', () 
   expect(at(60).ending).toEqual(at(50).ending)
 })
 
-test('the sides of a partition are apart until they have met again, though nothing is in their way', () => {
+test('the sides of a healed partition count as apart until they reconnect', () => {
   const at = run(
     90,
     { at: 200, kind: 'partition', members: '0-15' },
@@ -58,7 +58,7 @@ test('the sides of a partition are apart until they have met again, though nothi
   ])
 })
 
-test('a partition counts as healed from its end until something else is done', () => {
+test('a partition counts as healed from its end until the next action', () => {
   const at = run(
     8,
     { at: 20, kind: 'partition', members: '0-15' },
@@ -68,7 +68,7 @@ test('a partition counts as healed from its end until something else is done', (
   expect([1, 3, 5, 7].map((round) => at(round).healing !== null)).toEqual([false, false, true, false])
 })
 
-test('whoever is restarted long after a partition is doubted by all alike, and the sides are not apart', () => {
+test('a node restarted long after a partition is suspected by all, and the sides are not apart', () => {
   const at = run(
     200,
     { at: 200, kind: 'partition', members: '0-15' },
@@ -81,7 +81,7 @@ test('whoever is restarted long after a partition is doubted by all alike, and t
   expect([180, 181, 182, 183].map((round) => at(round).division)).toEqual([null, null, null, null])
 })
 
-test('whoever is only suspected is still called, and the sides of a partition are not apart', () => {
+test('suspects are still contacted, so the sides of a partition are not apart', () => {
   const actions = [
     { at: 200, kind: 'partition', members: '0-15' },
     { at: 260, kind: 'heal' },
@@ -92,7 +92,7 @@ test('whoever is only suspected is still called, and the sides of a partition ar
   expect(after.map(({ division }) => division)).toEqual([null, null, null])
 })
 
-test('whoever had doubted a member before it ended has not noticed its end', () => {
+test('a false positive before a failure does not count as detecting it', () => {
   const at = run(75, { at: 200, kind: 'partition', members: '0-15' }, { at: 450, kind: 'kill', node: MEMBER })
   expect(at(44).counts.doubts, 'the other side').toBe(16)
   expect(at(50).ending).toEqual({ round: 45, doubts: NODES / 2, first: null })
@@ -101,7 +101,7 @@ test('whoever had doubted a member before it ended has not noticed its end', () 
   expect(first?.nodes.filter((node) => node < 16)).toEqual([])
 })
 
-test('silence is counted from its beginning, whatever is followed later, and who is frozen makes no news', () => {
+test('silence is measured from its start whatever is followed later, and a paused member issues no update', () => {
   const params = { tFailMs: T_FAIL * 250, tCleanupMs: T_CLEANUP * 250 }
   const cut = tell(34, { params, actions: [{ at: 200, kind: 'partition', members: '0-15' }] }, [0, 30])
   expect(cut(33)).toMatchObject({ patience: T_FAIL - 10, since: { round: 30 }, makesNews: true })
@@ -111,7 +111,7 @@ test('silence is counted from its beginning, whatever is followed later, and who
   expect(killed(33).patience, 'silence alone tells SWIM nothing').toBe(null)
 })
 
-test('the curve begins with the doubts that there were, and not with none', () => {
+test('the curve starts from the existing suspicions, not from zero', () => {
   const at = run(52, { at: 200, kind: 'partition', members: '0-15' }, { at: 500, kind: 'loss' })
   const [made, ...points] = at(52).points
   expect(made).toMatchObject({ rounds: 0, having: 1, doubts: 16 })
@@ -126,12 +126,12 @@ test.each([
   ['kill leave', 'down'],
   ['freeze leave kill', 'down'],
   ['leave restart crash', 'down'],
-])('after “%s” the member is said to be %s', (kinds, condition) => {
+])('after “%s” the member is reported as %s', (kinds, condition) => {
   const at = run(2, ...kinds.split(' ').map((kind, i) => ({ at: 10 + i, kind, node: MEMBER })))
   expect([at(1).condition, at(2).condition]).toEqual(['up', condition])
 })
 
-test('the faults that last are named, but for those of which more is told', () => {
+test('lists the active faults, except those that are described in detail', () => {
   const at = run(
     3,
     { at: 1, kind: 'offset', node: MEMBER, forTicks: 25 },
@@ -142,7 +142,7 @@ test('the faults that last are named, but for those of which more is told', () =
   expect([0, 2, 3].map((round) => at(round).faults.map(({ from }) => from))).toEqual([[], [1, 3], [3]])
 })
 
-test('the news that a partition held up is followed on when it is healed, until it has got across', () => {
+test('an update blocked by a partition is followed after healing until it has crossed', () => {
   const at = run(40, { at: 150, kind: 'partition', members: '0-15' }, { at: 320, kind: 'heal' })
   expect(at(33).stamp).toBe(at(32).stamp)
   expect(at(32).counts.having).toBeLessThanOrEqual(NODES / 2)
@@ -150,12 +150,12 @@ test('the news that a partition held up is followed on when it is healed, until 
   expect(at(40).theory, 'arithmetic knows nothing of what held it up').toBe(null)
 })
 
-test('the curve knows so many rounds after a partition its healing', () => {
+test('the curve marks the round in which a partition healed', () => {
   const at = run(40, { at: 100, kind: 'partition', members: '0-15' }, { at: 350, kind: 'heal' })
   expect([34, 36, 40].map((round) => at(round).healing)).toEqual([null, 25, 25])
 })
 
-test('who had doubted a member and then got its last news notices its end with all others', () => {
+test('a node that suspected a member and then received its last update detects the failure with the others', () => {
   const at = run(
     90,
     { at: 150, kind: 'partition', members: '0-15' },
@@ -169,12 +169,12 @@ test('who had doubted a member and then got its last news notices its end with a
   expect(first?.nodes.length).toBeGreaterThan(NODES - 1 - doubts)
 })
 
-test('a network is troubled while any fault of its links lasts, and not by a kill', () => {
+test('the network is impaired while a link fault is active, but not by a kill', () => {
   const at = run(6, { at: 0, kind: 'kill', node: 1 }, { at: 25, kind: 'loss', percent: 10, forTicks: 20 })
   expect([2, 3, 4, 5].map((round) => at(round).isTroubled)).toEqual([false, true, true, false])
 })
 
-test('a partition that spares a transport is a fault in force, and no wall', () => {
+test('a partition of one transport is an active fault and draws no wall', () => {
   const at = run(4, { at: 10, kind: 'partition', members: '0-15', transport: 'streams', forTicks: 15 })
   expect(at(2)).toMatchObject({
     division: null,

@@ -18,7 +18,7 @@ async function accountsOf(said: object) {
 }
 
 test.each([false, true])(
-  'once a rumour is said to have died out nobody hears it, staggered: %s',
+  'no node hears a rumour after it is reported to have died out, staggered: %s',
   async (stagger) => {
     const accounts = await accountsOf({ params: { stagger } })
     const after = accounts.slice(accounts.findIndex(({ hasDiedOut }) => hasDiedOut))
@@ -27,12 +27,12 @@ test.each([false, true])(
   },
 )
 
-test('a rumour whose only teller is frozen has not died out', async () => {
+test('a rumour whose only spreader is paused has not died out', async () => {
   const accounts = await accountsOf({ actions: [{ at: 0, kind: 'freeze', node: 0, forTicks: 100 }] })
   expect(accounts[8]).toMatchObject({ hasDiedOut: false, counts: { having: 1 } })
 })
 
-test('a rumour that is under way for rounds has not died out', async () => {
+test('a rumour that stays in flight for several rounds has not died out', async () => {
   const params = { latencyMinTicks: 60, latencyMaxTicks: 60, feedback: false, k: 1 }
   const accounts = await accountsOf({ params })
   expect(accounts.at(-1)?.counts.having).toBeGreaterThan(accounts[5]?.counts.having ?? 0)

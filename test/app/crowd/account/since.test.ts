@@ -19,12 +19,9 @@ test.each([
   [8, 3, 1, { round: 7, newsRound: 8 }],
   [13, 4, 1, { round: 12, newsRound: 13 }],
   [21, 4, 1, { round: 20, newsRound: 21 }],
-])(
-  'in round %i the curve of member %i counts from what was done last before it',
-  (round, member, isUp, since) => {
-    const state = { scenario, marks: [0, 5, 20] } as unknown as CrowdState
-    const up = new Uint8Array(8).fill(1)
-    up[member] = isUp
-    expect(sinceOf(state, { round, member, up })).toEqual(since)
-  },
-)
+])('in round %i the curve of member %i starts at the most recent action', (round, member, isUp, since) => {
+  const state = { scenario, marks: [0, 5, 20] } as unknown as CrowdState
+  const up = new Uint8Array(8).fill(1)
+  up[member] = isUp
+  expect(sinceOf(state, { round, member, up })).toEqual(since)
+})

@@ -6,7 +6,7 @@ import { megabytesOf } from '../../../../src/app/crowd/memory.ts'
 import { sizesFor } from '../../../../src/app/crowd/sizes.ts'
 import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../../src/core/belief.ts'
 
-test('whoever is pointed at is the one who stands there, and all stand in the picture', () => {
+test('hit testing finds the node at each position, and all nodes fit in the picture', () => {
   const side = fc.integer({ min: 300, max: 2000 })
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 10_000 }), side, side, (nodes, width, height) => {
@@ -23,7 +23,7 @@ test('whoever is pointed at is the one who stands there, and all stand in the pi
   )
 })
 
-test('a column tells who has the news, who doubts, and who is gone', () => {
+test('a round sample shows who has the update, who suspects the member and who is down', () => {
   const column = {
     round: 3,
     member: 1,
@@ -45,14 +45,14 @@ test('a column tells who has the news, who doubts, and who is gone', () => {
   expect([...looksOf(column, null)].slice(3)).toEqual([STALE, UNKNOWN])
 })
 
-test('a phone is offered a thousand nodes at most, and nobody what does not run', () => {
+test('a phone is offered at most a thousand nodes, and no device a size that cannot run', () => {
   expect(sizesFor({ protocol: 'timestamps', params: {} }, false)).toEqual([1024, 4096, 10_000])
   expect(sizesFor({ protocol: 'timestamps', params: {} }, true)).toEqual([1024])
   expect(sizesFor({ protocol: 'redis', params: {} }, false)).toEqual([])
   expect(megabytesOf(10_000, { protocol: 'timestamps', params: {} })).toBeLessThan(650)
 })
 
-test('thousands are not let broadcast', () => {
+test('broadcast is refused for thousands of nodes', () => {
   expect(sizesFor({ protocol: 'timestamps', params: { spread: 'broadcast' } }, false)).toEqual([])
 })
 
@@ -62,7 +62,7 @@ test.each([
   ['push-pull', 1, 669],
   ['push-pull', 3, 1008],
 ])(
-  'the memory that is said for %s with fanout %i is near the %i MB that were measured',
+  'the memory estimate for %s with fanout %i is close to the measured %i MB',
   (exchange, fanout, measured) => {
     const said = megabytesOf(10_000, { protocol: 'timestamps', params: { exchange, fanout } })
     expect(Math.abs(said / measured - 1)).toBeLessThan(0.1)
@@ -76,7 +76,7 @@ test.each([
   ['swim', 4096, [125, 190, 274]],
   ['swim', 10_000, [228, 300, 418]],
 ])(
-  'and so is that for %s among %i in one, two and four workers of Chromium: %j',
+  'the memory estimate for %s with %i nodes matches Chromium with one, two and four workers: %j',
   (protocol, nodes, measured) => {
     for (const [place, megabytes] of measured.entries())
       expect(Math.abs(megabytes / megabytesOf(nodes, { protocol, params: {} }, 2 ** place) - 1)).toBeLessThan(

@@ -22,7 +22,7 @@ const columnOf = (
   lost: Uint8Array.from(lost),
 })
 
-test('a message is shown when it brings news to somebody, or when one looks at its sender or receiver', () => {
+test('a message is shown if it carries an update, or if its sender or receiver is selected', () => {
   const before = columnOf([1, 1, 0, 0, 0, 0])
   const now = columnOf([1, 1, 1, 0, 0, 0], [1, 2, 2, 3, 1, 4, 3, 5, 0, 5], [0, 0, 1, 0, 0])
   expect(flightsOf(now, before, { close: null, stamp: 250 })).toEqual({
@@ -32,7 +32,7 @@ test('a message is shown when it brings news to somebody, or when one looks at i
   expect(flightsOf(now, before, { close: 3, stamp: null })).toEqual({ news: [], own: [2, 3, 0, 3, 5, 0] })
 })
 
-test('a message that is lost stays half-way, and a cross says so', () => {
+test('a lost message stops half-way and is marked with a cross', () => {
   const places = placesOf(6, { width: 420, height: 420 })
   const seenAt = (done: number) => {
     const marks: { readonly x: number; readonly ink: string }[] = []
@@ -43,7 +43,7 @@ test('a message that is lost stays half-way, and a cross says so', () => {
   expect(seenAt(0.6)).toEqual(seenAt(0.9))
 })
 
-test('a message flies from its sender to its receiver, and its head is in front', () => {
+test('a message moves head first from sender to receiver', () => {
   const places = placesOf(6, { width: 420, height: 420 })
   const headAt = (done: number) => {
     let head = { x: 0, y: 0, side: 0 }

@@ -8,13 +8,13 @@ import { scenarioOf } from '../../../support/play.ts'
 const partition = (members: string) => ({ at: 10, kind: 'partition', members })
 const spansOf = (...actions: object[]) => planOf(scenarioOf({ nodes: 16, actions }), FAULTS).spans
 
-test('two partitions at once make up to four parts, and none makes none', () => {
+test('two simultaneous partitions make up to four groups, and no partition makes none', () => {
   expect(groupsOf([], 16)).toBe(null)
   const groups = groupsOf(spansOf(partition('0-7'), partition('4-11')), 16)
   expect([...(groups ?? [])]).toEqual([0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3])
 })
 
-test('each part has an outline of all its sides, and its name in its middle', () => {
+test('each group has a complete outline and a centred label', () => {
   const groups = groupsOf(spansOf(partition('0-7')), 16) as Uint8Array
   const places = placesOf(16, { width: 420, height: 420 })
   const shapes = groupShapes({ groups, isOpen: false }, places, 1)
@@ -39,7 +39,7 @@ test('an outline has gaps where messages get through', () => {
   expect(Math.max(...sidesOf(true))).toBeLessThan(12)
 })
 
-test('a wall stands between the parts and nowhere else, until the network is whole', () => {
+test('a wall stands only between the groups, until the network heals', () => {
   const places = placesOf(16, { width: 420, height: 420 })
   const wallOf = (members: string, isOpen: boolean) =>
     wallShapes({ groups: groupsOf(spansOf(partition(members)), 16) as Uint8Array, isOpen }, places, 1).at(-1)

@@ -9,23 +9,23 @@ const middleOfName = (node: number): number =>
     shape.shape === 'label' ? [shape.x] : [],
   )[0] as number
 
-test('a name stands beside its node, towards the middle of the field', () => {
+test('a label is placed beside its node, towards the centre of the grid', () => {
   expect(middleOfName(0)).toBeGreaterThan(60)
   expect(middleOfName(7)).toBeLessThan(360)
 })
 
-test('no ring hides a name', () => {
+test('no ring hides a label', () => {
   const shapes = firstShapes([9, 10, 11], places, LETTERS).map(({ shape }) => shape)
   expect(shapes.lastIndexOf('circle')).toBeLessThan(shapes.indexOf('label'))
 })
 
-test('the name of one that is down has a cross before it', () => {
+test('the label of a node that is down starts with a cross', () => {
   const crosses = (isDown: boolean) =>
     tagShapes(9, isDown, places, LETTERS).filter(({ shape }) => shape === 'cross').length
   expect([crosses(true), crosses(false)]).toEqual([1, 0])
 })
 
-test('the names of neighbours do not lie on each other', () => {
+test('the labels of neighbours do not overlap', () => {
   const tops = firstShapes([8, 16, 24], places, { scale: 1, textScale: 3 }).flatMap((shape) =>
     shape.shape === 'rect' ? [shape.y] : [],
   )

@@ -3,7 +3,7 @@ import { cellsOfPairs, kindAt, liveShare } from '../../../../src/app/crowd/matri
 import { LIVE, STALE } from '../../../../src/core/belief.ts'
 import { KINDS, SILENT } from '../../../../src/run/crowd/crowd.ts'
 
-test('as many pixels of a block show a belief as pairs have it', () => {
+test("a block's pixels show each belief in proportion to its pairs", () => {
   const counts = new Uint8Array(2 * KINDS)
   counts[KINDS + LIVE] = 3
   counts[KINDS + STALE] = 1
@@ -12,7 +12,7 @@ test('as many pixels of a block show a belief as pairs have it', () => {
   expect(kindAt({ across: 2, counts }, 0, 0.5)).toBe(SILENT)
 })
 
-test('a pair that is seen up close is a cell of its own', () => {
+test('a pair in the close-up has its own cell', () => {
   const cells = cellsOfPairs({ side: 2, pairs: Uint8Array.of(LIVE, STALE, SILENT, LIVE) })
   expect([0, 1, 2, 3].map((cell) => kindAt(cells, cell, 0.9))).toEqual([LIVE, STALE, SILENT, LIVE])
   expect(liveShare({ counts: Uint8Array.from(cells.counts) })).toBeCloseTo(2 / 3)

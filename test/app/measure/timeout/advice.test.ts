@@ -10,7 +10,7 @@ const weighed = (cell: number, noticedMs: number, falseDeaths: number, high: num
   return { system, value: cell, cell, ...noticed, falseDeaths, low: 0, high, bytes: 0 }
 }
 
-test('few runs recommend the quickest setting without a false alarm so far, and say how many more would tell', () => {
+test('with few runs, recommends the fastest setting without a false positive and says how many more are needed', () => {
   const settings = [weighed(0, 4000, 3, 9), weighed(1, 9000, 0, 4.6), weighed(2, 7000, 0, 4.6)]
   const advice = adviceOn(settings, 3)
   expect(advice?.quickest?.cell).toBe(2)
@@ -19,26 +19,26 @@ test('few runs recommend the quickest setting without a false alarm so far, and 
   expect(advice?.moreRuns).toBe(11)
 })
 
-test('a bound of several false alarms a day is worth no waiting', () => {
+test('a bound of several false positives a day is not worth more runs', () => {
   expect(adviceOn([weighed(0, 4000, 0, 31)], 3)).toMatchObject({ goal: 1, moreRuns: 90 })
 })
 
-test('where each setting gave up a healthy node, the one that did so least often is named, and no bound promised', () => {
+test('if every setting had false positives, names the one with the fewest and promises no bound', () => {
   const advice = adviceOn([weighed(0, 4000, 3, 9), weighed(1, 9000, 0.5, 2)], 20)
   expect(advice).toMatchObject({ quickest: null, calmest: { cell: 1 }, moreRuns: 0 })
 })
 
-test('nobody is asked to wait for thousands of runs, and before the first one nothing is said', () => {
+test('never asks for thousands of runs, and gives no advice before the first', () => {
   expect(adviceOn([weighed(0, 4000, 0, 0.99)], 200)?.moreRuns).toBe(0)
   expect(adviceOn([], 20)).toBeNull()
 })
 
-test('nothing is recommended after one run of a setting, whatever the others say', () => {
+test('recommends nothing while a setting has only one run', () => {
   const once = { ...weighed(1, 4000, 0, 90), runs: 1 }
   expect(adviceOn([weighed(0, 9000, 0, 4.6), once], 20)).toBeNull()
 })
 
-test('as long as the default gave up nobody either, it is the one to write down', () => {
+test('recommends the default as long as it had no false positive either', () => {
   const [eager, shipped, slow] = [
     weighed(2, 7000, 0, 1.4),
     weighed(4, 11_600, 0, 1.4),

@@ -1,4 +1,4 @@
-/** Which timeout: what is tried, and what a run says of it. */
+/** The timeout advisor: which settings it tries, and what it reads from a run. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { inProject } from '../../../../scripts/project.mjs'
@@ -24,7 +24,7 @@ const read = (raw: unknown) => {
   return plan.value
 }
 
-test('every system can be tried with what it ships with, and told in its own words', () => {
+test('every system can be tried with its defaults and written as its own configuration', () => {
   const { across, cells } = read(planOf(QUESTION))
   for (const system of SYSTEMS) {
     const tried = across.values.flatMap((name, cell) => {
@@ -38,7 +38,7 @@ test('every system can be tried with what it ships with, and told in its own wor
   }
 })
 
-test('who pauses for longer than a suspicion lasts is declared failed, and nobody else', () => {
+test('only a node that pauses for longer than the suspicion timeout is declared dead', () => {
   const valuesOf = (pauseMs: number) => {
     const plan = read(planOf({ ...QUESTION, systems: ['Consul LAN'], pauseMs }))
     return tryBlock(plan, { cell: 0, block: 0 }).values
@@ -47,7 +47,7 @@ test('who pauses for longer than a suspicion lasts is declared failed, and nobod
   expect(valuesOf(500)).toMatchObject({ falseDeaths: [0, 0], pausedDeaths: [0, 0] })
 })
 
-test('the plan in the documents is one', () => {
+test('the plan in the docs is valid', () => {
   const plan = read(JSON.parse(readFileSync(inProject('docs/plans/timeouts.json'), 'utf8')))
   expect(plan.across.values.map(settingOf)).not.toContain(null)
 })

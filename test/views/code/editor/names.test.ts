@@ -7,23 +7,22 @@ import { BELIEFS } from '../../../../src/core/belief.ts'
 import { findProtocol } from '../../../../src/core/protocol.ts'
 import { readScenario } from '../../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
-import { CODE_NAMES } from '../../../../src/locales/declared/code-names.ts'
-import { CODE_WORDS } from '../../../../src/locales/declared/code-words.ts'
+import { enBuiltins, enKeywords } from '../../../../src/locales/en/code-reference.ts'
 import { enLater } from '../../../../src/locales/en-later.ts'
 import { meaningOf, meaningsIn } from '../../../../src/views/code/meanings.ts'
 
-test('whoever writes a text is told every function of the language, and no other', () => {
-  expect(Object.keys(CODE_NAMES).sort()).toEqual([...Object.keys(BUILTINS), ...Object.keys(HOOKS)].sort())
+test('the reference documents exactly the functions of the language', () => {
+  expect(Object.keys(enBuiltins).sort()).toEqual([...Object.keys(BUILTINS), ...Object.keys(HOOKS)].sort())
 })
 
-test('what lists can do, what a text keeps for others, and what can be believed is explained, too', () => {
+test('list methods, shared variables and beliefs are documented too', () => {
   const beliefs = BELIEFS.map((belief) => belief.toUpperCase())
   for (const name of [...Object.keys(METHODS), ...Object.values(SHOWN), ...beliefs])
-    expect(CODE_WORDS).toHaveProperty(name)
+    expect(enKeywords).toHaveProperty(name)
 })
 
 test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
-  '%s: every name that the text is given says what it means',
+  '%s: every predefined name has a tooltip',
   (protocol, { text }) => {
     const read = readScenario({ protocol }, LOCAL_REGISTRY)
     if (!read.ok) throw new Error(JSON.stringify(read.problem))
@@ -34,7 +33,7 @@ test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
   },
 )
 
-test('a line says what its words mean, each once, and the settings with their values', () => {
+test('a line lists each of its names once, and parameters with their values', () => {
   const line = "  if (age > tFailMs && age > tFailMs) memberList[id] = 'self' // now"
   expect(meaningsIn(line, { tFailMs: 2000 }, enLater).map(({ written }) => written)).toEqual([
     'tFailMs = 2,000',

@@ -28,11 +28,11 @@ test.each([
   ['Shift Tab', '    a‹b\n c›\nd', '  a‹b\nc›\nd'],
   ['Shift Tab', '‹›a', '‹›a'],
   ['a', 'a‹›', null],
-])('%s keeps the lines set in: %j', (key, written, next) => {
+])('%s keeps the indentation: %j', (key, written, next) => {
   expect(press(key, written)).toBe(next)
 })
 
-test('the key that ends a word which is put together is no new line', () => {
+test('the Enter that ends an IME composition inserts no line', () => {
   const alone = {
     shiftKey: false,
     ctrlKey: false,
@@ -53,7 +53,7 @@ test('the key that ends a word which is put together is no new line', () => {
 
 afterEach(() => vi.unstubAllGlobals())
 
-test('an empty line that cannot move further out stays where it is', () => {
+test('an unindented empty line cannot be outdented', () => {
   const execCommand = vi.fn()
   vi.stubGlobal('document', { execCommand })
   const field = { focus: vi.fn(), setSelectionRange: vi.fn() } as unknown as HTMLTextAreaElement

@@ -7,7 +7,7 @@ import { tokensOf } from '../../../../src/views/code/tokens.ts'
 const texts = TEACHING_TEXTS.map(({ protocol, text }) => [protocol, text] as const)
 
 test.each(texts)(
-  '%s: every line that is not blank stands in one block, where it is in the text',
+  '%s: every non-blank line is in exactly one block, at its place in the script',
   (_, text) => {
     const lines = blocksOf(text).flatMap((block) => block.lines)
     expect(lines.map((line) => line.text).filter((line) => line !== '')).toEqual(
@@ -21,7 +21,7 @@ test.each(texts)(
 )
 
 test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
-  '%s: what is read first are eighty lines at most, and its functions are there',
+  '%s: the part shown first has at most eighty lines and includes its functions',
   (_, { text, rule = [] }) => {
     const blocks = blocksOf(text)
     expect(blocks.map(({ name }) => name)).toEqual(expect.arrayContaining([...rule]))
@@ -32,12 +32,12 @@ test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
   },
 )
 
-test('each function of the original stands beside one of the text that has its name', () => {
+test("each function of the original is shown beside the script's function of the same name", () => {
   const names = blocksOf(TEACHING_TEXTS[0]?.text ?? '').map(({ name }) => name)
   for (const { beside } of ORIGINAL) expect(names).toContain(beside)
 })
 
-test('the pieces of a line together are the line, whatever it holds', () => {
+test('the tokens of any line concatenate to that line', () => {
   const lines = [
     ...texts.flatMap(([, text]) => text.split('\n')),
     ...ORIGINAL.flatMap((part) => part.lines),

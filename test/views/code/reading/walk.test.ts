@@ -31,7 +31,7 @@ describe('the steps of a call', () => {
     expect(steps.find(({ caller }) => caller < 0)?.routine).toBe('onMessage')
   })
 
-  test('say what came of a line: names, entries of what the node keeps, the function that it calls', () => {
+  test('show the effects of a line: variables, state entries and the function it calls', () => {
     const outcomes = steps.map((_, at) => ({ code: codeOf(at), ...outcomeOf(followed, at) }))
     const of = (code: string) => outcomes.filter((one) => one.code.startsWith(code))
     expect(of('const isNewer').map(({ named }) => named)).toEqual(
@@ -42,7 +42,7 @@ describe('the steps of a call', () => {
     expect(outcomes.filter(({ ends }) => ends).length).toBe(2)
   })
 
-  test('lead from change to change, forward and back, and nowhere behind the last', () => {
+  test('lead from change to change in both directions, and stop at the last', () => {
     const changes: number[] = []
     for (let at = changeBeside(followed, -1, 1); at !== null; at = changeBeside(followed, at, 1))
       changes.push(at)
