@@ -1,4 +1,4 @@
-/** The clusters that the lab experiments on: nobody dies, and a message takes next to no time. */
+/** Sets up the clusters that experiments run on: no failures and minimal latency. */
 import type { Params } from '../core/parameter.ts'
 import type { Result } from '../core/problem.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
@@ -7,10 +7,10 @@ import { createLocalFleet } from '../fleet/local.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { timestamps } from '../protocols/timestamps.ts'
 
-/** Larger clusters are not copied for each trial: all trials follow each other in one run. */
+/** The largest cluster that is copied for each trial. Larger ones run all their trials in one run. */
 export const MOST_COPIED = 2048
 
-/** A scenario in which a message takes one tick; left out, nothing is done to it. */
+/** Returns a timestamps scenario with a latency of one tick and, by default, no actions. */
 export function quietScenario(
   nodes: number,
   seed: number,
@@ -27,7 +27,7 @@ export function quietScenario(
   return readScenario(raw, CROWD_REGISTRY)
 }
 
-/** A cluster whose outcome is asked and not its trace, whatever is scheduled for it. */
+/** Creates an engine that records no trace: the fast engine if it supports the scenario. */
 export function openCluster(options: Omit<LeanOptions, 'registry'>): LeanFleet {
   const all = { ...options, registry: LOCAL_REGISTRY }
   return isLean(options.scenario, LOCAL_REGISTRY)
@@ -35,7 +35,7 @@ export function openCluster(options: Omit<LeanOptions, 'registry'>): LeanFleet {
     : createLocalFleet({ ...all, records: false })
 }
 
-/** How many ordered pairs there are in which the one does not believe the other live. */
+/** Counts the ordered pairs in which the observer does not believe the subject to be live. */
 export function countUnbelieved(fleet: Pick<LeanFleet, 'hosts'>): number {
   let unbelieved = 0
   for (const host of fleet.hosts) if (host) unbelieved += fleet.hosts.length - host.glance(0).live

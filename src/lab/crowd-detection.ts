@@ -1,6 +1,7 @@
 /**
- * How thousands find out that members have died. One run holds many trials: in each of its rounds a few members die, so few of
- * so many that the others hardly probe less. Whoever asks looks at the crowd once a period, when its probes have ended.
+ * Measures failure detection in clusters of thousands. One run holds many trials: each round kills a few
+ * members, too few to noticeably reduce the probing by the rest. Beliefs are sampled once per period, after
+ * its probes have ended.
  */
 import { isDoubt, isGivenUp } from '../core/belief.ts'
 import { openDice } from '../core/dice.ts'
@@ -18,40 +19,45 @@ export interface CrowdReport {
   readonly quiet: Pick<Quiet, 'messages' | 'bytes'>
 }
 
-/** A crowd in which not everyone holds everyone live after so many rounds is taken as it is. */
+/** The warm-up ends after this many rounds even if the cluster has not converged. */
 const WARM_UP_ROUNDS = 400
-/** Of so many members one dies in a round, and of so many one in a run. */
-const MEMBERS_A_DEATH = 1000
-const MEMBERS_A_TRIAL = 32
+/** One in 1,000 members is killed per round, and at most one in 32 per run. */
+const MEMBERS_PER_KILL = 1000
+const MEMBERS_PER_TRIAL = 32
 
 interface Death {
   readonly tick: number
   readonly victim: number
-  /** Who believed it live when one looked last before; none until then. */
+  /** The nodes that believed the victim live at the last sample before the kill. Empty until then. */
   believers: readonly number[]
   readonly found: { -readonly [Name in keyof DeathTicks]: DeathTicks[Name] }
 }
 
-/** Counts for some rounds what a crowd costs in which nobody dies, and then measures over many trials. */
+/** Measures the traffic of a healthy cluster for `quietRounds`, then runs the detection trials. */
 export function detectInCrowd(
   scenario: Scenario,
   { trials, rounds, quietRounds }: { trials: number; rounds: number; quietRounds: number },
   onProgress?: OnProgress,
 ): CrowdReport {
-  const most = Math.max(1, Math.floor(scenario.nodes / MEMBERS_A_TRIAL))
-  const crowd = openCrowd(scenario)
-  const quiet = crowd.watchQuiet(quietRounds)
-  const found = crowd.kill(Math.min(trials, most), rounds)
+  const maxPerRun = Math.max(1, Math.floor(scenario.nodes / MEMBERS_PER_TRIAL))
+  const cluster = createConvergedCluster(scenario)
+  const quiet = cluster.watchQuiet(quietRounds)
+  const found = cluster.kill(Math.min(trials, maxPerRun), rounds)
   for (let block = 1; found.length < trials; block++) {
     onProgress?.(found.length, trials)
     const seed = openDice(scenario.seed, block, 0, 'block').next()
-    found.push(...openCrowd({ ...scenario, seed }).kill(Math.min(trials - found.length, most), rounds))
+    found.push(
+      ...createConvergedCluster({ ...scenario, seed }).kill(
+        Math.min(trials - found.length, maxPerRun),
+        rounds,
+      ),
+    )
   }
   return { found, quiet }
 }
 
-/** A crowd that has come together. */
-function openCrowd(scenario: Scenario) {
+/** Creates a large cluster and runs it until it has converged. */
+function createConvergedCluster(scenario: Scenario) {
   const { nodes, seed } = scenario
   const { ticksPerRound } = scenario.params
   const counted = { sent: 0, received: 0, sentBytes: 0, receivedBytes: 0 }
@@ -65,7 +71,7 @@ function openCrowd(scenario: Scenario) {
   let round = 0
   const next = (): void => fleet.run(++round * ticksPerRound + 1)
   do next()
-  while (liveIn(fleet).some((live) => live < nodes) && round < WARM_UP_ROUNDS)
+  while (liveCounts(fleet).some((live) => live < nodes) && round < WARM_UP_ROUNDS)
 
   return {
     watchQuiet(rounds: number): CrowdReport['quiet'] {
@@ -81,7 +87,7 @@ function openCrowd(scenario: Scenario) {
       }
     },
     kill(trials: number, rounds: number): Detection[] {
-      const deaths = deathsFrom((round + 1) * ticksPerRound, trials, scenario)
+      const deaths = scheduleKills((round + 1) * ticksPerRound, trials, scenario)
       const kills = deaths.map(({ tick, victim }) => ({ at: tick, kind: 'kill', node: victim }))
       fleet.follow({ ...scenario, actions: [...scenario.actions, ...kills] })
       const isOver = ({ found, tick }: Death): boolean =>
@@ -93,16 +99,16 @@ function openCrowd(scenario: Scenario) {
             death.believers = believersOf(fleet, death.victim)
         next()
         for (const death of open)
-          if (death.tick < round * ticksPerRound) look(fleet, death, round * ticksPerRound)
+          if (death.tick < round * ticksPerRound) recordDetection(fleet, death, round * ticksPerRound)
       }
       return deaths.map(({ tick, found }) => detectionOf(found, tick, scenario))
     },
   }
 
-  /** Members that die at random moments, each of them once, one after another. */
-  function deathsFrom(firstTick: number, trials: number, { params }: Scenario): Death[] {
+  /** Picks distinct victims and random kill times, sorted by time. */
+  function scheduleKills(firstTick: number, trials: number, { params }: Scenario): Death[] {
     const dice = openDice(seed, 0, firstTick, 'trial')
-    const window = Math.ceil((trials * MEMBERS_A_DEATH) / nodes) * params.ticksPerRound
+    const window = Math.ceil((trials * MEMBERS_PER_KILL) / nodes) * params.ticksPerRound
     const apart = Math.floor(nodes / trials)
     return Array.from({ length: trials }, (_, trial) => ({
       tick: firstTick + dice.below(window),
@@ -113,18 +119,18 @@ function openCrowd(scenario: Scenario) {
   }
 }
 
-/** By node that runs: how many it holds live. */
-function liveIn({ hosts }: LeanFleet): number[] {
+/** Returns, for each node, how many members it believes live (0 if it is down). */
+function liveCounts({ hosts }: LeanFleet): number[] {
   return hosts.map((host) => host?.glance(0).live ?? 0)
 }
 
-/** Notes who has found out that a member has died. */
-function look({ hosts }: LeanFleet, { victim, believers, found }: Death, tick: number): void {
-  const held = believers.flatMap((node) => hosts[node]?.glance(victim).belief ?? [])
-  // Where nobody believed it live, nobody can find out.
-  if (held.length === 0) return
-  if (held.some(isDoubt)) found.firstDoubt ??= tick
-  if (held.every(isDoubt)) found.allDoubt ??= tick
-  if (held.some(isGivenUp)) found.firstDead ??= tick
-  if (held.every(isGivenUp)) found.allDead ??= tick
+/** Records the detection stages that a failure has reached by `tick`. */
+function recordDetection({ hosts }: LeanFleet, { victim, believers, found }: Death, tick: number): void {
+  const beliefs = believers.flatMap((node) => hosts[node]?.glance(victim).belief ?? [])
+  // If no node believed the victim live, there is nothing to detect.
+  if (beliefs.length === 0) return
+  if (beliefs.some(isDoubt)) found.firstDoubt ??= tick
+  if (beliefs.every(isDoubt)) found.allDoubt ??= tick
+  if (beliefs.some(isGivenUp)) found.firstDead ??= tick
+  if (beliefs.every(isGivenUp)) found.allDead ??= tick
 }

@@ -1,4 +1,4 @@
-/** How long it takes until a death is noticed, what that costs, and how often it is noticed of somebody who lives. */
+/** The `detect` experiment: failure detection time, network load and false positive rate. */
 import { openDice } from '../core/dice.ts'
 import type { Params } from '../core/parameter.ts'
 import { good, type Result } from '../core/problem.ts'
@@ -13,7 +13,7 @@ import { type OnProgress, runTrials } from './progress.ts'
 import { measureQuiet, type Quiet } from './quiet.ts'
 import { type Summary, summarize } from './statistics.ts'
 
-/** All times in periods since the kill at a random moment; null is what never happened. */
+/** Times are in periods since the kill, which happens at a random moment. Null means never. */
 export interface DetectReport {
   readonly protocol: string
   readonly nodes: number
@@ -24,33 +24,33 @@ export interface DetectReport {
   readonly firstDead: Summary | null
   readonly allDead: Summary | null
   readonly allSuspicion: Summary | null
-  /** In periods that began after the kill, as the SWIM paper counts: 1 is the first. */
+  /** In whole periods begun after the kill, starting at 1, as the SWIM paper counts. */
   readonly firstDetection: Summary | null
   /**
-   * In how many trials not all that had believed it live held it dead in the time that was allowed, or doubted it where
-   * the protocol knows no death.
+   * Trials that timed out before every node that had believed the victim live declared it dead (or suspected
+   * it, if the protocol never declares members dead).
    */
   readonly unfinished: number
-  /** Null among thousands, where one looks once a period: most are over by then. */
+  /** Null for large clusters: they are sampled once per period, which would miss most false positives. */
   readonly falseAlarmsPerNodeHour: number | null
-  /** The same of those that were held dead, or removed: most who are suspected object in time. */
+  /** Like the above, for members declared dead or removed. Most suspects refute in time. */
   readonly falseDeathsPerNodeHour: number | null
   readonly messagesPerNodePeriod: Quiet['messages']
   readonly bytesPerNodePeriod: Quiet['bytes']
 }
 
-/** Periods are cut finely, and a message takes a hundredth of one. */
+/** A fine time base, in which a message takes a hundredth of a period. */
 export const NETWORK: Params = { ticksPerRound: 100, latencyMinTicks: 1, latencyMaxTicks: 1 }
 
-/** So many trials start from one warm cluster, the next ones from another. */
-const TRIALS_A_CLUSTER = 10
+/** How many trials share one warmed-up cluster. */
+const TRIALS_PER_CLUSTER = 10
 
 export interface DetectOptions {
   readonly protocol: Protocol<NodeState>
   readonly nodes: number
   readonly trials: number
   readonly seed: number
-  /** How long a trial waits at most. */
+  /** The maximum length of a trial. */
   readonly rounds: number
   /** How long messages and false positives are counted while nobody dies. */
   readonly quietRounds: number
@@ -67,12 +67,12 @@ export function detect(
 ): Result<DetectReport & { readonly loss: number }> {
   const { protocol, nodes, trials, seed, loss, params: given } = options
   const base = { protocol: protocol.name, nodes, seed }
-  const isCrowd = nodes > MOST_COPIED && fitsCrowd(protocol.name)
-  const params = { ...NETWORK, ...protocol.measured, ...(isCrowd && togetherIn(protocol)), ...given }
-  const registry = isCrowd ? CROWD_REGISTRY : LOCAL_REGISTRY
-  const scenario = readScenario({ ...base, params, actions: lossOf(loss) }, registry)
+  const isLarge = nodes > MOST_COPIED && fitsCrowd(protocol.name)
+  const params = { ...NETWORK, ...protocol.measured, ...(isLarge && startAcquainted(protocol)), ...given }
+  const registry = isLarge ? CROWD_REGISTRY : LOCAL_REGISTRY
+  const scenario = readScenario({ ...base, params, actions: lossActions(loss) }, registry)
   if (!scenario.ok) return scenario
-  if (isCrowd) {
+  if (isLarge) {
     const { found, quiet } = detectInCrowd(scenario.value, options, onProgress)
     return good({ ...reportOf(scenario.value, trials, found, quiet), loss })
   }
@@ -82,7 +82,7 @@ export function detect(
   return good({ ...measureDetection(scenario.value, before.value, options, onProgress), loss })
 }
 
-/** Measures over many trials; the cluster comes together under the scenario `before`. */
+/** Runs the trials. The cluster is warmed up under the scenario `before`. */
 function measureDetection(
   scenario: Scenario,
   before: Scenario,
@@ -90,15 +90,15 @@ function measureDetection(
   onProgress?: OnProgress,
 ): DetectReport {
   const warm = warmUp(before)
-  // Where nobody can be doubted, nobody is killed in vain.
+  // Skip the trials if the protocol has no failure detector.
   const detects = detectsFailures(findProtocol(scenario, LOCAL_REGISTRY))
   const runBlock = (block: number): Detection[] => {
-    const first = block * TRIALS_A_CLUSTER
+    const first = block * TRIALS_PER_CLUSTER
     const seed = openDice(before.seed, block, 0, 'block').next()
     const from = block === 0 ? warm : warmUp({ ...before, seed })
-    return detectMany(scenario, from, Math.min(TRIALS_A_CLUSTER, trials - first), rounds, first)
+    return detectMany(scenario, from, Math.min(TRIALS_PER_CLUSTER, trials - first), rounds, first)
   }
-  const found = runTrials(detects ? Math.ceil(trials / TRIALS_A_CLUSTER) : 0, runBlock, onProgress).flat()
+  const found = runTrials(detects ? Math.ceil(trials / TRIALS_PER_CLUSTER) : 0, runBlock, onProgress).flat()
   return reportOf(scenario, trials, found, measureQuiet(scenario, warm, quietRounds))
 }
 
@@ -114,11 +114,11 @@ function reportOf(
     trials,
     seed,
     params,
-    firstSuspicion: sumUp(found, 'firstSuspicion'),
-    firstDead: sumUp(found, 'firstDead'),
-    allDead: sumUp(found, 'allDead'),
-    allSuspicion: sumUp(found, 'allSuspicion'),
-    firstDetection: sumUp(found, 'firstDetection'),
+    firstSuspicion: summarizeStage(found, 'firstSuspicion'),
+    firstDead: summarizeStage(found, 'firstDead'),
+    allDead: summarizeStage(found, 'allDead'),
+    allSuspicion: summarizeStage(found, 'allSuspicion'),
+    firstDetection: summarizeStage(found, 'firstDetection'),
     unfinished: trials - found.filter(({ isOver }) => isOver).length,
     falseAlarmsPerNodeHour: quiet.falseAlarms ?? null,
     falseDeathsPerNodeHour: quiet.falseDeaths ?? null,
@@ -127,17 +127,20 @@ function reportOf(
   }
 }
 
-function sumUp(found: readonly Detection[], key: Exclude<keyof Detection, 'isOver'>): Summary | null {
+function summarizeStage(
+  found: readonly Detection[],
+  key: Exclude<keyof Detection, 'isOver'>,
+): Summary | null {
   const values = found.flatMap((detection) => detection[key] ?? [])
   return values.length === 0 ? null : summarize(Float64Array.from(values))
 }
 
-/** Thousands that join one after another would have nothing else to tell for hundreds of periods. */
-function togetherIn({ parameters }: Protocol<NodeState>): Params {
+/** Starts with full member lists. Thousands of joins would saturate the gossip for hundreds of periods. */
+function startAcquainted({ parameters }: Protocol<NodeState>): Params {
   return parameters.some(({ name }) => name === 'acquainted') ? { acquainted: true } : {}
 }
 
-/** The loss of so many messages in a hundred, from the beginning to the end. */
-function lossOf(percent: number): readonly object[] {
+/** Returns the actions for a constant message loss of `percent`. */
+function lossActions(percent: number): readonly object[] {
   return percent === 0 ? [] : [{ at: 0, kind: 'loss', from: '', to: '', percent, forTicks: 0 }]
 }

@@ -1,4 +1,4 @@
-/** Lets one member of a cluster die, many times, and watches how the others find out. */
+/** Runs detection trials: kills one member of a cluster and times how the others detect it. */
 
 import { isDoubt, isGivenUp, LIVE, UNKNOWN } from '../core/belief.ts'
 import { type Dice, openDice } from '../core/dice.ts'
@@ -10,43 +10,43 @@ import { createLocalFleet } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { countUnbelieved, openCluster } from './cluster.ts'
 
-/** When the others found out, in periods since the kill; null is what did not happen in the time that was allowed. */
+/** Detection times in periods since the kill. Null if the stage was not reached before the timeout. */
 export interface Detection {
-  /** The first doubted it. */
+  /** The first node suspected the victim. */
   readonly firstSuspicion: number | null
-  /** How many periods began after the kill and before the first doubt; the one in which it died, if none did. */
+  /** Periods begun between the kill and the first suspicion, at least 1. */
   readonly firstDetection: number | null
-  /** All doubted it that had believed it live. */
+  /** Every node that had believed the victim live suspected it. */
   readonly allSuspicion: number | null
-  /** The first held it dead, or had removed it. */
+  /** The first node declared it dead or removed it. */
   readonly firstDead: number | null
-  /** All did. */
+  /** Every node declared it dead or removed it. */
   readonly allDead: number | null
-  /** All found out as far as the protocol lets them: where it knows no death, they doubted it. */
+  /** Whether every node reached the protocol's last stage: dead, or suspected if it has no dead state. */
   readonly isOver: boolean
 }
 
-/** A cluster in which not everyone knows everyone after so many rounds is taken as it is. */
+/** The warm-up ends after this many rounds even if the cluster has not converged. */
 const WARM_UP_ROUNDS = 400
-/** So many rounds more let the last news of the warm-up die away. */
-const CALM_ROUNDS = 60
-/** Two trials kill as many rounds apart as chance says, up to the number of nodes and no more than this. */
+/** Extra rounds that let the last updates from the warm-up die out. */
+const DRAIN_ROUNDS = 60
+/** The kill is delayed by a random number of rounds, up to the node count or this limit. */
 const MOST_ROUNDS_APART = 64
-/** A trial goes on with dice of its own, and so long it takes the nodes to leave the phases that they had. */
+/** Each trial is reseeded, and the nodes need this many rounds to move to their new phases. */
 const SETTLING_ROUNDS = 2
 
-/** A cluster between two rounds in which, if that can be, everyone knows everyone and there is no other news. */
+/** Returns a checkpoint, between two rounds, of a cluster that has converged (if it can) and is idle. */
 export function warmUp(scenario: Scenario): Checkpoint {
   const ticksPerRound = scenario.params.ticksPerRound
   const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
   let round = 0
   do fleet.run(++round * ticksPerRound)
   while (countUnbelieved(fleet) > 0 && round < WARM_UP_ROUNDS)
-  fleet.run((round + CALM_ROUNDS) * ticksPerRound)
+  fleet.run((round + DRAIN_ROUNDS) * ticksPerRound)
   return fleet.checkpoint()
 }
 
-/** Many trials from one warm cluster, by their numbers from `first` on; none needs another one. */
+/** Runs independent trials, numbered from `first`, from one warmed-up checkpoint. */
 export function detectMany(
   scenario: Scenario,
   warm: Checkpoint,
@@ -59,20 +59,20 @@ export function detectMany(
   )
 }
 
-/** One trial: some member is killed at some moment, and the others have so many rounds to find out. */
+/** Kills a random member at a random moment and waits up to `rounds` for detection. */
 function detectOnce(scenario: Scenario, from: Checkpoint, dice: Dice, rounds: number): Detection {
   const { nodes, params } = scenario
   const { ticksPerRound } = params
   const victim = dice.below(nodes)
-  // The trials begin alike, and go on with dice of their own until chance has parted them.
-  const calm = SETTLING_ROUNDS + dice.below(Math.min(nodes, MOST_ROUNDS_APART))
-  const killTick = from.conductor.now + calm * ticksPerRound + dice.below(ticksPerRound)
+  // All trials start from the same state, so let them diverge before the kill.
+  const delayRounds = SETTLING_ROUNDS + dice.below(Math.min(nodes, MOST_ROUNDS_APART))
+  const killTick = from.conductor.now + delayRounds * ticksPerRound + dice.below(ticksPerRound)
   const actions = [...scenario.actions, { at: killTick, kind: 'kill', node: victim }]
   const fleet = openCluster({ scenario: { ...scenario, seed: dice.next(), actions }, from })
   return detectionOf(watchDeath(fleet, scenario, killTick, victim, rounds), killTick, scenario)
 }
 
-/** The same in periods since the kill. */
+/** Converts detection ticks to periods since the kill. */
 export function detectionOf(ticks: DeathTicks, killTick: number, scenario: Scenario): Detection {
   const { firstDoubt, allDoubt, firstDead, allDead } = ticks
   const { ticksPerRound } = scenario.params
@@ -90,7 +90,7 @@ export function detectionOf(ticks: DeathTicks, killTick: number, scenario: Scena
   }
 }
 
-/** When the others found out that a member was killed, as ticks; null is what did not happen in the time that was allowed. */
+/** The tick of each detection stage. Null if the stage was not reached before the timeout. */
 export interface DeathTicks {
   readonly firstDoubt: number | null
   readonly allDoubt: number | null
@@ -98,7 +98,7 @@ export interface DeathTicks {
   readonly allDead: number | null
 }
 
-/** Runs a fleet up to the tick at which a member is killed, and on until all that believed it live have found out. */
+/** Runs the engine to the kill, then until every node that believed the victim live has detected it. */
 export function watchDeath(
   fleet: LeanFleet,
   scenario: Scenario,
@@ -115,27 +115,27 @@ export function watchDeath(
     firstDead: null,
     allDead: null,
   }
-  // Where nobody believed it live, nobody can find out.
+  // If no node believed the victim live, there is nothing to detect.
   if (believers.length === 0) return ticks
   const lastTick = killTick + rounds * scenario.params.ticksPerRound
   for (let tick = killTick; ticks[end] === null && tick < lastTick; tick++) {
     fleet.run(tick + 1)
-    const held = believers.map((node) => fleet.hosts[node]?.members().beliefs[victim] ?? UNKNOWN)
-    if (held.some(isDoubt)) ticks.firstDoubt ??= tick
-    if (held.every(isDoubt)) ticks.allDoubt ??= tick
-    if (held.some(isGivenUp)) ticks.firstDead ??= tick
-    if (held.every(isGivenUp)) ticks.allDead ??= tick
+    const observed = believers.map((node) => fleet.hosts[node]?.members().beliefs[victim] ?? UNKNOWN)
+    if (observed.some(isDoubt)) ticks.firstDoubt ??= tick
+    if (observed.every(isDoubt)) ticks.allDoubt ??= tick
+    if (observed.some(isGivenUp)) ticks.firstDead ??= tick
+    if (observed.every(isGivenUp)) ticks.allDead ??= tick
   }
   return ticks
 }
 
-/** Whether the protocol holds anybody dead of its own accord, or only doubts him. */
+/** Whether the protocol declares members dead on its own, rather than only suspecting them. */
 export function knowsDeath(scenario: Scenario): boolean {
   const { beliefs, keepsDead = false } = findProtocol(scenario, LOCAL_REGISTRY)
   return beliefs.some(isGivenUp) && !keepsDead
 }
 
-/** Who can find out that a member has died: all others that believe it live. */
+/** Returns the nodes that can detect the failure: all others that believe the victim live. */
 export function believersOf(fleet: LeanFleet, victim: number): number[] {
   return fleet.hosts.flatMap((host, node) =>
     node !== victim && host?.glance(victim).belief === LIVE ? [node] : [],

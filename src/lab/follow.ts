@@ -1,4 +1,4 @@
-/** One call of a node, line by line, by the text that tells its protocol. */
+/** The `follow` command: steps through one handler call of a node, line by line in the protocol's script. */
 import { type FollowedInvocation, followCall } from '../code/follow.ts'
 import { overhear } from '../code/overhear.ts'
 import { compile } from '../code/program.ts'
@@ -22,39 +22,39 @@ export function followNode(
 ): object | null {
   const protocol = findProtocol(scenario, LOCAL_REGISTRY)
   const compiled = compile(text, protocol)
-  if (!compiled.ok) throw new Error(`the text of ${protocol.name} is no program`)
+  if (!compiled.ok) throw new Error(`the script of ${protocol.name} does not compile`)
   const found: FollowedInvocation[] = []
-  const heard = overhear(codeProtocol(compiled.program, protocol), (call, state, env) => {
+  const instrumented = overhear(codeProtocol(compiled.program, protocol), (call, state, env) => {
     if (found.length === 0 && env.self === node && env.tick >= tick)
       found.push(followCall(text, protocol, call, structuredClone(state), env))
   })
-  const fleet = createLocalFleet({ scenario, registry: { ...LOCAL_REGISTRY, protocols: [heard] } })
+  const fleet = createLocalFleet({ scenario, registry: { ...LOCAL_REGISTRY, protocols: [instrumented] } })
   for (let round = 0; found.length === 0 && round < TIMEOUT_ROUNDS; round++)
     fleet.run(tick + round * scenario.params.ticksPerRound + 1)
   const [followed] = found
-  return followed ? readable(followed, text) : null
+  return followed ? formatSteps(followed, text) : null
 }
 
-/** What was followed, as somebody can read it in a terminal. */
-function readable({ steps, isWhole, complaint }: FollowedInvocation, text: string): object {
+/** Formats the steps for JSON output in a terminal. */
+function formatSteps({ steps, isWhole, complaint }: FollowedInvocation, text: string): object {
   const lines = steps.map(({ line, start, end, locals, answer, changes, dice, sent }) => ({
     line,
     code: text.slice(start, end),
-    ...(answer !== undefined && { answer: plain(answer) }),
+    ...(answer !== undefined && { answer: toJson(answer) }),
     ...(locals.length > 0 && {
-      locals: Object.fromEntries(locals.map(({ name, value }) => [name, plain(value)])),
+      locals: Object.fromEntries(locals.map(({ name, value }) => [name, toJson(value)])),
     }),
-    ...(changes.length > 0 && { changes: changes.map(({ path, after }) => [path, plain(after ?? null)]) }),
+    ...(changes.length > 0 && { changes: changes.map(({ path, after }) => [path, toJson(after ?? null)]) }),
     ...(dice.length > 0 && { dice }),
     ...(sent.length > 0 && { sentTo: sent.map(({ to }) => to) }),
   }))
   return { steps: lines, isWhole, complaint }
 }
 
-/** JSON has neither lists of numbers for each member nor what is beyond all numbers. */
-function plain(value: Value): unknown {
+/** Converts a script value for JSON, which has no typed arrays or non-finite numbers. */
+function toJson(value: Value): unknown {
   if (typeof value === 'number') return Number.isFinite(value) ? value : String(value)
   if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value) || value instanceof Float64Array) return Array.from(value as Value[], plain)
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, plain(field)]))
+  if (Array.isArray(value) || value instanceof Float64Array) return Array.from(value as Value[], toJson)
+  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, toJson(field)]))
 }

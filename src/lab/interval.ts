@@ -1,7 +1,4 @@
-/**
- * How sure a mean over many trials is: nine such intervals in ten contain what endless trials would come to. A tenth is left
- * out, half of it on either side.
- */
+/** Two-sided 90 % confidence intervals for means and for counts of rare events. */
 import { rounded } from './statistics.ts'
 
 export interface Interval {
@@ -11,42 +8,45 @@ export interface Interval {
 
 /** The 95 % quantile of the normal distribution. */
 const Z = 1.6448536269514722
-/** What happened in none of N trials happens, 95 % sure, in less than 3 in N: the rule of three (Hanley and Lippman-Hand 1983). */
-const OF_NONE = 3
+/**
+ * The rule of three: an event seen in none of N trials has a rate below 3/N with 95 % confidence (Hanley and
+ * Lippman-Hand 1983).
+ */
+const RULE_OF_THREE = 3
 
-/** The interval of a mean, by Student's t; null for a single measurement, which does not say how far others lie from it. */
+/** Returns the 90 % confidence interval of a mean (Student's t), or null for a single sample. */
 export function intervalOfMean(mean: number, sd: number, count: number): Interval | null {
   if (count < 2) return null
-  const reach = (studentOf(count - 1) * sd) / Math.sqrt(count)
-  return { low: rounded(mean - reach), high: rounded(mean + reach) }
+  const halfWidth = (studentQuantile(count - 1) * sd) / Math.sqrt(count)
+  return { low: rounded(mean - halfWidth), high: rounded(mean + halfWidth) }
 }
 
 /**
- * The interval of the mean of rare events, by trial. Events that come one by one follow Poisson, and those that come in
- * swarms are that much fewer: so many as the variance exceeds the mean.
+ * Returns the 90 % confidence interval of the mean count of rare events per trial. Independent events are
+ * Poisson. Bursts are allowed for by dividing the count by the variance-to-mean ratio.
  */
 export function intervalOfCounts(counts: readonly number[]): Interval {
   const all = counts.length
   const total = counts.reduce((sum, count) => sum + count, 0)
-  if (total === 0) return { low: 0, high: rounded(OF_NONE / all) }
+  if (total === 0) return { low: 0, high: rounded(RULE_OF_THREE / all) }
   const mean = total / all
   const squares = counts.reduce((sum, count) => sum + (count - mean) * (count - mean), 0)
-  const swarm = Math.max(1, squares / Math.max(1, all - 1) / mean)
-  const swarms = total / swarm
+  const dispersion = Math.max(1, squares / Math.max(1, all - 1) / mean)
+  const bursts = total / dispersion
   return {
-    low: rounded((poissonBound(swarms, -Z) * swarm) / all),
-    high: rounded((poissonBound(swarms + 1, Z) * swarm) / all),
+    low: rounded((poissonBound(bursts, -Z) * dispersion) / all),
+    high: rounded((poissonBound(bursts + 1, Z) * dispersion) / all),
   }
 }
 
-/** Garwood's exact bounds (1936) as Wilson and Hilferty (1931) approximate them. */
+/** Garwood's exact bounds (1936), in the approximation of Wilson and Hilferty (1931). */
 function poissonBound(events: number, z: number): number {
   const root = 1 - 1 / (9 * events) + z / (3 * Math.sqrt(events))
   return events * Math.max(0, root) * Math.max(0, root) * Math.max(0, root)
 }
 
 /** The 95 % quantile of Student's t: Abramowitz and Stegun (1964), 26.7.5. */
-function studentOf(freedom: number): number {
+function studentQuantile(freedom: number): number {
   const z2 = Z * Z
   const first = (Z * (z2 + 1)) / 4
   const second = (Z * ((5 * z2 + 16) * z2 + 3)) / 96

@@ -1,4 +1,7 @@
-/** How long T_fail must be, by the recursion of van Renesse, Minsky and Hayden 1998: see core/mistake.ts. */
+/**
+ * The `mistake` command: the T_fail needed for a given false positive probability, by the recursion of van
+ * Renesse, Minsky and Hayden (1998).
+ */
 import { type Gossipers, gossipsNeeded, mistakeProbability } from '../core/mistake.ts'
 import { rounded } from './statistics.ts'
 
@@ -7,15 +10,15 @@ export interface MistakeReport {
   readonly failed: number
   readonly loss: number
   readonly tfailRounds: number
-  /** P_mistake at this T_fail; an upper bound. */
+  /** An upper bound on P_mistake at this T_fail. */
   readonly mistake: number
-  /** T_fail / T_gossip that makes a mistake no more likely than that. */
+  /** The T_fail / T_gossip needed for each target probability. */
   readonly roundsNeeded: Readonly<Record<string, number>>
 }
 
 const WANTED = ['1e-2', '1e-3', '1e-6', '1e-9'] as const
 
-/** The figures of a cluster in which each member gossips to one other a round. */
+/** Computes the report for a cluster in which each member gossips to one peer per round. */
 export function reportMistake(
   nodes: number,
   failed: number,

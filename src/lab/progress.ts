@@ -1,3 +1,5 @@
+/** Progress reporting for long experiments. */
+
 /** Called during long work with the number of steps done so far and the total. */
 export type OnProgress = (done: number, total: number) => void
 

@@ -1,4 +1,4 @@
-/** What a cluster in which nobody dies costs, and how often somebody in it is taken for dead. */
+/** Measures the traffic and the false positives of a cluster in which no node fails. */
 import type { Scenario } from '../core/scenario.ts'
 import type { Checkpoint } from '../fleet/checkpoint.ts'
 import { openCluster } from './cluster.ts'
@@ -6,11 +6,11 @@ import { rounded } from './statistics.ts'
 import { createCounter, type Tally } from './tally.ts'
 
 export interface Quiet {
-  /** Over so many rounds. */
+  /** The length of the measurement. */
   readonly rounds: number
-  /** How often a node gave up one that it had believed live, per node and hour of virtual time. */
+  /** Changes from live to suspected or worse, per node and hour of virtual time. */
   readonly falseAlarms: number
-  /** How often a node held one dead, or removed it, that it had listed. */
+  /** Changes from listed to dead or removed, per node and hour of virtual time. */
   readonly falseDeaths: number
   /** Per node and period. */
   readonly messages: { readonly sent: number; readonly received: number }
@@ -19,7 +19,7 @@ export interface Quiet {
 
 const MS_PER_HOUR = 3_600_000
 
-/** Lets a warm cluster go on for some rounds, and counts. */
+/** Runs a warmed-up cluster for `rounds` and returns its traffic and false positive rates. */
 export function measureQuiet(scenario: Scenario, warm: Checkpoint, rounds: number): Quiet {
   const { nodes, params } = scenario
   const totals = watchQuiet(scenario, warm)(rounds)
@@ -34,11 +34,14 @@ export function measureQuiet(scenario: Scenario, warm: Checkpoint, rounds: numbe
   }
 }
 
-/** Lets a cluster run, from its start or a checkpoint; so many rounds at each call, which answers with what was in them. */
+/**
+ * Starts a cluster, optionally from a checkpoint. The returned function runs more rounds and returns their
+ * counts.
+ */
 function watchQuiet(scenario: Scenario, from?: Checkpoint): (rounds: number) => Tally {
   const { nodes, params } = scenario
   let tick = from?.conductor.now ?? 0
-  // What was under way when the counting began does not count.
+  // Messages already in flight are not counted.
   const { recordOf, take } = createCounter(nodes, tick)
   const cluster = openCluster({ scenario, recordOf, ...(from ? { from } : {}) })
   return (rounds) => {

@@ -1,6 +1,6 @@
 import { bad, good, type Result } from '../core/problem.ts'
 
-/** What a text from outside says as JSON, whatever that is; never throws. */
+/** Parses untrusted JSON. Never throws. */
 export function readJson(text: string): Result<unknown> {
   try {
     return good(JSON.parse(text))

@@ -1,7 +1,6 @@
 /**
- * What becomes of a rumour: the residue that never hears it, the traffic that it costs, and the cycle in which the last
- * node heard it, as in the tables of Demers and others 1987. Each trial is a cluster of its own, run until nobody tells
- * the rumour any more.
+ * The `rumour` experiment: residue, traffic and delay of rumour mongering, as in the tables of Demers et al.
+ * (1987). Each trial runs a new cluster until the rumour dies out.
  */
 import { openDice } from '../core/dice.ts'
 import type { Params } from '../core/parameter.ts'
@@ -21,26 +20,26 @@ export interface RumourReport {
   readonly k: number
   readonly trials: number
   readonly seed: number
-  /** The share of nodes that never heard it. */
+  /** Residue: the fraction of nodes that never received it. */
   readonly s: Summary
-  /** How often it was told, for each node. */
+  /** Traffic: the times it was sent, per node. */
   readonly m: Summary
-  /** The cycle in which somebody heard it for the last time. */
+  /** Delay: the last cycle in which a node received it for the first time. */
   readonly tLast: Summary
 }
 
-/** A request, the rumour and what is said of it arrive within the cycle. */
+/** Enough for a request, the rumour and the feedback to arrive within one cycle. */
 const TICKS_PER_ROUND = 4
 
-/** Measures over many trials. */
+/** Runs the trials and summarises residue, traffic and delay. */
 export function measureRumour(
   nodes: number,
   trials: number,
   seed: number,
-  chosen: Params,
+  overrides: Params,
   onProgress?: OnProgress,
 ): Result<RumourReport> {
-  const params = { ...chosen, ticksPerRound: TICKS_PER_ROUND, latencyMinTicks: 1, latencyMaxTicks: 1 }
+  const params = { ...overrides, ticksPerRound: TICKS_PER_ROUND, latencyMinTicks: 1, latencyMaxTicks: 1 }
   const scenario = readScenario({ protocol: protocol.name, nodes, params }, CROWD_REGISTRY)
   if (!scenario.ok) return scenario
   const ends = runTrials(

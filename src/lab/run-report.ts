@@ -8,10 +8,10 @@ import { emptyFrame } from '../trace/frame.ts'
 import { readEvents } from '../trace/reader.ts'
 import { createDeathWatch, type Death } from './deaths.ts'
 
-/** Sequences are smaller than this. */
+/** Sequence numbers are below 2^32. */
 const TWO_32 = 4294967296
 
-/** What came of a run. Each message sent was delivered, dropped or is still in flight. */
+/** The summary of a run. Every message was delivered, was dropped or is still in flight. */
 export interface RunReport {
   /** The rules edition. Digests are comparable only within one edition. */
   readonly rules: number
@@ -20,7 +20,7 @@ export interface RunReport {
   readonly seed: number
   readonly rounds: number
   readonly digest: string
-  /** How many were sent, or came from copying one. */
+  /** The number of messages sent, including duplicates. */
   readonly messages: number
   readonly delivered: number
   readonly dropped: number
@@ -29,7 +29,10 @@ export interface RunReport {
   readonly falseAlarms: number
 }
 
-/** A death, by rounds; null is what did not happen within the run or, if it was restarted, before that. */
+/**
+ * A failure and its detection, in rounds. Null if a stage was not reached before the run ended or the node
+ * restarted.
+ */
 export interface DeathReport {
   readonly node: number
   readonly reason: string
@@ -45,17 +48,17 @@ export interface DeathReport {
   readonly lastStaleRound: number | null
 }
 
-/** Reads a trace as it comes, and says what came of so many rounds. */
+/** Creates a reporter that reads a trace chunk by chunk and summarises it. */
 export function createReporter(scenario: Scenario) {
   const { protocol, nodes, seed, params } = scenario
   const watch = createDeathWatch(emptyFrame(nodes, 0, absentNodes(scenario.actions, LOCAL_REGISTRY.faults)))
   const counts = { messages: 0, delivered: 0, dropped: 0 }
-  const flying = new Set<number>()
+  const inFlight = new Set<number>()
   let digest: Digest = EMPTY_DIGEST
   return {
     read(chunks: readonly Chunk[]): void {
       for (const chunk of chunks) {
-        count(chunk.words, counts, flying)
+        count(chunk.words, counts, inFlight)
         watch.read(chunk.words)
         digest = chunk.digest
       }
@@ -68,25 +71,25 @@ export function createReporter(scenario: Scenario) {
       rounds,
       digest: digestHex(digest),
       ...counts,
-      inFlight: flying.size,
+      inFlight: inFlight.size,
       killed: watch.deaths.map((death) => reportDeath(death, params)),
       falseAlarms: watch.falseAlarms,
     }),
   }
 }
 
-/** Counts the messages of a round; `flying` holds those that have neither been delivered nor dropped. */
+/** Counts the messages of one round and updates the set of those in flight. */
 function count(
   words: Uint32Array,
   counts: { messages: number; delivered: number; dropped: number },
-  flying: Set<number>,
+  inFlight: Set<number>,
 ): void {
   const start = (from: number, seq: number): void => {
     counts.messages++
-    flying.add(from * TWO_32 + seq)
+    inFlight.add(from * TWO_32 + seq)
   }
   const end = (from: number, seq: number): void => {
-    flying.delete(from * TWO_32 + seq)
+    inFlight.delete(from * TWO_32 + seq)
   }
   readEvents(words, {
     send: (_tick, from, seq) => start(from, seq),
@@ -102,12 +105,12 @@ function count(
   })
 }
 
-function reportDeath(death: Death, pace: Pace): DeathReport {
-  const round = (tick: number): number | null => (tick < 0 ? null : roundOf(tick, pace))
+function reportDeath(death: Death, timeBase: Pace): DeathReport {
+  const round = (tick: number): number | null => (tick < 0 ? null : roundOf(tick, timeBase))
   return {
     node: death.node,
     reason: death.reason,
-    killedRound: roundOf(death.tick, pace),
+    killedRound: roundOf(death.tick, timeBase),
     firstSuspicionRound: round(death.firstSuspicionTick),
     allSuspicionRound: round(death.allSuspicionTick),
     firstDeadRound: round(death.firstDeadTick),

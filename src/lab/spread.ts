@@ -1,6 +1,6 @@
 /**
- * How many rounds it takes until all nodes know one new timestamp. All nodes know each other when it appears, and
- * T_fail is so long that nobody is ever stale.
+ * The `spread` experiment: the rounds until every node has one new timestamp. The cluster has converged
+ * beforehand, and T_fail is so long that no entry goes stale.
  */
 
 import { openDice } from '../core/dice.ts'
@@ -27,73 +27,73 @@ export interface SpreadReport extends Summary {
   readonly seed: number
 }
 
-/** The longest there is. */
+/** The largest allowed value. */
 const T_FAIL_MS = 1_000_000_000
 const ROUND_MS = 1000
 /** A request and its reply arrive within the round. */
 const TICKS_PER_ROUND = 4
-/** With phases of their own, nodes are told apart finely, and a message takes a thousandth of a round. */
+/** Staggered nodes need a fine time base to keep their phases apart. A message takes 1/1000 of a round. */
 const TICKS_PER_STAGGERED_ROUND = 1000
 
-/** Measures over many trials. */
+/** Runs the trials and summarises their durations in rounds. */
 export function measureSpread(
   nodes: number,
   trials: number,
   seed: number,
-  chosen: Params,
+  overrides: Params,
   onProgress?: OnProgress,
 ): Result<SpreadReport> {
-  const scenario = spreadScenario(nodes, seed, chosen)
+  const scenario = spreadScenario(nodes, seed, overrides)
   if (!scenario.ok) return scenario
   const rounds = spreadTrials(scenario.value, trials, onProgress)
   const { exchange, fanout, snapshot, stagger } = scenario.value.params
-  const report = { nodes, spread: chosen.spread, exchange, fanout, snapshot, stagger, trials, seed }
+  const report = { nodes, spread: overrides.spread, exchange, fanout, snapshot, stagger, trials, seed }
   return good({ ...report, ...summarize(rounds) } as SpreadReport)
 }
 
-/** The cluster that the trials are made in. */
-export function spreadScenario(nodes: number, seed: number, chosen: Params): Result<Scenario> {
-  const ticksPerRound = chosen.stagger ? TICKS_PER_STAGGERED_ROUND : TICKS_PER_ROUND
-  return quietScenario(nodes, seed, { ...chosen, roundMs: ROUND_MS, ticksPerRound, tFailMs: T_FAIL_MS })
+/** Returns the scenario for the trials. */
+export function spreadScenario(nodes: number, seed: number, overrides: Params): Result<Scenario> {
+  const ticksPerRound = overrides.stagger ? TICKS_PER_STAGGERED_ROUND : TICKS_PER_ROUND
+  return quietScenario(nodes, seed, { ...overrides, roundMs: ROUND_MS, ticksPerRound, tFailMs: T_FAIL_MS })
 }
 
-/** How many rounds each trial took, in a cluster in which nobody is ever stale. */
+/** Returns the rounds that each trial took. No entry may go stale in the scenario. */
 export function spreadTrials(scenario: Scenario, trials: number, onProgress?: OnProgress): Float64Array {
   const { nodes, seed } = scenario
-  if (nodes > MOST_COPIED) return spreadInCrowd(scenario, trials, onProgress)
+  if (nodes > MOST_COPIED) return spreadInLargeCluster(scenario, trials, onProgress)
   const warm = warmUp(scenario)
   const runTrial = (trial: number): number =>
-    tryOnce(scenario, warm, openDice(seed, trial, 0, 'trial').next(), trial % nodes)
+    spreadOnce(scenario, warm, openDice(seed, trial, 0, 'trial').next(), trial % nodes)
   return Float64Array.from(runTrials(trials, runTrial, onProgress))
 }
 
 /**
- * The same in one crowd, where all trials follow each other in one run: each follows what one node says of itself in a
- * round until all have heard that, and its dice are those of rounds in which no other trial was.
+ * Runs all trials one after another in a single large cluster. Each follows one node's timestamp until all
+ * have it. No two trials share a round, so their random choices are independent.
  */
-function spreadInCrowd(scenario: Scenario, trials: number, onProgress?: OnProgress): Float64Array {
+function spreadInLargeCluster(scenario: Scenario, trials: number, onProgress?: OnProgress): Float64Array {
   const { nodes, params } = scenario
   const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
   let round = 0
   const next = (): void => fleet.run(++round * params.ticksPerRound)
-  const leastOf = (origin: number, of: 'live' | 'stamp'): number =>
+  const minOf = (origin: number, of: 'live' | 'stamp'): number =>
     fleet.hosts.reduce(
       (least, host) => Math.min(least, host?.glance(origin)[of] ?? 0),
       Number.POSITIVE_INFINITY,
     )
-  while (leastOf(0, 'live') < nodes) next()
+  while (minOf(0, 'live') < nodes) next()
   const runTrial = (trial: number): number => {
     const origin = trial % nodes
     const before = round
     next()
     const newMs = fleet.hosts[origin]?.glance(origin).stamp ?? 0
-    while (leastOf(origin, 'stamp') < newMs) next()
+    while (minOf(origin, 'stamp') < newMs) next()
     return round - before
   }
   return Float64Array.from(runTrials(trials, runTrial, onProgress))
 }
 
-/** A cluster between two rounds in which everyone knows everyone. */
+/** Returns a checkpoint, between two rounds, of a converged cluster. */
 function warmUp(scenario: Scenario): Checkpoint {
   const ticksPerRound = scenario.params.ticksPerRound
   const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
@@ -104,10 +104,10 @@ function warmUp(scenario: Scenario): Checkpoint {
 }
 
 /**
- * One trial: a run with dice of its own that goes on from the warm cluster. Its first round is not looked at, since
- * in it the nodes leave the phases they had for those of their new dice.
+ * Runs one trial from the checkpoint with its own seed. The first round is skipped, because the nodes move to
+ * their new phases during it.
  */
-function tryOnce(scenario: Scenario, warm: Checkpoint, seed: number, origin: number): number {
+function spreadOnce(scenario: Scenario, warm: Checkpoint, seed: number, origin: number): number {
   const { ticksPerRound, stagger } = scenario.params
   const fleet = openCluster({ scenario: { ...scenario, seed }, from: warm })
   let tick = warm.conductor.now + ticksPerRound
@@ -116,7 +116,7 @@ function tryOnce(scenario: Scenario, warm: Checkpoint, seed: number, origin: num
   do fleet.run(++tick)
   while (timestampAt(fleet, origin, origin) === oldMs)
   const newMs = timestampAt(fleet, origin, origin)
-  // Where all gossip at once, time is counted in whole rounds.
+  // Without staggering, time is counted in whole rounds.
   const step = stagger ? 1 : ticksPerRound
   const startTick = tick
   for (let node = 0; node < scenario.nodes; node++)
@@ -127,9 +127,9 @@ function tryOnce(scenario: Scenario, warm: Checkpoint, seed: number, origin: num
   return (tick - startTick) / ticksPerRound
 }
 
-/** The timestamp that an observer has of a member; nobody ends in this experiment. */
+/** Returns the observer's timestamp for a member. No node stops in this experiment. */
 function timestampAt(fleet: LeanFleet, observer: number, subject: number): number {
   const stampMs = fleet.hosts[observer]?.members().stamps[subject]
-  if (stampMs === undefined) throw new Error(`n${observer} has ended, and will never know`)
+  if (stampMs === undefined) throw new Error(`n${observer} has stopped and cannot receive the timestamp`)
   return stampMs
 }

@@ -1,4 +1,7 @@
-/** How often a healthy member is held stale, when T_fail is short for the number of nodes. */
+/**
+ * The `stale` experiment: how often a healthy member is marked stale when T_fail is short for the cluster
+ * size.
+ */
 import { good, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import { createCrowdFleet } from '../fleet/crowd/crowd-fleet.ts'
@@ -12,19 +15,22 @@ export interface StaleReport {
   readonly tfailRounds: number
   readonly rounds: number
   readonly seed: number
-  /** How many messages in a hundred got lost. */
+  /** Message loss in percent. */
   readonly loss: number
-  /** The share of ordered pairs that the sweep at a round's start does not find live. */
+  /** The fraction of ordered pairs that are not live after the expiry check at the start of a round. */
   readonly share: number
 }
 
 const WARM_UP_ROUNDS = 60
 const ROUND_MS = 1000
 const TICKS_PER_ROUND = 2
-/** Removed is as good as stale, and who is never removed need not be called to be found again. */
+/** Disables removal. It would count the same as stale, and a removed member would have to be rediscovered. */
 const NEVER_MS = 2_000_000_000
 
-/** Measures the share: push, fanout 1, everyone at the round's start, messages there before the next or lost. */
+/**
+ * Measures the stale fraction with push, fanout 1 and synchronous rounds. A message arrives within its round
+ * or is lost.
+ */
 export function measureStaleness(
   nodes: number,
   tfailRounds: number,
@@ -48,8 +54,8 @@ function countStale(scenario: Scenario, rounds: number, onProgress?: OnProgress)
     scenario.nodes > MOST_COPIED ? createCrowdFleet(scenario, LOCAL_REGISTRY) : openCluster({ scenario })
   let count = 0
   for (let round = WARM_UP_ROUNDS; round < WARM_UP_ROUNDS + rounds; round++) {
-    // The round's first tick, with its sweep, is settled; what it sent has not arrived. A member never heard of is
-    // as good as removed.
+    // Sample after the round's first tick: entries have expired, and no message has arrived yet. Unknown
+    // members count as removed.
     fleet.run(round * TICKS_PER_ROUND + 1)
     count += countUnbelieved(fleet)
     onProgress?.(round - WARM_UP_ROUNDS + 1, rounds)

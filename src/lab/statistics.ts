@@ -1,12 +1,12 @@
-/** What is said about a number that was measured many times. */
+/** Summary statistics of a sample. */
 export interface Summary {
   readonly mean: number
-  /** The standard deviation of one measurement. */
+  /** The sample standard deviation. */
   readonly sd: number
   readonly quantiles: { readonly p05: number; readonly p50: number; readonly p95: number }
 }
 
-/** Sums up at least one measurement. */
+/** Summarises a non-empty sample. */
 export function summarize(values: Float64Array): Summary {
   const sorted = values.slice().sort()
   const mean = sum(values) / values.length
@@ -21,7 +21,7 @@ export function summarize(values: Float64Array): Summary {
   }
 }
 
-/** Without the digits that no experiment could tell. */
+/** Rounds to six decimals, more than any experiment can resolve. */
 export function rounded(value: number): number {
   return Math.round(value * 1e6) / 1e6
 }

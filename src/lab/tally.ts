@@ -1,30 +1,30 @@
 import { isDoubt, isGivenUp, LIVE, type Members, UNKNOWN } from '../core/belief.ts'
 import type { NodeRecord } from '../fleet/node/node-record.ts'
 
-/** What was counted over a whole cluster. */
+/** Counts over a whole cluster. */
 export interface Tally {
   readonly sent: number
   readonly sentBytes: number
   readonly received: number
   readonly receivedBytes: number
-  /** How often a node gave up one that it had believed live. */
+  /** How often an observer changed a member from live to suspected or worse. */
   readonly alarms: number
-  /** How often a node held one dead, or removed it, that it had listed. */
+  /** How often an observer declared a listed member dead or removed it. */
   readonly deaths: number
-  /** How often a member came to be doubted, by one or by many: the alarms that an operator sees. */
+  /** How often a member became suspected by at least one node: the alarms that an operator sees. */
   readonly doubted: number
-  /** How often a member came to be held dead, or removed, by one or by many. */
+  /** How often a member became dead or removed for at least one node. */
   readonly buried: number
 }
 
 export interface Counter {
-  /** Counts what a node does, instead of recording it. */
+  /** Returns a recorder that counts a node's events instead of tracing them. */
   recordOf(node: number): NodeRecord
-  /** What was counted since this was last asked. */
+  /** Returns the counts since the last call and resets them. */
   take(): Tally
 }
 
-const NOTHING: Tally = {
+const ZERO_TALLY: Tally = {
   sent: 0,
   sentBytes: 0,
   received: 0,
@@ -35,25 +35,27 @@ const NOTHING: Tally = {
   buried: 0,
 }
 
-/** Counts over a cluster of so many nodes; of the messages that arrive, only those count that were sent from `since` on. */
+/**
+ * Creates a counter for a cluster. Received messages count only if they were sent at or after tick `since`.
+ */
 export function createCounter(nodes: number, since: number): Counter {
-  let tally: { -readonly [Name in keyof Tally]: number } = { ...NOTHING }
-  /** By member: how many doubt it, and how many have given it up. */
-  const doubting = new Int32Array(nodes)
-  const burying = new Int32Array(nodes)
+  let tally: { -readonly [Name in keyof Tally]: number } = { ...ZERO_TALLY }
+  /** By member: how many nodes suspect it, and how many have declared it dead or removed it. */
+  const suspecters = new Int32Array(nodes)
+  const declarers = new Int32Array(nodes)
 
   const recordOf = (node: number): NodeRecord => {
-    const held = new Uint8Array(nodes)
+    const previous = new Uint8Array(nodes)
     const compare = ({ beliefs }: Members): void => {
       for (let subject = 0; subject < nodes; subject++) {
-        const from = held[subject] as number
+        const from = previous[subject] as number
         const to = beliefs[subject] as number
         if (from === to || subject === node) continue
-        held[subject] = to
+        previous[subject] = to
         if (from === LIVE && isDoubt(to)) tally.alarms++
         if (from !== UNKNOWN && !isGivenUp(from) && isGivenUp(to)) tally.deaths++
-        if (isDoubt(from) !== isDoubt(to)) tally.doubted += turned(doubting, subject, isDoubt(to))
-        if (isGivenUp(from) !== isGivenUp(to)) tally.buried += turned(burying, subject, isGivenUp(to))
+        if (isDoubt(from) !== isDoubt(to)) tally.doubted += adjustCount(suspecters, subject, isDoubt(to))
+        if (isGivenUp(from) !== isGivenUp(to)) tally.buried += adjustCount(declarers, subject, isGivenUp(to))
       }
     }
     return {
@@ -69,12 +71,12 @@ export function createCounter(nodes: number, since: number): Counter {
         tally.sent++
         tally.sentBytes += bytes
       },
-      left: nothing,
+      left: noop,
       take: () => NO_WORDS,
       restart(members) {
-        // What it believes when the counting begins is not news.
+        // The beliefs held when counting starts are not changes.
         compare(members)
-        tally = { ...NOTHING }
+        tally = { ...ZERO_TALLY }
       },
     }
   }
@@ -82,14 +84,14 @@ export function createCounter(nodes: number, since: number): Counter {
     recordOf,
     take() {
       const taken = tally
-      tally = { ...NOTHING }
+      tally = { ...ZERO_TALLY }
       return taken
     },
   }
 }
 
-/** Counts one more or one less who holds something of a member, and answers with 1 when it is the first. */
-function turned(holding: Int32Array, subject: number, holds: boolean): number {
+/** Increments or decrements a member's count. Returns 1 if it rose from zero, otherwise 0. */
+function adjustCount(holding: Int32Array, subject: number, holds: boolean): number {
   const before = holding[subject] as number
   holding[subject] = before + (holds ? 1 : -1)
   return holds && before === 0 ? 1 : 0
@@ -97,6 +99,6 @@ function turned(holding: Int32Array, subject: number, holds: boolean): number {
 
 const NO_WORDS = new Uint32Array(0)
 
-function nothing(): void {
-  // Who leaves takes nothing along that would count.
+function noop(): void {
+  // A leave changes no count.
 }

@@ -1,13 +1,13 @@
-/** What arithmetic says about the spread of one new timestamp, to be held against what `spread` measures. */
+/** The `theory` command: the predicted spread of one new timestamp, for comparison with `spread`. */
 import { type Exchange, spreadTheory } from '../core/theory.ts'
 import type { SpreadReport } from './spread.ts'
 import { rounded } from './statistics.ts'
 
 export interface TheoryReport
   extends Pick<SpreadReport, 'nodes' | 'exchange' | 'fanout' | 'mean' | 'sd' | 'quantiles'> {
-  /** The rounds that come closest to enclosing 90 % of the ends. */
+  /** The range of rounds that comes closest to containing 90 % of the completion times. */
   readonly band: { readonly from: number; readonly to: number; readonly coverage: number }
-  /** By round: how many have it on average, and the 5 % and 95 % quantiles. */
+  /** By round: the expected number of informed nodes, with its 5 % and 95 % quantiles. */
   readonly curve: readonly {
     readonly expected: number
     readonly p05: number
@@ -16,7 +16,7 @@ export interface TheoryReport
   }[]
 }
 
-/** The chain's figures, without the digits that nobody needs. */
+/** Returns the Markov chain's predictions, rounded. */
 export function reportTheory(nodes: number, exchange: Exchange, fanout: number): TheoryReport {
   const { mean, sd, quantiles, band, expected, low, high, done } = spreadTheory(nodes, exchange, fanout)
   const curve = expected.map((have, round) => ({

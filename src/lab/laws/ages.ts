@@ -1,4 +1,6 @@
-/** What timestamps promise beyond the rest: an age says it all, by the clock of whoever looks. */
+/**
+ * Invariants of the timestamps protocol: a belief follows from the timestamp's age on the observer's clock.
+ */
 import { ABSENT, LIVE, REMOVED, STALE } from '../../core/belief.ts'
 import { LINK_COPY } from '../../core/event.ts'
 import type { NodeClock } from '../../core/node-clock.ts'
@@ -14,14 +16,14 @@ const aged: Law = {
   name: 'aged',
   sentence: 'at every tick, a belief is what the age of the timestamp says',
   protocols: PROTOCOLS,
-  check(played) {
-    const { nodes } = played.scenario
-    const { tFailMs, tCleanupMs } = settingsIn(played)
-    const { clockOf } = planIn(played)
-    const strides = stridesIn(played)
-    eachTick(played, (frame, tick) => {
+  check(run) {
+    const { nodes } = run.scenario
+    const { tFailMs, tCleanupMs } = paramsOf(run)
+    const { clockOf } = planIn(run)
+    const strides = stridesIn(run)
+    eachTick(run, (frame, tick) => {
       for (let observer = 0; observer < nodes; observer++) {
-        // Who is slow knows nothing of the ticks that it does not use.
+        // A slow node does nothing in the ticks that it skips.
         if (!isRunning(frame, observer) || (strides[observer]?.(tick) ?? tick) !== tick) continue
         const clockMs = clockOf(observer).at(tick)
         for (let subject = 0; subject < nodes; subject++) {
@@ -30,9 +32,13 @@ const aged: Law = {
           if (stampMs === ABSENT || observer === subject) continue
           const ageMs = clockMs - stampMs
           insist(ageMs <= tCleanupMs, tick, () => `${observer} still lists ${subject}`)
-          const says = ageMs > tFailMs ? STALE : LIVE
+          const expected = ageMs > tFailMs ? STALE : LIVE
           const belief = frame.beliefs[pair]
-          insist(belief === says, tick, () => `${observer} believes ${subject} ${belief}, ${ageMs} ms old`)
+          insist(
+            belief === expected,
+            tick,
+            () => `${observer} believes ${subject} ${belief}, ${ageMs} ms old`,
+          )
         }
       }
     })
@@ -43,30 +49,30 @@ const judged: Law = {
   name: 'judged',
   sentence: 'a judgement is what the age says at that very moment, unless it is remembered from another life',
   protocols: PROTOCOLS,
-  check(played) {
-    const { tFailMs, tCleanupMs } = settingsIn(played)
-    const { clockOf } = planIn(played)
+  check(run) {
+    const { tFailMs, tCleanupMs } = paramsOf(run)
+    const { clockOf } = planIn(run)
     const known = new Map<string, number>()
-    /** Who has come up and not yet done anything. */
-    let rising = -1
-    hearAll(played, {
+    /** The node that has just started and has not handled an event yet. */
+    let starting = -1
+    hearAll(run, {
       up(_tick, node) {
-        rising = node
+        starting = node
       },
       wake() {
-        rising = -1
+        starting = -1
       },
       deliver() {
-        rising = -1
+        starting = -1
       },
       learn: (_tick, observer, subject, stamp) => known.set(`${observer}/${subject}`, stamp),
       judge(tick, observer, subject, _from, to) {
-        if (observer === rising && observer !== subject) return
+        if (observer === starting && observer !== subject) return
         const clockMs = clockOf(observer).at(tick)
         const ageMs = clockMs - (known.get(`${observer}/${subject}`) ?? Number.NaN)
-        const says = ageMs > tCleanupMs ? REMOVED : ageMs > tFailMs ? STALE : LIVE
+        const expected = ageMs > tCleanupMs ? REMOVED : ageMs > tFailMs ? STALE : LIVE
         insist(
-          to === says || observer === subject,
+          to === expected || observer === subject,
           tick,
           () => `${observer} believes ${subject} ${to}, ${ageMs} ms old`,
         )
@@ -76,22 +82,23 @@ const judged: Law = {
 }
 
 /**
- * The bound: a node that dies at tick k has told nobody of a later time than its clock had read by then, and nobody
- * holds live what is older than T_fail. So nobody holds it live once his own clock reads more than that and T_fail,
- * however slow the messages are. A bit that is turned over can promise more than any clock did.
+ * A node that dies at tick k has sent no timestamp later than the highest reading of its clock by then, and a
+ * timestamp older than T_fail is not live. So no observer believes it live once the observer's clock passes
+ * that reading plus T_fail, whatever the latency. A flipped bit can produce a later timestamp, so runs with
+ * corruption are skipped.
  */
 const mortal: Law = {
   name: 'mortal',
   sentence: 'nobody holds a dead node live for longer than T_fail',
   protocols: PROTOCOLS,
-  check(played) {
-    const { nodes } = played.scenario
-    const { tFailMs } = settingsIn(played)
-    const { clockOf } = planIn(played)
-    const strides = stridesIn(played)
+  check(run) {
+    const { nodes } = run.scenario
+    const { tFailMs } = paramsOf(run)
+    const { clockOf } = planIn(run)
+    const strides = stridesIn(run)
     const deaths = new Map<number, number>()
     let garbled = false
-    hearAll(played, {
+    hearAll(run, {
       down: (tick, node) => deaths.set(node, tick),
       up: (_tick, node) => deaths.delete(node),
       garbled() {
@@ -104,7 +111,7 @@ const mortal: Law = {
       deathTick,
       promisedMs: latestReading(clockOf(node), deathTick),
     }))
-    eachTick(played, (frame, tick) => {
+    eachTick(run, (frame, tick) => {
       for (const { node, deathTick, promisedMs } of promises)
         for (let observer = 0; observer < nodes; observer++) {
           if (!isRunning(frame, observer) || (strides[observer]?.(tick) ?? tick) !== tick) continue
@@ -120,14 +127,14 @@ const roused: Law = {
   name: 'roused',
   sentence: 'who goes on after a pause looks at its list before it reads what has waited',
   protocols: PROTOCOLS,
-  check(played) {
-    const { nodes } = played.scenario
-    const { tFailMs } = settingsIn(played)
-    const { clockOf } = planIn(played)
+  check(run) {
+    const { nodes } = run.scenario
+    const { tFailMs } = paramsOf(run)
+    const { clockOf } = planIn(run)
     const live = Array.from({ length: nodes }, () => new Map<number, number>())
-    /** Who goes on and has not yet looked at what is overdue in its list. */
+    /** Nodes that have resumed and have not yet checked their expired entries. */
     const overdue = new Set<number>()
-    hearAll(played, {
+    hearAll(run, {
       down(_tick, node) {
         live[node]?.clear()
         overdue.delete(node)
@@ -154,10 +161,10 @@ const called: Law = {
   name: 'called',
   sentence: 'who begins a round calls as many as the fanout says, or all that it believes live',
   protocols: PROTOCOLS,
-  check(played) {
-    const { nodes } = played.scenario
-    const { fanout, spread } = settingsIn(played)
-    const { messageKinds } = played.protocol
+  check(run) {
+    const { nodes } = run.scenario
+    const { fanout, spread } = paramsOf(run)
+    const { messageKinds } = run.protocol
     const live = Array.from({ length: nodes }, () => new Set<number>())
     let caller = -1
     let calls: number[] = []
@@ -165,8 +172,8 @@ const called: Law = {
     const end = (): void => {
       const known = live[caller]?.size ?? 0
       if (calls.length > 0) {
-        const least = spread === 'broadcast' ? known : Math.min(fanout, known)
-        insist(calls.length >= least, tick, () => `${caller} calls ${calls.join()} of ${known}`)
+        const minCalls = spread === 'broadcast' ? known : Math.min(fanout, known)
+        insist(calls.length >= minCalls, tick, () => `${caller} calls ${calls.join()} of ${known}`)
         if (spread !== 'broadcast')
           insist(calls.length <= fanout, tick, () => `${caller} calls ${calls.join()} at once`)
         insist(new Set(calls).size === calls.length, tick, () => `${caller} calls ${calls.join()}`)
@@ -174,7 +181,7 @@ const called: Law = {
       caller = -1
       calls = []
     }
-    hearAll(played, {
+    hearAll(run, {
       wake(at, node) {
         end()
         caller = node
@@ -199,33 +206,34 @@ const called: Law = {
   },
 }
 
-/** The settings of a run of this protocol. */
-function settingsIn({ scenario: { params } }: FinishedRun): Read<typeof timestamps.parameters> {
-  if (!isReadBy(params, timestamps.parameters)) throw new Error('these are laws of another protocol')
+/** Returns the run's parameters, typed for the timestamps protocol. */
+function paramsOf({ scenario: { params } }: FinishedRun): Read<typeof timestamps.parameters> {
+  if (!isReadBy(params, timestamps.parameters))
+    throw new Error('these invariants apply only to the timestamps protocol')
   return params
 }
 
-/** The latest time that a clock has read by a tick; it may have been set back since. */
+/** Returns a clock's highest reading up to `tick`. The clock may have been set back since. */
 function latestReading(clock: NodeClock, tick: number): number {
   let latest = Number.NEGATIVE_INFINITY
   for (let at = 0; at <= tick; at++) latest = Math.max(latest, clock.at(at))
   return latest
 }
 
-function stridesIn(played: FinishedRun): readonly (Stride | null)[] {
-  const { strideOf } = planIn(played)
-  return Array.from({ length: played.scenario.nodes }, (_, node) => strideOf(node))
+function stridesIn(run: FinishedRun): readonly (Stride | null)[] {
+  const { strideOf } = planIn(run)
+  return Array.from({ length: run.scenario.nodes }, (_, node) => strideOf(node))
 }
 
-/** Shows the frame at the end of each tick. */
-function eachTick(played: FinishedRun, see: (frame: Frame, tick: number) => void): void {
-  const { scenario, chunks } = played
+/** Calls back with the frame at the end of each tick. */
+function eachTick(run: FinishedRun, visit: (frame: Frame, tick: number) => void): void {
+  const { scenario, chunks } = run
   const ticksPerRound = scenario.params.ticksPerRound
-  const frame = firstFrameOf(played)
-  for (let tick = 0; tick < endOf(played); tick++) {
+  const frame = firstFrameOf(run)
+  for (let tick = 0; tick < endOf(run); tick++) {
     const chunk = chunks[Math.floor(tick / ticksPerRound)]
     if (chunk) foldFrame(frame, chunk.words, tick + 1)
-    see(frame, tick)
+    visit(frame, tick)
   }
 }
 

@@ -1,12 +1,12 @@
-/** What a node may believe, whatever happens. */
+/** Invariants on beliefs and stamps that hold for every protocol under any faults. */
 import { DEAD, LIVE, REMOVED } from '../../core/belief.ts'
 import { type FinishedRun, guisesIn, hearAll, insist, type Law, planIn } from './law.ts'
 
 const selfish: Law = {
   name: 'selfish',
   sentence: 'a node never believes itself anything but live',
-  check: (played) =>
-    hearAll(played, {
+  check: (run) =>
+    hearAll(run, {
       judge: (tick, observer, subject, _from, to) =>
         insist(observer !== subject || to === LIVE, tick, () => `${observer} believes itself ${to}`),
     }),
@@ -16,17 +16,17 @@ const forward: Law = {
   name: 'forward',
   sentence:
     'a stamp never goes back within one life, unless its member was forgotten or buried or has had two names, or the clock went back',
-  check(played) {
-    const { nodes } = played.scenario
-    const wrongClocks = nodesWithWrongClocks(played)
-    const renamed = new Set(guisesIn(played).flatMap(({ node, as }) => (as.name === undefined ? [] : [node])))
+  check(run) {
+    const { nodes } = run.scenario
+    const wrongClocks = nodesWithWrongClocks(run)
+    const renamed = new Set(guisesIn(run).flatMap(({ node, as }) => (as.name === undefined ? [] : [node])))
     const known = new Map<string, number>()
-    hearAll(played, {
+    hearAll(run, {
       up(_tick, node) {
         for (let subject = 0; subject < nodes; subject++) known.delete(`${node}/${subject}`)
       },
       learn(tick, observer, subject, stamp) {
-        // Each name counts its own incarnations.
+        // Each name has its own incarnation numbers.
         if (renamed.has(subject)) return
         const key = `${observer}/${subject}`
         const before = known.get(key) ?? Number.NEGATIVE_INFINITY
@@ -34,9 +34,10 @@ const forward: Law = {
         known.set(key, stamp)
       },
       judge(_tick, observer, subject, _from, to) {
-        // Who was forgotten or buried is a stranger, unless its stamp tells its age by itself and the clock is right.
-        const isStranger = played.protocol.stamp !== 'timestamp' || wrongClocks.has(observer)
-        if ((to === REMOVED || to === DEAD) && isStranger) known.delete(`${observer}/${subject}`)
+        // A removed or dead member may return with any stamp, unless stamps are timestamps and the observer's
+        // clock is correct.
+        const isForgotten = run.protocol.stamp !== 'timestamp' || wrongClocks.has(observer)
+        if ((to === REMOVED || to === DEAD) && isForgotten) known.delete(`${observer}/${subject}`)
       },
     })
   },
@@ -46,28 +47,28 @@ const invented: Law = {
   name: 'invented',
   sentence:
     'no stamp is invented: its member said it before, or a bit was turned over in the message that brought it',
-  check(played) {
-    const { nodes } = played.scenario
-    const said = new Set<string>()
-    /** By member: the stamps that were said of it. */
+  check(run) {
+    const { nodes } = run.scenario
+    const announced = new Set<string>()
+    /** The stamps announced so far, by member. */
     const stamps = Array.from({ length: nodes }, () => new Set<number>())
-    // Who passes an accusation on in an incarnation of which it makes nothing itself may pass on a turned bit too.
-    const isHalfTurned = (subject: number, stamp: number): boolean =>
-      played.protocol.stamp === 'incarnation' &&
+    // A node may forward an accusation whose incarnation it does not adopt, and with it a flipped bit.
+    const mayBeForwardedFlip = (subject: number, stamp: number): boolean =>
+      run.protocol.stamp === 'incarnation' &&
       garbled.size > 0 &&
-      [...(stamps[subject] ?? [])].some((other) => isOneBit(Math.abs(stamp - other)))
-    /** What each node has known in this life; and in any, for those that come back with their memory. */
+      [...(stamps[subject] ?? [])].some((other) => isPowerOfTwo(Math.abs(stamp - other)))
+    /** The stamps each node has held since it last started, and ever (for restarts that keep their state). */
     const known = Array.from({ length: nodes }, () => new Set<string>())
     const ever = Array.from({ length: nodes }, () => new Set<string>())
     const garbled = new Set<string>()
-    const reborn = rebornIn(played)
-    const posing = new Set(guisesIn(played).map(({ node }) => node))
-    const { acquainted } = played.scenario.params
-    /** The stamp with which all begin that know each other from the start. */
+    const restored = statefulRestarts(run)
+    const impersonating = new Set(guisesIn(run).map(({ node }) => node))
+    const { acquainted } = run.scenario.params
+    /** The initial stamp of nodes that start with full member lists. */
     let first: number | null = null
-    hearAll(played, {
+    hearAll(run, {
       up(tick, node) {
-        known[node] = reborn.has(`${tick}/${node}`) ? new Set(ever[node]) : new Set()
+        known[node] = restored.has(`${tick}/${node}`) ? new Set(ever[node]) : new Set()
       },
       garbled: (_tick, from, seq) => garbled.add(`${from}/${seq}`),
       learn(tick, observer, subject, stamp, from, seq) {
@@ -76,15 +77,16 @@ const invented: Law = {
           first ??= stamp
           if (stamp === first) known[observer]?.add(key)
         }
-        if (observer === subject || garbled.has(`${from}/${seq}`) || isHalfTurned(subject, stamp)) {
-          said.add(key)
+        if (observer === subject || garbled.has(`${from}/${seq}`) || mayBeForwardedFlip(subject, stamp)) {
+          announced.add(key)
           stamps[subject]?.add(stamp)
         }
-        // Nobody comes by another's stamp by himself, unless he had it once.
-        // What was heard of a node under one of two names shows when it is dead under the other.
-        const isTold = said.has(key) && (from >= 0 || observer === subject || posing.has(subject))
+        // Another member's stamp must come from a message, unless the node held it before. The exception is a
+        // node with two names: its stamp under one name appears once it is dead under the other.
+        const hasSource =
+          announced.has(key) && (from >= 0 || observer === subject || impersonating.has(subject))
         insist(
-          isTold || (from < 0 && known[observer]?.has(key) === true),
+          hasSource || (from < 0 && known[observer]?.has(key) === true),
           tick,
           () => `${observer} has ${key} from ${from}`,
         )
@@ -98,10 +100,10 @@ const invented: Law = {
 const continuous: Law = {
   name: 'continuous',
   sentence: 'a judgement begins where the last one ended',
-  check(played) {
-    const { nodes } = played.scenario
+  check(run) {
+    const { nodes } = run.scenario
     const beliefs = new Map<string, number>()
-    hearAll(played, {
+    hearAll(run, {
       down(_tick, node) {
         for (let subject = 0; subject < nodes; subject++) beliefs.delete(`${node}/${subject}`)
       },
@@ -120,24 +122,24 @@ const continuous: Law = {
 }
 
 /** Whether a whole number is a power of two. */
-function isOneBit(value: number): boolean {
+function isPowerOfTwo(value: number): boolean {
   let rest = value
   while (rest > 1) rest /= 2
   return rest === 1
 }
 
-function nodesWithWrongClocks(played: FinishedRun): ReadonlySet<number> {
+function nodesWithWrongClocks(run: FinishedRun): ReadonlySet<number> {
   return new Set(
-    planIn(played).spans.flatMap(({ action, fault }) =>
+    planIn(run).spans.flatMap(({ action, fault }) =>
       fault.question === 'clock' ? [fault.node(action)] : [],
     ),
   )
 }
 
-/** When and who comes back with its memory. */
-function rebornIn(played: FinishedRun): ReadonlySet<string> {
+/** Returns the restarts that keep their state, as `tick/node`. */
+function statefulRestarts(run: FinishedRun): ReadonlySet<string> {
   return new Set(
-    planIn(played).spans.flatMap(({ action, fault }) => {
+    planIn(run).spans.flatMap(({ action, fault }) => {
       const change = fault.question === 'life' ? fault.change(action) : null
       return change?.does === 'restart' && change.memory ? [`${action.at}/${change.node}`] : []
     }),

@@ -1,4 +1,4 @@
-/** What a cluster decides together: who is dead, and who bears a name. */
+/** Invariants on collective decisions: failure votes and name conflicts. */
 import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
 import { type FinishedRun, guisesIn, hearAll, insist, type Law, planIn } from './law.ts'
 
@@ -6,12 +6,12 @@ const voted: Law = {
   name: 'voted',
   sentence: 'in a Redis Cluster nobody is condemned before two have doubted him',
   protocols: ['redis'],
-  check(played) {
-    const doubters = Array.from({ length: played.scenario.nodes }, () => new Set<number>())
-    hearAll(played, {
+  check(run) {
+    const suspecters = Array.from({ length: run.scenario.nodes }, () => new Set<number>())
+    hearAll(run, {
       judge(tick, observer, subject, _from, to) {
         if (to !== SUSPECT && to !== DEAD) return
-        const all = doubters[subject]?.add(observer).size ?? 0
+        const all = suspecters[subject]?.add(observer).size ?? 0
         insist(to === SUSPECT || all > 1, tick, () => `${observer} condemns ${subject} by itself`)
       },
     })
@@ -22,18 +22,18 @@ const unique: Law = {
   name: 'unique',
   sentence: 'in memberlist nobody lists two processes of one name at once',
   protocols: ['swim'],
-  check(played) {
-    if (played.scenario.params.dialect === 'paper') return
-    const namesakes = namesakesIn(played)
+  check(run) {
+    if (run.scenario.params.dialect === 'paper') return
+    const conflicts = nameConflicts(run)
     const listed = new Set<string>()
-    hearAll(played, {
+    hearAll(run, {
       up(_tick, node) {
         for (const pair of [...listed]) if (pair.startsWith(`${node}/`)) listed.delete(pair)
       },
       judge(tick, observer, subject, _from, to) {
         if (to === LIVE || to === SUSPECT) listed.add(`${observer}/${subject}`)
         else listed.delete(`${observer}/${subject}`)
-        for (const [one, other] of namesakes)
+        for (const [one, other] of conflicts)
           insist(
             observer === one ||
               observer === other ||
@@ -46,10 +46,12 @@ const unique: Law = {
   },
 }
 
-/** Who came up for the first time with a name that its owner has always borne, and that owner. */
-function namesakesIn(played: FinishedRun): readonly (readonly [number, number])[] {
-  const { absent } = planIn(played)
-  const guises = guisesIn(played)
+/**
+ * Returns [newcomer, owner] pairs: a node that first started under the name of one that was never renamed.
+ */
+function nameConflicts(run: FinishedRun): readonly (readonly [number, number])[] {
+  const { absent } = planIn(run)
+  const guises = guisesIn(run)
   const isRenamed = (node: number): boolean => guises.some((guise) => guise.node === node)
   const timesOf = (node: number): number => guises.filter((guise) => guise.node === node).length
   return guises.flatMap(({ node, as: { name } }) =>

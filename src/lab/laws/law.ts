@@ -1,3 +1,4 @@
+/** The invariant interface, and helpers for checking a finished run. */
 import type { Fault, Guise } from '../../core/fault.ts'
 import { type Plan, planOf } from '../../core/plan.ts'
 import type { Declaration } from '../../core/protocol.ts'
@@ -6,7 +7,7 @@ import type { Chunk } from '../../fleet/conductor/ledger.ts'
 import { emptyFrame, type Frame } from '../../trace/frame.ts'
 import { type EventListener, readEvents } from '../../trace/reader.ts'
 
-/** A run that is over. */
+/** A completed run with its full trace. */
 export interface FinishedRun {
   readonly scenario: Scenario
   readonly rounds: number
@@ -15,22 +16,22 @@ export interface FinishedRun {
   readonly protocol: Declaration
 }
 
-/** The frame before anything happened: whoever joins later is not there yet. */
+/** Returns the initial frame, in which nodes that join later are absent. */
 export function firstFrameOf({ scenario, faults }: FinishedRun): Frame {
   return emptyFrame(scenario.nodes, 0, planOf(scenario, faults).absent)
 }
 
-/** What holds in every run, whatever is done to it. */
+/** A property that must hold in every run, under any faults. */
 export interface Law {
   readonly name: string
   readonly sentence: string
-  /** The protocols that promise it; left out, all do. */
+  /** The protocols it applies to. Defaults to all. */
   readonly protocols?: readonly string[]
-  /** Throws a BrokenLaw where it does not hold. */
-  check(played: FinishedRun): void
+  /** Throws an InvariantViolation if the property does not hold. */
+  check(run: FinishedRun): void
 }
 
-/** A law does not hold, and since when. */
+/** Thrown when an invariant is violated, with the tick of the violation. */
 export class BrokenLaw extends Error {
   readonly tick: number
   constructor(message: string, tick: number) {
@@ -39,29 +40,29 @@ export class BrokenLaw extends Error {
   }
 }
 
-/** A claim about one event of very many: cheap as long as it holds. */
-export function insist(holds: boolean, tick: number, otherwise: () => string): void {
-  if (!holds) throw new BrokenLaw(`${otherwise()} at tick ${tick}`, tick)
+/** Asserts a condition. The message is built only on failure, because this runs for every event. */
+export function insist(condition: boolean, tick: number, describe: () => string): void {
+  if (!condition) throw new BrokenLaw(`${describe()} at tick ${tick}`, tick)
 }
 
-/** Reads the events of all rounds in their order. */
+/** Passes every event of the run to the listener, in order. */
 export function hearAll({ chunks }: FinishedRun, listener: EventListener): void {
   for (const { words } of chunks) readEvents(words, listener)
 }
 
-/** The first tick after the run. */
+/** Returns the first tick after the run. */
 export function endOf({ scenario, rounds }: FinishedRun): number {
   return rounds * scenario.params.ticksPerRound
 }
 
-/** What was done, for how long and to whom. */
+/** Returns the run's fault schedule. */
 export function planIn({ scenario, faults }: FinishedRun): Plan {
   return planOf(scenario, faults)
 }
 
-/** Who came up with another's name or address. */
-export function guisesIn(played: FinishedRun): readonly { readonly node: number; readonly as: Guise }[] {
-  return planIn(played).spans.flatMap(({ action, fault }) => {
+/** Returns the nodes that started under another node's name or address. */
+export function guisesIn(run: FinishedRun): readonly { readonly node: number; readonly as: Guise }[] {
+  return planIn(run).spans.flatMap(({ action, fault }) => {
     const change = fault.question === 'life' ? fault.change(action) : null
     return change?.does === 'pose' ? [change] : []
   })

@@ -1,4 +1,4 @@
-/** What becomes of messages, whatever happens. */
+/** Invariants on sending, delivering and dropping messages that hold under any faults. */
 import { GONE, HAND_COPY, LINK_COPY, reasonName, reasonOf } from '../../core/event.ts'
 import { strikesTransport } from '../../core/fault.ts'
 import { latencyBounds } from '../../core/latency.ts'
@@ -6,7 +6,7 @@ import { diceOf, HANDSHAKE, lossesOfStream } from '../../core/network.ts'
 import type { Span } from '../../core/span.ts'
 import { endOf, hearAll, insist, type Law, planIn } from './law.ts'
 
-interface Flying {
+interface InFlightMessage {
   readonly to: number
   readonly sentTick: number
   readonly life: number
@@ -14,8 +14,8 @@ interface Flying {
   dueTick: number
 }
 
-/** What a run said of its nodes up to now. */
-interface Truth {
+/** The actual state of the nodes, according to the events read so far. */
+interface NodeStates {
   readonly up: boolean[]
   readonly lives: number[]
   readonly frozeTicks: number[]
@@ -26,52 +26,52 @@ const accounted: Law = {
   name: 'accounted',
   sentence:
     'what was sent or copied was delivered, dropped or is in flight, once, where and when it should be',
-  check(played) {
-    const { scenario, faults } = played
-    const { spans, strideOf } = planIn(played)
+  check(run) {
+    const { scenario, faults } = run
+    const { spans, strideOf } = planIn(run)
     const strides = Array.from({ length: scenario.nodes }, (_, node) => strideOf(node))
-    const flying = new Map<string, Flying>()
-    const truth = truthOf(scenario.nodes)
+    const inFlight = new Map<string, InFlightMessage>()
+    const states = initialStates(scenario.nodes)
     const ends = new Set<string>()
-    /** Messages that waited to be read when their receiver ended. */
-    const bereft: { readonly tick: number; readonly to: number; readonly name: string }[] = []
-    const end = (tick: number, from: number, seq: number, to: number): Flying => {
+    /** Messages that were still queued when their receiver stopped. */
+    const orphaned: { readonly tick: number; readonly to: number; readonly name: string }[] = []
+    const end = (tick: number, from: number, seq: number, to: number): InFlightMessage => {
       const name = `${from}/${seq}`
-      const flight = flying.get(name)
+      const flight = inFlight.get(name)
       insist(flight?.to === to, tick, () => `${name} lands at ${to}, and was not on its way there`)
-      flying.delete(name)
-      return flight as Flying
+      inFlight.delete(name)
+      return flight as InFlightMessage
     }
-    hearAll(played, {
-      ...listenTo(truth),
+    hearAll(run, {
+      ...trackStates(states),
       down(tick, node) {
-        truth.up[node] = false
+        states.up[node] = false
         ends.add(`${tick}/${node}`)
       },
       send(tick, from, seq, to, dueTick, _kind, _bytes, isStream) {
-        const life = truth.up[to] ? (truth.lives[to] as number) : -1
-        insist(!flying.has(`${from}/${seq}`), tick, () => `${from}/${seq} is sent twice`)
-        flying.set(`${from}/${seq}`, { to, sentTick: tick, life, isStream, dueTick })
+        const life = states.up[to] ? (states.lives[to] as number) : -1
+        insist(!inFlight.has(`${from}/${seq}`), tick, () => `${from}/${seq} is sent twice`)
+        inFlight.set(`${from}/${seq}`, { to, sentTick: tick, life, isStream, dueTick })
       },
       moved(tick, from, seq, to, dueTick) {
-        const flight = flying.get(`${from}/${seq}`)
+        const flight = inFlight.get(`${from}/${seq}`)
         insist(
           flight?.to === to && flight.dueTick >= tick,
           tick,
           () => `${from}/${seq} is moved after it landed`,
         )
         insist(dueTick >= tick, tick, () => `${from}/${seq} is moved into the past`)
-        ;(flight as Flying).dueTick = dueTick
+        ;(flight as InFlightMessage).dueTick = dueTick
       },
       copied(tick, from, seq, to, dueTick) {
-        const flight = flying.get(`${from}/${seq - HAND_COPY}`)
+        const flight = inFlight.get(`${from}/${seq - HAND_COPY}`)
         insist(flight?.to === to && flight.dueTick >= tick, tick, () => `${from}/${seq} is a copy of nothing`)
-        flying.set(`${from}/${seq}`, { ...(flight as Flying), dueTick })
+        inFlight.set(`${from}/${seq}`, { ...(flight as InFlightMessage), dueTick })
       },
       deliver(tick, from, seq, to) {
         const { dueTick } = end(tick, from, seq, to)
         const usedTick = strides[to]?.(dueTick) ?? dueTick
-        const thawed = truth.thawTicks[to] === tick && (truth.frozeTicks[to] as number) <= usedTick
+        const thawed = states.thawTicks[to] === tick && (states.frozeTicks[to] as number) <= usedTick
         insist(
           tick === usedTick || (thawed && dueTick <= tick),
           tick,
@@ -85,25 +85,25 @@ const accounted: Law = {
           const ok = isJustified(spans, reason, { tick, dueTick, sentTick, from, seq })
           insist(ok, tick, () => `${name} is dropped by ${reasonName(reason, faults)}`)
         } else if (isStream && ends.has(`${tick}/${from}`)) return
-        else if (dueTick < tick) bereft.push({ tick, to, name })
+        else if (dueTick < tick) orphaned.push({ tick, to, name })
         else {
-          const isThere = truth.up[to] === true && truth.lives[to] === life
+          const isThere = states.up[to] === true && states.lives[to] === life
           insist(dueTick === tick && !isThere, tick, () => `${name} is dropped though ${to} is there`)
         }
       },
     })
-    for (const { tick, to, name } of bereft)
+    for (const { tick, to, name } of orphaned)
       insist(ends.has(`${tick}/${to}`), tick, () => `${name} waits at ${to} and is dropped`)
-    for (const [name, { dueTick, to }] of flying) {
+    for (const [name, { dueTick, to }] of inFlight) {
       const usedTick = strides[to]?.(dueTick) ?? dueTick
-      const waits = truth.frozeTicks[to] as number
-      const frozen = truth.up[to] && waits <= usedTick && (truth.thawTicks[to] as number) < waits
-      insist(usedTick >= endOf(played) || frozen === true, dueTick, () => `${name} has not landed`)
+      const waits = states.frozeTicks[to] as number
+      const frozen = states.up[to] && waits <= usedTick && (states.thawTicks[to] as number) < waits
+      insist(usedTick >= endOf(run) || frozen === true, dueTick, () => `${name} has not landed`)
     }
   },
 }
 
-/** Whether a fault that is said to have dropped a message was there to drop it. */
+/** Whether the fault named as the reason for a drop was active for that message. */
 function isJustified(
   spans: readonly Span[],
   reason: number,
@@ -121,9 +121,9 @@ const obeyed: Law = {
   name: 'obeyed',
   sentence:
     'what a link drops is dropped for the reason of the first fault that did not let it pass, and nothing else',
-  check(played) {
-    const { seed } = played.scenario
-    const passages = planIn(played).spans.filter(({ fault }) => fault.question === 'passage')
+  check(run) {
+    const { seed } = run.scenario
+    const passages = planIn(run).spans.filter(({ fault }) => fault.question === 'passage')
     const expected = new Map<string, number>()
     const land = (tick: number, from: number, seq: number, reason: number): void => {
       const should = expected.get(`${from}/${seq}`) ?? -1
@@ -131,9 +131,9 @@ const obeyed: Law = {
       expected.delete(`${from}/${seq}`)
     }
     const linkReasons = new Set(passages.map(({ fault }) => reasonOf(fault.kind)))
-    hearAll(played, {
+    hearAll(run, {
       send(tick, from, seq, to, dueTick, kind, _bytes, isStream) {
-        // A copy is made of what got through.
+        // Only messages that pass are duplicated.
         if (seq >= LINK_COPY) return
         const transport = isStream ? 'stream' : 'datagram'
         const flight = {
@@ -158,7 +158,7 @@ const obeyed: Law = {
         if (first) expected.set(`${from}/${seq}`, reasonOf(first.fault.kind))
       },
       copied(_tick, from, seq) {
-        // What will not get through does not by being doubled.
+        // A copy of a message that will be dropped is dropped too.
         const reason = expected.get(`${from}/${seq - HAND_COPY}`)
         if (reason !== undefined) expected.set(`${from}/${seq}`, reason)
       },
@@ -175,35 +175,36 @@ const obeyed: Law = {
 const timely: Law = {
   name: 'timely',
   sentence: 'a message goes to another, and takes as long as the scenario and the faults in force allow',
-  check(played) {
-    const { scenario } = played
-    const { spans } = planIn(played)
+  check(run) {
+    const { scenario } = run
+    const { spans } = planIn(run)
     const delays = spans.filter(({ fault }) => fault.question === 'delay')
-    hearAll(played, {
+    hearAll(run, {
       send(tick, from, _seq, to, dueTick, _kind, bytes, isStream) {
         const ticks = dueTick - tick
         const inForce = delays.filter(({ from: began, until }) => tick >= began && tick < until)
         const { least, most } = latencyBounds(scenario, inForce)
         insist(to !== from && bytes > 0, tick, () => `${from} sends ${bytes} bytes to ${to}`)
-        // What a stream loses it sends again, so that it may take long, but never less than with its handshake.
+        // A stream retransmits, so loss can delay it without bound. It never takes less than its handshake
+        // plus the latency.
         const opened = isStream ? 1 + HANDSHAKE : 1
-        const isLate = ticks > opened * most && !(isStream && spans.some(losesOfStreams))
+        const isLate = ticks > opened * most && !(isStream && spans.some(dropsStreamPackets))
         insist(ticks >= opened * least && !isLate, tick, () => `${from} to ${to} takes ${ticks}`)
       },
     })
   },
 }
 
-function losesOfStreams({ action, fault }: Span): boolean {
+function dropsStreamPackets({ action, fault }: Span): boolean {
   return fault.question === 'passage' && strikesTransport(action, 'stream')
 }
 
 const numbered: Law = {
   name: 'numbered',
   sentence: 'a sender counts its messages over all its lives, and a copy uses up no number',
-  check(played) {
+  check(run) {
     const next = new Map<number, number>()
-    hearAll(played, {
+    hearAll(run, {
       send(tick, from, seq) {
         const count = next.get(from) ?? 0
         const isCopy = seq >= LINK_COPY
@@ -215,43 +216,43 @@ const numbered: Law = {
   },
 }
 
-const SPEAKING: readonly string[] = ['leave', 'join', 'remove']
+const IMMEDIATE_COMMANDS: readonly string[] = ['leave', 'join', 'remove']
 
 const silent: Law = {
   name: 'silent',
   sentence: 'who is down or frozen does nothing, and who is slow only at the ticks that it uses',
-  check(played) {
-    const { scenario } = played
-    const { spans, strideOf } = planIn(played)
+  check(run) {
+    const { scenario } = run
+    const { spans, strideOf } = planIn(run)
     const strides = Array.from({ length: scenario.nodes }, (_, node) => strideOf(node))
-    const truth = truthOf(scenario.nodes)
+    const states = initialStates(scenario.nodes)
     const startedTicks = strides.map(() => -1)
     const frozen = strides.map(() => false)
-    // Who takes leave, or does what an operator says, speaks at once.
-    const speaking = new Set(
+    // A node that leaves or runs an operator's command sends immediately.
+    const commanded = new Set(
       spans.flatMap(({ action, fault }) => {
         const change = fault.question === 'life' ? fault.change(action) : null
-        return change && SPEAKING.includes(change.does) ? [`${action.at}/${change.node}`] : []
+        return change && IMMEDIATE_COMMANDS.includes(change.does) ? [`${action.at}/${change.node}`] : []
       }),
     )
     const acts = (tick: number, node: number): void => {
-      insist(truth.up[node] === true, tick, () => `${node} is down and acts`)
-      // A process that starts looks around once, be it frozen or slow from then on.
+      insist(states.up[node] === true, tick, () => `${node} is down and acts`)
+      // A process always runs its start handler, even if it is paused or slow from that tick.
       if (startedTicks[node] === tick) return
       insist(frozen[node] === false, tick, () => `${node} is frozen and acts`)
       const uses = (strides[node]?.(tick) ?? tick) === tick
-      const mayAct = uses || truth.thawTicks[node] === tick || speaking.has(`${tick}/${node}`)
+      const mayAct = uses || states.thawTicks[node] === tick || commanded.has(`${tick}/${node}`)
       insist(mayAct, tick, () => `${node} is slow and acts`)
     }
-    const listener = listenTo(truth)
-    hearAll(played, {
+    const listener = trackStates(states)
+    hearAll(run, {
       ...listener,
       up(tick, node) {
         listener.up(tick, node)
         startedTicks[node] = tick
       },
       down(_tick, node) {
-        truth.up[node] = false
+        states.up[node] = false
         frozen[node] = false
       },
       froze(tick, node) {
@@ -270,19 +271,19 @@ const silent: Law = {
   },
 }
 
-function truthOf(nodes: number): Truth {
+function initialStates(nodes: number): NodeStates {
   const all = <T>(value: T): T[] => Array.from({ length: nodes }, () => value)
   return { up: all(false), lives: all(0), frozeTicks: all(Number.POSITIVE_INFINITY), thawTicks: all(-1) }
 }
 
-function listenTo({ up, lives, frozeTicks, thawTicks }: Truth) {
+function trackStates({ up, lives, frozeTicks, thawTicks }: NodeStates) {
   return {
     up(_tick: number, node: number) {
       up[node] = true
       lives[node] = (lives[node] as number) + 1
     },
     froze(tick: number, node: number) {
-      // Who is frozen anew in the tick in which it should have gone on has not moved in between.
+      // A node paused again in the tick in which it was to resume has been paused throughout.
       if (thawTicks[node] === tick) thawTicks[node] = -1
       else frozeTicks[node] = tick
     },

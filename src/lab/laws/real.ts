@@ -1,4 +1,4 @@
-/** What real systems keep, and a simulation easily forgets. */
+/** Invariants that real systems keep and that a simulation can easily miss. */
 import { LIVE, REMOVED } from '../../core/belief.ts'
 import { LINK_COPY } from '../../core/event.ts'
 import { type FinishedRun, guisesIn, hearAll, insist, type Law, planIn } from './law.ts'
@@ -7,13 +7,13 @@ const carried: Law = {
   name: 'carried',
   sentence: 'a member list of memberlist travels by a stream, and no stream is doubled or garbled',
   protocols: ['swim'],
-  check(played) {
-    const { params } = played.scenario
-    const kinds = played.protocol.messageKinds
+  check(run) {
+    const { params } = run.scenario
+    const kinds = run.protocol.messageKinds
     const streams = new Set<string>()
-    const isWhole = (tick: number, from: number, seq: number): void =>
+    const assertNotStream = (tick: number, from: number, seq: number): void =>
       insist(!streams.has(`${from}/${seq % LINK_COPY}`), tick, () => `the stream ${from}/${seq} is touched`)
-    hearAll(played, {
+    hearAll(run, {
       send(tick, from, seq, _to, _due, kind, _bytes, isStream) {
         const isList = kinds[kind]?.name.startsWith('push-pull') === true
         insist(
@@ -21,11 +21,11 @@ const carried: Law = {
           tick,
           () => `${from}/${seq} is misdirected`,
         )
-        if (seq >= LINK_COPY) isWhole(tick, from, seq)
+        if (seq >= LINK_COPY) assertNotStream(tick, from, seq)
         if (isStream) streams.add(`${from}/${seq}`)
       },
-      copied: (tick, from, seq) => isWhole(tick, from, seq),
-      garbled: (tick, from, seq) => isWhole(tick, from, seq),
+      copied: (tick, from, seq) => assertNotStream(tick, from, seq),
+      garbled: (tick, from, seq) => assertNotStream(tick, from, seq),
     })
   },
 }
@@ -35,18 +35,18 @@ const aloof: Law = {
   sentence:
     'in memberlist nobody calls whom he has removed, unless he is told to or means another at that address',
   protocols: ['swim'],
-  check(played) {
-    if (played.scenario.params.dialect === 'paper') return
+  check(run) {
+    if (run.scenario.params.dialect === 'paper') return
     const removed = new Set<string>()
-    const told = new Set(
-      planIn(played).spans.flatMap(({ action, fault }) =>
+    const joins = new Set(
+      planIn(run).spans.flatMap(({ action, fault }) =>
         fault.question === 'life' && fault.change(action).does === 'join'
           ? [`${action.at}/${action.node}`]
           : [],
       ),
     )
-    const shared = new Set(guisesIn(played).map(({ as }) => as.address))
-    hearAll(played, {
+    const shared = new Set(guisesIn(run).map(({ as }) => as.address))
+    hearAll(run, {
       up(_tick, node) {
         for (const pair of [...removed]) if (pair.startsWith(`${node}/`)) removed.delete(pair)
       },
@@ -55,7 +55,7 @@ const aloof: Law = {
         else removed.delete(`${observer}/${subject}`)
       },
       send(tick, from, _seq, to, _due, kind) {
-        if (played.protocol.messageKinds[kind]?.name !== 'push-pull' || told.has(`${tick}/${from}`)) return
+        if (run.protocol.messageKinds[kind]?.name !== 'push-pull' || joins.has(`${tick}/${from}`)) return
         if (shared.has(to)) return
         insist(!removed.has(`${from}/${to}`), tick, () => `${from} calls ${to}, which it has removed`)
       },
@@ -67,21 +67,22 @@ const patient: Law = {
   name: 'patient',
   sentence: 'nobody is given up before he was silent for T_fail, by a clock that nobody can set',
   protocols: ['heartbeats', 'all-to-all'],
-  check(played) {
-    const { monotonicOf } = planIn(played)
-    const heard = new Map<string, number>()
+  check(run) {
+    const { monotonicOf } = planIn(run)
+    const lastHeardMs = new Map<string, number>()
     const endedMs: number[] = []
-    /** What the node that acts goes by: its memory, its own clock, or a message. */
+    /** What caused the current step: state restored at start, a timer or a message. */
     let cause: 'memory' | 'clock' | 'message' = 'memory'
-    hearAll(played, {
+    hearAll(run, {
       down(tick, node) {
         endedMs[node] = monotonicOf(node).at(tick)
       },
       up(tick, node) {
         cause = 'memory'
-        // The time in which it was not there counts for nobody's silence.
+        // The observer's downtime does not count as silence of the other members.
         const awayMs = monotonicOf(node).at(tick) - (endedMs[node] ?? 0)
-        for (const [pair, ms] of heard) if (pair.startsWith(`${node}/`)) heard.set(pair, ms + awayMs)
+        for (const [pair, ms] of lastHeardMs)
+          if (pair.startsWith(`${node}/`)) lastHeardMs.set(pair, ms + awayMs)
       },
       wake: () => {
         cause = 'clock'
@@ -90,13 +91,13 @@ const patient: Law = {
         cause = 'message'
       },
       learn(tick, observer, subject) {
-        if (cause !== 'memory') heard.set(`${observer}/${subject}`, monotonicOf(observer).at(tick))
+        if (cause !== 'memory') lastHeardMs.set(`${observer}/${subject}`, monotonicOf(observer).at(tick))
       },
       judge(tick, observer, subject, from) {
-        // Who takes leave is given up by his own word.
+        // Only timeouts count. A member that leaves announces it in a message.
         if (cause !== 'clock' || from !== LIVE) return
-        const silentMs = monotonicOf(observer).at(tick) - (heard.get(`${observer}/${subject}`) ?? 0)
-        const isLong = silentMs > Number(played.scenario.params.tFailMs)
+        const silentMs = monotonicOf(observer).at(tick) - (lastHeardMs.get(`${observer}/${subject}`) ?? 0)
+        const isLong = silentMs > Number(run.scenario.params.tFailMs)
         insist(isLong, tick, () => `${observer} gives ${subject} up after ${silentMs} ms`)
       },
     })
@@ -107,12 +108,12 @@ const ascending: Law = {
   name: 'ascending',
   sentence: 'the count of a member never goes back, not even in its next life',
   protocols: ['all-to-all', 'ring', 'central', 'phi'],
-  check(played) {
-    const drifting = driftingNodes(played)
+  check(run) {
+    const drifting = driftingNodes(run)
     const counts: number[] = []
-    hearAll(played, {
+    hearAll(run, {
       learn(tick, observer, subject, count) {
-        // A clock that runs too slowly may fall behind the rounds that were counted.
+        // A slow clock can fall behind the rounds already counted.
         if (observer !== subject || drifting.has(subject)) return
         insist(
           count >= (counts[subject] ?? Number.NEGATIVE_INFINITY),
@@ -129,13 +130,13 @@ const echoed: Law = {
   name: 'echoed',
   sentence: 'in the form of Cassandra nobody is live before he has answered an echo',
   protocols: ['phi'],
-  check(played) {
-    if (played.scenario.params.form !== 'cassandra') return
+  check(run) {
+    if (run.scenario.params.form !== 'cassandra') return
     const kinds = new Map<string, string | undefined>()
     let answered = -1
-    hearAll(played, {
+    hearAll(run, {
       send: (_tick, from, seq, _to, _due, kind) =>
-        kinds.set(`${from}/${seq}`, played.protocol.messageKinds[kind]?.name),
+        kinds.set(`${from}/${seq}`, run.protocol.messageKinds[kind]?.name),
       up: () => {
         answered = -1
       },
@@ -146,8 +147,8 @@ const echoed: Law = {
         answered = kinds.get(`${from}/${seq % LINK_COPY}`) === 'echo-reply' ? from : -1
       },
       judge(tick, observer, subject, _from, to) {
-        const isTold = observer === subject || subject === answered
-        insist(to !== LIVE || isTold, tick, () => `${observer} believes ${subject} live without an echo`)
+        const hasEchoed = observer === subject || subject === answered
+        insist(to !== LIVE || hasEchoed, tick, () => `${observer} believes ${subject} live without an echo`)
       },
     })
   },
@@ -157,12 +158,12 @@ const quarantined: Law = {
   name: 'quarantined',
   sentence: 'in the form of Cassandra nobody hears of whom he has removed before the quarantine is over',
   protocols: ['phi'],
-  check(played) {
-    const { form, quarantineMs } = played.scenario.params
+  check(run) {
+    const { form, quarantineMs } = run.scenario.params
     if (form !== 'cassandra') return
-    const { monotonicOf } = planIn(played)
+    const { monotonicOf } = planIn(run)
     const removedMs = new Map<string, number>()
-    hearAll(played, {
+    hearAll(run, {
       up(_tick, node) {
         for (const pair of [...removedMs.keys()]) if (pair.startsWith(`${node}/`)) removedMs.delete(pair)
       },
@@ -182,9 +183,9 @@ const quarantined: Law = {
   },
 }
 
-function driftingNodes(played: FinishedRun): ReadonlySet<number> {
+function driftingNodes(run: FinishedRun): ReadonlySet<number> {
   return new Set(
-    planIn(played).spans.flatMap(({ action, fault }) =>
+    planIn(run).spans.flatMap(({ action, fault }) =>
       fault.question === 'clock' && fault.drift ? [fault.node(action)] : [],
     ),
   )

@@ -5,7 +5,7 @@ import type { Law } from './law.ts'
 import { MESSAGE_LAWS } from './messages.ts'
 import { REAL_LAWS } from './real.ts'
 
-/** Every law that one run can be held to. */
+/** All invariants that can be checked on a single run. */
 export const LAWS: readonly Law[] = [
   ...MESSAGE_LAWS,
   ...BELIEF_LAWS,

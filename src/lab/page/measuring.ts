@@ -1,24 +1,24 @@
-/** A sweep in the page: on all cores but one, which the page keeps for itself. */
+/** Runs a sweep in the browser on a pool of workers, leaving one core for the page. */
 import { startWorker } from '../../fleet/thread/script-url.ts'
 import type { Tried, Turn, TurnTask } from '../sweep/turn.ts'
 import sweepScript from './sweep.worker.ts?worker&url'
 
 export interface Measuring {
-  /** How many threads there are. */
+  /** The number of workers. */
   readonly threads: number
-  /** Ends all threads, whatever they do. */
+  /** Terminates all workers. */
   end(): void
 }
 
 export interface Hearer {
   tried(tried: Tried): void
-  /** A thread was lost: nothing more will come. */
+  /** Called when a worker fails. No more results follow. */
   failed(): void
 }
 
 const MOST_THREADS = 16
 
-/** Makes trials of a plan, which comes as text, turn by turn; each is handed on as soon as it is there. */
+/** Runs batches of trials of a plan, given as JSON, and reports each trial as it finishes. */
 export function startMeasuring(text: string, turns: readonly Turn[], { tried, failed }: Hearer): Measuring {
   const threads = Math.max(1, Math.min(MOST_THREADS, navigator.hardwareConcurrency - 1, turns.length))
   const idle: Worker[] = []
@@ -26,7 +26,7 @@ export function startMeasuring(text: string, turns: readonly Turn[], { tried, fa
   const end = (): void => {
     for (const worker of workers) worker.terminate()
   }
-  const giveWork = (): void => {
+  const dispatch = (): void => {
     while (idle.length > 0) {
       const turn = turns[next]
       if (turn === undefined) return
@@ -39,7 +39,7 @@ export function startMeasuring(text: string, turns: readonly Turn[], { tried, fa
     const worker = startWorker(sweepScript, `sweep ${at}`)
     worker.onmessage = ({ data }: MessageEvent<Tried>) => {
       if (data.isLast) idle.push(worker)
-      giveWork()
+      dispatch()
       tried(data)
     }
     worker.onerror = () => {
@@ -48,8 +48,8 @@ export function startMeasuring(text: string, turns: readonly Turn[], { tried, fa
     }
     return worker
   })
-  // Each has its next turn before it ends one, for the page may be busy just then.
+  // Queue two batches per worker, so that none idles while the main thread is busy.
   idle.push(...workers, ...workers)
-  giveWork()
+  dispatch()
   return { threads, end }
 }

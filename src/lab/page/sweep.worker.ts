@@ -1,4 +1,4 @@
-/** Makes trials of a sweep on this one thread, one after the other, and tells of each at once. */
+/** Worker entry: runs a batch of sweep trials and posts each result as it finishes. */
 import '../../fleet/thread/bare-thread.ts'
 import { planInThread, tryOne } from '../sweep/task.ts'
 import type { Tried, TurnTask } from '../sweep/turn.ts'

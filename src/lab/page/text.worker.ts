@@ -1,4 +1,4 @@
-/** Holds a text to the laws on this one thread, and tells after each run what is known. */
+/** Worker entry: checks a protocol script against the invariants and posts the results after each run. */
 import '../../fleet/thread/bare-thread.ts'
 import { type TryOrder, tryText } from '../storm/own-text.ts'
 

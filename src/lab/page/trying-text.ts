@@ -1,15 +1,20 @@
-/** Whoever wants to know on the page what a text breaks asks here; the work is done in a worker. */
+/** Checks a protocol script against the invariants in a worker, on behalf of the page. */
 import { startWorker } from '../../fleet/thread/script-url.ts'
 import type { TextVerdict, TryOrder } from '../storm/own-text.ts'
 import textScript from './text.worker.ts?worker&url'
 
 export type { TextVerdict, TryOrder } from '../storm/own-text.ts'
 
-/** Holds the text of a scenario to the laws; `tell` hears what is known by and by, and null when the worker was lost. */
-export function startTrying(order: TryOrder, tell: (verdict: TextVerdict | null) => void): { end(): void } {
+/**
+ * Starts checking the scenario's script. The callback gets each interim result, or null if the worker fails.
+ */
+export function startTrying(
+  order: TryOrder,
+  onResult: (verdict: TextVerdict | null) => void,
+): { end(): void } {
   const worker = startWorker(textScript, 'text')
-  worker.onmessage = ({ data }: MessageEvent<TextVerdict>) => tell(data)
-  worker.onerror = () => tell(null)
+  worker.onmessage = ({ data }: MessageEvent<TextVerdict>) => onResult(data)
+  worker.onerror = () => onResult(null)
   worker.postMessage(order)
   return { end: () => worker.terminate() }
 }

@@ -4,7 +4,7 @@ import { defaultOf, type Parameter, type ParameterValue } from '../../core/param
 import { type Registry, readScenario, type Scenario } from '../../core/scenario.ts'
 import { drawStorm } from '../../core/storm.ts'
 
-/** A scenario, and for how many rounds it is run. */
+/** A scenario and the number of rounds to run it for. */
 export interface Schedule {
   readonly scenario: Scenario
   readonly rounds: number
@@ -15,10 +15,10 @@ const LEAST_ROUNDS = 8
 const MORE_ROUNDS = 16
 const MOST_FAULTS = 12
 
-/** Most values are drawn small: large ones only make a run long. */
-const USUAL = { count: 3, ms: 4000, ticks: 12, member: 0, percent: 100, ppt: 100, bit: 10, message: 0 }
+/** Upper bounds for random values, by unit. Larger values would only make runs longer. */
+const UPPER_BOUNDS = { count: 3, ms: 4000, ticks: 12, member: 0, percent: 100, ppt: 100, bit: 10, message: 0 }
 
-/** The schedule of a number among those of a seed: any protocol, a small cluster, any parameters, any faults. */
+/** Generates fuzz case `number` of a seed: a small cluster with a random protocol, parameters and faults. */
 export function drawSchedule(seed: number, number: number, registry: Registry): Schedule {
   for (let attempt = 0; ; attempt++) {
     const dice = openDice(seed, number & 0x3fff, number >>> 14, 'schedule', attempt)
@@ -29,7 +29,7 @@ export function drawSchedule(seed: number, number: number, registry: Registry): 
     const rounds = LEAST_ROUNDS + dice.below(MORE_ROUNDS)
     const params: Record<string, ParameterValue> = {}
     for (const parameter of parametersOf(protocol))
-      if (dice.below(3) === 0) params[parameter.name] = drawValue(parameter, dice)
+      if (dice.below(3) === 0) params[parameter.name] = randomValue(parameter, dice)
     params.ticksPerRound = 2 + dice.below(11)
     const until = rounds * params.ticksPerRound
     const plan = {
@@ -46,7 +46,7 @@ export function drawSchedule(seed: number, number: number, registry: Registry): 
   }
 }
 
-function drawValue(parameter: Parameter, dice: Dice): ParameterValue {
+function randomValue(parameter: Parameter, dice: Dice): ParameterValue {
   switch (parameter.kind) {
     case 'switch':
       return dice.below(2) === 1
@@ -56,7 +56,7 @@ function drawValue(parameter: Parameter, dice: Dice): ParameterValue {
       return defaultOf(parameter, {})
     case 'number': {
       const { minimum, maximum, unit } = parameter
-      return minimum + dice.below(Math.max(1, Math.min(maximum, USUAL[unit]) - minimum + 1))
+      return minimum + dice.below(Math.max(1, Math.min(maximum, UPPER_BOUNDS[unit]) - minimum + 1))
     }
   }
 }

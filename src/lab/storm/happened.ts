@@ -1,4 +1,7 @@
-/** What came of a storm, read off the trace: a fault counts when it took hold of something, not when it was planned. */
+/**
+ * Fuzz coverage, read from the trace. A fault counts only if it had an effect, not if it was merely
+ * scheduled.
+ */
 import { isDoubt, LIVE, REMOVED } from '../../core/belief.ts'
 import { LINK_COPY, reasonOf } from '../../core/event.ts'
 import { isAmong } from '../../core/members.ts'
@@ -12,28 +15,28 @@ export const FALSE_ALARM = 'false alarm'
 export const RECOVERY = 'recovery'
 export const HEALED = 'healed partition'
 
-/** The kinds of faults that took hold in a run, and the outcomes above. */
-export function happenedIn(played: FinishedRun): ReadonlySet<string> {
+/** Returns the fault kinds that took effect in a run, and which of the outcomes above occurred. */
+export function happenedIn(run: FinishedRun): ReadonlySet<string> {
   const happened = new Set<string>()
-  const spans = planIn(played).spans
-  const traces = tracesOf(played, happened)
-  for (const span of spans) if (tookHold(span, spans, traces, endOf(played))) happened.add(span.fault.kind)
-  if (spans.some((span) => isHealed(span, played))) happened.add(HEALED)
+  const spans = planIn(run).spans
+  const evidence = collectEvidence(run, happened)
+  for (const span of spans) if (tookEffect(span, spans, evidence, endOf(run))) happened.add(span.fault.kind)
+  if (spans.some((span) => isHealed(span, run))) happened.add(HEALED)
   return happened
 }
 
-/** What a run left in its trace. */
-interface Traces {
-  /** By `tick/what/node` or `tick/what/from/seq`. */
+/** The evidence of faults in a trace. */
+interface Evidence {
+  /** Keyed by `tick/what/node` or `tick/what/from/seq`. */
   readonly events: ReadonlySet<string>
-  /** Ticks at which messages were sent, with sender, receiver and how long they take. */
+  /** The tick, sender and receiver of each message. */
   readonly sends: readonly { readonly tick: number; readonly from: number; readonly to: number }[]
   readonly dropReasons: ReadonlySet<number>
   readonly copies: boolean
   readonly garbled: boolean
 }
 
-function tracesOf(played: FinishedRun, happened: Set<string>): Traces {
+function collectEvidence(run: FinishedRun, happened: Set<string>): Evidence {
   const events = new Set<string>()
   const sends: { tick: number; from: number; to: number }[] = []
   const dropReasons = new Set<number>()
@@ -41,7 +44,7 @@ function tracesOf(played: FinishedRun, happened: Set<string>): Traces {
   const up = new Set<number>()
   let copies = false
   let garbled = false
-  hearAll(played, {
+  hearAll(run, {
     up(tick, node) {
       up.add(node)
       events.add(`${tick}/up/${node}`)
@@ -80,15 +83,15 @@ function tracesOf(played: FinishedRun, happened: Set<string>): Traces {
   return { events, sends, dropReasons, copies, garbled }
 }
 
-/** Whether a fault did anything at all. */
-function tookHold(
+/** Whether a fault had any effect. */
+function tookEffect(
   { action, fault, from, until }: Span,
   spans: readonly Span[],
-  traces: Traces,
+  evidence: Evidence,
   end: number,
 ): boolean {
   const { at } = action
-  const saw = (what: string): boolean => traces.events.has(`${at}/${what}`)
+  const saw = (what: string): boolean => evidence.events.has(`${at}/${what}`)
   switch (fault.question) {
     case 'life': {
       const change = fault.change(action)
@@ -102,17 +105,19 @@ function tookHold(
     case 'clock':
       return until > from && from < end
     case 'passage':
-      return traces.dropReasons.has(reasonOf(fault.kind))
+      return evidence.dropReasons.has(reasonOf(fault.kind))
     case 'delay':
-      return traces.sends.some(({ tick, ...link }) => tick >= from && tick < until && concerns(action, link))
+      return evidence.sends.some(
+        ({ tick, ...link }) => tick >= from && tick < until && concerns(action, link),
+      )
     case 'copies':
-      return traces.copies
+      return evidence.copies
     case 'content':
-      return traces.garbled
+      return evidence.garbled
     case 'flight': {
       const { does } = fault.touch(action)
       const name = `${action.from}/${action.seq}`
-      if (does === 'drop') return traces.dropReasons.has(reasonOf(fault.kind))
+      if (does === 'drop') return evidence.dropReasons.has(reasonOf(fault.kind))
       if (does === 'duplicate') return saw(`copied/${action.from}`)
       return saw(`${does === 'flip' ? 'garbled' : 'moved'}/${name}`)
     }
@@ -123,22 +128,24 @@ function tookHold(
   }
 }
 
-/** Whether a link's fault can have struck a message. */
+/** Whether a link fault applies to a message between two nodes. */
 function concerns(action: Action, { from, to }: { readonly from: number; readonly to: number }): boolean {
   if (typeof action.members === 'string') return isAmong(action.members, from) !== isAmong(action.members, to)
   return isAmong(String(action.from), from) && isAmong(String(action.to), to)
 }
 
-/** Whether two sides had begun to give each other up when a partition ended, and all agree again in the end. */
-function isHealed({ action, fault, until }: Span, played: FinishedRun): boolean {
-  if (fault.kind !== 'partition' || until >= endOf(played)) return false
+/**
+ * Whether the two sides suspected each other when a partition ended, and had converged by the end of the run.
+ */
+function isHealed({ action, fault, until }: Span, run: FinishedRun): boolean {
+  if (fault.kind !== 'partition' || until >= endOf(run)) return false
   const members = String(action.members)
-  if (!hasDoubtAcross(frameAt(played, until), members)) return false
-  const last = frameAt(played, endOf(played))
-  return isConverged(last) && !hasDoubtAcross(last, members)
+  if (!hasSuspicionAcross(frameAt(run, until), members)) return false
+  const last = frameAt(run, endOf(run))
+  return isConverged(last) && !hasSuspicionAcross(last, members)
 }
 
-function hasDoubtAcross(frame: Frame, members: string): boolean {
+function hasSuspicionAcross(frame: Frame, members: string): boolean {
   const { nodes, beliefs } = frame
   for (let observer = 0; observer < nodes; observer++)
     for (let subject = 0; subject < nodes; subject++)
@@ -152,10 +159,10 @@ function hasDoubtAcross(frame: Frame, members: string): boolean {
   return false
 }
 
-function frameAt(played: FinishedRun, tick: number): Frame {
-  const { scenario, chunks } = played
+function frameAt(run: FinishedRun, tick: number): Frame {
+  const { scenario, chunks } = run
   const ticksPerRound = scenario.params.ticksPerRound
-  const frame = firstFrameOf(played)
+  const frame = firstFrameOf(run)
   for (const { round, words } of chunks)
     if (round * ticksPerRound < tick) foldFrame(frame, words, Math.min(tick, (round + 1) * ticksPerRound))
   return frame

@@ -1,4 +1,4 @@
-/** What somebody has made of a protocol, held to the laws in small clusters with random faults. */
+/** Fuzzes a user's protocol script: checks the invariants in small clusters with random faults. */
 import { teachingTextOf } from '../../code/texts/registry.ts'
 import { CRASHED } from '../../core/event.ts'
 import { declarationIn } from '../../core/own-protocol.ts'
@@ -12,58 +12,61 @@ import { drawSchedule, type Schedule } from './draw.ts'
 import { type TellingLine, tellingLineOf } from './telling-line.ts'
 import { playSchedule, shrink } from './trial.ts'
 
-/** A law that some runs break. */
+/** An invariant that some runs violate. */
 export interface LawBreach {
   readonly law: string
-  /** How many of the runs break it. */
+  /** The number of runs that violate it. */
   readonly runs: number
-  /** One that does, with as few faults as it takes, and since when. */
+  /** A minimal violating scenario, and the tick of the violation. */
   readonly scenario: Scenario
   readonly tick: number
-  /** Where it parts from the same run by the protocol as it is: there the mistake shows first. Null where there is none. */
+  /**
+   * Where that run first diverges from the built-in protocol, which is where the bug first shows. Null if it
+   * does not.
+   */
   readonly parting: Parting | null
-  /** The line that does it. */
+  /** The script line that causes the divergence. */
   readonly line: TellingLine | null
 }
 
-/** The same, with the schedule in which it was found. */
-interface Found extends LawBreach {
+/** A violation with the fuzz case that found it. */
+interface FoundViolation extends LawBreach {
   readonly schedule: Schedule
 }
 
-/** What a thread is given. */
+/** The request sent to the worker. */
 export interface TryOrder {
-  /** It carries the text. */
+  /** Contains the script. */
   readonly scenario: Scenario
   readonly runs: number
-  /** Whether no clock is ever wrong: then a text need not think of one that is set back. */
+  /** Leaves out clock faults, so that the script need not handle a clock that is set back. */
   readonly hasTrueClocks: boolean
 }
 
-/** What is known of a text after some runs. */
+/** The results after some number of runs. */
 export interface TextVerdict {
   readonly runs: number
   readonly broken: readonly LawBreach[]
   readonly isOver: boolean
 }
 
-/** A text can end its node, which no protocol of ours does; what a schedule says is nobody's mistake. */
+/** A script can crash its node, unlike a built-in protocol. Scheduled crashes do not count. */
 const alive: Law = {
   name: 'alive',
   sentence: 'no node crashes',
-  check: (played) =>
-    hearAll(played, {
+  check: (run) =>
+    hearAll(run, {
       down(tick, node, reason) {
-        const isMeant = played.scenario.actions.some(
+        const isScheduled = run.scenario.actions.some(
           (action) => action.kind === 'crash' && action.node === node,
         )
-        insist(reason !== CRASHED || isMeant, tick, () => `n${node} crashes`)
+        insist(reason !== CRASHED || isScheduled, tick, () => `n${node} crashes`)
       },
     }),
 }
 
-/** The same without the text. */
-function playAsItIs({ scenario: { code: _, ...scenario }, rounds }: Schedule): FinishedRun {
+/** Runs the same case with the built-in protocol instead of the script. */
+function runBuiltIn({ scenario: { code: _, ...scenario }, rounds }: Schedule): FinishedRun {
   return playSchedule({ scenario, rounds }, LOCAL_REGISTRY)
 }
 
@@ -71,9 +74,9 @@ const same: Law = {
   name: 'same',
   sentence: 'the cluster does the same as by the protocol as it is',
   check({ scenario, rounds, chunks }) {
-    // One's own protocol is as the text has it.
+    // A user-defined protocol has no built-in version to compare with.
     if (scenario.code?.declares) return
-    const others = playAsItIs({ scenario, rounds }).chunks
+    const others = runBuiltIn({ scenario, rounds }).chunks
     const first = chunks.findIndex(({ digest }, round) => {
       const other = others[round]?.digest
       return digest.high !== other?.high || digest.low !== other.low
@@ -84,43 +87,43 @@ const same: Law = {
 
 export const TEXT_LAWS: readonly Law[] = [alive, ...LAWS, same]
 
-/** The schedules are the same for everybody, so that two can talk about what they see. */
+/** Fixed, so that everyone gets the same cases and can discuss them. */
 const SEED = 1
 
-/** The schedule of a number, in which all nodes live by the text of a scenario. */
-function drawForText(about: Scenario, number: number, hasTrueClocks: boolean): Schedule {
+/** Generates fuzz case `number`, with every node running the scenario's script. */
+function generateCase(about: Scenario, number: number, hasTrueClocks: boolean): Schedule {
   const { protocol, code } = about
   const protocols = [declarationIn(about, LOCAL_REGISTRY)]
   const faults = LOCAL_REGISTRY.faults.filter(({ question }) => !hasTrueClocks || question !== 'clock')
   const { scenario, rounds } = drawSchedule(SEED, number, { ...LOCAL_REGISTRY, protocols, faults })
-  // What the texts leave out, to be readable, is nobody's mistake.
+  // Turn off the features that the listings omit for readability.
   const params = { ...scenario.params, ...teachingTextOf(protocol)?.without }
   return { rounds, scenario: { ...scenario, params, ...(code && { code: { ...code, members: '' } }) } }
 }
 
-/** Holds the text of a scenario to the laws, run after run, and says after each what is known. */
+/** Checks the scenario's script against the invariants and yields the results after each run. */
 export function* tryText({ scenario, runs, hasTrueClocks }: TryOrder): Generator<TextVerdict> {
-  const broken = new Map<string, Found>()
+  const broken = new Map<string, FoundViolation>()
   for (let number = 0; number < runs; number++) {
-    const schedule = drawForText(scenario, number, hasTrueClocks)
-    for (const [law, tick] of lawsBroken(schedule)) {
+    const schedule = generateCase(scenario, number, hasTrueClocks)
+    for (const [law, tick] of findViolations(schedule)) {
       const known = broken.get(law)
-      const first = known ?? { law, runs: 0, scenario: schedule.scenario, tick, schedule, ...NO_PARTING }
+      const first = known ?? { law, runs: 0, scenario: schedule.scenario, tick, schedule, ...NO_DIVERGENCE }
       broken.set(law, { ...first, runs: first.runs + 1 })
     }
     yield { runs: number + 1, broken: inOrder(broken), isOver: false }
   }
   for (const [law, found] of broken) {
     const laws = TEXT_LAWS.filter(({ name }) => name === law)
-    const least = shrink(found.schedule, LOCAL_REGISTRY, laws, law)
-    const tick = lawsBroken(least, laws).get(law) ?? found.tick
-    broken.set(law, { ...found, scenario: least.scenario, tick, ...partingIn(least) })
+    const minimal = shrink(found.schedule, LOCAL_REGISTRY, laws, law)
+    const tick = findViolations(minimal, laws).get(law) ?? found.tick
+    broken.set(law, { ...found, scenario: minimal.scenario, tick, ...locateDivergence(minimal) })
   }
   yield { runs, broken: inOrder(broken), isOver: true }
 }
 
-/** The plainest first. */
-function inOrder(broken: ReadonlyMap<string, Found>): readonly LawBreach[] {
+/** Sorts the violations, simplest invariant first. */
+function inOrder(broken: ReadonlyMap<string, FoundViolation>): readonly LawBreach[] {
   return TEXT_LAWS.flatMap(({ name }) => {
     const found = broken.get(name)
     if (!found) return []
@@ -129,37 +132,37 @@ function inOrder(broken: ReadonlyMap<string, Found>): readonly LawBreach[] {
   })
 }
 
-const NO_PARTING = { parting: null, line: null }
+const NO_DIVERGENCE = { parting: null, line: null }
 
-/** Where a run parts from the same by the protocol as it is, and by which line. */
-function partingIn(schedule: Schedule): Pick<LawBreach, 'parting' | 'line'> {
-  if (schedule.scenario.code?.declares) return NO_PARTING
-  const played = playSchedule(schedule, LOCAL_REGISTRY)
-  const trace = traceOf(played)
-  const parting = partingOf(trace, traceOf(playAsItIs(schedule)), endOf(played))
+/** Finds where a run diverges from the built-in protocol, and the line responsible. */
+function locateDivergence(schedule: Schedule): Pick<LawBreach, 'parting' | 'line'> {
+  if (schedule.scenario.code?.declares) return NO_DIVERGENCE
+  const run = playSchedule(schedule, LOCAL_REGISTRY)
+  const trace = traceOf(run)
+  const parting = partingOf(trace, traceOf(runBuiltIn(schedule)), endOf(run))
   return { parting, line: parting && tellingLineOf(schedule.scenario, trace, parting) }
 }
 
-function traceOf(played: FinishedRun): Trace {
-  const { scenario, protocol, chunks } = played
+function traceOf(run: FinishedRun): Trace {
+  const { scenario, protocol, chunks } = run
   const trace = createTrace({
     nodes: scenario.nodes,
     ticksPerRound: scenario.params.ticksPerRound,
     notes: protocol.notes?.length,
-    absent: planIn(played).absent,
+    absent: planIn(run).absent,
   })
   for (const chunk of chunks) trace.append(chunk)
   return trace
 }
 
-/** The laws that a schedule breaks, each with the tick since which it does. */
-function lawsBroken(schedule: Schedule, laws = TEXT_LAWS): ReadonlyMap<string, number> {
-  const played = playSchedule(schedule, LOCAL_REGISTRY)
+/** Returns the invariants that a case violates, each with the tick of its violation. */
+function findViolations(schedule: Schedule, laws = TEXT_LAWS): ReadonlyMap<string, number> {
+  const run = playSchedule(schedule, LOCAL_REGISTRY)
   const broken = new Map<string, number>()
   for (const { name, protocols, check } of laws) {
     if (protocols && !protocols.includes(schedule.scenario.protocol)) continue
     try {
-      check(played)
+      check(run)
     } catch (error) {
       broken.set(name, error instanceof BrokenLaw ? error.tick : 0)
     }

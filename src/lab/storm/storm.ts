@@ -1,4 +1,7 @@
-/** Random faults upon random clusters, each held to every law; what breaks one is shrunk and printed as a link. */
+/**
+ * The fuzzer behind the `storm` command. It checks every invariant on random clusters with random faults,
+ * shrinks each violation and reports it as a link.
+ */
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
 import { leanScenario } from '../../core/scenario.ts'
 import { type FleetRegistry, LOCAL_REGISTRY } from '../../fleet/registry.ts'
@@ -9,38 +12,38 @@ import { drawSchedule, type Schedule } from './draw.ts'
 import { FALSE_ALARM, HEALED, happenedIn, RECOVERY } from './happened.ts'
 import { shrink, tryOut } from './trial.ts'
 
-/** A law that was broken, by the fewest faults that break it. */
+/** A violated invariant, with a minimal set of faults. */
 export interface Counterexample {
   readonly law: string
   readonly message: string
-  /** The number of the schedule that broke it first. */
+  /** The number of the fuzz case that violated it. */
   readonly schedule: number
   readonly faults: number
-  /** Opens the page at the round in question. */
+  /** Opens the page at the round of the violation. */
   readonly link: string
 }
 
 export interface StormReport {
   readonly schedules: number
   readonly seed: number
-  /** Over the digests of all runs. */
+  /** The combined digest of all runs. */
   readonly digest: string
-  /** In how many runs each kind of fault took hold, and each outcome came about. */
+  /** The number of runs in which each fault kind took effect and each outcome occurred. */
   readonly happened: Readonly<Record<string, number>>
-  /** What never happened and should have: then the storm has tested too little. */
+  /** Fault kinds and outcomes that never occurred, which means coverage was too low. */
   readonly missing: readonly string[]
   readonly broken: readonly Counterexample[]
 }
 
-/** More broken laws than this say nothing new. */
+/** The fuzzer stops after this many violations, since more would add nothing. */
 const MOST_BROKEN = 20
 
-/** Whether no law was broken, and everything occurred that had to. */
+/** Whether there was no violation and coverage was complete. */
 export function holds({ broken, missing }: StormReport): boolean {
   return broken.length === 0 && missing.length === 0
 }
 
-/** Plays so many schedules of a seed. */
+/** Runs the first `schedules` fuzz cases of a seed. */
 export function blow(
   seed: number,
   schedules: number,
@@ -57,8 +60,8 @@ export function blow(
     const { played, breach } = tryOut(schedule, registry, laws)
     onProgress?.(number + 1, schedules)
     if (breach) {
-      const least = shrink(schedule, registry, laws, breach.law)
-      broken.push(describe(number, least, tryOut(least, registry, laws).breach ?? breach))
+      const minimal = shrink(schedule, registry, laws, breach.law)
+      broken.push(describe(number, minimal, tryOut(minimal, registry, laws).breach ?? breach))
       continue
     }
     const last = played.chunks.at(-1)?.digest ?? EMPTY_DIGEST
@@ -90,7 +93,7 @@ function describe(
   }
 }
 
-/** The fragment that opens a schedule on the page at the round of a tick. */
+/** Returns the URL fragment that opens a fuzz case at the round containing `tick`. */
 export function linkTo({ scenario }: Schedule, tick: number): string {
   const ticksPerRound = scenario.params.ticksPerRound
   const shared = {

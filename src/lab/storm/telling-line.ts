@@ -7,32 +7,37 @@ import { type CallStep, callBefore, lastCall } from '../../trace/questions/calls
 import type { Parting } from '../../trace/questions/parting.ts'
 import type { Trace } from '../../trace/trace.ts'
 
-/** The line that shows a mistake, and the node at which it runs. */
+/** The script line at which a bug shows, and the node that runs it. */
 export interface TellingLine extends CallStep {
   readonly node: number
 }
 
-/** Runs in which laws fall are short. Of a long one the calls right before it parts are looked through. */
+/**
+ * Violating runs are usually short. In a long one, only this many calls before the divergence are searched.
+ */
 const MOST_CALLS = 200
 
-/** The line by which a text does something else than the protocol as it is, before their runs part; null when none is found. */
+/**
+ * Returns the line at which a script first differs from the built-in listing before their runs diverge, or
+ * null.
+ */
 export function tellingLineOf(scenario: Scenario, trace: Trace, parting: Parting): TellingLine | null {
-  const told = teachingTextOf(scenario.protocol)
+  const listing = teachingTextOf(scenario.protocol)
   const node = (parting.first ?? parting.second)?.node
-  if (!scenario.code || !told || node === undefined) return null
-  const { code, ...asItIs } = scenario
+  if (!scenario.code || !listing || node === undefined) return null
+  const { code, ...builtIn } = scenario
   const run = followRun(scenario, code.text, LOCAL_REGISTRY)
-  const toldRun = followRun(asItIs, told.text, LOCAL_REGISTRY)
+  const referenceRun = followRun(builtIn, listing.text, LOCAL_REGISTRY)
   let found: TellingLine | null = null
   let call = lastCall(trace, parting.tick + 1, node)
   for (let calls = 0; call !== null && calls < MOST_CALLS; calls++) {
-    const [steps, itsSteps] = [run.follow(call)?.steps, toldRun.follow(call)?.steps]
-    // A call that only one of the runs comes to follows from another.
-    if (steps?.[0] && itsSteps?.[0]) {
-      const step = firstDifference({ text: code.text, steps }, { text: told.text, steps: itsSteps })
+    const [steps, referenceSteps] = [run.follow(call)?.steps, referenceRun.follow(call)?.steps]
+    // A call that only one run reaches is the result of an earlier difference.
+    if (steps?.[0] && referenceSteps?.[0]) {
+      const step = firstDifference({ text: code.text, steps }, { text: listing.text, steps: referenceSteps })
       if (step !== null) found = { node, position: call.position, step }
-      // What the node keeps may have been another before anybody could see that.
-      if (found && isAlike(steps[0].kept, itsSteps[0].kept)) break
+      // The node's state may have differed before that became visible, so go back until it matches.
+      if (found && isAlike(steps[0].kept, referenceSteps[0].kept)) break
     }
     call = callBefore(trace, call, node)
   }

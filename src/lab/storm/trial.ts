@@ -4,29 +4,29 @@ import type { FleetRegistry } from '../../fleet/registry.ts'
 import { BrokenLaw, type FinishedRun, type Law } from '../laws/law.ts'
 import type { Schedule } from './draw.ts'
 
-/** What broke in a run. */
+/** The invariant that a run violated. */
 export interface Breach {
-  /** The law's name; "exception" when the run did not come to its end. */
+  /** The invariant's name, or "exception" if the run threw. */
   readonly law: string
   readonly message: string
-  /** Since when, as far as it is known. */
+  /** The tick of the violation, or 0 if unknown. */
   readonly tick: number
 }
 
-/** The law that no run ends by an exception. */
+/** The name of the implicit invariant that no run throws. */
 export const EXCEPTION = 'exception'
 
-/** Runs a schedule. */
+/** Runs a fuzz case. */
 export function playSchedule({ scenario, rounds }: Schedule, registry: FleetRegistry): FinishedRun {
   const fleet = createLocalFleet({ scenario, registry })
   const chunks = fleet.run(rounds * scenario.params.ticksPerRound)
   return { scenario, rounds, chunks, faults: registry.faults, protocol: declarationIn(scenario, registry) }
 }
 
-/** How a schedule is played; tests plant mistakes in it. */
+/** A function that runs a fuzz case. Tests replace it to plant bugs. */
 export type Play = typeof playSchedule
 
-/** Runs a schedule and holds it to the laws: what was played, or the first law that it breaks. */
+/** Runs a fuzz case and checks the invariants. Returns the run, or the first violation. */
 export function tryOut(
   schedule: Schedule,
   registry: FleetRegistry,
@@ -50,7 +50,7 @@ export function tryOut(
   }
 }
 
-/** Takes away whatever is not needed to break the same law, one fault after the other. */
+/** Removes actions from a case for as long as it still violates the same invariant. */
 export function shrink(
   schedule: Schedule,
   registry: FleetRegistry,
@@ -61,15 +61,15 @@ export function shrink(
   const breaks = (candidate: Schedule): boolean => tryOut(candidate, registry, laws, play).breach?.law === law
   let smallest = schedule
   for (let size = Math.max(1, schedule.scenario.actions.length >> 1); size >= 1; ) {
-    const smaller = withoutSome(smallest, size).find(breaks)
+    const smaller = withoutChunks(smallest, size).find(breaks)
     if (smaller) smallest = smaller
     else size = size === 1 ? 0 : size >> 1
   }
   return smallest
 }
 
-/** The schedule without each run of so many of its actions. */
-function withoutSome({ scenario, rounds }: Schedule, size: number): Schedule[] {
+/** Returns the variants of a case that each omit one chunk of `size` actions. */
+function withoutChunks({ scenario, rounds }: Schedule, size: number): Schedule[] {
   const { actions } = scenario
   const all: Schedule[] = []
   for (let at = 0; at < actions.length; at += size)

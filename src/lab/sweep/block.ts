@@ -1,6 +1,6 @@
 /**
- * The parts of a sweep. A block is a few trials in one cell. Each trial has dice of its own, keyed by the plan's seed and the
- * trial's number, so that none needs another one, and blocks can be made anywhere and in any order.
+ * Splits a sweep into blocks of a few trials in one cell. Each trial's RNG is keyed by the plan's seed and
+ * the trial's number, so blocks are independent and can run anywhere, in any order.
  */
 
 import { openDice } from '../../core/dice.ts'
@@ -8,7 +8,7 @@ import { RULES } from '../../core/digest.ts'
 import type { SweepTrial } from './measure.ts'
 import type { SweepPlan } from './plan.ts'
 
-/** How many trials are made, and told, together. */
+/** The number of trials that are run and reported together. */
 export const TRIALS_A_BLOCK = 10
 
 export interface TrialBlock {
@@ -16,32 +16,32 @@ export interface TrialBlock {
   readonly block: number
 }
 
-/** What was found in a block: a line of a file, from which a table is made. */
+/** The results of a block: one line of a results file. */
 export interface Found extends TrialBlock {
   readonly plan: string
   readonly rules: number
-  /** By the measure's outcomes, for each trial in its turn; null is what never happened. */
+  /** For each outcome, the value of each trial in order. Null means it never happened. */
   readonly values: Readonly<Record<string, readonly (number | null)[]>>
 }
 
-/** What one trial found, by the measure's outcomes; null is what never happened. */
+/** The results of one trial, by outcome. Null means it never happened. */
 export type Outcomes = Readonly<Record<string, number | null>>
 
-/** What the trials of a block found, put together. */
+/** Combines the trials of a block into its result. */
 export function foundIn(plan: SweepPlan, { cell, block }: TrialBlock, trials: readonly Outcomes[]): Found {
   const names = Object.keys(plan.measure.outcomes)
   const values = Object.fromEntries(names.map((name) => [name, trials.map((one) => one[name] ?? null)]))
   return { plan: plan.key, rules: RULES, cell, block, values }
 }
 
-/** How many blocks each cell has. */
+/** Returns the number of blocks per cell. */
 export function blocksInCell({ trials }: Pick<SweepPlan, 'trials'>): number {
   return Math.ceil(trials / TRIALS_A_BLOCK)
 }
 
 /**
- * All blocks of a plan, or those of one of several machines: `shard` counts from 1. They are dealt across the cells too, for
- * these take unlike times, and may have fewer blocks than there are machines.
+ * Returns all blocks of a plan, or those of one shard (counted from 1). Blocks are dealt across cells too,
+ * because cells differ in cost and may have fewer blocks than there are shards.
  */
 export function blocksOf(
   plan: SweepPlan,
@@ -53,10 +53,13 @@ export function blocksOf(
     .filter(({ cell, block }) => (cell + block) % shards === shard - 1)
 }
 
-/** One trial of a cell, counted from 0. All cells are given the same dice, so that less than chance lies between two of them. */
+/**
+ * Prepares a trial of a cell, counted from 0. All cells use the same seeds (common random numbers), which
+ * reduces the variance of their differences.
+ */
 export function trialOf(plan: SweepPlan, cell: number, number: number): SweepTrial {
-  const place = plan.cells[cell]
-  if (place === undefined) throw new Error(`the plan has no cell ${cell}`)
+  const target = plan.cells[cell]
+  if (target === undefined) throw new Error(`the plan has no cell ${cell}`)
   const dice = openDice(plan.seed, number, 0, 'trial')
-  return plan.measure.prepare({ ...place.scenario, seed: dice.next() }, dice)
+  return plan.measure.prepare({ ...target.scenario, seed: dice.next() }, dice)
 }

@@ -1,19 +1,19 @@
-/** Trials that come one by one, in whatever order, put together to the blocks that a terminal writes. */
+/** Collects trials that arrive in any order into the blocks that the command writes. */
 import { blocksInCell, type Found, foundIn, type Outcomes, TRIALS_A_BLOCK } from './block.ts'
 import type { SweepPlan } from './plan.ts'
 
 export interface Gathered {
-  /** How many trials there are. */
+  /** The number of trials collected. */
   readonly count: number
-  /** How many are missing, by cell. */
+  /** Returns the number of missing trials per cell. */
   missing(): readonly number[]
   has(cell: number, trial: number): boolean
   add(cell: number, trial: number, outcomes: Outcomes): void
-  /** All blocks of which something is there: each up to its first trial that is missing. */
+  /** Returns the blocks begun so far, each up to its first missing trial. */
   found(): readonly Found[]
 }
 
-/** The trials of a plan that were found before, and room for more. */
+/** Creates a collector for a plan's trials, starting from earlier results. */
 export function gather(plan: SweepPlan, before: readonly Found[] = []): Gathered {
   const cells = plan.cells.map(() => new Map<number, Outcomes>())
   const names = Object.keys(plan.measure.outcomes)
@@ -23,20 +23,20 @@ export function gather(plan: SweepPlan, before: readonly Found[] = []): Gathered
         block * TRIALS_A_BLOCK + at,
         Object.fromEntries(names.map((name) => [name, values[name]?.[at] ?? null])),
       )
-  /** By cell and block: what was put together and is still so; a long plan is asked for a few times a second. */
-  const made: (Found | undefined)[][] = plan.cells.map(() => [])
+  /** Cached by cell and block, because the results of a long plan are read several times a second. */
+  const cache: (Found | undefined)[][] = plan.cells.map(() => [])
   const trialsOf = (cell: number, block: number): readonly Outcomes[] => {
-    const those: Outcomes[] = []
+    const collected: Outcomes[] = []
     for (let at = 0; at < TRIALS_A_BLOCK; at++) {
       const one = cells[cell]?.get(block * TRIALS_A_BLOCK + at)
       if (one === undefined) break
-      those.push(one)
+      collected.push(one)
     }
-    return those
+    return collected
   }
   const blockOf = (cell: number, block: number): Found | null => {
-    const those = trialsOf(cell, block)
-    return those.length === 0 ? null : foundIn(plan, { cell, block }, those)
+    const collected = trialsOf(cell, block)
+    return collected.length === 0 ? null : foundIn(plan, { cell, block }, collected)
   }
   return {
     get count() {
@@ -46,11 +46,11 @@ export function gather(plan: SweepPlan, before: readonly Found[] = []): Gathered
     has: (cell, trial) => cells[cell]?.has(trial) ?? false,
     add(cell, trial, outcomes) {
       cells[cell]?.set(trial, outcomes)
-      delete made[cell]?.[Math.floor(trial / TRIALS_A_BLOCK)]
+      delete cache[cell]?.[Math.floor(trial / TRIALS_A_BLOCK)]
     },
     found: () =>
       Array.from({ length: blocksInCell(plan) }, (_, block) => block).flatMap((block) =>
-        made.flatMap((blocks, cell) => {
+        cache.flatMap((blocks, cell) => {
           const one = blocks[block] ?? blockOf(cell, block)
           if (one === null) return []
           blocks[block] = one

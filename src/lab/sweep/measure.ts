@@ -1,19 +1,20 @@
+/** The types and durations shared by all measures of a sweep. */
 import type { Dice } from '../../core/dice.ts'
 import type { Scenario } from '../../core/scenario.ts'
 
-/** One run of many. It is a scenario from its very start, so that anybody can open it and look. */
+/** One trial. It is a complete scenario, so that it can be opened on the page. */
 export interface SweepTrial {
   readonly scenario: Scenario
-  /** When it begins to matter. */
+  /** The tick at which the measurement starts. */
   readonly tick: number
-  /** Whom it is about; null when it is about all. */
+  /** The node being observed, or null for the whole cluster. */
   readonly node: number | null
 }
 
 /**
- * What a trial finds, always a whole number: how long something takes, or how often it happened. Alarms, pairs of which one
- * does not believe the other live, messages and bytes are counted over all nodes for `CALM_ROUNDS`, pauses over one pause, and
- * the nodes that were missed, what was told and what that weighs until the news ends.
+ * The unit of a trial's outcome, always an integer duration or count. `alarms`, `pairs` (ordered pairs not
+ * believed live), `messages` and `bytes` are summed over all nodes for `STEADY_ROUNDS`. `pauses` covers one
+ * pause. `missed` (nodes), `told` (messages) and `weight` (bytes) cover one update until it stops spreading.
  */
 export type Counted =
   | 'ticks'
@@ -27,25 +28,27 @@ export type Counted =
   | 'told'
   | 'weight'
 
-/** Something that can be measured in many trials. The page knows no more of it; what runs a trial is in `finding/`. */
+/**
+ * A quantity that a sweep can measure. The page needs only this declaration; `run-trial.ts` runs the trials.
+ */
 export interface Measure {
   readonly name: string
   readonly outcomes: Readonly<Record<string, Counted>>
-  /** Makes a trial of a cluster, which has dice of its own already. */
+  /** Builds a trial from a scenario that already has its own seed. */
   prepare(scenario: Scenario, dice: Dice): SweepTrial
 }
 
-/** Runs a trial, and answers with its outcomes; null is what never happened in it. */
+/** Runs a trial and returns its outcomes. Null means it never happened. */
 export type Find = (trial: SweepTrial) => Readonly<Record<string, number | null>>
 
-/** So long a cluster is left to itself: all know each other then, and there is no other news. */
+/** The warm-up, after which the cluster has converged and is idle. */
 export const SETTLED_ROUNDS = 60
 
 /**
- * For so long what a cluster costs is counted. Whole lists are exchanged every 30 to 120 periods in the real systems, and each
- * of these goes into it without a rest.
+ * How long steady-state traffic is counted. Real systems exchange full lists every 30 to 120 periods, and
+ * each of their intervals divides this.
  */
 export const CALM_ROUNDS = 120
 
-/** What has not happened after so many rounds more is left at that. */
+/** A trial gives up after this many further rounds. */
 export const LONGEST_ROUNDS = 400

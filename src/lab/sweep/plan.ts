@@ -1,6 +1,6 @@
 /**
- * The plan of a sweep: what is measured, in which cluster, across what, and how often. It is the whole input: whoever has the
- * plan gets the same numbers, on any machine and with any number of threads.
+ * Reads and validates a sweep plan: the measure, the cluster, the axes and the number of trials. The plan is
+ * the only input, so it gives the same numbers on any machine with any number of threads.
  */
 import { type Written, withPreset, withValue } from '../../core/change.ts'
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
@@ -11,17 +11,17 @@ import type { Measure } from './measure.ts'
 import { MEASURES } from './measures/registry.ts'
 
 /**
- * What changes from one cluster to the next: `nodes`, `protocol`, `preset`, `loss` in percent, a parameter, or everything: then
- * the values of `cluster` are names in the plan's `clusters`.
+ * What varies between cells: `nodes`, `protocol`, `preset`, `loss` (in percent), a parameter, or `cluster`,
+ * whose values name complete scenarios in the plan's `clusters`.
  */
 export interface Axis {
   readonly name: string
   readonly values: readonly ParameterValue[]
 }
 
-/** One cluster of the plan. */
+/** One combination of axis values, with its scenario. */
 export interface Cell {
-  /** The value of the lines' axis; null where there is one line. */
+  /** The value on the `lines` axis, or null if the plan has none. */
   readonly line: ParameterValue | null
   readonly across: ParameterValue
   readonly scenario: Scenario
@@ -31,12 +31,12 @@ export interface SweepPlan {
   readonly measure: Measure
   readonly across: Axis
   readonly lines: Axis | null
-  /** In each cell. */
+  /** Trials per cell. */
   readonly trials: number
   readonly seed: number
-  /** By lines, and then across. */
+  /** Ordered by `lines`, then by `across`. */
   readonly cells: readonly Cell[]
-  /** Two plans with the same key are the same. */
+  /** A digest that identifies the plan. */
   readonly key: string
 }
 
@@ -45,7 +45,7 @@ const MOST_CELLS = 10_000
 const MOST_TRIALS = 1_000_000
 const MOST_SEED = 4294967295
 
-/** Reads a plan from a stranger's data, with all its clusters, which may speak of what is in the registry. */
+/** Validates an untrusted plan and builds all its cells against the registry. */
 export function readPlan(raw: unknown, registry: Registry): Result<SweepPlan> {
   if (!isRecord(raw)) return bad('missing', { name: 'a plan' })
   const unknown = Object.keys(raw).find((key) => !KEYS.includes(key))
@@ -69,7 +69,7 @@ export function readPlan(raw: unknown, registry: Registry): Result<SweepPlan> {
   if (!isRecord(scenario) || !isRecord(clusters)) return bad('not-a-scenario')
   const cells = cellsOf({ scenario, clusters }, across.value, lines.value, registry)
   if (!cells.ok) return cells
-  const said = { measure: measure.name, trials: trials.value, seed: seed.value, cells: cells.value }
+  const identity = { measure: measure.name, trials: trials.value, seed: seed.value, cells: cells.value }
   return good({
     measure,
     across: across.value,
@@ -77,7 +77,7 @@ export function readPlan(raw: unknown, registry: Registry): Result<SweepPlan> {
     trials: trials.value,
     seed: seed.value,
     cells: cells.value,
-    key: keyOf(JSON.stringify(said)),
+    key: keyOf(JSON.stringify(identity)),
   })
 }
 
@@ -91,7 +91,7 @@ function readAxis(name: string, raw: unknown): Result<Axis> {
   return good({ name: raw.name, values })
 }
 
-/** What the clusters are made from: one that is changed, and some that are whole. */
+/** The sources of the cells: a base scenario to vary, and complete scenarios by name. */
 interface Base {
   readonly scenario: Written
   readonly clusters: Written
@@ -109,7 +109,7 @@ function cellsOf(base: Base, across: Axis, lines: Axis | null, registry: Registr
         ...(lines && line !== null ? [{ name: lines.name, value: line }] : []),
         { name: across.name, value },
       ]
-      const written = withAll(base, given, registry)
+      const written = applyAxes(base, given, registry)
       if (!written.ok) return written
       const scenario = readScenario(written.value, registry)
       if (!scenario.ok) return scenario
@@ -118,8 +118,10 @@ function cellsOf(base: Base, across: Axis, lines: Axis | null, registry: Registr
   return good(cells)
 }
 
-/** A cluster with a value of each axis. A whole one comes first, then a preset, for it sets all parameters. */
-function withAll(
+/**
+ * Applies one value of each axis: `cluster` first, then `preset`, which sets all parameters, then the rest.
+ */
+function applyAxes(
   { scenario, clusters }: Base,
   given: readonly { readonly name: string; readonly value: ParameterValue }[],
   registry: Registry,
@@ -141,7 +143,7 @@ function withAll(
   return good(written)
 }
 
-/** The digest of a text. */
+/** Returns the digest of a string. */
 function keyOf(text: string): string {
   const words = Uint32Array.from({ length: text.length }, (_, at) => text.charCodeAt(at))
   return digestHex(foldDigest(EMPTY_DIGEST, words))

@@ -1,4 +1,4 @@
-/** The file of a sweep: its plan in the first line, and then a line for each block that was made. */
+/** Reads and writes a sweep's results file: the plan on the first line, then one line per finished block. */
 
 import { bad, good, type Result } from '../../core/problem.ts'
 import type { Registry } from '../../core/scenario.ts'
@@ -7,23 +7,23 @@ import type { Found } from './block.ts'
 import { readPlan, type SweepPlan } from './plan.ts'
 
 export interface Results {
-  /** The plan as it was given, on one line. */
+  /** The plan's JSON, on one line. */
   readonly text: string
   readonly plan: SweepPlan
   readonly found: readonly Found[]
 }
 
-/** The first line; `text` is the plan as it was given. */
+/** Returns the first line of the file, given the plan's JSON. */
 export function headLine(text: string): string {
   return `${JSON.stringify(JSON.parse(text))}\n`
 }
 
-/** The line of a block. */
+/** Returns the line for a block. */
 export function lineOf(found: Found): string {
   return `${JSON.stringify(found)}\n`
 }
 
-/** Reads such a file. The last line may have been torn when the machine was switched off, and then does not count. */
+/** Parses a results file. An unterminated last line, left by an interrupted write, is ignored. */
 export function readResults(text: string, registry: Registry): Result<Results> {
   const [head = '', ...lines] = text.split('\n').slice(0, -1)
   const raw = readJson(head)

@@ -1,4 +1,4 @@
-/** What a sweep comes to: one row for each cell and outcome. */
+/** Aggregates a sweep's results into a table with one row per cell and outcome. */
 import { RULES } from '../../core/digest.ts'
 import type { ParameterValue } from '../../core/parameter.ts'
 import { bad, good, type Result } from '../../core/problem.ts'
@@ -15,33 +15,36 @@ export interface Row {
   readonly outcome: string
   readonly unit: TableUnit
   readonly trials: number
-  /** In how many of them it happened at all. */
+  /** The number of trials in which the outcome occurred. */
   readonly happened: number
-  /** Over those; null when there was none. */
+  /** The mean over those trials, or null if there were none. */
   readonly mean: number | null
-  /** Nine in ten of such intervals contain the true mean; of alarms that never came, `high` is what they stay below. */
+  /** The 90 % confidence interval of the mean. For an event that never occurred, `high` is an upper bound. */
   readonly low: number | null
   readonly high: number | null
-  /** The standard deviation of one trial. */
+  /** The sample standard deviation. */
   readonly sd: number | null
   readonly p05: number | null
   readonly p50: number | null
   readonly p95: number | null
 }
 
-/** Adds up all blocks of a plan, in whatever order they come: each of them once, and all by the same rules. */
+/**
+ * Aggregates a plan's blocks, given in any order. Each must appear exactly once, under the current rules
+ * edition.
+ */
 export function tableOf(plan: SweepPlan, found: readonly Found[]): Result<readonly Row[]> {
-  const places = new Set<string>()
+  const seen = new Set<string>()
   for (const one of found) {
     if (one.plan !== plan.key || one.rules !== RULES) return bad('other-rules', { value: nameOf(one) })
-    if (places.has(nameOf(one))) return bad('already-there', { name: nameOf(one) })
-    places.add(nameOf(one))
+    if (seen.has(nameOf(one))) return bad('already-there', { name: nameOf(one) })
+    seen.add(nameOf(one))
   }
-  const missing = blocksOf(plan).find((block) => !places.has(nameOf(block)))
+  const missing = blocksOf(plan).find((block) => !seen.has(nameOf(block)))
   return missing ? bad('missing', { name: nameOf(missing) }) : good(rowsOf(plan, found))
 }
 
-/** The rows of what was found so far, for each cell; left out, of every outcome. */
+/** Returns the rows for the results so far, for every cell and by default for every outcome. */
 export function rowsOf(
   plan: SweepPlan,
   found: readonly Found[],
@@ -49,7 +52,7 @@ export function rowsOf(
 ): readonly Row[] {
   const byCell: Found[][] = plan.cells.map(() => [])
   for (const one of found) byCell[one.cell]?.push(one)
-  // Numbers are added in the order of the trials, so that the last digits are the same for whoever does it.
+  // Sum in trial order, so that rounding errors do not depend on the order of arrival.
   for (const parts of byCell) parts.sort((a, b) => a.block - b.block)
   return plan.cells.flatMap((cell, at) =>
     outcomes.map((outcome) => rowOf(plan, cell, byCell[at] ?? [], outcome)),
@@ -66,22 +69,22 @@ function rowOf(
   const all = parts.flatMap(({ values }) => values[outcome] ?? [])
   const happened = all.filter((value) => value !== null)
   const scaled = Float64Array.from(happened, (value) => value * factor)
-  const said = { line, across, outcome, unit }
+  const labels = { line, across, outcome, unit }
   const counts = { trials: all.length, happened: happened.length }
-  if (happened.length === 0) return { ...said, ...counts, ...NOTHING }
+  if (happened.length === 0) return { ...labels, ...counts, ...NO_STATISTICS }
   const { mean, sd, quantiles } = summarize(scaled)
   const isRare = RARE.includes(plan.measure.outcomes[outcome] ?? 'ticks')
   const interval = isRare ? intervalOfCounts(happened) : intervalOfMean(mean, sd, happened.length)
   const scale = isRare ? factor : 1
   const low = interval && rounded(interval.low * scale)
   const high = interval && rounded(interval.high * scale)
-  return { ...said, ...counts, mean, low, high, sd, ...quantiles }
+  return { ...labels, ...counts, mean, low, high, sd, ...quantiles }
 }
 
-/** What may never happen in many trials, which does not mean that it cannot. */
+/** Rare events, whose rate is not zero just because no trial saw one. */
 const RARE: readonly Counted[] = ['alarms', 'pauses', 'pairs', 'missed']
 
-const NOTHING = { mean: null, low: null, high: null, sd: null, p05: null, p50: null, p95: null }
+const NO_STATISTICS = { mean: null, low: null, high: null, sd: null, p05: null, p50: null, p95: null }
 
 function nameOf({ cell, block }: TrialBlock): string {
   return `cell ${cell}, block ${block}`
@@ -92,12 +95,12 @@ const COLUMNS = [
   ...(['mean', 'low', 'high', 'sd', 'p05', 'p50', 'p95'] as const),
 ]
 
-/** The rows for a program, with the plan by which anybody can measure them again. */
+/** Formats the rows as JSON, with the plan needed to reproduce them. */
 export function asJson(rows: readonly Row[], plan: string): string {
   return JSON.stringify({ rules: RULES, plan: JSON.parse(plan) as unknown, rows })
 }
 
-/** The rows for a spreadsheet, and below them the plan, by which anybody can measure them again. */
+/** Formats the rows as CSV, followed by the plan needed to reproduce them. */
 export function asCsv(rows: readonly Row[], plan: string): string {
   const quoted = (value: ParameterValue | null): string =>
     typeof value === 'string' && /[",\n]/.test(value)

@@ -1,36 +1,36 @@
 /**
- * The order in which a page makes the trials of a plan: first one in each cell, then two more in each, so that all of the
- * picture is there early and gets surer everywhere alike.
+ * Orders trials for the page: one per cell, then two more per cell, then blocks. The whole chart appears
+ * early and gains precision evenly.
  */
 import { type Outcomes, TRIALS_A_BLOCK } from './block.ts'
 import type { SweepPlan } from './plan.ts'
 
-/** Some trials of a cell, one after the other. */
+/** A batch of consecutive trials of one cell. */
 export interface Turn {
   readonly cell: number
   readonly first: number
   readonly trials: number
 }
 
-/** What a thread is given: a plan as text, which it reads once, and some trials of it. */
+/** A task for a worker: the plan's JSON, which it parses once, and a batch to run. */
 export interface TurnTask extends Turn {
   readonly text: string
 }
 
-/** What it says as soon as it has made one of them. */
+/** What a worker posts after each trial. */
 export interface Tried {
   readonly cell: number
   readonly trial: number
   readonly outcomes: Outcomes
   readonly tookMs: number
-  /** Whether it was the last of its turn. */
+  /** Whether this was the last trial of its batch. */
   readonly isLast: boolean
 }
 
-/** How many trials each cell has after its first turns; from then on each has a block. */
+/** The boundaries of each cell's first batches. Later batches end at block boundaries. */
 const EARLY = [0, 1, 3]
 
-/** The turns in which the trials are made that are missing; `has` tells which are not. */
+/** Returns the batches that cover the missing trials. `has` says which trials are done. */
 export function turnsOf(
   { trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>,
   has: (cell: number, trial: number) => boolean,

@@ -1,7 +1,10 @@
 import type { Scenario } from '../../core/scenario.ts'
 import { CALM_ROUNDS, type Counted } from './measure.ts'
 
-/** What a table says. Clusters of other sizes and paces can only be compared by node and time. */
+/**
+ * The units of a table. Values are normalised per node and time, so that cells of different size and period
+ * compare.
+ */
 export type TableUnit =
   | 'ms'
   | 'rounds'
@@ -15,7 +18,7 @@ export type TableUnit =
 
 const MS_PER_HOUR = 3_600_000
 
-/** The unit of an outcome in a table, and by what a trial's number is multiplied for it. */
+/** Returns an outcome's table unit and the factor that converts a trial's value to it. */
 export function unitOf(
   counted: Counted | undefined,
   { nodes, params }: Scenario,

@@ -11,7 +11,7 @@ export const calm: Find = ({ scenario }) => {
   take()
   let falsePairs = 0
   for (let round = SETTLED_ROUNDS; round < end; round++) {
-    // In a round's first tick each node goes through its list, before it hears anything new.
+    // Sample after the round's first tick, in which nodes check their timeouts before any message arrives.
     cluster.run(round * ticksPerRound + 1)
     falsePairs += countUnbelieved(cluster)
   }

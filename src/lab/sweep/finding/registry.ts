@@ -6,7 +6,7 @@ import { spreading } from './spreading.ts'
 import { telling } from './telling.ts'
 import { weighing } from './weighing.ts'
 
-/** How each measure finds out, by its name. */
+/** The function that runs a trial of each measure, by name. */
 export const FINDING: Readonly<Record<string, Find>> = {
   noticing,
   spreading,

@@ -4,14 +4,14 @@ import { createCounter } from '../../tally.ts'
 import { CALM_ROUNDS, type Find, LONGEST_ROUNDS, SETTLED_ROUNDS } from '../measure.ts'
 
 export const weighing: Find = ({ scenario, tick, node }) => {
-  if (node === null) throw new Error('nobody was killed')
+  if (node === null) throw new Error('the trial has no victim')
   const { ticksPerRound } = scenario.params
   const { recordOf, take } = createCounter(scenario.nodes, 0)
   const fleet = openCluster({ scenario, recordOf })
   fleet.run(SETTLED_ROUNDS * ticksPerRound)
   take()
   fleet.run((SETTLED_ROUNDS + CALM_ROUNDS) * ticksPerRound)
-  const calm = take()
+  const steady = take()
   fleet.run(tick)
   const paused = take()
   const isFinal = knowsDeath(scenario)
@@ -19,9 +19,9 @@ export const weighing: Find = ({ scenario, tick, node }) => {
   const end = isFinal ? allDead : allDoubt
   return {
     noticed: end === null ? null : end - tick,
-    // Where a doubt is all there is, it is what the others act upon.
-    falseDeaths: isFinal ? calm.buried : calm.doubted,
+    // If the protocol never declares members dead, the others act on suspicion, so count that.
+    falseDeaths: isFinal ? steady.buried : steady.doubted,
     pausedDeaths: Math.min(1, isFinal ? paused.buried : paused.doubted),
-    bytes: calm.sentBytes,
+    bytes: steady.sentBytes,
   }
 }

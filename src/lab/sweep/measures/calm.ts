@@ -1,6 +1,6 @@
 import { type Measure, SETTLED_ROUNDS } from '../measure.ts'
 
-/** A cluster in which nobody dies: whom it doubts all the same, and what it costs, over all nodes. */
+/** False positives and traffic, summed over all nodes, in a cluster without failures. */
 export const calm: Measure = {
   name: 'calm',
   outcomes: {

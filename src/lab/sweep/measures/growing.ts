@@ -1,6 +1,6 @@
 import { type Measure, SETTLED_ROUNDS } from '../measure.ts'
 
-/** What it costs until all know one new stamp, among thousands too: rounds, messages and what these weigh. */
+/** The rounds, messages and bytes until every node has one new stamp. Works for thousands of nodes. */
 export const growing: Measure = {
   name: 'growing',
   outcomes: { allKnow: 'rounds', messages: 'told', bytes: 'weight' },

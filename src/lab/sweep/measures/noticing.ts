@@ -1,7 +1,7 @@
 import { withAction } from '../../../core/scenario.ts'
 import { type Measure, SETTLED_ROUNDS } from '../measure.ts'
 
-/** Some member is killed at some moment: how long it takes the others to find out, in ticks. */
+/** Detection time in ticks, after a random member is killed at a random moment. */
 export const noticing: Measure = {
   name: 'noticing',
   outcomes: { firstSuspicion: 'ticks', allSuspicion: 'ticks', firstDead: 'ticks', allDead: 'ticks' },

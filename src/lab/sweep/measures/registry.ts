@@ -6,5 +6,5 @@ import { spreading } from './spreading.ts'
 import { telling } from './telling.ts'
 import { weighing } from './weighing.ts'
 
-/** Everything that can be measured; `finding/registry.ts` says how. */
+/** All measures. `run-trial.ts` has their implementations. */
 export const MEASURES: readonly Measure[] = [noticing, spreading, telling, calm, weighing, growing]

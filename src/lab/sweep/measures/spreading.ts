@@ -1,6 +1,6 @@
 import { type Measure, SETTLED_ROUNDS } from '../measure.ts'
 
-/** Some member tells something new, and all are to hear of it: in which round they have, if it says so in the first. */
+/** The round in which half and all of the nodes have a random member's update, if it is issued in round 1. */
 export const spreading: Measure = {
   name: 'spreading',
   outcomes: { allKnow: 'rounds', halfKnow: 'rounds' },

@@ -1,6 +1,6 @@
 import type { Measure } from '../measure.ts'
 
-/** A rumour is told until nobody cares: whom it missed, what it cost, and in which round somebody heard it last. */
+/** The residue, traffic and delay (in rounds) of a rumour that spreads until it dies out. */
 export const telling: Measure = {
   name: 'telling',
   outcomes: { residue: 'missed', traffic: 'told', lastHeard: 'rounds' },

@@ -4,21 +4,21 @@ import type { Scenario } from '../../../core/scenario.ts'
 import { withAction } from '../../../core/scenario.ts'
 import { CALM_ROUNDS, type Measure, SETTLED_ROUNDS } from '../measure.ts'
 
-/** When the pause begins that the cluster may have scheduled, in rounds. */
+/** The round in which the scenario's pause, if any, begins. */
 export const PAUSE_ROUND = SETTLED_ROUNDS + CALM_ROUNDS
-/** So long after a pause all believe each other live again, or never will. */
+/** This many rounds after a pause the cluster has recovered, if it ever will. */
 const RECOVERY_ROUNDS = 30
 
 /**
- * What a timeout is weighed by, in one run: whom nobody should have given up while all was well, whether a member that paused
- * was given up, and how long it takes all to find out that one is dead.
+ * The trade-off of a timeout, in one run: false positives while healthy, whether a paused member is declared
+ * dead, and the time until all detect a real failure.
  */
 export const weighing: Measure = {
   name: 'weighing',
   outcomes: { noticed: 'ticks', falseDeaths: 'alarms', pausedDeaths: 'pauses', bytes: 'bytes' },
   prepare(scenario, dice) {
     const { nodes, actions, params } = scenario
-    const paused = { ...scenario, actions: actions.map((action) => anywhere(action, scenario, dice)) }
+    const paused = { ...scenario, actions: actions.map((action) => randomizePause(action, scenario, dice)) }
     const pauseTicks = Math.max(0, ...actions.filter(isPause).map(({ forTicks }) => Number(forTicks)))
     const calmTick = PAUSE_ROUND * params.ticksPerRound + pauseTicks
     const tick = calmTick + RECOVERY_ROUNDS * params.ticksPerRound + dice.below(params.ticksPerRound)
@@ -31,8 +31,8 @@ function isPause({ kind }: Action): boolean {
   return kind === 'freeze'
 }
 
-/** A pause strikes anybody, at any moment of a round. */
-function anywhere(action: Action, { nodes, params }: Scenario, dice: Dice): Action {
+/** Moves a pause to a random node and a random tick of its round. */
+function randomizePause(action: Action, { nodes, params }: Scenario, dice: Dice): Action {
   return isPause(action)
     ? { ...action, at: action.at + dice.below(params.ticksPerRound), node: dice.below(nodes) }
     : action
