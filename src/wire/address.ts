@@ -1,4 +1,6 @@
-/** Where a process can be reached: an IP address, written as everybody writes it, and a port. */
+/** Parses and formats IP addresses and ports. */
+
+/** An IP address in its usual text form, and a port. */
 export interface Address {
   readonly host: string
   readonly port: number
@@ -6,10 +8,10 @@ export interface Address {
 
 const IPV4_BYTES = 4
 const IPV6_BYTES = 16
-/** The first twelve bytes of an IPv4 address that is written as one of IPv6. */
+/** The 12-byte prefix of an IPv4-mapped IPv6 address. */
 const MAPPED = '0,0,0,0,0,0,0,0,0,0,255,255'
 
-/** The IP address of 4 or 16 bytes, or null when they are none. */
+/** Formats 4 or 16 bytes as an IP address. Returns null for any other length. */
 export function hostOf(bytes: Uint8Array): string | null {
   if (bytes.length === IPV4_BYTES) return bytes.join('.')
   if (bytes.length !== IPV6_BYTES) return null
@@ -20,7 +22,7 @@ export function hostOf(bytes: Uint8Array): string | null {
   return canonical(groups.join(':'))
 }
 
-/** The bytes of an IP address as `hostOf` writes it. */
+/** Converts an IP address in canonical form to bytes. */
 export function bytesOf(host: string): Uint8Array {
   if (!host.includes(':')) return Uint8Array.from(host.split('.'), Number)
   const [left = [], right = []] = host.split('::').map((side) => side.split(':').filter(Boolean))
@@ -29,13 +31,13 @@ export function bytesOf(host: string): Uint8Array {
   return Uint8Array.from(groups.flatMap((group) => [group >> 8, group & 0xff]))
 }
 
-/** An IP address as a socket names it, written as `hostOf` would. */
+/** Converts an IP address as a socket reports it to canonical form. */
 export function canonical(host: string): string {
   const [address = ''] = host.replace(/^::ffff:(?=\d+\.)/i, '').split('%')
   return address.includes(':') ? new URL(`http://[${address}]`).hostname.slice(1, -1) : address
 }
 
-/** `host:port`, or `[host]:port` where the host is an IPv6 address; null when it is not written so. */
+/** Parses `host:port`, or `[host]:port` for IPv6. Returns null if the text is neither. */
 export function readAddress(text: string): Address | null {
   const [, six, other, digits] = /^(?:\[([\da-f:.]+)\]|([^:[\]\s]+)):(\d{1,5})$/i.exec(text) ?? []
   const host = six ?? other
@@ -43,7 +45,7 @@ export function readAddress(text: string): Address | null {
   return host === undefined || port > 65_535 ? null : { host, port }
 }
 
-/** An address as `readAddress` reads it. */
+/** Formats an address as `host:port`, or `[host]:port` for IPv6. */
 export function writeAddress({ host, port }: Address): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }

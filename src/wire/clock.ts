@@ -1,18 +1,18 @@
-/** Real time, in the ticks of a scenario. Here alone, of all that runs a node, a clock is read and a timer is set. */
+/** Maps real time to scenario ticks. No other code that runs a node reads a clock or sets a timer. */
 import type { Pace } from '../core/clock.ts'
 
 export interface RealClock {
-  /** The tick that it is. */
+  /** Returns the current tick. */
   tick(): number
-  /** Calls once, as soon as a tick has come, in place of whatever was to be called before. */
+  /** Schedules a callback for a tick, replacing any earlier one. */
   wakeAt(tick: number, action: () => void): void
   stop(): void
 }
 
-/** No timer of Node's lasts longer. */
-const LONGEST_MS = 2_147_483_647
+/** The longest delay that Node's timers support. */
+const MAX_DELAY_MS = 2_147_483_647
 
-/** A clock that begins now, at tick 0. */
+/** Creates a clock that starts now, at tick 0. */
 export function createClock({ roundMs, ticksPerRound }: Pace): RealClock {
   const ms = createStopwatch()
   let timer: NodeJS.Timeout | undefined
@@ -24,26 +24,26 @@ export function createClock({ roundMs, ticksPerRound }: Pace): RealClock {
         if (tickAt(ms()) >= tick) action()
         else wakeAt(tick, action)
       },
-      Math.min(LONGEST_MS, Math.max(0, waitMs)),
+      Math.min(MAX_DELAY_MS, Math.max(0, waitMs)),
     )
   }
   const tickAt = (now: number): number => Math.floor((now * ticksPerRound) / roundMs)
   return { tick: () => tickAt(ms()), wakeAt, stop: () => clearTimeout(timer) }
 }
 
-/** Tells the milliseconds since it was made. */
+/** Returns a function that gives the milliseconds elapsed since this call. */
 export function createStopwatch(): () => number {
   const startMs = performance.now()
   return () => performance.now() - startMs
 }
 
-/** Calls once after so many milliseconds, unless it is called off by what this returns. */
+/** Calls `action` after `ms` milliseconds. Returns a function that cancels. */
 export function after(ms: number, action: () => void): () => void {
   const timer = setTimeout(action, ms)
   return () => clearTimeout(timer)
 }
 
-/** Milliseconds since 1970: no two processes of one machine that follow each other begin with the same. */
+/** Returns the Unix time in milliseconds, which differs between successive processes on one machine. */
 export function epochMs(): number {
   return Date.now()
 }

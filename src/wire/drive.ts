@@ -1,8 +1,3 @@
-/**
- * Drives a host by real time. A tick is opened when something is due in it: a timer, or a message that has come in. Ticks
- * that have gone by meanwhile are not made up for: the host goes on as after a pause, with the timers that are overdue
- * first, as a process does that was stopped and continued.
- */
 import { NEVER } from '../core/clock.ts'
 import type { Message } from '../core/protocol.ts'
 import type { Host } from '../fleet/node/host.ts'
@@ -11,32 +6,36 @@ import { SELF } from './members/book.ts'
 import type { Heard } from './translate-in.ts'
 
 export interface Drive {
-  /** Hands the node a message, which it reads as soon as it can. */
-  hear(from: number, heard: Heard): void
-  /** Lets the node say good-bye, after which it does nothing more. */
+  /** Queues a message for the node to handle as soon as possible. */
+  hear(from: number, incoming: Heard): void
+  /** Makes the node announce that it is leaving, and stops it. */
   leave(): void
 }
 
 export interface DriveOptions {
   readonly host: Host
   readonly clock: RealClock
-  /** The member through which the node joins; left out, it waits for others to join. */
+  /** The member to join through. Without one, the node waits for others to join it. */
   readonly through?: number | undefined
   deliver(message: Message): void
-  /** Called after each tick that was opened. */
+  /** Called after each tick that ran. */
   look(): void
-  /** Called when there are no more ticks: of a millisecond each they last for 24 days. */
+  /** Called when the tick counter runs out, after 24 days at one tick per millisecond. */
   over(): void
 }
 
-/** Starts the node. */
+/**
+ * Starts a host and drives it in real time. A tick runs only when a timer or a message is due. Missed ticks
+ * are not replayed: the host resumes as after a pause, overdue timers first, like a process that was stopped
+ * and continued.
+ */
 export function drive({ host, clock, through, deliver, look, over }: DriveOptions): Drive {
-  /** Ticks before this one are over. */
+  /** The first tick that has not run yet. */
   let opened = 0
   let seq = 0
   let hasLeft = false
   const now = (): number => Math.max(opened, clock.tick())
-  const turn = (): void => {
+  const runTick = (): void => {
     const tick = now()
     if (tick >= NEVER - 1) {
       over()
@@ -46,17 +45,17 @@ export function drive({ host, clock, through, deliver, look, over }: DriveOption
     opened = tick + 1
     for (const message of messages) deliver(message)
     look()
-    plan(wakeTick)
+    scheduleTick(wakeTick)
   }
-  const plan = (tick: number): void => clock.wakeAt(Math.max(tick, opened), turn)
+  const scheduleTick = (tick: number): void => clock.wakeAt(Math.max(tick, opened), runTick)
 
   host.start({ tick: opened, firstSeq: 0, ...(through === undefined ? {} : { through }) }, null)
-  plan(opened)
+  scheduleTick(opened)
   return {
-    hear(from, heard) {
+    hear(from, incoming) {
       if (hasLeft) return
-      host.receive({ from, to: SELF, seq: seq++, ...heard, bytes: 0, sentTick: opened, dueTick: opened })
-      plan(opened)
+      host.receive({ from, to: SELF, seq: seq++, ...incoming, bytes: 0, sentTick: opened, dueTick: opened })
+      scheduleTick(opened)
     },
     leave() {
       hasLeft = true

@@ -1,7 +1,3 @@
-/**
- * The first words to a cluster: an empty list, which nobody minds and everybody answers with their own. It tells whether
- * anybody is there, who, and what versions they want to hear of: a member that speaks other versions is not let in.
- */
 import { type Address, writeAddress } from './address.ts'
 import type { Profile } from './codec/part.ts'
 import { type Member, writePushPull } from './codec/stream.ts'
@@ -11,19 +7,22 @@ import { fine, type SocketResult, trouble } from './sockets/trouble.ts'
 
 export interface Greeting {
   readonly members: readonly Member[]
-  /** Who answered. */
+  /** The member that replied. */
   readonly contact: Member
-  /** What one must say of oneself to be let in. */
+  /** The metadata and versions to advertise in order to be accepted. */
   readonly profile: Profile
-  /** The address of this machine as the other end saw it. */
+  /** This machine's address on the connection. */
   readonly localHost: string
-  /** What the program there adds to its list. */
+  /** The remote application's state. */
   readonly user: Uint8Array
 }
 
 const NOTHING = new Uint8Array(0)
 
-/** Greets whoever is at an address. */
+/**
+ * Sends an empty push/pull, which changes nothing and is answered with the full member list. The reply shows
+ * who is there and which protocol versions they use; a member with other versions would be rejected.
+ */
 export async function greet(at: Address): Promise<SocketResult<Greeting>> {
   const reply = await call(at, writePushPull({ join: false, members: [], user: NOTHING }))
   if (!reply.ok) return reply
@@ -33,7 +32,7 @@ export async function greet(at: Address): Promise<SocketResult<Greeting>> {
   if (speech.kind !== 'push-pull') return trouble({ what: 'not-understood', address, why: 'malformed' })
   const { members, user } = speech
   const alive = members.filter(({ state }) => state === 'alive')
-  // Who answers does not say its name. Where no address is the one that was called, any that is alive will do.
+  // The reply does not name its sender. If no member has the dialled address, any live one will do.
   const contact = alive.find((member) => writeAddress(member.address) === address) ?? alive[0]
   if (contact === undefined) return trouble({ what: 'no-members', address })
   return fine({
@@ -45,7 +44,7 @@ export async function greet(at: Address): Promise<SocketResult<Greeting>> {
   })
 }
 
-/** Who has a name already: another process that is not known to have left. */
+/** Returns the member at another address that already has this name and has not left. */
 export function namesake(members: readonly Member[], name: string, self: Address): Member | undefined {
   const isOther = ({ address }: Member): boolean => writeAddress(address) !== writeAddress(self)
   return members.find((member) => member.name === name && member.state !== 'left' && isOther(member))

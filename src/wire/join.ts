@@ -1,4 +1,4 @@
-/** Joins a real cluster. */
+/** Joins a real memberlist cluster: fetches its member list, opens the sockets and starts a node. */
 import { lookup } from 'node:dns/promises'
 import { hostname } from 'node:os'
 import type { Params } from '../core/parameter.ts'
@@ -16,27 +16,27 @@ import { type RealNode, startNode } from './node.ts'
 import { openSockets } from './sockets/sockets.ts'
 import { fine, type SocketResult, trouble } from './sockets/trouble.ts'
 
-/** The settings that memberlist ships with, by their names. */
+/** The names of memberlist's default configurations. */
 export const PROFILES = ['lan', 'wan', 'local'] as const
 
 export interface JoinOptions {
-  /** Where any member of the cluster is. */
+  /** The address of any member of the cluster. */
   readonly at: Address
-  /** Where to listen; null is any free port of the address from which the member is reached. */
+  /** Where to listen. Null means a free port on the interface that reaches the member. */
   readonly bind: Address | null
-  /** Null is the name of this machine and the port. */
+  /** Null means the host name and the port. */
   readonly name: string | null
   readonly profile: (typeof PROFILES)[number]
 }
 
-/** Ticks of a thousandth of a period: 1 ms, where a period is a second. */
-const FINEST: Params = { ticksPerRound: 1000, latencyMinTicks: 1, latencyMaxTicks: 1 }
-const EVERYWHERE = new Set(['0.0.0.0', '::'])
+/** A tick is a thousandth of a period: 1 ms for a period of one second. */
+const FINE_TIME_BASE: Params = { ticksPerRound: 1000, latencyMinTicks: 1, latencyMaxTicks: 1 }
+const WILDCARD_HOSTS = new Set(['0.0.0.0', '::'])
 
-/** Joins through a member, and runs until it is told to leave. */
+/** Joins through a member and runs until `leave` is called. */
 export async function join(
   options: JoinOptions,
-  tell: (news: AgentNews) => void,
+  emit: (news: AgentNews) => void,
 ): Promise<SocketResult<RealNode>> {
   const at = await resolve(options.at)
   if (!at.ok) return at
@@ -53,31 +53,31 @@ export async function join(
   })
   if (!sockets.ok) return sockets
   const { port } = sockets.value.address
-  const address = { host: EVERYWHERE.has(bind.value.host) ? localHost : bind.value.host, port }
-  const name = options.name ?? usualName(port)
+  const address = { host: WILDCARD_HOSTS.has(bind.value.host) ? localHost : bind.value.host, port }
+  const name = options.name ?? defaultName(port)
   const other = namesake(members, name, address)
   if (other !== undefined) {
     await sockets.value.close()
     return trouble({ what: 'name-taken', name, address: writeAddress(other.address) })
   }
 
-  const book = createBook(name, address, greeting.value.profile)
-  const through = book.enter(contact.name)
-  book.note(through, contact.address, contact.profile)
-  tell({ event: 'joined', name, address: writeAddress(address), through: contact.name })
+  const directory = createBook(name, address, greeting.value.profile)
+  const through = directory.enter(contact.name)
+  directory.note(through, contact.address, contact.profile)
+  emit({ event: 'joined', name, address: writeAddress(address), through: contact.name })
   node = startNode({
     scenario: scenarioOf(options.profile, name),
-    book,
+    book: directory,
     sockets: sockets.value,
     through,
     user,
-    tell,
+    tell: emit,
   })
   return fine(node)
 }
 
-/** The name of this machine, as far as Serf takes it, and the port. */
-function usualName(port: number): string {
+/** Returns the host name, reduced to what Serf accepts, followed by the port. */
+function defaultName(port: number): string {
   const machine = hostname().replaceAll(/[^A-Za-z0-9.-]/g, '-')
   return `${machine.slice(0, 100)}-${port}`
 }
@@ -91,7 +91,7 @@ async function resolve({ host, port }: Address): Promise<SocketResult<Address>> 
   }
 }
 
-/** What the node runs. Its dice are its own: no two nodes and no two starts have the same. */
+/** Returns the scenario that the node runs. The seed differs for every node and every start. */
 export function scenarioOf(profile: JoinOptions['profile'], name: string): Scenario {
   const preset = swimDeclaration.presets?.find((candidate) => candidate.name === profile)?.params
   const scenario = readScenario(
@@ -99,7 +99,7 @@ export function scenarioOf(profile: JoinOptions['profile'], name: string): Scena
       protocol: swimDeclaration.name,
       nodes: INDEXES,
       seed: checksum(new TextEncoder().encode(`${name} ${epochMs()}`)),
-      params: { ...preset, ...FINEST },
+      params: { ...preset, ...FINE_TIME_BASE },
     },
     LOCAL_REGISTRY,
   )

@@ -1,4 +1,4 @@
-/** What there is to tell of a node of ours among real ones. */
+/** The events that a node in a real cluster reports, derived from changes to its member list. */
 import { BELIEFS, type Belief, type Members } from '../core/belief.ts'
 import { writeAddress } from './address.ts'
 import { type Book, MEMBERS, SELF } from './members/book.ts'
@@ -10,56 +10,56 @@ export type AgentNews =
       readonly address: string
       readonly through: string
     }
-  /** The node believes something else of a member. */
+  /** The node's belief about a member changed. */
   | {
       readonly event: 'belief'
       readonly member: string
       readonly address: string
       readonly was: Belief
       readonly belief: Belief
-      /** The member's incarnation; null when it is not in the list. */
+      /** The member's incarnation, or null if it is not in the list. */
       readonly incarnation: number | null
     }
-  /** Somebody doubted the node itself, and it has objected. */
+  /** The node was suspected and has refuted it. */
   | { readonly event: 'refuted'; readonly incarnation: number }
-  /** There is no room for another name. */
+  /** The member directory is full. */
   | { readonly event: 'full'; readonly members: number }
-  /** There are no more ticks. */
+  /** The tick counter has run out. */
   | { readonly event: 'over' }
   | { readonly event: 'left' }
 
-/** Watches a node's list, and tells what has changed each time that it is called. */
-export function watch(members: () => Members, book: Book, tell: (news: AgentNews) => void): () => void {
-  const told = new Uint8Array(MEMBERS)
+/** Returns a function that emits an event for each change to the member list since its last call. */
+export function watch(members: () => Members, directory: Book, emit: (news: AgentNews) => void): () => void {
+  const reported = new Uint8Array(MEMBERS)
   let incarnation = 1
   let isFull = false
   return () => {
     const { beliefs, stamps } = members()
     const own = stamps[SELF] as number
-    if (own > incarnation) tell({ event: 'refuted', incarnation: own })
+    if (own > incarnation) emit({ event: 'refuted', incarnation: own })
     incarnation = own
     for (let member = SELF + 1; member < MEMBERS; member++) {
-      if (beliefs[member] === told[member]) continue
-      const [was, belief] = [wordOf(told, member), wordOf(beliefs, member)]
-      told[member] = beliefs[member] as number
+      if (beliefs[member] === reported[member]) continue
+      const [was, belief] = [beliefName(reported, member), beliefName(beliefs, member)]
+      reported[member] = beliefs[member] as number
       const stamp = stamps[member] as number
-      const address = book.whereIs(member)
-      tell({
+      const address = directory.whereIs(member)
+      emit({
         event: 'belief',
-        member: book.nameOf(member),
+        member: directory.nameOf(member),
         address: address ? writeAddress(address) : '',
         was,
         belief,
         incarnation: Number.isFinite(stamp) ? stamp : null,
       })
     }
-    if (book.turnedAway > 0 && !isFull) {
+    if (directory.turnedAway > 0 && !isFull) {
       isFull = true
-      tell({ event: 'full', members: MEMBERS })
+      emit({ event: 'full', members: MEMBERS })
     }
   }
 }
 
-function wordOf(beliefs: Uint8Array, member: number): Belief {
+function beliefName(beliefs: Uint8Array, member: number): Belief {
   return BELIEFS[beliefs[member] as number] as Belief
 }

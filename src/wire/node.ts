@@ -1,6 +1,6 @@
 /**
- * One node of ours among real ones: the host that runs it everywhere else, here driven by real time, and between the two
- * the sockets, the translation and the book of names. Nothing that the protocol does is done here.
+ * Runs a SWIM node in a real cluster. It connects the simulator's host, driven in real time, to the sockets,
+ * the message translation and the member directory. No protocol logic lives here.
  */
 import { LIVE } from '../core/belief.ts'
 import type { Message } from '../core/protocol.ts'
@@ -26,7 +26,7 @@ import { destinationOf, membersOf, partsOf, wantsChecksum } from './translate-ou
 
 export interface RealNode {
   readonly ears: Ears
-  /** Says good-bye, and closes the sockets. */
+  /** Leaves the cluster and closes the sockets. */
   leave(): Promise<void>
 }
 
@@ -34,19 +34,19 @@ export interface RealNodeOptions {
   readonly scenario: Scenario
   readonly book: Book
   readonly sockets: Sockets
-  /** The member through which it joins; left out, it waits for others to join. */
+  /** The member to join through. Without one, the node waits for others to join it. */
   readonly through?: number
-  /** What the program at the other end has added to its list so far. */
+  /** The remote application's state from the first push/pull. */
   readonly user: Uint8Array
   tell(news: AgentNews): void
 }
 
-/** How long Serf has to hear that a member means to leave, before it leaves. */
+/** The time that Serf gets to receive the leave intent before the node leaves. */
 const INTENT_MS = 250
 
 const NOTHING = new Uint8Array(0)
 
-/** Starts a node, which joins at once if it knows anybody. */
+/** Starts a node. It joins immediately if `through` is given. */
 export function startNode({ scenario, book, sockets, through, user, tell }: RealNodeOptions): RealNode {
   const { roundMs, ticksPerRound } = scenario.params
   const host = createHost({ scenario, faults: [], protocol: swim, node: SELF, records: false })
@@ -56,17 +56,17 @@ export function startNode({ scenario, book, sockets, through, user, tell }: Real
   const send = (to: Address, parts: readonly Part[], checked: boolean): void => {
     for (const datagram of writeDatagrams(parts.map(writePart), checked)) sockets.send(to, datagram)
   }
-  const listIn = ({ body }: Message, join: boolean): Uint8Array =>
+  const encodeList = ({ body }: Message, join: boolean): Uint8Array =>
     writePushPull({ join, members: membersOf((body as SwimBody).updates, book), user: NOTHING })
-  const hearList = (from: number, kind: number, { members, user: added }: PushPull): void => {
+  const receiveList = (from: number, kind: number, { members, user: added }: PushPull): void => {
     serfTime = Math.max(serfTime, timeIn(added))
-    driven.hear(from, heardList(kind, members, book))
+    driver.hear(from, heardList(kind, members, book))
   }
-  /** Lists travel by streams, and pings too when datagrams bring no answer. */
+  /** Member lists go over TCP, as do fallback pings after UDP gets no ack. */
   const deliver = (message: Message): void => {
     const { to, kind, transport } = message
     if (kind === PUSH_PULL_REPLY) {
-      guests.at(to)?.reply?.(listIn(message, false))
+      guests.at(to)?.reply?.(encodeList(message, false))
       return
     }
     const destination = destinationOf(message, book, guests)
@@ -75,28 +75,28 @@ export function startNode({ scenario, book, sockets, through, user, tell }: Real
     else if (transport === 'stream') void pingByStream(destination, message)
     else send(destination, partsOf(message, book, guests), wantsChecksum(message, book))
   }
-  /** Who does not answer a list is called again when the protocol calls again. */
+  /** A failed push/pull is not retried here; the protocol schedules the next one. */
   const exchange = async (destination: Address, message: Message): Promise<void> => {
     const isJoin = (message.body as SwimBody).address === ANYWHERE
-    const reply = await call(destination, listIn(message, isJoin))
+    const reply = await call(destination, encodeList(message, isJoin))
     if (reply.ok && reply.value.speech.kind === 'push-pull')
-      hearList(message.to, PUSH_PULL_REPLY, reply.value.speech)
+      receiveList(message.to, PUSH_PULL_REPLY, reply.value.speech)
   }
 
   const pingByStream = async (destination: Address, message: Message): Promise<void> => {
     const [ping] = partsOf(message, book, guests)
     const reply = ping && (await call(destination, writePart(ping)))
     if (!reply?.ok || reply.value.speech.kind !== 'ack') return
-    for (const heard of heardIn([reply.value.speech], book, guests))
-      driven.hear(message.to, { ...heard, transport: 'stream' })
+    for (const incoming of heardIn([reply.value.speech], book, guests))
+      driver.hear(message.to, { ...incoming, transport: 'stream' })
   }
 
   const clock = createClock({ roundMs, ticksPerRound })
   const look = watch(() => host.members(), book, tell)
   const over = (): void => tell({ event: 'over' })
-  const driven = drive({ host, clock, through, deliver, look, over })
+  const driver = drive({ host, clock, through, deliver, look, over })
 
-  const tellSerf = async (): Promise<void> => {
+  const sendLeaveIntent = async (): Promise<void> => {
     const intent = leaveIntent(book.nameOf(SELF), serfTime + 1)
     host.members().beliefs.forEach((belief, member) => {
       const address = book.whereIs(member)
@@ -113,22 +113,22 @@ export function startNode({ scenario, book, sockets, through, user, tell }: Real
         const member = book.memberAt(from)
         if (member === SELF) return
         const sender = member === NOBODY ? guests.seat({ name: '', address: from, reply: null }) : member
-        for (const heard of heardIn(parts.value, book, guests)) driven.hear(sender, heard)
+        for (const incoming of heardIn(parts.value, book, guests)) driver.hear(sender, incoming)
       },
       speech(speech, from, reply) {
         if (speech.kind === 'push-pull') {
-          hearList(guests.seat({ name: '', address: from, reply }), PUSH_PULL, speech)
+          receiveList(guests.seat({ name: '', address: from, reply }), PUSH_PULL, speech)
           return true
         }
-        // Who asks by a stream whether one is there gets its answer from the process, as in memberlist.
+        // As in memberlist, a TCP ping is acked directly, without going through the protocol.
         const isForUs = speech.kind === 'ping' && ['', book.nameOf(SELF)].includes(speech.node)
         if (isForUs) reply(writePart({ kind: 'ack', seq: speech.seq }))
         return isForUs
       },
     },
     async leave() {
-      if (isSerf(book.saidBy(SELF))) await tellSerf()
-      driven.leave()
+      if (isSerf(book.saidBy(SELF))) await sendLeaveIntent()
+      driver.leave()
       await sockets.close()
     },
   }

@@ -1,5 +1,3 @@
-/** From what real members say to the messages of our own protocol. */
-
 import type { Transport } from '../core/protocol.ts'
 import { accusationOf, aliveOf, type Update } from '../protocols/swim/update.ts'
 import { ACK, ANYWHERE, GOSSIP, NACK, PING, PING_REQ, type SwimBody } from '../protocols/swim/wire.ts'
@@ -9,14 +7,14 @@ import type { Member } from './codec/stream.ts'
 import { type Book, NOBODY, SELF } from './members/book.ts'
 import type { Guests } from './members/guests.ts'
 
-/** A message of our protocol, and how it came. */
+/** An incoming message in the simulator's form, with its transport. */
 export interface Heard {
   readonly kind: number
   readonly body: SwimBody
   readonly transport?: Transport
 }
 
-const NOTHING: SwimBody = {
+const EMPTY_BODY: SwimBody = {
   address: ANYWHERE,
   ping: 0,
   incarnation: 0,
@@ -27,52 +25,55 @@ const NOTHING: SwimBody = {
 }
 
 /**
- * What the parts of a datagram say. Each question and each answer is a message of its own, and the first takes the news
- * along; news alone is gossip. What is meant for a process of another name is not heard.
+ * Translates the parts of a datagram. Each ping, ping-req, ack or nack becomes a message, and the first
+ * piggybacks the updates. Updates alone become a gossip message. Pings for another name are dropped.
  */
-export function heardIn(parts: readonly Part[], book: Book, guests: Guests): readonly Heard[] {
-  const heads = parts.flatMap((part) => headOf(part, book, guests) ?? [])
-  const updates = parts.flatMap((part) => updateOf(part, book) ?? [])
+export function heardIn(parts: readonly Part[], directory: Book, guests: Guests): readonly Heard[] {
+  const heads = parts.flatMap((part) => incomingProbe(part, directory, guests) ?? [])
+  const updates = parts.flatMap((part) => partToUpdate(part, directory) ?? [])
   const [first, ...rest] = heads
   if (first !== undefined) return [{ ...first, body: { ...first.body, updates } }, ...rest]
-  return updates.length > 0 ? [{ kind: GOSSIP, body: { ...NOTHING, updates } }] : []
+  return updates.length > 0 ? [{ kind: GOSSIP, body: { ...EMPTY_BODY, updates } }] : []
 }
 
-/** A list that came by a stream, as a message of one of the two kinds that carry one. */
-export function heardList(kind: number, members: readonly Member[], book: Book): Heard {
-  return { kind, body: { ...NOTHING, updates: members.flatMap((member) => entryOf(member, book) ?? []) } }
+/** Translates a member list from a stream into a push/pull request or reply. */
+export function heardList(kind: number, members: readonly Member[], directory: Book): Heard {
+  return {
+    kind,
+    body: { ...EMPTY_BODY, updates: members.flatMap((member) => entryToUpdate(member, directory) ?? []) },
+  }
 }
 
-function headOf(part: Part, book: Book, guests: Guests): Heard | null {
+function incomingProbe(part: Part, directory: Book, guests: Guests): Heard | null {
   switch (part.kind) {
     case 'ping': {
-      const isForUs = part.node === '' || part.node === book.nameOf(SELF)
-      return isForUs ? { kind: PING, body: { ...NOTHING, ping: part.seq } } : null
+      const isForUs = part.node === '' || part.node === directory.nameOf(SELF)
+      return isForUs ? { kind: PING, body: { ...EMPTY_BODY, ping: part.seq } } : null
     }
     case 'indirect-ping': {
       const { seq, node, target, nack } = part
-      const member = book.find(node)
+      const member = directory.find(node)
       const index = member === NOBODY ? guests.seat({ name: node, address: target, reply: null }) : member
-      return { kind: PING_REQ, body: { ...NOTHING, ping: seq, target: index, nack } }
+      return { kind: PING_REQ, body: { ...EMPTY_BODY, ping: seq, target: index, nack } }
     }
     case 'ack':
-      return { kind: ACK, body: { ...NOTHING, ping: part.seq } }
+      return { kind: ACK, body: { ...EMPTY_BODY, ping: part.seq } }
     case 'nack':
-      return { kind: NACK, body: { ...NOTHING, ping: part.seq } }
+      return { kind: NACK, body: { ...EMPTY_BODY, ping: part.seq } }
     default:
       return null
   }
 }
 
-function updateOf(part: Part, book: Book): Update | null {
+function partToUpdate(part: Part, directory: Book): Update | null {
   switch (part.kind) {
     case 'alive':
-      return aliveIn(part.node, part.incarnation, part.address, part.profile, book)
+      return aliveIn(part.node, part.incarnation, part.address, part.profile, directory)
     case 'suspect':
     case 'dead': {
-      // Accusations of the unknown tell memberlist nothing.
-      const member = book.find(part.node)
-      const from = member === NOBODY ? NOBODY : book.enter(part.from)
+      // memberlist ignores accusations against unknown members.
+      const member = directory.find(part.node)
+      const from = member === NOBODY ? NOBODY : directory.enter(part.from)
       return from === NOBODY ? null : accusationOf(part.kind, member, part.incarnation, from)
     }
     default:
@@ -80,11 +81,11 @@ function updateOf(part: Part, book: Book): Update | null {
   }
 }
 
-/** An entry of a list; who is suspect or dead in it is accused by whoever hears it. */
-function entryOf(entry: Member, book: Book): Update | null {
+/** Translates a list entry. For a suspect or dead entry, the receiver counts as the accuser. */
+function entryToUpdate(entry: Member, directory: Book): Update | null {
   const { name, state, incarnation, address, profile } = entry
-  if (state === 'alive') return aliveIn(name, incarnation, address, profile, book)
-  const member = book.find(name)
+  if (state === 'alive') return aliveIn(name, incarnation, address, profile, directory)
+  const member = directory.find(name)
   if (member === NOBODY) return null
   if (state === 'left') return accusationOf('dead', member, incarnation, member)
   return accusationOf(state, member, incarnation, SELF)
@@ -95,12 +96,13 @@ function aliveIn(
   incarnation: number,
   address: Address,
   profile: Profile,
-  book: Book,
+  directory: Book,
 ): Update | null {
-  const [least, most] = profile.versions
-  // memberlist does not believe in a member that speaks no version.
-  if (least !== undefined && most !== undefined && (least === 0 || least > most)) return null
-  const member = book.enter(name)
-  const noted = member === NOBODY ? null : book.note(member, address, profile)
+  const [minVersion, maxVersion] = profile.versions
+  // memberlist rejects a member with an invalid version range.
+  if (minVersion !== undefined && maxVersion !== undefined && (minVersion === 0 || minVersion > maxVersion))
+    return null
+  const member = directory.enter(name)
+  const noted = member === NOBODY ? null : directory.note(member, address, profile)
   return noted === null ? null : aliveOf(member, incarnation, noted.address, noted.profile)
 }

@@ -1,4 +1,3 @@
-/** From the messages of our own protocol to what real members understand. */
 import type { Outgoing } from '../core/protocol.ts'
 import type { Update } from '../protocols/swim/update.ts'
 import { ACK, NACK, PING, PING_REQ, type SwimBody } from '../protocols/swim/wire.ts'
@@ -8,47 +7,53 @@ import type { Member } from './codec/stream.ts'
 import { type Book, SELF } from './members/book.ts'
 import type { Guests } from './members/guests.ts'
 
-/** From this version on a member understands checksums. */
+/** The first protocol version that supports checksums. */
 const CHECKSUM_VERSION = 5
 
-/** What a message says, part by part. */
-export function partsOf({ to, kind, body }: Outgoing, book: Book, guests: Guests): readonly Part[] {
+/** Translates an outgoing message into memberlist parts. */
+export function partsOf({ to, kind, body }: Outgoing, directory: Book, guests: Guests): readonly Part[] {
   const { updates } = body as SwimBody
-  const head = headOf(to, kind, body as SwimBody, book, guests)
-  const news = updates.flatMap((update) => newsOf(update, book) ?? [])
+  const head = outgoingProbe(to, kind, body as SwimBody, directory, guests)
+  const news = updates.flatMap((update) => updateToPart(update, directory) ?? [])
   return head === null ? news : [head, ...news]
 }
 
-/** A list, as a stream carries it. */
-export function membersOf(updates: readonly Update[], book: Book): readonly Member[] {
-  return updates.flatMap((update) => entryOf(update, book) ?? [])
+/** Translates updates into the member list of a push/pull. */
+export function membersOf(updates: readonly Update[], directory: Book): readonly Member[] {
+  return updates.flatMap((update) => updateToEntry(update, directory) ?? [])
 }
 
-/** Where a message goes; undefined when nobody knows. */
-export function destinationOf({ to, body }: Outgoing, book: Book, guests: Guests): Address | undefined {
+/** Returns a message's destination, or undefined if it is unknown. */
+export function destinationOf({ to, body }: Outgoing, directory: Book, guests: Guests): Address | undefined {
   const { address } = body as SwimBody
-  // The protocol knows where those are that it lists. The number 0 is one's own, and none of theirs.
-  const listed = address > 0 ? book.addressAt(address) : undefined
-  return guests.at(to)?.address ?? listed ?? book.whereIs(to)
+  // Prefer the address in the protocol's own list. Number 0 is the local address, never a peer's.
+  const listed = address > 0 ? directory.addressAt(address) : undefined
+  return guests.at(to)?.address ?? listed ?? directory.whereIs(to)
 }
 
-/** Whether the receiver wants a checksum. */
-export function wantsChecksum({ to }: Outgoing, book: Book): boolean {
-  const most = book.saidBy(to)?.versions[1] ?? 0
-  return most >= CHECKSUM_VERSION
+/** Whether the receiver supports checksums. */
+export function wantsChecksum({ to }: Outgoing, directory: Book): boolean {
+  const maxVersion = directory.saidBy(to)?.versions[1] ?? 0
+  return maxVersion >= CHECKSUM_VERSION
 }
 
-function headOf(to: number, kind: number, body: SwimBody, book: Book, guests: Guests): Part | null {
-  const seq = wrapped(body.ping)
-  const nameOf = (index: number): string => guests.at(index)?.name ?? book.nameOf(index)
+function outgoingProbe(
+  to: number,
+  kind: number,
+  body: SwimBody,
+  directory: Book,
+  guests: Guests,
+): Part | null {
+  const seq = toUint32(body.ping)
+  const nameOf = (index: number): string => guests.at(index)?.name ?? directory.nameOf(index)
   switch (kind) {
     case PING:
-      return { kind: 'ping', seq, node: nameOf(to), source: sourceOf(book) }
+      return { kind: 'ping', seq, node: nameOf(to), source: sourceOf(directory) }
     case PING_REQ: {
-      const target = book.whereIs(body.target)
+      const target = directory.whereIs(body.target)
       if (target === undefined) return null
       const asked = { node: nameOf(body.target), target, nack: body.nack }
-      return { kind: 'indirect-ping', seq, ...asked, source: sourceOf(book) }
+      return { kind: 'indirect-ping', seq, ...asked, source: sourceOf(directory) }
     }
     case ACK:
       return { kind: 'ack', seq }
@@ -59,33 +64,37 @@ function headOf(to: number, kind: number, body: SwimBody, book: Book, guests: Gu
   }
 }
 
-function newsOf({ word, member, incarnation, from, address, meta }: Update, book: Book): Part | null {
-  // Serf says that among its own messages, which memberlist only carries; nobody gives a node of ours that command.
+function updateToPart(
+  { word, member, incarnation, from, address, meta }: Update,
+  directory: Book,
+): Part | null {
+  // These belong to Serf's own messages, which memberlist only carries. A node in a real cluster is never
+  // given those commands.
   if (word === 'left' || word === 'whose') return null
-  const said = { node: book.nameOf(member), incarnation: wrapped(incarnation) }
-  if (word !== 'alive') return { kind: word, ...said, from: book.nameOf(from) }
-  const where = book.addressAt(address)
-  const profile = book.profileAt(meta)
+  const said = { node: directory.nameOf(member), incarnation: toUint32(incarnation) }
+  if (word !== 'alive') return { kind: word, ...said, from: directory.nameOf(from) }
+  const where = directory.addressAt(address)
+  const profile = directory.profileAt(meta)
   if (where === undefined || profile === undefined) return null
   return { kind: 'alive', ...said, address: where, profile }
 }
 
-function entryOf({ word, member, incarnation, from, ...said }: Update, book: Book): Member | null {
+function updateToEntry({ word, member, incarnation, from, ...said }: Update, directory: Book): Member | null {
   if (word === 'left' || word === 'whose') return null
   const isAlive = word === 'alive'
-  const address = isAlive ? book.addressAt(said.address) : book.whereIs(member)
-  const profile = isAlive ? book.profileAt(said.meta) : book.saidBy(member)
+  const address = isAlive ? directory.addressAt(said.address) : directory.whereIs(member)
+  const profile = isAlive ? directory.profileAt(said.meta) : directory.saidBy(member)
   if (address === undefined || profile === undefined) return null
   const state = word === 'dead' && from === member ? 'left' : word
-  return { name: book.nameOf(member), address, profile, incarnation: wrapped(incarnation), state }
+  return { name: directory.nameOf(member), address, profile, incarnation: toUint32(incarnation), state }
 }
 
-function sourceOf(book: Book): Source | null {
-  const address = book.whereIs(SELF)
-  return address === undefined ? null : { ...address, name: book.nameOf(SELF) }
+function sourceOf(directory: Book): Source | null {
+  const address = directory.whereIs(SELF)
+  return address === undefined ? null : { ...address, name: directory.nameOf(SELF) }
 }
 
-/** A number of 32 bits, which begins anew after the largest, as Go's do. */
-function wrapped(value: number): number {
+/** Wraps a number to 32 bits, like Go's uint32. */
+function toUint32(value: number): number {
   return value % (LARGEST + 1)
 }

@@ -1,18 +1,18 @@
-/** What the terminal is told. */
+/** Formats the events and errors of real clusters for the terminal. */
 import type { Belief } from '../core/belief.ts'
 import type { NoCapture } from './capture/pcap.ts'
 import type { Refusal } from './codec/refusal.ts'
 import type { AgentNews } from './news.ts'
 import type { Trouble } from './sockets/trouble.ts'
 
-const LONGEST = 200
+const MAX_LENGTH = 200
 
-/** A name or a text from elsewhere, without what a terminal would obey. */
+/** Makes untrusted text safe for a terminal: replaces control characters and limits the length. */
 export function plain(text: string): string {
-  return text.replaceAll(/[\p{C}\p{Z}]/gu, (sign) => (sign === ' ' ? sign : '\uFFFD')).slice(0, LONGEST)
+  return text.replaceAll(/[\p{C}\p{Z}]/gu, (sign) => (sign === ' ' ? sign : '\uFFFD')).slice(0, MAX_LENGTH)
 }
 
-const REFUSALS: Readonly<Record<Refusal, string>> = {
+const DECODE_ERRORS: Readonly<Record<Refusal, string>> = {
   truncated: 'is cut off',
   malformed: 'is no message of memberlist',
   'unknown-type': 'is of a type that memberlist does not have',
@@ -22,9 +22,9 @@ const REFUSALS: Readonly<Record<Refusal, string>> = {
   labelled: 'is for a cluster with a label',
 }
 
-/** What is wrong with bytes, as the rest of a sentence about them. */
+/** Describes a decoding error, as the predicate of a sentence about the bytes. */
 export function refusalInWords(why: Refusal): string {
-  return REFUSALS[why]
+  return DECODE_ERRORS[why]
 }
 
 const CAPTURES: Readonly<Record<NoCapture, string>> = {
@@ -33,12 +33,12 @@ const CAPTURES: Readonly<Record<NoCapture, string>> = {
   'link-type': 'was captured on a kind of link that is not known here: Ethernet, loopback and "any" are.',
 }
 
-/** Why a file is not shown. */
+/** Describes why a capture cannot be read. */
 export function captureInWords(path: string, why: NoCapture): string {
   return `${path} ${CAPTURES[why]}`
 }
 
-/** What the system says in one word, in more. */
+/** Explanations of system error codes. */
 const CODES: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'the connection is refused. Is an agent running there?',
   ECONNRESET: 'the connection is broken off. Is this the port for members, and not that for clients?',
@@ -49,7 +49,7 @@ const CODES: Readonly<Record<string, string>> = {
   EACCES: 'this user may not use it.',
 }
 
-/** What went wrong, as a sentence that a person can act on. */
+/** Describes a connection error in a sentence that the user can act on. */
 export function troubleInWords(trouble: Trouble): string {
   switch (trouble.what) {
     case 'no-answer':
@@ -79,13 +79,13 @@ export function troubleInWords(trouble: Trouble): string {
   }
 }
 
-/** What there is to tell. */
+/** Describes an event. */
 export function newsInWords(news: AgentNews): string {
   switch (news.event) {
     case 'joined':
       return `${news.name} listens at ${news.address} and joins through ${plain(news.through)}`
     case 'belief':
-      return `${plain(news.member)} at ${news.address} ${beliefInWords(news.was, news.belief, news.incarnation)}`
+      return `${plain(news.member)} at ${news.address} ${formatBelief(news.was, news.belief, news.incarnation)}`
     case 'refuted':
       return `somebody doubted this node, which objects in incarnation ${news.incarnation}`
     case 'full':
@@ -97,7 +97,7 @@ export function newsInWords(news: AgentNews): string {
   }
 }
 
-function beliefInWords(was: Belief, belief: Belief, incarnation: number | null): string {
+function formatBelief(was: Belief, belief: Belief, incarnation: number | null): string {
   if (belief === 'removed') return was === 'dead' ? 'is forgotten' : 'has left'
   const word = belief === 'live' && was === 'suspect' ? 'is live after all' : `is ${belief}`
   return incarnation === null ? word : `${word}, incarnation ${incarnation}`

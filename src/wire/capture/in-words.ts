@@ -1,4 +1,4 @@
-/** A capture in words, a line a message. */
+/** Decodes a packet capture into text, one line per memberlist message. */
 import { writeAddress } from '../address.ts'
 import { readDatagram } from '../codec/datagram.ts'
 import type { Part } from '../codec/part.ts'
@@ -8,18 +8,18 @@ import { plain, refusalInWords } from '../words.ts'
 import type { Packet } from './pcap.ts'
 import { createStreams } from './streams.ts'
 
-/** The lines of a capture; a packet that carries nothing has none. */
+/** Yields the lines for a capture. Packets that complete no message yield none. */
 export function* linesOf(packets: readonly Packet[]): Generator<string> {
-  const hear = createStreams()
+  const reassemble = createStreams()
   for (const packet of packets) {
     const { protocol, payload } = packet
     if (protocol === 'udp') {
       const parts = readDatagram(payload)
-      yield line(packet, '→', parts.ok ? parts.value.map(partInWords).join('; ') : refusalInWords(parts.why))
+      yield line(packet, '→', parts.ok ? parts.value.map(formatPart).join('; ') : refusalInWords(parts.why))
       continue
     }
-    const said = hear(packet)
-    if (said !== null) yield line(packet, '⇒', speechInWords(said))
+    const decoded = reassemble(packet)
+    if (decoded !== null) yield line(packet, '⇒', formatStreamMessage(decoded))
   }
 }
 
@@ -27,27 +27,27 @@ function line({ ms, from, to }: Packet, arrow: string, words: string): string {
   return `${(ms / 1000).toFixed(3).padStart(9)}  ${writeAddress(from)} ${arrow} ${writeAddress(to)}  ${words}`
 }
 
-function speechInWords(said: Decoded<Speech>): string {
-  if (!said.ok) return refusalInWords(said.why)
-  const speech = said.value
-  switch (speech.kind) {
+function formatStreamMessage(decoded: Decoded<Speech>): string {
+  if (!decoded.ok) return refusalInWords(decoded.why)
+  const message = decoded.value
+  switch (message.kind) {
     case 'push-pull': {
-      const { join, members, user } = speech
+      const { join, members, user } = message
       const more = user.length > 0 ? `; ${user.length} bytes more` : ''
-      return `${join ? 'joins with' : 'exchanges'} a list of ${members.length}: ${members.map(memberInWords).join(', ')}${more}`
+      return `${join ? 'joins with' : 'exchanges'} a list of ${members.length}: ${members.map(formatMember).join(', ')}${more}`
     }
     case 'error':
-      return `complains: ${plain(speech.text)}`
+      return `complains: ${plain(message.text)}`
     default:
-      return partInWords(speech)
+      return formatPart(message)
   }
 }
 
-function memberInWords({ name, address, incarnation, state }: Member): string {
+function formatMember({ name, address, incarnation, state }: Member): string {
   return `${plain(name)} at ${writeAddress(address)} ${state} in incarnation ${incarnation}`
 }
 
-function partInWords(part: Part): string {
+function formatPart(part: Part): string {
   switch (part.kind) {
     case 'ping':
       return `ping ${part.seq} for ${plain(part.node)}`

@@ -1,32 +1,32 @@
-/** Captures as tcpdump writes them (pcap, not pcapng): what is in their frames, as far as it is IP. */
+/** Reads the UDP and TCP packets of a tcpdump capture (pcap, not pcapng). */
 import { hostOf } from '../address.ts'
 
 export interface Packet {
-  /** Since the first packet. */
+  /** Milliseconds since the first packet. */
   readonly ms: number
   readonly protocol: 'udp' | 'tcp'
   readonly from: { readonly host: string; readonly port: number }
   readonly to: { readonly host: string; readonly port: number }
-  /** Of TCP: the number of the first byte, and whether it begins the stream. */
+  /** TCP only: the sequence number, and whether SYN is set. */
   readonly sequence: number
   readonly begins: boolean
   readonly payload: Uint8Array
 }
 
-/** Why a file is no capture that can be read. */
+/** Why a file cannot be read as a capture. */
 export type NoCapture = 'no-capture' | 'pcapng' | 'link-type'
 
 const HEADER_BYTES = 24
 const RECORD_BYTES = 16
 const PCAPNG = 0x0a0d0d0a
-/** The first word of a capture whose times have microseconds, or nanoseconds. */
+/** Timestamp units per millisecond, by magic number: microseconds or nanoseconds. */
 const UNITS_PER_MS: Readonly<Record<number, number>> = { 2712847316: 1000, 2712812621: 1_000_000 }
-/** How many bytes come before the IP packet, by the type of the link: loopback, Ethernet, none, Linux's two of "any". */
+/** Link header size by link type: loopback, Ethernet, raw IP and Linux's two "any" formats. */
 const LINK_BYTES: Readonly<Record<number, number>> = { 0: 4, 1: 14, 101: 0, 113: 16, 276: 20 }
 const TCP = 6
 const UDP = 17
 
-/** Reads a capture; what is cut off at its end, and what is neither UDP nor TCP, is left out. */
+/** Parses a capture. Skips a truncated last record and packets that are neither UDP nor TCP. */
 export function readCapture(bytes: Uint8Array): readonly Packet[] | NoCapture {
   if (bytes.length < HEADER_BYTES) return 'no-capture'
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
@@ -63,7 +63,7 @@ function readIpv4(bytes: Uint8Array): Omit<Packet, 'ms'> | null {
   const start = 4 * ((bytes[0] ?? 0) & 15)
   if (start < 20 || bytes.length < start) return null
   const view = viewOf(bytes)
-  // A fragment has no ports.
+  // Skip fragments, which have no ports.
   if ((view.getUint16(6) & 0x3fff) !== 0) return null
   const end = Math.min(bytes.length, Math.max(start, view.getUint16(2)))
   return readSegment(bytes[9], bytes.subarray(12, 16), bytes.subarray(16, 20), bytes.subarray(start, end))

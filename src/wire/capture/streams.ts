@@ -1,4 +1,4 @@
-/** Puts the segments of the streams in a capture together again. */
+/** Reassembles the TCP streams of a capture. */
 import { writeAddress } from '../address.ts'
 import { type Decoded, refused } from '../codec/refusal.ts'
 import { MOST_BYTES, readStream, type Speech } from '../codec/stream.ts'
@@ -6,25 +6,25 @@ import { createTape, type Tape } from '../codec/tape.ts'
 import type { Packet } from './pcap.ts'
 
 interface Stream {
-  /** The number of the byte that comes next. */
+  /** The next expected sequence number. */
   next: number
   readonly tape: Tape
 }
 
-/** Takes one packet after the other, and answers with what a stream has said once that is whole. */
+/** Returns a function that takes packets in order and returns a stream's message once it is complete. */
 export function createStreams(): (packet: Packet) => Decoded<Speech> | null {
   const streams = new Map<string, Stream>()
   return ({ from, to, sequence, begins, payload }) => {
-    const way = `${writeAddress(from)} ${writeAddress(to)}`
-    if (begins) streams.set(way, { next: (sequence + 1) >>> 0, tape: createTape(MOST_BYTES) })
-    const stream = streams.get(way)
-    // What was sent again has been heard, and what comes too soon will be sent again.
+    const direction = `${writeAddress(from)} ${writeAddress(to)}`
+    if (begins) streams.set(direction, { next: (sequence + 1) >>> 0, tape: createTape(MOST_BYTES) })
+    const stream = streams.get(direction)
+    // Skip retransmissions, and out-of-order segments, which will be sent again.
     if (stream === undefined || payload.length === 0 || stream.next !== sequence) return null
     stream.next = (sequence + payload.length) >>> 0
-    const said = stream.tape.add(payload) ? readStream(stream.tape.bytes) : refused('too-much')
-    if (!said.ok && said.why === 'truncated') return null
-    // Each end says one thing.
-    streams.delete(way)
-    return said
+    const decoded = stream.tape.add(payload) ? readStream(stream.tape.bytes) : refused('too-much')
+    if (!decoded.ok && decoded.why === 'truncated') return null
+    // Each direction carries one message.
+    streams.delete(direction)
+    return decoded
   }
 }

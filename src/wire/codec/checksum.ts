@@ -1,6 +1,4 @@
-/** CRC-32 as Ethernet has it (IEEE 802.3): memberlist puts it before a datagram for whoever understands version 5. */
-
-/** The polynomial, its bits in reverse. */
+/** The CRC-32 polynomial, bit-reversed. */
 const POLYNOMIAL = 0xedb88320
 
 const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
@@ -9,7 +7,7 @@ const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
   return rest
 })
 
-/** The checksum of some bytes, 32 bits. */
+/** Returns the CRC-32 (IEEE 802.3) that memberlist prefixes to datagrams from protocol version 5 on. */
 export function checksum(bytes: Uint8Array): number {
   let rest = 0xffffffff
   for (const byte of bytes) rest = (rest >>> 8) ^ (TABLE[(rest ^ byte) & 0xff] as number)

@@ -1,21 +1,21 @@
 import { CLEAR, END, FIRST, NARROWEST, WIDEST } from './decompress.ts'
 
-/** The last code is never given: before it all is forgotten. */
+/** The last code is never assigned: the table is cleared first. */
 const FULL = (1 << WIDEST) - 1
 
-/** Compresses a text, to the same bytes as Go does. */
-export function compress(text: Uint8Array): Uint8Array {
+/** Compresses to the same bytes as Go's compress/lzw. */
+export function compress(input: Uint8Array): Uint8Array {
   const bytes: number[] = []
-  const known = new Map<number, number>()
+  const table = new Map<number, number>()
   let width = NARROWEST
   let newest = FIRST - 1
-  let held = 0
+  let bitBuffer = 0
   let bits = 0
   const write = (code: number): void => {
-    held |= code << bits
+    bitBuffer |= code << bits
     for (bits += width; bits >= 8; bits -= 8) {
-      bytes.push(held & 0xff)
-      held >>>= 8
+      bytes.push(bitBuffer & 0xff)
+      bitBuffer >>>= 8
     }
   }
   const count = (): void => {
@@ -23,17 +23,17 @@ export function compress(text: Uint8Array): Uint8Array {
     if (newest === 1 << width) width++
     if (newest < FULL) return
     write(CLEAR)
-    known.clear()
+    table.clear()
     width = NARROWEST
     newest = FIRST - 1
   }
 
   write(CLEAR)
-  let code = text[0]
+  let code = input[0]
   if (code !== undefined) {
-    for (const byte of text.subarray(1)) {
+    for (const byte of input.subarray(1)) {
       const key = code * CLEAR + byte
-      const longer = known.get(key)
+      const longer = table.get(key)
       if (longer !== undefined) {
         code = longer
         continue
@@ -41,12 +41,12 @@ export function compress(text: Uint8Array): Uint8Array {
       write(code)
       code = byte
       count()
-      if (newest >= FIRST) known.set(key, newest)
+      if (newest >= FIRST) table.set(key, newest)
     }
     write(code)
     count()
   }
   write(END)
-  if (bits > 0) bytes.push(held)
+  if (bits > 0) bytes.push(bitBuffer)
   return Uint8Array.from(bytes)
 }

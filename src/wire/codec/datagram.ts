@@ -1,4 +1,4 @@
-/** What one datagram holds: a part, or several; as it is or compressed; with a checksum before it or without. */
+/** Encodes and decodes memberlist datagrams: single or compound, optionally compressed and checksummed. */
 import { checksum } from './checksum.ts'
 import { decompress } from './decompress.ts'
 import { readFields } from './fields.ts'
@@ -10,23 +10,23 @@ import { joined } from './write-part.ts'
 
 const MOST_BYTES = 65_536
 const MOST_PARTS = 1024
-/** Parts in compressed parts in parts: memberlist itself needs one of each. */
-const DEEPEST = 4
+/** The nesting limit for compound and compressed messages. memberlist itself needs one level of each. */
+const MAX_DEPTH = 4
 const CHECKSUM_BYTES = 4
 
-/** What memberlist makes its datagrams no longer than, so that one frame holds one. */
-const USUAL_BYTES = 1400
-/** A compound counts its parts in one byte, and their lengths in two each. */
+/** memberlist's datagram size limit, chosen to fit one frame. */
+const MAX_DATAGRAM_BYTES = 1400
+/** A compound message has a one-byte count and a two-byte length per part. */
 const MOST_IN_COMPOUND = 255
 const LENGTH_BYTES = 2
 
-/** All that is still allowed, for one datagram with all its layers. */
+/** The remaining limits for one datagram, shared by all its layers. */
 interface Budget {
   bytes: number
   parts: number
 }
 
-/** Reads a datagram. One part that is refused refuses it as a whole. */
+/** Decodes a datagram. One invalid part rejects all of it. */
 export function readDatagram(bytes: Uint8Array): Decoded<readonly Part[]> {
   if (bytes.length > MOST_BYTES) return refused('too-much')
   const parts: Part[] = []
@@ -45,16 +45,16 @@ function unpackChecked(bytes: Uint8Array, parts: Part[]): Refusal | null {
     : 'bad-checksum'
 }
 
-/** Puts the parts of a message behind those that are there, and says why not if it cannot. */
+/** Appends a message's parts to `parts`. Returns an error, or null on success. */
 function unpack(bytes: Uint8Array, depth: number, budget: Budget, parts: Part[]): Refusal | null {
-  if (depth > DEEPEST) return 'too-much'
+  if (depth > MAX_DEPTH) return 'too-much'
   const [type] = bytes
   if (type === COMPOUND) return unpackCompound(bytes, depth, budget, parts)
   if (type === COMPRESSED) {
-    const text = readCompressed(bytes.subarray(1), budget.bytes)
-    if (!text.ok) return text.why
-    budget.bytes -= text.value.length
-    return unpack(text.value, depth + 1, budget, parts)
+    const payload = readCompressed(bytes.subarray(1), budget.bytes)
+    if (!payload.ok) return payload.why
+    budget.bytes -= payload.value.length
+    return unpack(payload.value, depth + 1, budget, parts)
   }
   if (budget.parts-- === 0) return 'too-much'
   const part = readPart(bytes)
@@ -76,16 +76,16 @@ function unpackCompound(bytes: Uint8Array, depth: number, budget: Budget, parts:
   return at === bytes.length ? null : 'malformed'
 }
 
-/** The text of a compressed message, its type byte left out. */
-export function readCompressed(bytes: Uint8Array, most: number): Decoded<Uint8Array> {
+/** Decompresses a compressed message, given without its type byte. */
+export function readCompressed(bytes: Uint8Array, maxBytes: number): Decoded<Uint8Array> {
   const fields = readFields(bytes)
   if (!fields.ok) return fields
   const algorithm = fields.value.whole('Algo', 255)
-  const packed = fields.value.bytes('Buf', most)
-  return fields.value.isSound && algorithm === 0 ? decompress(packed, most) : refused('malformed')
+  const packed = fields.value.bytes('Buf', maxBytes)
+  return fields.value.isSound && algorithm === 0 ? decompress(packed, maxBytes) : refused('malformed')
 }
 
-/** Writes parts into as few datagrams as hold them, in their order. */
+/** Packs encoded parts, in order, into as few datagrams as possible. */
 export function writeDatagrams(parts: readonly Uint8Array[], checked: boolean): Uint8Array[] {
   const datagrams: Uint8Array[][] = []
   let free = 0
@@ -97,7 +97,7 @@ export function writeDatagrams(parts: readonly Uint8Array[], checked: boolean): 
       free -= size
     } else {
       datagrams.push([part])
-      free = USUAL_BYTES - 2 - 1 - CHECKSUM_BYTES - size
+      free = MAX_DATAGRAM_BYTES - 2 - 1 - CHECKSUM_BYTES - size
     }
   }
   return datagrams.map(compound).map((bytes) => (checked ? withChecksum(bytes) : bytes))

@@ -1,27 +1,27 @@
-/** The fields of a message: a MessagePack map, of which each field is what it must be, or the message is refused. */
+/** Reads the fields of a MessagePack map and validates their types and sizes. */
 import { decode } from '@msgpack/msgpack'
 import { type Address, hostOf } from '../address.ts'
 import { type Decoded, got, refused } from './refusal.ts'
 import { endOf } from './span.ts'
 
-/** Strings and blobs are one type on the wire, and a blob need not be text. */
+/** Strings and binary data share one type on the wire, and binary data need not be valid UTF-8. */
 const OPTIONS = { rawStrings: true }
 
 /**
- * Reads fields one by one. What is missing or nil is nothing: zero, empty, false. What is not of its type is read as
- * nothing too, and `isSound` says so in the end, so that a message can be read in one go.
+ * Reads fields by name. A missing or nil field reads as its zero value. So does an invalid field, which also
+ * clears `isValid`, so that callers can read a whole message and check once.
  */
 export interface FieldReader {
   readonly isSound: boolean
-  whole(name: string, most: number): number
-  bytes(name: string, most: number): Uint8Array
-  text(name: string, mostBytes: number): string
+  whole(name: string, max: number): number
+  bytes(name: string, max: number): Uint8Array
+  text(name: string, maxBytes: number): string
   flag(name: string): boolean
-  /** The address in two fields; null when the first is empty. */
+  /** Reads an address from two fields. Returns null if the host field is empty. */
   address(host: string, port: string): Address | null
 }
 
-/** Reads a map that fills the bytes to their end. */
+/** Decodes a map that must span all of `bytes`. */
 export function readFields(bytes: Uint8Array): Decoded<FieldReader> {
   const end = endOf(bytes, 0)
   if (!end.ok) return end
@@ -45,18 +45,18 @@ const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 function fieldsOf(map: object): FieldReader {
   const values = new Map<string, unknown>(Object.entries(map))
   let isSound = true
-  const unsound = <T>(nothing: T): T => {
+  const invalid = <T>(fallback: T): T => {
     isSound = false
-    return nothing
+    return fallback
   }
-  const whole = (name: string, most: number): number => {
+  const whole = (name: string, max: number): number => {
     const value = values.get(name) ?? 0
-    const isWhole = typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= most
-    return isWhole ? value : unsound(0)
+    const isWhole = typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max
+    return isWhole ? value : invalid(0)
   }
-  const bytes = (name: string, most: number): Uint8Array => {
+  const bytes = (name: string, max: number): Uint8Array => {
     const value = values.get(name) ?? EMPTY
-    return value instanceof Uint8Array && value.length <= most ? value : unsound(EMPTY)
+    return value instanceof Uint8Array && value.length <= max ? value : invalid(EMPTY)
   }
   return {
     get isSound() {
@@ -64,22 +64,22 @@ function fieldsOf(map: object): FieldReader {
     },
     whole,
     bytes,
-    text(name, mostBytes) {
+    text(name, maxBytes) {
       try {
-        return UTF8.decode(bytes(name, mostBytes))
+        return UTF8.decode(bytes(name, maxBytes))
       } catch {
-        return unsound('')
+        return invalid('')
       }
     },
     flag(name) {
       const value = values.get(name) ?? false
-      return typeof value === 'boolean' ? value : unsound(false)
+      return typeof value === 'boolean' ? value : invalid(false)
     },
     address(host, port) {
       const written = bytes(host, 16)
       if (written.length === 0) return null
       const read = hostOf(written)
-      return read === null ? unsound(null) : { host: read, port: whole(port, 65_535) }
+      return read === null ? invalid(null) : { host: read, port: whole(port, 65_535) }
     },
   }
 }

@@ -1,4 +1,7 @@
-/** The messages of memberlist that travel as datagrams, alone or as the parts of one (hashicorp/memberlist, net.go). */
+/**
+ * The memberlist messages that travel in datagrams, alone or as parts of a compound (hashicorp/memberlist,
+ * net.go).
+ */
 import type { Address } from '../address.ts'
 
 export const PING = 0
@@ -17,16 +20,18 @@ export const CHECKED = 12
 export const ERROR = 13
 export const LABEL = 244
 
-/** Incarnations and the numbers of pings have 32 bits. */
+/** Incarnation and sequence numbers are 32-bit. */
 export const LARGEST = 0xffff_ffff
-/** What a member says of itself besides its address. */
+/** What a member advertises besides its address. */
 export interface Profile {
   readonly meta: Uint8Array
-  /** What it speaks: least, most and current of memberlist, and the same of the program that uses it; or nothing. */
+  /**
+   * The minimum, maximum and current protocol version of memberlist, then of the application. May be empty.
+   */
   readonly versions: Uint8Array
 }
 
-/** The sender of a ping, as it names itself. */
+/** The sender's own name and address in a ping. */
 export interface Source extends Address {
   readonly name: string
 }
@@ -34,7 +39,7 @@ export interface Source extends Address {
 export interface Ping {
   readonly kind: 'ping'
   readonly seq: number
-  /** Whom it is for; a process of another name must not answer. */
+  /** The intended receiver. A process with another name must not ack. */
   readonly node: string
   readonly source: Source | null
 }
@@ -44,7 +49,7 @@ export interface IndirectPing {
   readonly seq: number
   readonly node: string
   readonly target: Address
-  /** Whether to say when no answer comes. */
+  /** Whether to send a nack if the target does not ack. */
   readonly nack: boolean
   readonly source: Source | null
 }
@@ -62,7 +67,7 @@ export interface Alive {
   readonly profile: Profile
 }
 
-/** That a member is suspect or dead; of itself a member says so when it leaves. */
+/** A suspect or dead message. A member that leaves sends a dead message about itself. */
 export interface Accusation {
   readonly kind: 'suspect' | 'dead'
   readonly node: string
@@ -70,7 +75,7 @@ export interface Accusation {
   readonly from: string
 }
 
-/** A message of the program that uses memberlist. */
+/** An application message carried by memberlist. */
 export interface User {
   readonly kind: 'user'
   readonly bytes: Uint8Array

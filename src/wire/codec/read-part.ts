@@ -1,4 +1,3 @@
-/** Reads the parts of a datagram. */
 import { type FieldReader, readFields } from './fields.ts'
 import {
   ACK,
@@ -19,12 +18,12 @@ import {
 } from './part.ts'
 import { type Decoded, got, refused } from './refusal.ts'
 
-/** What memberlist allows a member to say of itself; names have no bound there. */
+/** memberlist's limit on metadata. It has no limit on names. */
 const MOST_META_BYTES = 512
 const MOST_NAME_BYTES = 255
 const VERSIONS = 6
 
-/** Reads a message that is not made of others. */
+/** Decodes a single message that is neither compound nor compressed. */
 export function readPart(bytes: Uint8Array): Decoded<Part> {
   const [type] = bytes
   if (type === undefined) return refused('truncated')
@@ -38,7 +37,7 @@ export function readPart(bytes: Uint8Array): Decoded<Part> {
   return part !== null && fields.value.isSound ? got(part) : refused('malformed')
 }
 
-/** Why a message of a type that has no reader is refused. */
+/** Returns the error for a message type that has no decoder. */
 export function refusalOf(type: number): 'encrypted' | 'labelled' | 'unknown-type' {
   return type === ENCRYPTED ? 'encrypted' : type === LABEL ? 'labelled' : 'unknown-type'
 }
@@ -64,7 +63,7 @@ const READERS: Readonly<Record<number, (fields: FieldReader) => Part | null>> = 
   },
 }
 
-/** The name in a field; the empty one is nobody's. */
+/** Reads a member name. An empty name is no member's. */
 export function nameIn(fields: FieldReader, field = 'Node'): string {
   return fields.text(field, MOST_NAME_BYTES)
 }
@@ -73,7 +72,7 @@ export function incarnationOf(fields: FieldReader): { readonly incarnation: numb
   return { incarnation: fields.whole('Incarnation', LARGEST) }
 }
 
-/** What a member says of itself; versions that are not all there are none. */
+/** Reads a member's metadata and versions. An incomplete version list counts as empty. */
 export function profileIn(fields: FieldReader): Profile {
   const versions = fields.bytes('Vsn', MOST_NAME_BYTES)
   const meta = fields.bytes('Meta', MOST_META_BYTES)

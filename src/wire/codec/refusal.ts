@@ -1,31 +1,30 @@
-/**
- * What becomes of a stranger's bytes: a value, or why they are refused. Reading them never throws, and never takes more
- * room or time than its limits say.
- */
+/** The result and error types of the memberlist decoders. */
+
+/** Why untrusted bytes were rejected. Decoding never throws, and its memory and time are bounded. */
 export type Refusal =
-  /** The bytes end before the message does; of a stream, more may come. */
+  /** The bytes end before the message does. On a stream, more may follow. */
   | 'truncated'
-  /** The bytes are no message, or one of its fields is not what it must be. */
+  /** The bytes are not a message, or a field is invalid. */
   | 'malformed'
-  /** A message of a type that is not known. */
+  /** The message type is unknown. */
   | 'unknown-type'
   | 'bad-checksum'
-  /** More bytes, parts or layers than are read. */
+  /** A limit on bytes, parts or nesting is exceeded. */
   | 'too-much'
   | 'encrypted'
-  /** The cluster has a label, and so speaks with nobody who does not name it. */
+  /** The cluster has a label and only accepts messages that carry it. */
   | 'labelled'
 
 export type Decoded<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly why: Refusal }
 
-/** Bytes that could be read. */
+/** Returns a successful result. */
 export function got<T>(value: T): Decoded<T> {
   return { ok: true, value }
 }
 
-/** Bytes that could not. */
+/** Returns a failed result. */
 export function refused(why: Refusal): { readonly ok: false; readonly why: Refusal } {
   return { ok: false, why }
 }

@@ -1,14 +1,9 @@
-/**
- * Where a MessagePack value ends. A stream has no length of its own, so that one must know when its message is whole
- * before it is read. And a few bytes can announce billions of values, or nest as deep as they are long: whoever has
- * measured a value knows that all that it counts is really there, and that it is not too much.
- */
 import { type Decoded, got, refused } from './refusal.ts'
 
-/** How many values a message of memberlist may hold; the largest have a dozen or two. */
-const USUAL_VALUES = 1024
+/** The default limit on values per message. memberlist's largest have a dozen or two. */
+const DEFAULT_MAX_VALUES = 1024
 
-/** How many bytes follow the head of a value whose size is fixed. */
+/** The payload size of fixed-size types, by type byte. */
 const FIXED: Readonly<Record<number, number>> = {
   192: 0,
   193: 0,
@@ -31,7 +26,7 @@ const FIXED: Readonly<Record<number, number>> = {
   216: 17,
 }
 
-/** Heads that a length follows: of how many bytes it is, and how many bytes come on top of what it counts. */
+/** Length-prefixed types: the size of the length field, and the extra bytes that it does not count. */
 const BYTES: Readonly<Record<number, readonly [length: number, more: number]>> = {
   196: [1, 0],
   197: [2, 0],
@@ -44,7 +39,7 @@ const BYTES: Readonly<Record<number, readonly [length: number, more: number]>> =
   219: [4, 0],
 }
 
-/** Heads that a count follows: of how many bytes it is, and how many values each of the counted has. */
+/** Arrays and maps: the size of the count field, and the values per element. */
 const VALUES: Readonly<Record<number, readonly [length: number, each: number]>> = {
   220: [2, 1],
   221: [4, 1],
@@ -52,12 +47,18 @@ const VALUES: Readonly<Record<number, readonly [length: number, each: number]>> 
   223: [4, 2],
 }
 
-/** Where the value that begins at `at` ends; truncated when the bytes end before it does. */
-export function endOf(bytes: Uint8Array, at: number, mostValues = USUAL_VALUES): Decoded<number> {
+/**
+ * Returns the end offset of the MessagePack value at `at`, or `truncated`.
+ *
+ * Streams have no length prefix, so this is how a reader knows that a message is complete. It also guards the
+ * decoder: a few bytes can announce billions of values or nest once per byte, and this scan proves that the
+ * announced values are present and within the limit.
+ */
+export function endOf(bytes: Uint8Array, at: number, maxValues = DEFAULT_MAX_VALUES): Decoded<number> {
   let pos = at
   let values = 0
   for (let left = 1; left > 0; left--) {
-    if (values++ === mostValues) return refused('too-much')
+    if (values++ === maxValues) return refused('too-much')
     if (pos >= bytes.length) return refused('truncated')
     const head = bytes[pos++] as number
     const sized = BYTES[head]
@@ -79,7 +80,7 @@ export function endOf(bytes: Uint8Array, at: number, mostValues = USUAL_VALUES):
   return pos <= bytes.length ? got(pos) : refused('truncated')
 }
 
-/** A whole number of so many bytes, the highest first. */
+/** Reads a big-endian unsigned integer of `length` bytes. */
 export function wholeAt(bytes: Uint8Array, at: number, length: number): number {
   let value = 0
   for (let i = at; i < at + length; i++) value = value * 256 + (bytes[i] as number)

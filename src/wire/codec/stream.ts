@@ -1,6 +1,7 @@
 /**
- * What one stream says in one direction. It has no length: whoever reads it reads on until the message is whole. Serf
- * compresses all of its streams; then the compressed text is whole at least.
+ * Encodes and decodes the message that a memberlist TCP stream carries in one direction. There is no length
+ * prefix, so a reader retries until the message is complete. Serf compresses all its streams, and the
+ * compressed payload does have a length.
  */
 import { encode } from '@msgpack/msgpack'
 import type { Address } from '../address.ts'
@@ -13,12 +14,12 @@ import { type Decoded, got, refused } from './refusal.ts'
 import { endOf } from './span.ts'
 import { joined, memberFields, message } from './write-part.ts'
 
-/** The longest stream that is read, before and after it is decompressed. */
+/** The size limit of a stream, both before and after decompression. */
 export const MOST_BYTES = 4_194_304
 const MOST_MEMBERS = 4096
 const MOST_ERROR_BYTES = 1024
 
-/** What memberlist's lists say of a member, in the order of its numbers. */
+/** memberlist's member states, indexed by their wire value. */
 export const STATES = ['alive', 'suspect', 'dead', 'left'] as const
 
 export interface Member {
@@ -29,12 +30,12 @@ export interface Member {
   readonly state: (typeof STATES)[number]
 }
 
-/** A whole member list, which is answered with another. */
+/** A full member list. The receiver replies with its own. */
 export interface PushPull {
   readonly kind: 'push-pull'
   readonly join: boolean
   readonly members: readonly Member[]
-  /** What the program that uses memberlist adds. */
+  /** The application's state. */
   readonly user: Uint8Array
 }
 
@@ -45,22 +46,22 @@ export interface RemoteError {
 
 export type Speech = PushPull | RemoteError | Part
 
-/** Reads what has come of a stream; `truncated` means that more must come. */
+/** Decodes the bytes received so far. `truncated` means that more are needed. */
 export function readStream(bytes: Uint8Array): Decoded<Speech> {
-  if (bytes[0] !== COMPRESSED) return readSpeech(bytes)
+  if (bytes[0] !== COMPRESSED) return readUncompressed(bytes)
   const end = endOf(bytes, 1)
   if (!end.ok) return end
   const text = readCompressed(bytes.subarray(1, end.value), MOST_BYTES)
-  if (!text.ok) return whole(text)
-  return whole(readSpeech(text.value))
+  if (!text.ok) return requireComplete(text)
+  return requireComplete(readUncompressed(text.value))
 }
 
-/** What was compressed is all there: if it ends too soon, no more will come. */
-function whole<T>(read: Decoded<T>): Decoded<T> {
+/** A decompressed payload is complete, so a truncated message in it is malformed. */
+function requireComplete<T>(read: Decoded<T>): Decoded<T> {
   return !read.ok && read.why === 'truncated' ? refused('malformed') : read
 }
 
-function readSpeech(bytes: Uint8Array): Decoded<Speech> {
+function readUncompressed(bytes: Uint8Array): Decoded<Speech> {
   if (bytes.length > MOST_BYTES) return refused('too-much')
   const [type] = bytes
   if (type === PUSH_PULL) return readPushPull(bytes)
@@ -71,12 +72,12 @@ function readSpeech(bytes: Uint8Array): Decoded<Speech> {
     const text = fields.value.fields.text('Error', MOST_ERROR_BYTES)
     return got({ kind: 'error', text })
   }
-  // A type that is none is refused at once, whatever comes after it.
+  // An unknown type is rejected at once, whatever follows it.
   const end = endOf(bytes, 1)
   return readPart(end.ok ? bytes.subarray(0, end.value) : bytes)
 }
 
-/** The map that begins at `at`, and where it ends. */
+/** Decodes the map at offset `at` and returns it with its end offset. */
 function fieldsAt(bytes: Uint8Array, at: number) {
   const end = endOf(bytes, at)
   if (!end.ok) return end
@@ -125,7 +126,7 @@ function memberIn(fields: FieldReader): Member | null {
   return { name, address, state, ...rest }
 }
 
-/** Writes a list. */
+/** Encodes a push/pull message. */
 export function writePushPull({ join, members, user }: Omit<PushPull, 'kind'>): Uint8Array {
   const head = message(PUSH_PULL, { Nodes: members.length, UserStateLen: user.length, Join: join })
   const entries = members.map(({ name, address, profile, incarnation, state }) =>
@@ -136,11 +137,11 @@ export function writePushPull({ join, members, user }: Omit<PushPull, 'kind'>): 
       State: STATES.indexOf(state),
     }),
   )
-  return packed(joined([head, ...entries, user]))
+  return compressIfShorter(joined([head, ...entries, user]))
 }
 
-/** The shorter of a text and what it is when it is compressed. */
-function packed(text: Uint8Array): Uint8Array {
+/** Compresses a message if that makes it shorter. */
+function compressIfShorter(text: Uint8Array): Uint8Array {
   const shorter = message(COMPRESSED, { Algo: 0, Buf: compress(text) })
   return shorter.length < text.length ? shorter : text
 }

@@ -1,31 +1,31 @@
-/** What has come of a stream so far, in one piece. It grows by doubling, so that many small pieces cost no more than few. */
+/** A contiguous buffer for a stream's bytes. It grows by doubling, so appends take amortised linear time. */
 export interface Tape {
-  /** Puts a piece behind the others; false when it would be longer than is allowed. */
-  add(piece: Uint8Array): boolean
+  /** Appends a chunk. Returns false if that would exceed the size limit. */
+  add(chunk: Uint8Array): boolean
   readonly bytes: Uint8Array
 }
 
 const FIRST_BYTES = 4096
 
-/** An empty tape. */
-export function createTape(mostBytes: number): Tape {
-  let held = new Uint8Array(FIRST_BYTES)
+/** Creates an empty buffer with a size limit. */
+export function createTape(maxBytes: number): Tape {
+  let buffer = new Uint8Array(FIRST_BYTES)
   let size = 0
   return {
-    add(piece) {
-      const needed = size + piece.length
-      if (needed > mostBytes) return false
-      if (needed > held.length) {
-        const longer = new Uint8Array(Math.max(needed, 2 * held.length))
-        longer.set(held)
-        held = longer
+    add(chunk) {
+      const needed = size + chunk.length
+      if (needed > maxBytes) return false
+      if (needed > buffer.length) {
+        const longer = new Uint8Array(Math.max(needed, 2 * buffer.length))
+        longer.set(buffer)
+        buffer = longer
       }
-      held.set(piece, size)
+      buffer.set(chunk, size)
       size = needed
       return true
     },
     get bytes() {
-      return held.subarray(0, size)
+      return buffer.subarray(0, size)
     },
   }
 }

@@ -1,4 +1,3 @@
-/** Writes the parts of a datagram. */
 import { encode } from '@msgpack/msgpack'
 import { type Address, bytesOf } from '../address.ts'
 import {
@@ -15,7 +14,7 @@ import {
   USER,
 } from './part.ts'
 
-/** Writes a message by itself. */
+/** Encodes a single message. */
 export function writePart(part: Part): Uint8Array {
   switch (part.kind) {
     case 'ping':
@@ -49,17 +48,17 @@ export function writePart(part: Part): Uint8Array {
   }
 }
 
-/** The fields that say where a member is and what it says of itself. */
+/** Returns the wire fields for a member's address, metadata and versions. */
 export function memberFields({ host, port }: Address, { meta, versions }: Profile) {
   return { Addr: bytesOf(host), Port: port, Meta: meta, Vsn: versions }
 }
 
-/** A message: its type, and a map. */
+/** Encodes a type byte followed by a MessagePack map. */
 export function message(type: number, fields: object): Uint8Array {
   return joined([Uint8Array.of(type), encode(fields)])
 }
 
-/** Several bytes behind each other. */
+/** Concatenates byte arrays. */
 export function joined(pieces: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(pieces.reduce((size, piece) => size + piece.length, 0))
   let at = 0

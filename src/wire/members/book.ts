@@ -1,39 +1,39 @@
 /**
- * The book of names. To our protocols a member is an index and an address is a number; a real member has a name, an
- * address and something that it says of itself. The book has a bounded number of pages: a stranger can fill it, and then
- * whoever is new is turned away, but it cannot grow.
+ * Maps real members' names, addresses and metadata to the indexes and numbers that the protocols use. The
+ * directory is bounded: untrusted input can fill it, after which new members are rejected, but cannot grow
+ * it.
  */
 import { type Address, writeAddress } from '../address.ts'
 import type { Profile } from '../codec/part.ts'
 import { createNumbers } from './numbers.ts'
 
-/** The index of the process itself. Its own address and profile have the number 0 as well. */
+/** The index of the local node. Its address and profile also have the number 0. */
 export const SELF = 0
 export const NOBODY = -1
-/** How many members there may ever be, oneself included. */
+/** The limit on members ever seen, including the local node. */
 export const MEMBERS = 224
-/** How many addresses, and how many profiles, may ever be heard of. */
+/** The limit on distinct addresses, and on distinct profiles, ever seen. */
 const MOST_VALUES = 4096
 
 export interface Book {
-  /** How many names there was no room for. */
+  /** How often a name was rejected because the directory was full. */
   readonly turnedAway: number
-  /** The index of a name; NOBODY when it was never heard of. */
+  /** Returns a name's index, or NO_MEMBER if it is unknown. */
   find(name: string): number
-  /** The same, but one that was never heard of gets an index; NOBODY when there is no room. */
+  /** Returns a name's index, adding the name if it is new. Returns NO_MEMBER if the directory is full. */
   enter(name: string): number
   nameOf(member: number): string
   /**
-   * Notes where a member says that it is and what it says of itself, and answers with the numbers of both; null when there
-   * is no room. What others say of oneself gets numbers, but is not noted.
+   * Records a member's address and profile and returns their numbers, or null if the directory is full.
+   * Claims about the local node get numbers but are not recorded.
    */
   note(member: number, address: Address, profile: Profile): Noted | null
-  /** What was noted last of a member; undefined where nothing was. */
+  /** The last address and profile recorded for a member, if any. */
   whereIs(member: number): Address | undefined
   saidBy(member: number): Profile | undefined
-  /** Who was noted last at an address; NOBODY when nobody was. */
+  /** Returns the member last recorded at an address, or NO_MEMBER. */
   memberAt(address: Address): number
-  /** What has a number. */
+  /** Look up an address or a profile by its number. */
   addressAt(number: number): Address | undefined
   profileAt(number: number): Profile | undefined
 }
@@ -43,16 +43,16 @@ export interface Noted {
   readonly profile: number
 }
 
-/** A book in which only the process itself stands. */
+/** Creates a directory that contains only the local node. */
 export function createBook(name: string, address: Address, profile: Profile): Book {
   const names = createNumbers<string>((text) => text, MEMBERS)
   const addresses = createNumbers(writeAddress, MOST_VALUES)
-  const profiles = createNumbers(keyOf, MOST_VALUES)
+  const profiles = createNumbers(profileKey, MOST_VALUES)
   const noted: (Noted | undefined)[] = []
   const at = new Map<number, number>()
   let turnedAway = 0
 
-  const book: Book = {
+  const directory: Book = {
     get turnedAway() {
       return turnedAway
     },
@@ -63,8 +63,8 @@ export function createBook(name: string, address: Address, profile: Profile): Bo
       return member
     },
     nameOf: (member) => names.at(member) ?? '',
-    note(member, where, said) {
-      const numbers = { address: addresses.of(where), profile: profiles.of(copyOf(said)) }
+    note(member, where, advertised) {
+      const numbers = { address: addresses.of(where), profile: profiles.of(copyProfile(advertised)) }
       if (numbers.address < 0 || numbers.profile < 0) return null
       if (member === SELF && noted[SELF] !== undefined) return numbers
       noted[member] = numbers
@@ -77,15 +77,15 @@ export function createBook(name: string, address: Address, profile: Profile): Bo
     addressAt: (number) => addresses.at(number),
     profileAt: (number) => profiles.at(number),
   }
-  book.note(book.enter(name), address, profile)
-  return book
+  directory.note(directory.enter(name), address, profile)
+  return directory
 }
 
-function keyOf({ meta, versions }: Profile): string {
+function profileKey({ meta, versions }: Profile): string {
   return `${Buffer.from(meta).toString('hex')} ${Buffer.from(versions).toString('hex')}`
 }
 
-/** A copy, since what was read is a part of a larger piece. */
-function copyOf({ meta, versions }: Profile): Profile {
+/** Copies a profile, whose arrays are views into a larger buffer. */
+function copyProfile({ meta, versions }: Profile): Profile {
   return { meta: Uint8Array.from(meta), versions: Uint8Array.from(versions) }
 }

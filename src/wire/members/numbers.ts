@@ -1,14 +1,14 @@
-/** Gives values numbers, from 0 on: to a protocol an address is a number that is equal to itself and to no other. */
+/** Interns values as numbers from 0, because the protocols only compare addresses for equality. */
 export interface Numbers<Value> {
-  /** The number of a value, a new one when it is new; −1 when there are no more. */
+  /** Returns a value's number, assigning one if it is new. Returns −1 if the table is full. */
   of(value: Value): number
-  /** The number of a value that has one; −1 when it has none. */
+  /** Returns a value's number, or −1 if it has none. */
   find(value: Value): number
   at(number: number): Value | undefined
 }
 
-/** Numbers for at most so many values, told apart by their keys. */
-export function createNumbers<Value>(keyOf: (value: Value) => string, most: number): Numbers<Value> {
+/** Creates a table for at most `capacity` values, compared by key. */
+export function createNumbers<Value>(keyOf: (value: Value) => string, capacity: number): Numbers<Value> {
   const numbers = new Map<string, number>()
   const values: Value[] = []
   return {
@@ -16,7 +16,7 @@ export function createNumbers<Value>(keyOf: (value: Value) => string, most: numb
       const key = keyOf(value)
       const known = numbers.get(key)
       if (known !== undefined) return known
-      if (values.length === most) return -1
+      if (values.length === capacity) return -1
       numbers.set(key, values.length)
       return values.push(value) - 1
     },

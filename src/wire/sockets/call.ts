@@ -6,11 +6,11 @@ import { fine, type SocketResult, trouble } from './trouble.ts'
 
 export interface Reply {
   readonly speech: Speech
-  /** The address of this machine that the other end saw. */
+  /** This machine's address on the connection. */
   readonly localHost: string
 }
 
-/** Opens a stream to an address, says something, and hears the answer. */
+/** Opens a TCP connection, sends a request and reads the reply. */
 export async function call(to: Address, bytes: Uint8Array): Promise<SocketResult<Reply>> {
   const address = writeAddress(to)
   const socket = connect({ host: to.host, port: to.port })
@@ -19,9 +19,9 @@ export async function call(to: Address, bytes: Uint8Array): Promise<SocketResult
     localHost = canonical(socket.localAddress ?? '')
     socket.write(bytes)
   })
-  const hearing = await hearOne(socket)
+  const result = await hearOne(socket)
   socket.destroy()
-  if (hearing.ok) return fine({ speech: hearing.value, localHost })
-  if ('code' in hearing) return trouble({ what: 'no-answer', address, code: hearing.code })
-  return trouble({ what: 'not-understood', address, why: hearing.why })
+  if (result.ok) return fine({ speech: result.value, localHost })
+  if ('code' in result) return trouble({ what: 'no-answer', address, code: result.code })
+  return trouble({ what: 'not-understood', address, why: result.why })
 }

@@ -5,32 +5,32 @@ import { MOST_BYTES, readStream, type Speech } from '../codec/stream.ts'
 import { createTape } from '../codec/tape.ts'
 import { codeOf } from './trouble.ts'
 
-/** How long memberlist lets a stream last. */
+/** memberlist's timeout for a stream. */
 const MOST_MS = 10_000
 
-/** Something said, bytes that are none, or the system's word for what went wrong. */
+/** A message, a decoding error or a system error code. */
 export type Hearing = Decoded<Speech> | { readonly ok: false; readonly code: string }
 
-/** Hears the one thing that the other end of a stream says. The stream is ended when it lasts too long. */
+/** Reads the single message that a stream carries. Destroys the socket on timeout. */
 export function hearOne(socket: Socket): Promise<Hearing> {
-  return new Promise((answer) => {
+  return new Promise((resolve) => {
     const tape = createTape(MOST_BYTES)
-    const callOff = after(MOST_MS, () => {
-      answer({ ok: false, code: 'ETIMEDOUT' })
+    const cancelTimeout = after(MOST_MS, () => {
+      resolve({ ok: false, code: 'ETIMEDOUT' })
       socket.destroy()
     })
-    const finish = (hearing: Hearing): void => {
-      answer(hearing)
-      // Whoever has been heard is heard no more, and must not fill the memory.
+    const finish = (result: Hearing): void => {
+      resolve(result)
+      // Discard any further data, so that it cannot fill the memory.
       socket.removeAllListeners('data')
       socket.resume()
     }
-    socket.on('data', (piece) => {
-      const said = tape.add(piece) ? readStream(tape.bytes) : refused('too-much')
-      if (said.ok || said.why !== 'truncated') finish(said)
+    socket.on('data', (chunk) => {
+      const decoded = tape.add(chunk) ? readStream(tape.bytes) : refused('too-much')
+      if (decoded.ok || decoded.why !== 'truncated') finish(decoded)
     })
     socket.on('end', () => finish(tape.bytes.length > 0 ? refused('truncated') : { ok: false, code: 'EOF' }))
     socket.on('error', (error) => finish({ ok: false, code: codeOf(error) }))
-    socket.on('close', callOff)
+    socket.on('close', cancelTimeout)
   })
 }

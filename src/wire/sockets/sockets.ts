@@ -1,4 +1,4 @@
-/** The two sockets of a member: one for datagrams and one for streams, at the same address and port. */
+/** A member's UDP and TCP sockets, bound to the same address and port. */
 import { createSocket, type Socket as Datagrams } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer, type Server, type Socket as Stream } from 'node:net'
@@ -7,38 +7,38 @@ import type { Speech } from '../codec/stream.ts'
 import { hearOne } from './hear.ts'
 import { codeOf, fine, type SocketResult, type Trouble, trouble } from './trouble.ts'
 
-/** What comes in. */
+/** Handlers for incoming messages. */
 export interface Ears {
   datagram(bytes: Uint8Array, from: Address): void
-  /** Something said on a stream; false when it will not be answered. The answer ends the stream. */
+  /** Handles a stream's message. Returns false if there will be no reply. Replying ends the stream. */
   speech(speech: Speech, from: Address, reply: (bytes: Uint8Array) => void): boolean
 }
 
 export interface Sockets {
   readonly address: Address
   send(to: Address, bytes: Uint8Array): void
-  /** Closes both, once all that was sent has left. */
+  /** Closes both sockets once pending datagrams have been sent. */
   close(): Promise<void>
 }
 
 const MOST_STREAMS = 64
-/** Whoever lets the system choose a port gets one that is free for streams; for datagrams it may be taken. */
+/** A port that the system picks is free for TCP but may be taken for UDP, so retry. */
 const TRIES = 8
 
-/** Opens both; port 0 is any that is free. */
-export async function openSockets(at: Address, ears: Ears): Promise<SocketResult<Sockets>> {
+/** Opens both sockets. Port 0 picks a free port. */
+export async function openSockets(at: Address, handlers: Ears): Promise<SocketResult<Sockets>> {
   for (let tries = 1; ; tries++) {
-    const opened = await open(at, ears)
+    const opened = await open(at, handlers)
     if (opened.ok || at.port !== 0 || opened.trouble.what !== 'port-taken' || tries === TRIES) return opened
   }
 }
 
-async function open(at: Address, ears: Ears): Promise<SocketResult<Sockets>> {
+async function open(at: Address, handlers: Ears): Promise<SocketResult<Sockets>> {
   const streams = new Set<Stream>()
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     streams.add(socket)
     socket.once('close', () => streams.delete(socket))
-    void attend(socket, ears)
+    void serveConnection(socket, handlers)
   })
   server.maxConnections = MOST_STREAMS
   const datagrams = createSocket(at.host.includes(':') ? 'udp6' : 'udp4')
@@ -53,13 +53,13 @@ async function open(at: Address, ears: Ears): Promise<SocketResult<Sockets>> {
   } catch (error) {
     server.close()
     closeQuietly(datagrams)
-    return trouble(troubleOf(codeOf(error), address))
+    return trouble(bindError(codeOf(error), address))
   }
-  // A datagram that cannot be sent is lost, as any other may be.
+  // A datagram that cannot be sent counts as lost.
   datagrams.on('error', ignore)
   server.on('error', ignore)
   datagrams.on('message', (bytes, { address: host, port }) =>
-    ears.datagram(bytes, { host: canonical(host), port }),
+    handlers.datagram(bytes, { host: canonical(host), port }),
   )
   return fine(socketsOf(address, datagrams, server, streams))
 }
@@ -70,17 +70,17 @@ function socketsOf(
   server: Server,
   streams: ReadonlySet<Stream>,
 ): Sockets {
-  let leaving: Promise<unknown> = Promise.resolve()
+  let pendingSends: Promise<unknown> = Promise.resolve()
   return {
     address,
     send({ host, port }, bytes) {
-      // Nobody can be reached at port 0, whoever says so.
+      // Port 0 is unreachable, even if a member advertises it.
       if (port === 0) return
       const sent = new Promise<void>((done) => datagrams.send(bytes, port, host, () => done()))
-      leaving = Promise.all([leaving, sent])
+      pendingSends = Promise.all([pendingSends, sent])
     },
     async close() {
-      await leaving
+      await pendingSends
       server.close()
       for (const stream of streams) stream.destroy()
       closeQuietly(datagrams)
@@ -88,16 +88,16 @@ function socketsOf(
   }
 }
 
-/** Hears one stream. */
-async function attend(socket: Stream, ears: Ears): Promise<void> {
+/** Serves one incoming connection. */
+async function serveConnection(socket: Stream, handlers: Ears): Promise<void> {
   const host = canonical(socket.remoteAddress ?? '')
   const from = { host, port: socket.remotePort ?? 0 }
-  const hearing = await hearOne(socket)
-  if (!hearing.ok) socket.destroy()
-  else if (!ears.speech(hearing.value, from, (bytes) => socket.end(bytes))) socket.end()
+  const result = await hearOne(socket)
+  if (!result.ok) socket.destroy()
+  else if (!handlers.speech(result.value, from, (bytes) => socket.end(bytes))) socket.end()
 }
 
-function troubleOf(code: string, at: Address): Trouble {
+function bindError(code: string, at: Address): Trouble {
   const address = writeAddress(at)
   if (code === 'EADDRINUSE') return { what: 'port-taken', address }
   if (code === 'EADDRNOTAVAIL') return { what: 'no-such-address', address }
@@ -108,7 +108,7 @@ function closeQuietly(datagrams: Datagrams): void {
   try {
     datagrams.close()
   } catch {
-    // It was never opened.
+    // The socket was never bound.
   }
 }
 

@@ -1,12 +1,12 @@
-/** What can go wrong between a person's command and a cluster, as plain data; `words.ts` makes sentences of it. */
+/** Errors in connecting to a cluster, as plain data. `format.ts` turns them into sentences. */
 import type { Refusal } from '../codec/refusal.ts'
 
 export type Trouble =
-  /** Nobody answers at an address, or nobody in time. */
+  /** The connection failed or timed out. */
   | { readonly what: 'no-answer'; readonly address: string; readonly code: string }
-  /** Somebody answers, but not as a memberlist does. */
+  /** The reply is not a valid memberlist message. */
   | { readonly what: 'not-understood'; readonly address: string; readonly why: Refusal }
-  /** The other end says itself what is wrong. */
+  /** The remote end reported an error. */
   | { readonly what: 'complaint'; readonly address: string; readonly text: string }
   | { readonly what: 'no-host'; readonly host: string }
   | { readonly what: 'no-members'; readonly address: string }
@@ -19,17 +19,17 @@ export type SocketResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly trouble: Trouble }
 
-/** It went well. */
+/** Returns a successful result. */
 export function fine<T>(value: T): SocketResult<T> {
   return { ok: true, value }
 }
 
-/** It did not. */
+/** Returns a failed result. */
 export function trouble(what: Trouble): { readonly ok: false; readonly trouble: Trouble } {
   return { ok: false, trouble: what }
 }
 
-/** The system's name for an error, such as ECONNREFUSED. */
+/** Returns an error's system code, such as ECONNREFUSED. */
 export function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : 'unknown'
 }
