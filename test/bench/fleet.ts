@@ -1,4 +1,7 @@
-/** Our fleet against the bare mesh, and one thread for reference: all in one run, taking turns. */
+/**
+ * Benchmarks the engine against the baseline mesh, with a single thread for reference, alternating in one
+ * run.
+ */
 import type { Page } from '@playwright/test'
 import { launchBrowser } from './browser.ts'
 import type { Plan, Sample } from './page/page.ts'

@@ -1,4 +1,4 @@
-/** The page's own frames while a cluster is played: with any two views side by side, and with the graph alone. */
+/** Measures the page's frame rate during playback, with the graph alone and with each pair of views. */
 import type { CDPSession, Page } from '@playwright/test'
 import { SPEEDS } from '../../src/app/commands.ts'
 import { en } from '../../src/locales/en.ts'

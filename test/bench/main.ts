@@ -1,14 +1,14 @@
 /**
- * `npm run bench`: tables for people and, last, one line of JSON for programs. Bars that are missed are said and do not
- * fail the command; what could not be measured does.
+ * `npm run bench`: prints tables, then one line of JSON. A missed target is reported but does not fail the
+ * command. A measurement that could not run does.
  *
  *     npm run bench -- --only crowd,fleet,frames,lab,limits,recording,size,sweep,texts,twins   some parts; all ten when left out
  *     npm run bench -- --only fleet --nodes 12,64 --repeats 9
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief     a quarter of the rounds, in a minute
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
- *     npm run bench -- --only crowd-page                                of the crowd what is seen in the page
+ *     npm run bench -- --only crowd-page                                a large cluster on the page
  *     npm run bench -- --only crowd-shards --cases 4096 its rounds and its memory in one, two and four workers
- *     npm run bench -- --only texts --repeats 0         how soon a link with a text opens, without the frames
+ *     npm run bench -- --only texts --repeats 0         time to open a link with a script, without frame rates
  *     npm run bench -- --only frames --views matrix --repeats 3
  *     npm run bench -- --only soak --rounds 100000      never part of all, because it takes hours
  */

@@ -1,4 +1,4 @@
-/** A run as a recording: seeking in it, acting in its past, and what it weighs. */
+/** Benchmarks a recording: seeking, acting in the past, and memory use. */
 import type { Page } from '@playwright/test'
 import { createLocalFleet } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'

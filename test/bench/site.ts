@@ -1,4 +1,4 @@
-/** The bench page, built aside from the product and served on a free port. */
+/** Builds the bench page separately from the product and serves it on a free port. */
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import { workers } from '../../scripts/workers.ts'

@@ -1,4 +1,4 @@
-/** What the page weighs: all its scripts, as a server sends them. */
+/** Measures the transfer size of the page's scripts. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { formatTable, verdict } from './table.ts'

@@ -1,4 +1,7 @@
-/** A very long run of real workers, with deaths and restarts all the time: nothing may grow for ever or get lost. */
+/**
+ * A soak test: a very long run in real workers with constant kills and restarts. Nothing may leak or get
+ * lost.
+ */
 import { execFileSync } from 'node:child_process'
 import type { CDPSession } from '@playwright/test'
 import { launchBrowser } from './browser.ts'

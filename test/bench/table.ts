@@ -1,4 +1,4 @@
-/** Rows of cells as text, the first column flush left and the others flush right. */
+/** Formats rows as text, with the first column left-aligned and the others right-aligned. */
 export function formatTable(rows: readonly (readonly string[])[]): string {
   const columns = Math.max(...rows.map((row) => row.length))
   const widths = Array.from({ length: columns }, (_, column) =>

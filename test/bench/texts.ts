@@ -1,4 +1,4 @@
-/** What it costs that nodes live by a text: how soon a link with one opens, and the page's frames while the cluster plays. */
+/** Measures the cost of scripted protocols: time to open a link, and frame rate during playback. */
 import type { Page } from '@playwright/test'
 import { SPEEDS } from '../../src/app/commands.ts'
 import { TIMESTAMPS } from '../../src/code/texts/timestamps.ts'

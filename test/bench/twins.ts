@@ -1,4 +1,4 @@
-/** Two clusters that are compared, under one cursor: the page's frames while both play, and how soon both stand somewhere else. */
+/** Benchmarks a comparison run: frame rate while both clusters play, and the time to seek both. */
 import type { Page } from '@playwright/test'
 import { launchBrowser, openPage } from './browser.ts'
 import { measureFrames } from './frames.ts'

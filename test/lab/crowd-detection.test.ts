@@ -23,7 +23,7 @@ const crowdOf = (nodes: number, dialect: string, actions: readonly object[] = []
 const meanOf = (periods: readonly (number | null)[]): number =>
   periods.reduce<number>((sum, each) => sum + (each ?? Number.NaN), 0) / periods.length
 
-test('in a crowd each death of a trial is found out', () => {
+test('every failure in a large-cluster trial is detected', () => {
   const { found, quiet } = detectInCrowd(crowdOf(IS_FULL ? 64 : 24, 'paper'), {
     trials: 2,
     rounds: 60,
@@ -37,7 +37,7 @@ test('in a crowd each death of a trial is found out', () => {
   expect(quiet.messages).toEqual({ sent: 2, received: 2 })
 })
 
-test('whoever took a member for dead before finds out nothing when it dies', () => {
+test('a node that already believed the victim dead does not count as detecting it', () => {
   const halves = crowdOf(16, 'paper', [{ at: 0, kind: 'partition', members: '0-7' }])
   const { found } = detectInCrowd(halves, { trials: 2, rounds: 60, quietRounds: 1 })
   for (const { firstSuspicion, firstDead } of found) expect(firstSuspicion).toBeLessThan(firstDead ?? 0)

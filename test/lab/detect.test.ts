@@ -1,4 +1,4 @@
-/** What is known of detection times, from the SWIM paper and from a real cluster of memberlist 0.2.2. */
+/** Checks detection times against the SWIM paper and a real memberlist 0.2.2 cluster. */
 import { describe, expect, test } from 'vitest'
 import type { DetectReport } from '../../src/lab/detect.ts'
 import { PROTOCOLS } from '../../src/protocols/registry.ts'
@@ -18,7 +18,7 @@ const within = (found: number | undefined, wanted: number, percent: number): voi
   expect(found).toBeLessThan(wanted * (1 + percent / 100))
 }
 
-describe('a cluster of memberlist finds out as a real one does', () => {
+describe('a simulated memberlist cluster detects failures like a real one', () => {
   measured(
     'of eight members: the first after 2.07 periods, all after 6.22',
     async () => {
@@ -39,7 +39,7 @@ describe('a cluster of memberlist finds out as a real one does', () => {
   )
 
   test(
-    'of three, where nobody could confirm, a suspicion lasts as short as it can',
+    'with three nodes, where none can confirm, the suspicion timeout is the minimum',
     async () => {
       const { firstSuspicion, firstDead } = await detect(
         `--protocol swim --nodes 3 --trials ${IS_FULL ? 60 : 12} --param dialect=memberlist --quiet-rounds 1`,
@@ -69,7 +69,7 @@ describe('SWIM with lock-step periods and random targets', () => {
     )
 
   test(
-    'costs each member two messages a period, however many they are and however many help',
+    'costs each member two messages per period, whatever the cluster size and the number of indirect probes',
     async () => {
       for (const nodes of [4, 16, 32])
         for (const helpers of [1, 3]) {
@@ -85,7 +85,7 @@ describe('SWIM with lock-step periods and random targets', () => {
   )
 
   test(
-    'gives a suspect three periods for each unit of the logarithm',
+    'sets the suspicion timeout to three periods per unit of the logarithm',
     async () => {
       const { firstSuspicion, firstDead } = await detect(
         `--protocol swim --nodes 8 --trials ${IS_FULL ? 20 : 5} --quiet-rounds 1 --param suspicionMult=3`,
@@ -97,9 +97,9 @@ describe('SWIM with lock-step periods and random targets', () => {
   )
 })
 
-describe('the lab measures detection', () => {
+describe('the detect experiment', () => {
   test(
-    'with every protocol there is',
+    'works with every protocol',
     async () => {
       for (const { name, beliefs } of PROTOCOLS) {
         const report = await detect(`--protocol ${name} --nodes 5 --trials 2 --quiet-rounds 20`)
@@ -114,7 +114,7 @@ describe('the lab measures detection', () => {
     PATIENCE_MS,
   )
 
-  test('as T_fail and T_cleanup say, where nothing else counts', async () => {
+  test('matches T_fail and T_cleanup when nothing else matters', async () => {
     const { firstSuspicion, allSuspicion, allDead } = await detect(
       '--protocol timestamps --nodes 5 --trials 20 --param tFailMs=2500 --quiet-rounds 1',
     )
@@ -124,7 +124,7 @@ describe('the lab measures detection', () => {
     expect(allDead?.mean).toBeCloseTo(20 - 0.5, 0)
   })
 
-  test('and false alarms where messages get lost', async () => {
+  test('finds false positives under message loss', async () => {
     const line = `--protocol swim --nodes 8 --trials 1 --rounds 1 --quiet-rounds ${IS_FULL ? 300 : 120}`
     expect((await detect(line)).falseAlarmsPerNodeHour).toBe(0)
     const { falseAlarmsPerNodeHour, falseDeathsPerNodeHour } = await detect(
@@ -137,13 +137,13 @@ describe('the lab measures detection', () => {
     expect(rash.falseDeathsPerNodeHour).toBeGreaterThan(100)
   })
 
-  test('the same each time, and otherwise from another seed', async () => {
+  test('is deterministic and depends on the seed', async () => {
     const line = 'detect --protocol swim --nodes 4 --trials 5 --quiet-rounds 5'
     expect((await cli(line)).stdout).toBe((await cli(line)).stdout)
     expect((await cli(`${line} --seed 2`)).stdout).not.toBe((await cli(`${line} --seed 3`)).stdout)
   })
 
-  test('and says what is wrong with a parameter', async () => {
+  test('reports an invalid parameter', async () => {
     const complaint = async (line: string) => (await cli(`detect --protocol swim ${line}`)).stderr
     expect(await complaint('--param')).toContain('missing')
     expect(await complaint('--param dialect')).toContain('missing')

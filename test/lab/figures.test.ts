@@ -1,4 +1,4 @@
-/** The published figures, and those of other people's simulations: the lab must find them again. */
+/** Checks that the experiments reproduce published figures and independent simulations. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -42,7 +42,7 @@ function spreadOf(
 }
 
 for (const [row, params] of Object.entries(ways))
-  describe(`rounds until all know one timestamp, ${row}`, () => {
+  describe(`rounds until every node has one timestamp, ${row}`, () => {
     for (const { n, mean_rounds, sd } of figures.spread.rows[row] ?? []) {
       const most = TRIALS.get(n)
       if (most === undefined) continue
@@ -59,7 +59,7 @@ for (const [row, params] of Object.entries(ways))
   })
 
 describe('the spread of a timestamp', () => {
-  test('takes no time alone, one round among two, and one round by broadcast', () => {
+  test('takes no rounds with one node, one with two nodes, and one by broadcast', () => {
     expect(spreadOf(2, 10, ways['push-sync'])).toMatchObject({ mean: 1, sd: 0, quantiles: { p95: 1 } })
     expect(spreadOf(20, 10, { ...gossip, exchange: 'push', spread: 'broadcast' })).toMatchObject({
       mean: 1,
@@ -89,7 +89,7 @@ describe('the spread of a timestamp', () => {
 
 const ROUNDS = IS_FULL ? 800 : 200
 
-describe('the share of healthy pairs held stale at T_fail = 5 rounds', () => {
+describe('the fraction of healthy pairs marked stale at T_fail = 5 rounds', () => {
   for (const { n, share } of figures.false_staleness.rows.filter(({ n: nodes }) => nodes >= 8 && nodes < 100))
     measured(
       `is ${share} for ${n} nodes`,
@@ -101,7 +101,7 @@ describe('the share of healthy pairs held stale at T_fail = 5 rounds', () => {
       PATIENCE_MS,
     )
 
-  test('vanishes when T_fail is generous', () => {
+  test('is zero when T_fail is long', () => {
     expect(measureStaleness(10, 60, 200, 1)).toMatchObject({ value: { share: 0 } })
   })
 })

@@ -1,4 +1,4 @@
-/** Nine intervals in ten must contain the truth, where somebody knows it. */
+/** Checks that 90 % confidence intervals contain a known true value nine times in ten. */
 import { expect, test } from 'vitest'
 import { openDice } from '../../src/core/dice.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
@@ -65,7 +65,7 @@ function countsOf(seed: number, trials: number, rarity: number, size: number): n
   return Array.from({ length: trials }, () => (dice.below(rarity) === 0 ? size : 0))
 }
 
-test('so it is with rare events, also when each comes as a swarm', () => {
+test('intervals for rare events have the right coverage, also for bursts', () => {
   for (const size of [1, 12]) {
     const seeds = Array.from({ length: 400 }, (_, seed) => seed)
     const right = seeds.filter((seed) => holds(intervalOfCounts(countsOf(seed, 300, 20, size)), size / 20))
@@ -74,6 +74,6 @@ test('so it is with rare events, also when each comes as a swarm', () => {
   }
 })
 
-test('what happened in none of 100 trials happens in less than 3 in 100', () => {
+test('an event seen in none of 100 trials has a rate below 3 in 100', () => {
   expect(intervalOfCounts(Array(100).fill(0))).toEqual({ low: 0, high: 0.03 })
 })

@@ -1,6 +1,7 @@
 /**
- * Tables 1, 2 and 3 of Demers and others 1987, for a thousand nodes: s within 10 %, m within 5 %, the last delivery within
- * half a cycle, and what chance makes of so few trials. LAWS_RUNS=10 makes ten times as many of them.
+ * Reproduces tables 1, 2 and 3 of Demers et al. (1987) for 1,000 nodes: s within 10 %, m within 5 % and the
+ * last delivery within half a cycle, plus the sampling error of so few trials. LAWS_RUNS=10 runs ten times as
+ * many.
  */
 import { describe, expect, test } from 'vitest'
 import type { Params } from '../../src/core/parameter.ts'
@@ -90,7 +91,7 @@ describe.each(TABLES)('$name', ({ params, rows }) => {
   }
 })
 
-test('all trials together tell every share that is left over from none, but four in a million', () => {
+test('there are enough trials to tell every residue from zero, except four in a million', () => {
   const untold = TABLES.flatMap(({ rows }) => rows.filter(({ s, trials = TRIALS }) => !showsNone(s, trials)))
   expect(untold.map(({ s }) => s)).toEqual([4e-6])
 })
@@ -98,7 +99,7 @@ test('all trials together tell every share that is left over from none, but four
 describe('the command', () => {
   const rumour = (...words: string[]) => cli(['rumour', '--nodes', '50', '--trials', '3', ...words])
 
-  test('prints one object that says what was measured', async () => {
+  test('prints one object with the settings and results', async () => {
     const report = JSON.parse((await rumour('--exchange', 'pull', '--k', '2')).stdout)
     expect(report).toMatchObject({
       nodes: 50,
@@ -118,12 +119,12 @@ describe('the command', () => {
     )
   })
 
-  test('gives the same for the same seed, and something else for another', async () => {
+  test('is deterministic and depends on the seed', async () => {
     expect((await rumour('--seed', '5')).stdout).toBe((await rumour('--seed', '5')).stdout)
     expect((await rumour('--seed', '5')).stdout).not.toBe((await rumour('--seed', '6')).stdout)
   })
 
-  test('refuses what contradicts itself', async () => {
+  test('rejects contradictory options', async () => {
     expect((await rumour('--feedback', '--blind')).code).toBe(2)
     expect((await rumour('--counter', '--coin')).stderr).toContain('coin')
   })

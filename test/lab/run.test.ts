@@ -6,7 +6,7 @@ import { digestOf, play, scenarioOf } from '../support/play.ts'
 
 const killed = scenarioOf({ actions: [{ at: 200, kind: 'kill', node: 3 }] })
 
-describe('a run from the terminal', () => {
+describe('a run from the command line', () => {
   test('has the digest of the page’s run and counts each message once', () => {
     const report = runScenario(killed, 100)
     expect(report).toMatchObject({ protocol: 'timestamps', nodes: 12, seed: 7, rounds: 100 })
@@ -19,7 +19,7 @@ describe('a run from the terminal', () => {
     expect(delivered + dropped + inFlight).toBe(messages)
   })
 
-  test('says in which round the first and the last noticed a death', () => {
+  test('reports the rounds in which the first and the last node detected a failure', () => {
     const { killed: deaths, falseAlarms } = runScenario(killed, 100)
     expect(falseAlarms).toBe(0)
     expect(deaths).toEqual([
@@ -43,7 +43,7 @@ describe('a run from the terminal', () => {
     ])
   })
 
-  test('tells a death that was noticed by some only', () => {
+  test('reports a failure that only some nodes detected', () => {
     // A message takes up to two rounds, so the last news of the dead reaches some later than others.
     const params = { tFailMs: 1500, latencyMinTicks: 1, latencyMaxTicks: 20 }
     const slow = scenarioOf({ params, actions: [{ at: 100, kind: 'kill', node: 3 }] })
@@ -54,12 +54,12 @@ describe('a run from the terminal', () => {
     expect(ticks.at(-1)?.allSuspicionRound).not.toBe(null)
   })
 
-  test('counts false alarms, and no death as one', () => {
+  test('counts false positives, but not real failures', () => {
     const nervous = scenarioOf({ params: { tFailMs: 1000 } })
     expect(runScenario(nervous, 100).falseAlarms).toBeGreaterThan(50)
   })
 
-  test('closes the account of a death when the node is started again', () => {
+  test('stops tracking a failure when the node restarts', () => {
     const actions = [
       { at: 50, kind: 'kill', node: 3 },
       { at: 90, kind: 'restart', node: 3 },

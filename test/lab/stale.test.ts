@@ -1,6 +1,6 @@
 /**
- * How loss makes healthy members look stale, against a second opinion: a simulation of the same rules that shares no
- * line with the nodes, the fleet or the faults.
+ * Checks how message loss makes healthy members look stale, against an independent simulation of the same
+ * rules that shares no code with the protocols, the engine or the faults.
  */
 import { describe, expect, test } from 'vitest'
 import { measureStaleness } from '../../src/lab/stale.ts'
@@ -59,8 +59,8 @@ function shareAt(loss: number): number {
   return result.value.share
 }
 
-describe('the share of healthy pairs held stale', () => {
-  test.each(LOSSES)('when %i %% of the messages get lost is that of the simulation', (loss) =>
+describe('the fraction of healthy pairs marked stale', () => {
+  test.each(LOSSES)('matches the independent simulation at %i %% loss', (loss) =>
     expect(shareAt(loss) / simulate(NODES, ROUNDS, loss / 100, 1)).toBeCloseTo(1, 1),
   )
 

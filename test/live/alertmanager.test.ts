@@ -15,7 +15,7 @@ import {
 
 const QUIET_S = 10
 
-describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two nodes of ours', () => {
+describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two of our nodes', () => {
   let managers: Manager[] = []
   let ours: Ours[] = []
   const liveOf = ({ beliefs }: Ours) => Object.values(beliefs).filter((belief) => belief === 'live').length
@@ -40,7 +40,7 @@ describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two nodes of 
   })
   afterAll(endAll)
 
-  test(`doubt nobody for ${QUIET_S} s, in the versions that the first of them spoke`, async () => {
+  test(`suspect no member for ${QUIET_S} s, using the first manager’s protocol versions`, async () => {
     const found = await inCalm(async () => {
       await whole()
       const fromMs = performance.now()
@@ -57,7 +57,7 @@ describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two nodes of 
       expect(await manager.peers()).toEqual(expect.arrayContaining(['ts1', 'ts2']))
   })
 
-  test('see each other off: one of ours leaves, a manager is killed', async () => {
+  test('detect that one of our nodes leaves and that a manager is killed', async () => {
     const [leaver, stayer] = ours as [Ours, Ours]
     leaver.kill('SIGINT')
     await soon(async () => {

@@ -1,4 +1,4 @@
-/** Two processes with one name: what real agents of Serf make of it, and ours. */
+/** Compares how real Serf agents and our nodes resolve a name conflict. */
 import { afterEach, describe, expect, test } from 'vitest'
 import { endsOf } from '../support/ends.ts'
 import { liveScenario } from './support/band.ts'
@@ -18,7 +18,7 @@ function oursAmong(nodes: number) {
   return endsOf(scenario, 40).map(({ node, tick }) => ({ node, seconds: (tick - 2000) / 100 }))
 }
 
-describe.skipIf(SERF === undefined)('of two agents of Serf with one name', () => {
+describe.skipIf(SERF === undefined)('two Serf agents with the same name', () => {
   afterEach(endAll)
 
   const started = async (name: string, through?: Agent): Promise<Agent> => {
@@ -27,7 +27,7 @@ describe.skipIf(SERF === undefined)('of two agents of Serf with one name', () =>
     return agent
   }
 
-  test('the second one ends when ours does, and the others keep to the first', async () => {
+  test('the second exits when ours does, and the others keep the first', async () => {
     const first = await started('a0')
     const others = [await started('a1', first), await started('a2', first), await started('a3', first)]
     await soon(async () => expect(Object.keys(await first.members())).toHaveLength(4))
@@ -47,7 +47,7 @@ describe.skipIf(SERF === undefined)('of two agents of Serf with one name', () =>
     for (const other of others) expect((await other.members()).a0).toBe('alive')
   })
 
-  test('both end where there is nobody else to ask, and so do ours', async () => {
+  test('both exit when there is no other member to ask, as ours do', async () => {
     const first = await started('a0')
     const second = await started('a0', first)
     await Promise.all([first, second].map(endOf))

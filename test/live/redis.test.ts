@@ -42,7 +42,7 @@ describe.skipIf(REDIS === undefined)(`${NODES} masters of a real Redis Cluster`,
     return found
   }
 
-  test('doubt and condemn whoever stops, when ours would, and take it back when it goes on', async () => {
+  test('mark a stopped node PFAIL and FAIL when ours would, and clear that when it resumes', async () => {
     const found: { doubted: number; condemned: number }[] = []
     for (const victim of servers.slice(0, TRIALS)) found.push(await inCalm(() => stopAndGoOn(victim)))
     console.log({ found, band })
@@ -56,7 +56,7 @@ describe.skipIf(REDIS === undefined)(`${NODES} masters of a real Redis Cluster`,
 })
 
 /** As it is said of our masters in test/protocols/redis.test.ts. */
-describe.skipIf(REDIS === undefined)('of four real masters', () => {
+describe.skipIf(REDIS === undefined)('among four real masters', () => {
   let servers: readonly Server[] = []
   const held = (by: Server, of: readonly Server[]) => Promise.all(of.map(({ port }) => by.flagsOf(port)))
   const end = (server: Server) => {
@@ -69,7 +69,7 @@ describe.skipIf(REDIS === undefined)('of four real masters', () => {
   })
   afterEach(endServers)
 
-  test('one that comes back with its nodes.conf is well at once, and doubts who died since', async () => {
+  test('one restarted with its nodes.conf is healthy at once, and suspects a node that has since died', async () => {
     const [first, , second, third] = servers as [Server, Server, Server, Server]
     await end(third)
     await soon(async () => expect(await first.flagsOf(third.port)).toBe('master,fail'))
@@ -87,7 +87,7 @@ describe.skipIf(REDIS === undefined)('of four real masters', () => {
     await soon(async () => expect(await held(back, [first, second])).toEqual(['master', 'master,fail']))
   })
 
-  test('one is forgotten by the others for good when it only calls, and let in when it is met', async () => {
+  test('a forgotten one stays out if it only pings, and is readmitted by MEET', async () => {
     const [first, second, ...others] = servers as [Server, Server, Server, Server]
     const id = (await second.ask('CLUSTER', 'MYID')).split('\n')[1]?.trim() ?? ''
     for (const server of [first, ...others]) await server.ask('CLUSTER', 'FORGET', id)

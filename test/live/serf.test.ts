@@ -20,7 +20,7 @@ const QUIET_S = Number(process.env.QUIET_S ?? 60)
 /** What messages, the other's log and the pipe between take more in reality, in periods of a second. */
 const SLACK = 0.5
 
-describe.skipIf(SERF === undefined)('three agents of Serf and three nodes of ours', () => {
+describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', () => {
   let agents: Agent[] = []
   let ours: Ours[] = []
   /** Who was killed or stopped, and when. */
@@ -84,7 +84,7 @@ describe.skipIf(SERF === undefined)('three agents of Serf and three nodes of our
   })
   afterAll(endAll)
 
-  test(`doubt nobody for ${QUIET_S} s, and Serf finds no fault with us`, async () => {
+  test(`suspect no member for ${QUIET_S} s, and Serf logs no error about us`, async () => {
     const found = await inCalm(async () => {
       await whole()
       const fromMs = performance.now()
@@ -98,7 +98,7 @@ describe.skipIf(SERF === undefined)('three agents of Serf and three nodes of our
     expect(found).toEqual({ ours: [], serf: [] })
   }, 900_000)
 
-  test('take a leave for a leave, whoever leaves', async () => {
+  test('recognise a graceful leave by either kind of member', async () => {
     const agent = agents.at(-1) as Agent
     await agent.leave()
     agents = without(agents, agent)
@@ -122,7 +122,7 @@ describe.skipIf(SERF === undefined)('three agents of Serf and three nodes of our
     await whole()
   })
 
-  test('hold an agent dead that was killed, within the time that the lab finds', async () => {
+  test('declare a killed agent dead within the simulated detection time', async () => {
     const found = await inCalm(async () => {
       const victim = agents.at(-1) as Agent
       const killedMs = strike(victim, 'SIGKILL')
@@ -146,7 +146,7 @@ describe.skipIf(SERF === undefined)('three agents of Serf and three nodes of our
     inBand(found.dead, band.dead)
   }, 600_000)
 
-  test('hold one of ours failed that was killed, within the same time', async () => {
+  test('declare a killed node of ours failed within the same time', async () => {
     const found = await inCalm(async () => {
       const victim = ours.at(-1) as Ours
       const killedMs = strike(victim, 'SIGKILL')
@@ -167,7 +167,7 @@ describe.skipIf(SERF === undefined)('three agents of Serf and three nodes of our
     inBand(found.failed, band.dead)
   }, 600_000)
 
-  test('take an agent back that was stopped, and one of ours likewise', async () => {
+  test('readmit a paused agent, and a paused node of ours', async () => {
     for (const victim of [agents.at(-1) as Agent, ours.at(-1) as Ours]) {
       const witnesses = without(ours, victim as Ours)
       strike(victim, 'SIGSTOP')
@@ -179,7 +179,7 @@ describe.skipIf(SERF === undefined)('three agents of Serf and three nodes of our
     }
   })
 
-  test('and to the end Serf has nothing against us but that the killed do not answer', () => {
+  test('leave no error in Serf’s log except that the killed nodes do not respond', () => {
     for (const agent of agents) {
       const isExcused = ({ text, atMs }: Line) =>
         /Failed fallback ping|connection refused|timed? ?out/.test(text) ||

@@ -1,4 +1,7 @@
-/** Links and files leave out what is usual: so what was published of a parameter can never change, only more can come. */
+/**
+ * Links and files omit default values, so a published parameter can never change. Parameters can only be
+ * added.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -21,12 +24,12 @@ function asFarAsThen(now: object | undefined, then: object): unknown {
   )
 }
 
-test.each(Object.entries(published.protocols))('%s has the parameters that it had', (name, then) => {
+test.each(Object.entries(published.protocols))('%s keeps its published parameters', (name, then) => {
   const now = DECLARATIONS.find((declaration) => declaration.name === name)
   expect(asFarAsThen(now && declaredOf(now), then)).toMatchObject(then)
 })
 
-test.each(Object.entries(published.faults))('%s has the fields that it had', (kind, then) => {
+test.each(Object.entries(published.faults))('%s keeps its published fields', (kind, then) => {
   const now = FAULTS.find((fault) => fault.kind === kind)
   expect(now && declaredOfFault(now)).toMatchObject(then)
 })

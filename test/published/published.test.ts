@@ -1,4 +1,4 @@
-/** What was published keeps its meaning: links and files that somebody has, and the digests that they carry. */
+/** Checks that published links and files still open and give the same digests. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -46,7 +46,7 @@ const CHANGED: ReadonlyMap<number, string> = new Map(
   }).flatMap(([rule, numbers]) => numbers.map((number) => [number, rule])),
 )
 
-describe('a scenario that was published', () => {
+describe('a published scenario', () => {
   // They were drawn once and are kept as they were: one more protocol, fault or parameter moves none of them.
   const scenarios: readonly Published[] = published('scenarios.json')
   const tens = Array.from({ length: 20 }, (_, ten) => ({ from: 10 * ten, until: 10 * ten + OF_TEN }))
@@ -56,7 +56,7 @@ describe('a scenario that was published', () => {
   })
 
   test.each(someOf(tens, 10))(
-    'has the digest that it had, unless a rule changed on purpose, from number $from and before $until',
+    'keeps its digest unless a rule changed on purpose, for numbers from $from to before $until',
     ({ from, until }) => {
       for (const [i, { scenario, rounds, digest }] of scenarios.slice(from, until).entries()) {
         const read = readScenario(scenario, LOCAL_REGISTRY)
@@ -67,10 +67,10 @@ describe('a scenario that was published', () => {
   )
 })
 
-describe('a link that was published', () => {
+describe('a published link', () => {
   const links: readonly Link[] = published('links.json')
 
-  test.each(links)('still leads to its run, at tick $tick', ({ fragment, digest, tick, scenario, looks }) => {
+  test.each(links)('still opens its run at tick $tick', ({ fragment, digest, tick, scenario, looks }) => {
     const read = readFragment(fragment, LOCAL_REGISTRY)
     expect(read).toMatchObject({ ok: true, value: { scenario, tick, digest } })
     if (!read.ok) return
@@ -80,7 +80,7 @@ describe('a link that was published', () => {
   })
 })
 
-test('a file that was published still opens, with its two branches and its digest', () => {
+test('a published file still opens, with its two branches and its digest', () => {
   const text = readFileSync(join(import.meta.dirname, 'file.json'), 'utf8')
   const read = readFile(text, LOCAL_REGISTRY)
   expect(

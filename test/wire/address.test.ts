@@ -5,7 +5,7 @@ import { CASES } from '../support/cases.ts'
 import { addresses } from './support/parts.ts'
 
 describe('an address', () => {
-  test('is four bytes or sixteen, and the same in words again', () => {
+  test('round-trips between text and 4 or 16 bytes', () => {
     fc.assert(
       fc.property(
         fc.oneof(
@@ -26,13 +26,13 @@ describe('an address', () => {
     expect([hostOf(new Uint8Array(0)), hostOf(new Uint8Array(5))]).toEqual([null, null])
   })
 
-  test('that a socket names is written as the wire names it', () => {
+  test('from a socket is converted to canonical form', () => {
     expect(canonical('::ffff:127.0.0.1')).toBe('127.0.0.1')
     expect(canonical('fe80::1%eth0')).toBe('fe80::1')
     expect(canonical('0:0:0:0:0:0:0:1')).toBe('::1')
   })
 
-  test('is read as it is written', () => {
+  test('is parsed as it is formatted', () => {
     fc.assert(
       fc.property(addresses, (address) => {
         expect(readAddress(writeAddress(address))).toEqual(address)

@@ -5,7 +5,7 @@ import { plain } from '../../src/wire/words.ts'
 import { CAPTURE, packetsOf } from './support/capture.ts'
 
 describe('a capture', () => {
-  test('is told in words, a line a message', () => {
+  test('is formatted with one line per message', () => {
     const lines = [...linesOf(packetsOf())]
     expect(lines).toHaveLength(386 + 4)
     expect(lines[0]).toBe('    0.000  127.0.0.1:7953 → 127.0.0.1:7955  ping 5 for s5')
@@ -24,7 +24,7 @@ describe('a capture', () => {
     expect(lines.filter((line) => line.includes('t1 leaves'))).not.toEqual([])
   })
 
-  test('is read in either order of bytes, and with nanoseconds', () => {
+  test('is read in either byte order, and with nanosecond timestamps', () => {
     const view = new DataView(CAPTURE.slice().buffer)
     const turn = (at: number) => view.setUint32(at, view.getUint32(at, true))
     for (let at = 0; at < 24; at += 4) turn(at)
@@ -39,7 +39,7 @@ describe('a capture', () => {
     expect(packetsOf(fine)[1]?.ms).toBeCloseTo((packetsOf()[1]?.ms ?? 0) / 1000)
   })
 
-  test('that was cut off is read as far as it goes', () => {
+  test('that is truncated is read up to the cut', () => {
     // Three packets end before the 500th byte, and a fourth does not.
     const short = CAPTURE.subarray(0, 500)
     const counts = Array.from(short, (_, length) => readCapture(short.subarray(0, length)).length)
@@ -47,14 +47,14 @@ describe('a capture', () => {
     expect(new Set(counts.slice(24))).toEqual(new Set([0, 1, 2, 3]))
   })
 
-  test('of another kind is refused by its kind', () => {
+  test('in another format is rejected with the reason', () => {
     expect(readCapture(new Uint8Array(10))).toBe('no-capture')
     expect(readCapture(new TextEncoder().encode('a text that is long enough for one'))).toBe('no-capture')
     expect(readCapture(Uint8Array.of(0x0a, 0x0d, 0x0d, 0x0a, ...new Uint8Array(40)))).toBe('pcapng')
     expect(readCapture(CAPTURE.slice().fill(105, 20, 21))).toBe('link-type')
   })
 
-  test('with whatever in it throws nothing', () => {
+  test('with arbitrary content never throws', () => {
     for (let i = 24; i < 500; i++) {
       const bytes = CAPTURE.slice(0, 500)
       bytes[i] = (bytes[i] as number) ^ 0xff
@@ -64,7 +64,7 @@ describe('a capture', () => {
   })
 })
 
-test('a name from elsewhere cannot speak to the terminal', () => {
+test('an untrusted name cannot send control characters to the terminal', () => {
   expect(plain('a\u001b[2Jb\u202e\u0085c d\n')).toBe('a\ufffd[2Jb\ufffd\ufffdc d\ufffd')
   expect(plain('节点-7')).toBe('节点-7')
 })

@@ -68,8 +68,8 @@ afterAll(async () => {
   await first.node.leave()
 })
 
-describe('nodes of ours, over real sockets', () => {
-  test('come to know each other, doubt nobody, and take leave', async () => {
+describe('our nodes over real sockets', () => {
+  test('discover each other, suspect no member, and leave', async () => {
     const others = await Promise.all(['second', 'third'].map((name) => joined(first.address, name)))
     const all = [first, ...others]
     await vi.waitFor(
@@ -98,7 +98,7 @@ describe('nodes of ours, over real sockets', () => {
     expect(doubts).toEqual([])
   })
 
-  test('answer a ping of whomever, over a datagram or a stream, and none for another name', async () => {
+  test('ack any ping over UDP or TCP, except one for another name', async () => {
     const socket = createSocket('udp4')
     const ask = (node: string) => writePart({ kind: 'ping', seq: 77, node, source: null })
     const heard: (readonly Part[])[] = []
@@ -115,7 +115,7 @@ describe('nodes of ours, over real sockets', () => {
     expect(said).toEqual({ ok: true, value: { kind: 'ack', seq: 77 } })
   })
 
-  test('answer a list with their own, and end a stream that says nothing they answer', async () => {
+  test('reply to a push/pull with their own list, and close a stream that needs no reply', async () => {
     const list = await converse(first.address, writePushPull({ join: false, members: [], user: NOTHING }))
     expect(list).toMatchObject({ ok: true, value: { kind: 'push-pull' } })
     const members = list.ok && list.value.kind === 'push-pull' ? list.value.members : []
@@ -130,7 +130,7 @@ describe('nodes of ours, over real sockets', () => {
 
 const MUTATIONS = share(5_000)
 
-test(`a node hears ${MUTATIONS} mutated datagrams and lists, and goes on`, async () => {
+test(`a node survives ${MUTATIONS} mutated datagrams and lists`, async () => {
   const { node, address, news } = await found('fuzzed')
   const dice = openDice(1, 0, 0, 'mutated datagrams to a node')
   const mutated = (original: Uint8Array): Uint8Array => {
@@ -167,7 +167,7 @@ async function converse(to: Address, bytes: Uint8Array) {
   return readStream(Buffer.concat(pieces))
 }
 
-describe('who cannot join learns why', () => {
+describe('a failed join reports the reason', () => {
   /** Somebody who answers every caller with the same bytes. */
   const answering = async (bytes: Uint8Array) => {
     const server = createServer((socket) => {
@@ -187,7 +187,7 @@ describe('who cannot join learns why', () => {
     return said.replaceAll(String(at.port), 'PORT')
   }
 
-  test('when nobody answers', async () => {
+  test('when there is no reply', async () => {
     const { at, close } = await answering(NOTHING)
     close()
     expect(await sentence(at)).toBe(
@@ -196,7 +196,7 @@ describe('who cannot join learns why', () => {
     expect(await sentence({ host: 'no-such-host.invalid', port: 7946 })).toContain('No host is called')
   })
 
-  test('when what answers is not what is looked for', async () => {
+  test('when the reply is not the expected one', async () => {
     expect(await against(Buffer.from('HTTP/1.1 400 Bad Request'))).toContain(
       'is of a type that memberlist does not',
     )
@@ -209,7 +209,7 @@ describe('who cannot join learns why', () => {
     ).toBe('127.0.0.1:PORT refuses: no')
   })
 
-  test('when the port is taken, the address is not there, or the name is another’s', async () => {
+  test('when the port is taken, the address is unavailable, or the name is in use', async () => {
     expect(await sentence(first.address, { bind: first.address })).toContain('is taken by another process')
     expect(await sentence(first.address, { bind: { host: '192.0.2.1', port: 0 } })).toContain(
       'does not have the',

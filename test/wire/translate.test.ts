@@ -47,8 +47,8 @@ function cluster() {
   return { book, guests, hear, say, parts, s1: book.find('s1'), s2: book.find('s2') }
 }
 
-describe('what is heard', () => {
-  test('is one message for each question and answer, of which the first takes the news along', () => {
+describe('incoming translation', () => {
+  test('gives one message per ping or ack, and piggybacks the updates on the first', () => {
     const { hear, s2 } = cluster()
     const news = { kind: 'suspect', node: 's2', incarnation: 1, from: 'ts1' } as const
     const updates = [accusationOf('suspect', s2, 1, SELF)]
@@ -63,13 +63,13 @@ describe('what is heard', () => {
     expect(hear({ kind: 'user', bytes: new Uint8Array(3) })).toEqual([])
   })
 
-  test('is not what is meant for a process of another name', () => {
+  test('drops a ping for another name', () => {
     const { hear } = cluster()
     expect(hear({ kind: 'ping', seq: 5, node: 'ts0', source: null })).toEqual([])
     expect(hear({ kind: 'ping', seq: 5, node: '', source: null })).toHaveLength(1)
   })
 
-  test('names whom to ping for another, also where nobody has heard of it', () => {
+  test('names the target of an indirect ping, even an unknown one', () => {
     const { hear, book, guests, s2 } = cluster()
     const ask = { kind: 'indirect-ping', seq: 8, nack: true, source: null } as const
     expect(hear({ ...ask, node: 's2', target: at(7952) })).toMatchObject([
@@ -80,7 +80,7 @@ describe('what is heard', () => {
     expect(book.find('s9')).toBe(NOBODY)
   })
 
-  test('has the same number for the same address, and the number 0 for one’s own', () => {
+  test('gives equal addresses the same number, and the local one 0', () => {
     const { hear } = cluster()
     const numbers = (...parts: readonly Part[]) =>
       hear(...parts)[0]?.body.updates.map(({ member, address, meta }) => [member, address, meta])
@@ -96,7 +96,7 @@ describe('what is heard', () => {
     ])
   })
 
-  test('tells nothing by accusing the unknown, and nothing of a member without a version', () => {
+  test('ignores accusations against unknown members, and members without a valid version', () => {
     const { hear, book } = cluster()
     expect(hear({ kind: 'dead', node: 's7', incarnation: 1, from: 's1' })).toEqual([])
     const versions = Uint8Array.of(0, 0, 0, 0, 0, 0)
@@ -104,7 +104,7 @@ describe('what is heard', () => {
     expect([book.find('s7'), book.find('s8')]).toEqual([NOBODY, NOBODY])
   })
 
-  test('in a list accuses in the name of whoever hears it, but who left has said so', () => {
+  test('makes the receiver the accuser for list entries, except for members that left', () => {
     const { book, s1, s2 } = cluster()
     const entry = (name: string, state: Member['state']): Member => ({
       name,
@@ -126,24 +126,24 @@ describe('what is heard', () => {
   })
 })
 
-describe('what is said', () => {
+describe('outgoing translation', () => {
   const source = { ...at(7960), name: 'ts1' }
 
-  test('is a ping with the name of the pinged and the address of the sender', () => {
+  test('gives a ping the target’s name and the sender’s address', () => {
     const { parts, s1 } = cluster()
     expect(parts(PING, s1, { ping: 3 })).toEqual([{ kind: 'ping', seq: 3, node: 's1', source }])
     expect(parts(ACK, s1, { ping: 3 })).toEqual([{ kind: 'ack', seq: 3 }])
     expect(parts(NACK, s1, { ping: 3 })).toEqual([{ kind: 'nack', seq: 3 }])
   })
 
-  test('asks another for a ping at the address of the third', () => {
+  test('gives an indirect ping the target’s address', () => {
     const { parts, s1, s2 } = cluster()
     expect(parts(PING_REQ, s1, { ping: 3, target: s2, nack: true })).toEqual([
       { kind: 'indirect-ping', seq: 3, node: 's2', target: at(7952), nack: true, source },
     ])
   })
 
-  test('passes on what others said of themselves as they said it', () => {
+  test('forwards other members’ metadata unchanged', () => {
     const { hear, parts, s2 } = cluster()
     const said = alive('s1', 7971, { profile: { meta: Uint8Array.of(1, 2, 3), versions: Uint8Array.of() } })
     const updates = hear(said)[0]?.body.updates ?? []
@@ -161,7 +161,7 @@ describe('what is said', () => {
     ])
   })
 
-  test('lists the members with what was last said of each', () => {
+  test('lists each member with its last known address and metadata', () => {
     const { book, s1, s2 } = cluster()
     const list = [
       aliveOf(SELF, 1, 0, 0),
@@ -177,13 +177,13 @@ describe('what is said', () => {
     ])
   })
 
-  test('keeps to 32 bits, and begins anew behind them as Go does', () => {
+  test('wraps numbers at 32 bits, as Go does', () => {
     const { parts, s1 } = cluster()
     expect(parts(PING, s1, { ping: 2 ** 32 + 1 })).toMatchObject([{ seq: 1 }])
     expect(parts(GOSSIP, s1, { updates: [aliveOf(SELF, 2 ** 32, 0, 0)] })).toMatchObject([{ incarnation: 0 }])
   })
 
-  test('goes where the protocol says, or else to where the member was heard of last', () => {
+  test('uses the protocol’s address, or else the member’s last known one', () => {
     const { book, guests, say, hear, s1 } = cluster()
     const to = (message: Outgoing) => destinationOf(message, book, guests)
     expect(to(say(PING, s1, { address: 2 }))).toEqual(at(7952))
@@ -195,7 +195,7 @@ describe('what is said', () => {
     expect(to(say(PING, MEMBERS, { address: 0 }))).toEqual(at(7959))
   })
 
-  test('has a checksum for whoever understands one', () => {
+  test('adds a checksum if the receiver supports it', () => {
     const { book, say, hear, s1 } = cluster()
     expect(wantsChecksum(say(PING, s1), book)).toBe(true)
     hear(alive('s1', 7951, { profile: { ...profile, versions: Uint8Array.of(1, 4, 2, 0, 0, 0) } }))
@@ -204,8 +204,8 @@ describe('what is said', () => {
   })
 })
 
-describe('the book', () => {
-  test('has room for so many names, and turns away whoever comes later', () => {
+describe('the member directory', () => {
+  test('rejects new names when it is full', () => {
     const { book, hear } = cluster()
     for (let i = book.find('s2') + 1; i < MEMBERS; i++) expect(book.enter(`m${i}`)).toBe(i)
     expect(hear(alive('late', 7777))).toEqual([])
@@ -213,7 +213,7 @@ describe('the book', () => {
     expect(hear(alive('s1', 7951))).toHaveLength(1)
   })
 
-  test('has room for so many addresses', () => {
+  test('limits the number of addresses', () => {
     const { hear, book, s1 } = cluster()
     let taken = 0
     while (hear(alive('s1', taken, { address: { host: '10.0.0.1', port: taken } })).length > 0) taken++
@@ -222,7 +222,7 @@ describe('the book', () => {
     expect(hear(alive('s1', 7951))).toHaveLength(1)
   })
 
-  test('knows who is where, and does not take others’ word for where it is itself', () => {
+  test('maps addresses to members, and ignores claims about the local address', () => {
     const { book, hear, s1 } = cluster()
     expect([book.memberAt(at(7951)), book.memberAt(at(7960)), book.memberAt(at(1))]).toEqual([
       s1,
@@ -235,7 +235,7 @@ describe('the book', () => {
   })
 })
 
-test('guests take turns, but one at the same address keeps its seat', () => {
+test('guests are assigned round robin, but one at the same address keeps its index', () => {
   const guests = createGuests()
   const seat = (port: number) => guests.seat({ name: '', address: at(port), reply: null })
   const first = seat(1)

@@ -1,6 +1,6 @@
 /**
- * Full lists pushed among thousands, as one would write it for nothing else: rows of 16-bit numbers in a few threads, which
- * hand each other packed blocks and merge them by maximum. No protocol, no clock, no latency, and nobody is ever stale.
+ * A minimal baseline for pushing full lists among thousands of nodes: a few threads exchange packed blocks of
+ * 16-bit rows and merge them by maximum. It has no protocol, clock, latency or staleness.
  */
 import { type MessagePort, Worker } from 'node:worker_threads'
 

@@ -1,4 +1,6 @@
-/** A crowd of ten thousand against the bare loop over the same arrays, in one process and in turns. */
+/**
+ * Benchmarks a cluster of 10,000 against the baseline loop over the same arrays, alternating in one process.
+ */
 import { megabytesOf } from '../../../src/app/crowd/memory.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'

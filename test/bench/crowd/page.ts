@@ -1,4 +1,4 @@
-/** A crowd of ten thousand as one meets it: how soon it is there, the page's frames, and going back through what was seen. */
+/** Benchmarks a cluster of 10,000 on the page: time to open, frame rate and rewinding. */
 import type { Page } from '@playwright/test'
 import { readScenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'

@@ -1,4 +1,4 @@
-/** A crowd in one, two and four workers of a real browser: how long a round takes, and what the page's process grows by. */
+/** Benchmarks a large cluster in one, two and four browser workers: time per round and memory growth. */
 import { execFileSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import type { Browser } from '@playwright/test'

@@ -1,4 +1,6 @@
-/** SWIM among ten thousand that know each other: rounds in which nothing happens, and a death. What it weighs is in `shards.ts`. */
+/**
+ * Benchmarks SWIM with 10,000 converged nodes: idle rounds and one failure. `shards.ts` measures its memory.
+ */
 import { execFileSync } from 'node:child_process'
 import { median } from '../statistics.ts'
 import { verdict } from '../table.ts'

@@ -1,7 +1,7 @@
 /**
- * A trial of `spreading` for `timestamps` as one would write it for this question alone: a loop over typed arrays, with the
- * same dice, and so with the same answer. It holds for push to one other, all at once, without faults, where nobody is ever
- * stale and messages arrive within their round.
+ * A minimal baseline for a `spreading` trial of `timestamps`: a loop over typed arrays that uses the same RNG
+ * and so gives the same result. It assumes push, fanout 1, synchronous rounds, no faults, no staleness and
+ * delivery within the round.
  */
 import { openDice } from '../../../src/core/dice.ts'
 import type { SweepTrial } from '../../../src/lab/sweep/measure.ts'

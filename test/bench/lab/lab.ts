@@ -1,4 +1,4 @@
-/** How many trials the lab makes in a second, against a loop that is written for one question. */
+/** Measures trials per second against a special-purpose baseline loop. */
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { trialOf } from '../../../src/lab/sweep/block.ts'
 import { spreading } from '../../../src/lab/sweep/finding/spreading.ts'

@@ -1,6 +1,6 @@
 /**
- * How soon a plan is measured: by one thread of a terminal, by two, and by the page, which leaves one core to itself; and
- * whether the page keeps its frame rate meanwhile.
+ * Times a sweep on one and two threads of the command and on the page, which leaves one core free. Also
+ * checks that the page keeps its frame rate.
  */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

@@ -1,7 +1,7 @@
 /**
- * The bare mesh's conductor: spawns the nodes, opens each round for all of them, counts who was sent how much, and
- * hands on the ports of new channels. A node opens a round only when it has merged all that was sent to it in the one
- * before, so one trip there and back a round is enough; the last round is closed by a trip on which nobody sends.
+ * The baseline mesh's coordinator: it spawns the nodes, starts each round, counts the messages per receiver
+ * and forwards the ports of new channels. A node starts a round only after merging all messages of the
+ * previous one, so one round trip per round is enough. A final trip without messages closes the last round.
  */
 import { type FromNode, NOBODY, type ToConductor, type ToNode } from './wire.ts'
 

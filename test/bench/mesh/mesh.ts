@@ -1,7 +1,7 @@
 /**
- * The bare mesh: what our fleet is measured against. The same number of workers under a conductor worker, the same
- * lazily dialled channels, each round every node sends a list of the same length to one random peer and the receiver
- * merges it by maximum, in counted lock step. No protocol module, no latencies, no trace.
+ * The baseline mesh that the engine is compared with. It has the same number of workers under a coordinator
+ * and the same lazily opened channels. In each lock-step round, every node sends a list of the same length to
+ * one random peer, which merges it by maximum. It has no protocol module, latency or trace.
  */
 import conductorUrl from './conductor.worker.ts?worker&url'
 import nodeUrl from './node.worker.ts?worker&url'

@@ -1,4 +1,4 @@
-/** One node of the bare mesh: a list, its ports, and what the conductor told it last. */
+/** One node of the baseline mesh: a list, its ports and the coordinator's last command. */
 import { type FromNode, NOBODY, type ToNode } from './wire.ts'
 
 let me = 0

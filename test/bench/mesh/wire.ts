@@ -1,4 +1,7 @@
-/** The messages between the bare mesh's threads. From port to port goes a list with the round in its last slot. */
+/**
+ * The messages between the baseline mesh's threads. Nodes send each other a list with the round in its last
+ * slot.
+ */
 
 /** From the page to the conductor. */
 export type ToConductor =

@@ -1,4 +1,4 @@
-/** The bench page's door: one measurement of one subject, timed where it runs. */
+/** The bench page's API: runs and times one measurement of one subject in the browser. */
 import { createSubject, type SubjectName } from './subject.ts'
 
 export interface Plan {

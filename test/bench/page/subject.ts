@@ -1,4 +1,4 @@
-/** What can be measured on the bench page, each behind the same two calls. */
+/** The subjects that the bench page can measure, behind a common two-method interface. */
 import { readScenario, type Scenario } from '../../../src/core/scenario.ts'
 import type { Fleet } from '../../../src/fleet/fleet.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'

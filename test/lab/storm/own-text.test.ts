@@ -61,9 +61,9 @@ const changed = (from: string, to: string): string => {
   return TIMESTAMPS.replace(from, to)
 }
 
-describe('a text that is held to the laws', () => {
+describe('checking a script against the invariants', () => {
   test(
-    'breaks none when it tells the protocol as it is',
+    'finds no violation in the built-in listing',
     () => {
       const runs = Math.max(5, share(50))
       expect(verdictOn(TIMESTAMPS, runs)).toEqual({ runs, broken: [], isOver: true })
@@ -84,7 +84,7 @@ describe('a text that is held to the laws', () => {
   ] as const
 
   test.each(mistakes)(
-    '%s: the law falls that says so, and the run that shows it breaks it by itself',
+    '%s: violates the expected invariant, and the reported run reproduces it',
     (_, from, to, law) => {
       const text = changed(from, to)
       const found = verdictOn(text, IS_FULL ? 30 : 8).broken.find((one) => one.law === law)
@@ -95,12 +95,12 @@ describe('a text that is held to the laws', () => {
     PATIENCE_MS,
   )
 
-  test('every law has its words on the page', () => {
+  test('every invariant has a message on the page', () => {
     expect(Object.keys(enLater.ownText.laws).sort()).toEqual(TEXT_LAWS.map(({ name }) => name).sort())
   })
 
   test.each(TASKS.map((task) => [task.name, task] as const))(
-    'the mistake of the task “%s” is found, and the task has its words',
+    'the bug in exercise “%s” is found, and the exercise has its messages',
     (name, task) => {
       expect(TIMESTAMPS.split(task.right), 'what is replaced stands there once').toHaveLength(2)
       const text = withMistake(TIMESTAMPS, task)
@@ -112,12 +112,12 @@ describe('a text that is held to the laws', () => {
     PATIENCE_MS,
   )
 
-  test('every task has a plain mend that is tried', () => {
+  test('every exercise has a simple fix that is tested', () => {
     expect(new Set(MENDS.map(([name]) => name))).toEqual(new Set(TASKS.map(({ name }) => name)))
   })
 
   test.each(MENDS)(
-    'the plain mend of the task “%s” is taken: in place of “%s”, “%s”',
+    'the simple fix for exercise “%s” is accepted: “%s” replaced by “%s”',
     (name, from, to) => {
       const task = TASKS.find((one) => one.name === name)
       const text = task ? withMistake(TIMESTAMPS, task) : ''

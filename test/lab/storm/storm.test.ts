@@ -23,10 +23,10 @@ const spared = SCHEDULES < MANY ? RARE : []
 /** Which faults few schedules draw is another with each new kind of them: one or two may be missing. */
 const MISSABLE = SCHEDULES < MANY ? 2 : 0
 
-describe('the storm', () => {
+describe('the fuzzer', () => {
   const exceptions = spared.length > 0 ? `, but for ${spared.join(', ')}` : ''
   const shown = SHOWS_KINDS ? `, and each kind of fault takes hold${exceptions}` : ''
-  test(`breaks no law with ${SCHEDULES} schedules${shown}`, () => {
+  test(`finds no violation in ${SCHEDULES} cases${shown}`, () => {
     const report = blow(1, SCHEDULES)
     expect(report.broken).toEqual([])
     if (!SHOWS_KINDS) return
@@ -37,7 +37,7 @@ describe('the storm', () => {
   }, 120_000)
 
   // One in a hundred thousand drew it: what was heard under a second name shows when the first one dies.
-  test('finds nothing invented about a node that has had two names', () => {
+  test('reports no invented stamp for a node that has had two names', () => {
     const params = {
       dialect: 'serf',
       indirectChecks: 0,
@@ -56,13 +56,13 @@ describe('the storm', () => {
     expect(tryOut({ scenario, rounds: 30 }, LOCAL_REGISTRY, LAWS).breach).toBeNull()
   })
 
-  test('is the same wherever it blows', () => {
+  test('is deterministic', () => {
     const { digest } = blow(9, FEW)
     expect(blow(9, FEW).digest).toBe(digest)
     expect(blow(10, FEW).digest).not.toBe(digest)
   })
 
-  test('fails when a law is broken, with a link to the round, and the fewest faults', () => {
+  test('fails on a violation, with a link to the round and a minimal set of faults', () => {
     const noCrash: Law = {
       name: 'no crash',
       sentence: 'nobody crashes',
@@ -85,7 +85,7 @@ describe('the storm', () => {
     )
   })
 
-  test('fails when a run ends by an exception', () => {
+  test('fails when a run throws', () => {
     const passes = (): never => {
       throw new Error('boom')
     }
@@ -98,14 +98,14 @@ describe('the storm', () => {
     expect(report.broken[0]?.faults).toBeLessThanOrEqual(5)
   })
 
-  test('fails when something never happened', async () => {
+  test('fails when coverage is incomplete', async () => {
     expect(holds(blow(1, 1))).toBe(false)
     const { stdout, code } = await cli(['storm', '--schedules', '1'])
     expect(code).toBe(1)
     expect(JSON.parse(stdout).missing.length).toBeGreaterThan(5)
   })
 
-  test('links as the page does', () => {
+  test('writes the same links as the page', () => {
     const schedule = drawSchedule(1, 3, LOCAL_REGISTRY)
     const { scenario } = schedule
     const tick = 2 * scenario.params.ticksPerRound
@@ -116,10 +116,10 @@ describe('the storm', () => {
   })
 })
 
-describe('a plan for a storm', () => {
+describe('a random fault schedule', () => {
   const plan = { faults: LOCAL_REGISTRY.faults, nodes: 12, seed: 7, from: 100, until: 500, count: 40 }
 
-  test('has as many faults as were wished for, or nearly, in their order and in time', () => {
+  test('has about the requested number of faults, sorted and within the time range', () => {
     const actions = drawStorm(plan)
     expect(actions.length).toBeGreaterThan(30)
     expect([...actions].sort((a, b) => a.at - b.at)).toEqual(actions)

@@ -23,7 +23,7 @@ const TELLING = [
 ] as const
 
 test.each(TELLING)(
-  'the run that shows the mistake of the task “%s” leads to the line “%s”',
+  'the failing run of exercise “%s” points to the line “%s”',
   (name, expected) => {
     const text = withMistake(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])
     const read = readScenario({ code: { text } }, LOCAL_REGISTRY)

@@ -21,7 +21,7 @@ const trialsOf = (turns: ReturnType<typeof turnsOf>) =>
 
 const nothing = () => false
 
-test('every cluster has a run before any has a second, and each run is made once', () => {
+test('every cell gets a trial before any gets a second, and each trial runs once', () => {
   const plan = planOf(23)
   const turns = turnsOf(plan, nothing)
   expect(turns.slice(0, 3)).toEqual([0, 1, 2].map((cell) => ({ cell, first: 0, trials: 1 })))
@@ -31,7 +31,7 @@ test('every cluster has a run before any has a second, and each run is made once
   expect(trialsOf(turnsOf(planOf(2), nothing))).toHaveLength(6)
 })
 
-test('runs that came one by one, in any order, with a break, say what whole blocks do', () => {
+test('trials collected in any order and across an interruption equal whole blocks', () => {
   const plan = planOf(23)
   const wanted = blocksOf(plan).map((block) => tryBlock(plan, block))
   const before = gather(plan)
@@ -50,7 +50,7 @@ test('runs that came one by one, in any order, with a break, say what whole bloc
   expect(asJson(rowsOf(plan, after.found()), '{}')).toBe(asJson(rowsOf(plan, wanted), '{}'))
 })
 
-test('what was found counts when more runs are asked for', () => {
+test('earlier results are kept when more trials are requested', () => {
   const few = planOf(3)
   const more = planOf(12)
   const found = blocksOf(few).map((block) => tryBlock(few, block))

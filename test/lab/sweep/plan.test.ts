@@ -16,7 +16,7 @@ const planOf = (raw: object) => {
   return plan.value
 }
 
-test('every line has a cluster for each value across it', () => {
+test('every line has a cell for each value of the across axis', () => {
   const { cells } = planOf({ lines: { name: 'loss', values: [0, 20] } })
   expect(cells.map(({ line, across, scenario }) => [line, across, scenario.nodes])).toEqual([
     [0, 3, 3],
@@ -32,7 +32,7 @@ test('every line has a cluster for each value across it', () => {
   ])
 })
 
-test('lines can be what the real systems set, or other protocols', () => {
+test('lines can be presets or protocols', () => {
   const scenario = { protocol: 'swim', params: { roundMs: 77 } }
   const { cells } = planOf({ scenario, lines: { name: 'preset', values: ['lan', 'wan'] } })
   expect(cells.map(({ scenario: { params } }) => [params.dialect, params.roundMs])).toEqual([
@@ -50,7 +50,7 @@ test('lines can be what the real systems set, or other protocols', () => {
   ])
 })
 
-test('a preset comes before what is changed in it, and loss takes the place of loss', () => {
+test('a preset is applied before overrides, and a loss axis replaces existing loss', () => {
   const lines = { name: 'suspicionMult', values: [2, 9] }
   const { cells } = planOf({
     scenario: { protocol: 'swim' },
@@ -67,14 +67,14 @@ test('a preset comes before what is changed in it, and loss takes the place of l
   expect(losses.map((actions) => actions.map(({ percent }) => percent))).toEqual([[], [20]])
 })
 
-test('the plans in the documents are plans', () => {
+test('the plans in the docs are valid', () => {
   for (const name of readdirSync(inProject('docs/plans'))) {
     const text = readFileSync(inProject(`docs/plans/${name}`), 'utf8')
     expect(readPlan(JSON.parse(text), CROWD_REGISTRY), name).toMatchObject({ ok: true })
   }
 })
 
-test('what is no plan is refused, whatever it is', () => {
+test('any invalid plan is rejected', () => {
   const codeOf = (raw: unknown) => {
     const plan = readPlan(raw, LOCAL_REGISTRY)
     return plan.ok ? '' : `${plan.problem.code} ${plan.problem.values.name ?? ''}`.trim()
@@ -96,7 +96,7 @@ test('what is no plan is refused, whatever it is', () => {
   expect(codeOf({ ...PLAN, across: { name: '__proto__', values: [3] } })).toBe('unknown-parameter __proto__')
 })
 
-test('a block needs no other one, and more trials leave those before as they were', () => {
+test('blocks are independent, and adding trials does not change earlier ones', () => {
   const [first, ...others] = blocksOf(planOf({}))
   if (first === undefined) throw new Error('there is no block')
   const more = { ...planOf({ trials: 100 }), key: planOf({}).key }
@@ -104,7 +104,7 @@ test('a block needs no other one, and more trials leave those before as they wer
   expect(tryBlock(more, first)).toEqual(tryBlock(planOf({}), first))
 })
 
-test('each of several machines has its part of every cell, even if a cell is a single block', () => {
+test('every shard gets its share of the cells, even if each cell is a single block', () => {
   for (const trials of [3, 45]) {
     const plan = planOf({ trials, across: { name: 'nodes', values: [3, 4, 5, 6] } })
     const parts = [1, 2].map((shard) => blocksOf(plan, { shard, shards: 2 }))
@@ -115,7 +115,7 @@ test('each of several machines has its part of every cell, even if a cell is a s
   }
 })
 
-test('a trial is a scenario that anybody can open, and in it happens what was found', () => {
+test('a trial is a scenario that can be opened and reproduces its result', () => {
   const plan = planOf({ across: { name: 'nodes', values: [5] } })
   const [block] = blocksOf(plan)
   const { values } = tryBlock(plan, block ?? { cell: 0, block: 0 })

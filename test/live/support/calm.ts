@@ -1,6 +1,6 @@
 /**
- * Real clusters live in real time, and a machine that gives their processes none makes them doubt each other with good
- * reason. So what is measured counts when the machine went on all the while: that decides, and never what was found.
+ * Real clusters run in real time, so a stalled machine makes their nodes suspect each other. A measurement
+ * counts only if the machine did not stall during it. The result itself never decides that.
  */
 
 /** A probe waits for half a second; who stood still for less is not missed. */

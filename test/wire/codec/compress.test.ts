@@ -22,18 +22,18 @@ const isBackAs = (bytes: Uint8Array): boolean => {
   return back.ok && Buffer.from(back.value).equals(bytes)
 }
 
-describe('LZW as Go writes it', () => {
+describe('LZW compatibility with Go', () => {
   test('there are fifteen pairs', () => {
     expect(names).toHaveLength(15)
   })
 
   for (const name of names)
-    test(`${name} is read, and written to the same bytes`, () => {
+    test(`${name} is decompressed, and compressed to the same bytes`, () => {
       expect(read(bytesOf(`${name}.lzw`))).toEqual(bytesOf(`${name}.raw`))
       expect(compress(bytesOf(`${name}.raw`))).toEqual(bytesOf(`${name}.lzw`))
     })
 
-  test('what is written is read back, also when the codes run out', () => {
+  test('data round-trips, also when the code table fills up', () => {
     const long = Uint8Array.from({ length: 50_000 }, (_, i) => Math.imul(i, i) >>> 3)
     expect(isBackAs(long)).toBe(true)
     const few = fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 20_000 })
@@ -45,14 +45,14 @@ describe('LZW as Go writes it', () => {
     )
   })
 
-  test('a text that is longer than allowed is refused', () => {
+  test('output beyond the size limit is rejected', () => {
     const zeros = compress(new Uint8Array(1_000_000))
     expect(zeros.length).toBeLessThan(5000)
     expect(read(zeros, 999_999)).toBe('too-much')
     expect(read(zeros, 1_000_000)).toHaveLength(1_000_000)
   })
 
-  test('a text that ends too soon, or names what was never learned, is refused', () => {
+  test('truncated input and unknown codes are rejected', () => {
     const bytes = bytesOf('p3_0.lzw')
     for (let length = 0; length < bytes.length; length++)
       expect(['truncated', 'malformed']).toContain(read(bytes.subarray(0, length)))

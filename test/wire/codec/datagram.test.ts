@@ -27,7 +27,7 @@ const compound = (...pieces: readonly Uint8Array[]) =>
   ])
 
 describe('the datagrams of five Serf agents', () => {
-  test('can all be read, 386 of them', () => {
+  test('all 386 can be decoded', () => {
     expect(DATAGRAMS).toHaveLength(386)
     const counts: Record<string, number> = {}
     for (const { kind } of DATAGRAMS.flatMap(partsIn)) counts[kind] = (counts[kind] ?? 0) + 1
@@ -44,7 +44,7 @@ describe('the datagrams of five Serf agents', () => {
     `)
   })
 
-  test('say the same when they are written by us', () => {
+  test('keep their content when re-encoded', () => {
     for (const datagram of DATAGRAMS) {
       const said = partsIn(datagram)
       const written = writeDatagrams(said.map(writePart), datagram[0] === 12)
@@ -54,7 +54,7 @@ describe('the datagrams of five Serf agents', () => {
     }
   })
 
-  test('name the sender, the one asked and the one to be pinged', () => {
+  test('name the sender, the relay and the target of an indirect ping', () => {
     expect(DATAGRAMS.flatMap(partsIn).find(({ kind }) => kind === 'indirect-ping')).toEqual({
       kind: 'indirect-ping',
       seq: 8,
@@ -65,7 +65,7 @@ describe('the datagrams of five Serf agents', () => {
     })
   })
 
-  test('are refused, or say something, wherever they are cut off', () => {
+  test('are decoded or rejected when truncated at any offset', () => {
     let refusals = 0
     for (const datagram of DATAGRAMS)
       for (let length = 0; length < datagram.length; length++)
@@ -78,7 +78,7 @@ describe('the datagrams of five Serf agents', () => {
 
 const MUTATIONS = share(100_000)
 
-test(`${MUTATIONS} mutations are read or refused`, {
+test(`${MUTATIONS} mutations are decoded or rejected`, {
   timeout: PATIENCE_MS,
 }, () => {
   const dice = openDice(1, 0, 0, 'mutated datagrams')
@@ -89,8 +89,8 @@ test(`${MUTATIONS} mutations are read or refused`, {
   expect(read).toBeLessThan(MUTATIONS / 2)
 })
 
-describe('what is written', () => {
-  test('is read back, in datagrams that fit a frame', () => {
+describe('encoded parts', () => {
+  test('round-trip in datagrams that fit a frame', () => {
     fc.assert(
       fc.property(fc.array(parts, { maxLength: 60 }), fc.boolean(), (some: Part[], checked) => {
         const written = some.map(writePart)
@@ -103,7 +103,7 @@ describe('what is written', () => {
     )
   })
 
-  test('has the checksum of Ethernet', () => {
+  test('use Ethernet’s CRC-32', () => {
     expect(checksum(new TextEncoder().encode('123456789'))).toBe(0xcbf43926)
     const [bytes = new Uint8Array()] = writeDatagrams([writePart({ kind: 'ack', seq: 7 })], true)
     for (let bit = 8; bit < 8 * bytes.length; bit++) {
@@ -114,7 +114,7 @@ describe('what is written', () => {
   })
 })
 
-describe('what is too much', () => {
+describe('the limits reject', () => {
   const ack = writePart({ kind: 'ack', seq: 1 })
   const nested = (layers: number) => {
     let bytes: Uint8Array = ack
@@ -122,28 +122,28 @@ describe('what is too much', () => {
     return bytes
   }
 
-  test('is a datagram longer than any', () => {
+  test('an oversized datagram', () => {
     expect(why(new Uint8Array(65_537))).toBe('too-much')
   })
 
-  test('is a fifth layer', () => {
+  test('a fifth layer of nesting', () => {
     expect([why(nested(4)), why(nested(5))]).toEqual(['read', 'too-much'])
   })
 
-  test('is a thousand parts', () => {
+  test('more than a thousand parts', () => {
     const many = compound(...Array.from({ length: 250 }, () => ack))
     expect(partsIn(compound(many, many, many, many))).toHaveLength(1000)
     expect(why(compound(many, many, many, many, many))).toBe('too-much')
   })
 
-  test('is a text that would fill the memory, also in portions', () => {
+  test('a decompression bomb, also when split into parts', () => {
     const zeros = packed(new Uint8Array(60_000).fill(8))
     expect(why(zeros)).toBe('read')
     expect(why(compound(zeros, zeros))).toBe('too-much')
     expect(why(packed(new Uint8Array(70_000)))).toBe('too-much')
   })
 
-  test('is an array that is announced and not there, however many of them', () => {
+  test('any number of arrays that are announced but missing', () => {
     const announced = Buffer.from('dd0fffffff'.repeat(10_000), 'hex')
     expect(why(Buffer.concat([Uint8Array.of(2), announced]))).toBe('too-much')
     expect(why(Buffer.concat([Uint8Array.of(2), announced.subarray(0, 25)]))).toBe('truncated')
@@ -151,7 +151,7 @@ describe('what is too much', () => {
   })
 })
 
-describe('a message is refused', () => {
+describe('a message is rejected', () => {
   const message = (type: number, fields: object) => Buffer.concat([Uint8Array.of(type), encode(fields)])
   const alive = {
     Incarnation: 1,
@@ -162,14 +162,14 @@ describe('a message is refused', () => {
     Vsn: '',
   }
 
-  test('that another program sends', () => {
+  test('if it is from another program', () => {
     expect(why(new TextEncoder().encode('GET / HTTP/1.1'))).toBe('unknown-type')
     expect(why(Uint8Array.of(10, 1, 2, 3))).toBe('encrypted')
     expect(why(Uint8Array.of(244, 1, 65))).toBe('labelled')
     expect(why(new Uint8Array())).toBe('truncated')
   })
 
-  test('of which a field is not what it must be', () => {
+  test('if a field is invalid', () => {
     expect(why(message(4, alive))).toBe('read')
     for (const wrong of [
       { Incarnation: -1 },
@@ -191,13 +191,13 @@ describe('a message is refused', () => {
     expect(why(message(2, [1]))).toBe('malformed')
   })
 
-  test('that names what no object should', () => {
+  test('if it has a forbidden object key', () => {
     expect(
       why(Buffer.concat([Uint8Array.of(2, 0x81, 0xa9), Buffer.from('__proto__'), Uint8Array.of(0x80)])),
     ).toBe('malformed')
   })
 
-  test('but not one that leaves out what it need not say, or says more', () => {
+  test('but not if it omits optional fields or has extra ones', () => {
     expect(partsIn(message(0, { SeqNo: 5 }))).toEqual([{ kind: 'ping', seq: 5, node: '', source: null }])
     expect(partsIn(message(2, { SeqNo: 5, Payload: null, More: [1, { a: 2 }] }))).toEqual([
       { kind: 'ack', seq: 5 },

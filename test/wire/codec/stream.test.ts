@@ -30,7 +30,7 @@ const message = (type: number, fields: object) => Buffer.concat([Uint8Array.of(t
 const [joins, answer, ping, ack] = STREAMS as [Uint8Array, Uint8Array, Uint8Array, Uint8Array]
 
 describe('the streams of a Serf agent', () => {
-  test('are a list that is joined with, its answer, a ping and its ack', () => {
+  test('are a joining push/pull, its reply, a ping and its ack', () => {
     expect(STREAMS).toHaveLength(4)
     expect(speech(joins)).toMatchObject({ kind: 'push-pull', join: true, members: [{ name: 't1' }] })
     expect(speech(answer)).toMatchObject({ kind: 'push-pull', join: true })
@@ -38,7 +38,7 @@ describe('the streams of a Serf agent', () => {
     expect(speech(ack)).toEqual({ kind: 'ack', seq: 8 })
   })
 
-  test('name the members, and what versions they speak', () => {
+  test('name the members and their protocol versions', () => {
     const said = speech(answer)
     const members = said.kind === 'push-pull' ? said.members : []
     expect(members.map(({ name }) => name)).toEqual(['s5', 's1', 's2', 's3', 's4'])
@@ -49,7 +49,7 @@ describe('the streams of a Serf agent', () => {
     }
   })
 
-  test("tell Serf's own time", () => {
+  test('carry Serf’s Lamport time', () => {
     const said = speech(answer)
     expect(said.kind === 'push-pull' && timeIn(said.user)).toBeGreaterThan(0)
     expect([timeIn(new Uint8Array()), timeIn(Uint8Array.of(2)), timeIn(Uint8Array.of(2, 0x91, 1))]).toEqual([
@@ -57,7 +57,7 @@ describe('the streams of a Serf agent', () => {
     ])
   })
 
-  test('are read on until they are whole', () => {
+  test('count as truncated until they are complete', () => {
     for (const stream of STREAMS) {
       for (let length = 0; length < stream.length; length++)
         expect(why(stream.subarray(0, length))).toBe('truncated')
@@ -76,7 +76,7 @@ const members: fc.Arbitrary<Member> = fc.record({
   state: fc.constantFrom(...STATES),
 })
 
-test('a list is read back as it was written, compressed where that is shorter', () => {
+test('a member list round-trips, compressed if that is shorter', () => {
   const list = fc.record({
     join: fc.boolean(),
     members: fc.array(members, { maxLength: 20 }),
@@ -96,33 +96,33 @@ test('a list is read back as it was written, compressed where that is shorter', 
   expect(speech(long)).toMatchObject({ members: { length: 100 } })
 })
 
-test('a user message and a complaint are told from each other', () => {
+test('a user message is distinguished from an error', () => {
   const user = Buffer.concat([message(8, { UserMsgLen: 3 }), Uint8Array.of(1, 2, 3)])
   expect(speech(user)).toEqual({ kind: 'user', bytes: Buffer.of(1, 2, 3) })
   expect(why(user.subarray(0, -1))).toBe('truncated')
   expect(speech(message(13, { Error: 'no' }))).toEqual({ kind: 'error', text: 'no' })
 })
 
-describe('a stream is refused', () => {
-  test('that is none of memberlist’s, at its first byte', () => {
+describe('a stream is rejected', () => {
+  test('at its first byte if it is not memberlist’s', () => {
     expect(why(Buffer.from('H'))).toBe('unknown-type')
     expect([why(Uint8Array.of(10)), why(Uint8Array.of(244))]).toEqual(['encrypted', 'labelled'])
   })
 
-  test('that announces more than it may', () => {
+  test('if it announces more than the limit', () => {
     expect(why(message(6, { Nodes: 5000, UserStateLen: 0, Join: false }))).toBe('malformed')
     expect(why(message(6, { Nodes: -1, UserStateLen: 0, Join: false }))).toBe('malformed')
     expect(why(message(6, { Nodes: 0, UserStateLen: 2 ** 40, Join: false }))).toBe('malformed')
     expect(why(message(8, { UserMsgLen: 2 ** 33 }))).toBe('malformed')
   })
 
-  test('whose text would fill the memory', () => {
+  test('if it is a decompression bomb', () => {
     const bomb = message(9, { Algo: 0, Buf: compress(new Uint8Array(5_000_000)) })
     expect(bomb.length).toBeLessThan(20_000)
     expect(why(bomb)).toBe('too-much')
   })
 
-  test('whose compressed text ends too soon, for no more will come', () => {
+  test('if its compressed payload is truncated, since no more can follow', () => {
     const text = writePart({ kind: 'ack', seq: 7 })
     const cut = compress(text.subarray(0, -1))
     expect(why(message(9, { Algo: 0, Buf: cut }))).toBe('malformed')
@@ -130,7 +130,7 @@ describe('a stream is refused', () => {
     expect(why(message(9, { Algo: 1, Buf: compress(text) }))).toBe('malformed')
   })
 
-  test('that has a member without a name or an address', () => {
+  test('if a member has no name or address', () => {
     const head = message(6, { Nodes: 1, UserStateLen: 0, Join: false })
     const member = { Name: 'a', Addr: Uint8Array.of(127, 0, 0, 1), Port: 1, Incarnation: 1, State: 0 }
     const list = (changes: object) => Buffer.concat([head, encode({ ...member, ...changes })])
@@ -142,7 +142,7 @@ describe('a stream is refused', () => {
 
 const MUTATIONS = share(20_000)
 
-test(`${MUTATIONS} mutated streams are read or refused`, { timeout: PATIENCE_MS }, () => {
+test(`${MUTATIONS} mutated streams are decoded or rejected`, { timeout: PATIENCE_MS }, () => {
   const dice = openDice(1, 0, 0, 'mutated streams')
   const seen = new Set<string>()
   for (let i = 0; i < MUTATIONS; i++) {
@@ -154,7 +154,7 @@ test(`${MUTATIONS} mutated streams are read or refused`, { timeout: PATIENCE_MS 
   expect(seen).toContain('malformed')
 })
 
-test('a tape holds what came, in one piece, and no more than it may', () => {
+test('a stream buffer keeps its chunks contiguous and enforces its limit', () => {
   const tape = createTape(10_000)
   for (let i = 0; i < 1000; i++) expect(tape.add(Uint8Array.of(i & 255, 1, 2, 3, 4))).toBe(true)
   expect(tape.bytes).toHaveLength(5000)

@@ -12,7 +12,7 @@ const TRIALS = IS_FULL ? 40 : 10
 /** What a timestamp weighs in a list. */
 const ENTRY_BYTES = 8
 
-test('what news costs among many is what arithmetic says: a message a node and round, with a whole list in each', () => {
+test('the cost of an update in a large cluster is one full list per node and round', () => {
   const params = { ticksPerRound: 4, latencyMinTicks: 1, latencyMaxTicks: 1, tFailMs: 1e9, tCleanupMs: 2e9 }
   const raw = { measure: 'growing', scenario: { params }, across: { name: 'nodes', values: [NODES] } }
   const plan = readPlan({ ...raw, trials: TRIALS }, CROWD_REGISTRY)
@@ -26,7 +26,7 @@ test('what news costs among many is what arithmetic says: a message a node and r
   expect(meanOf('bytes')).toBeCloseTo(meanOf('allKnow') * NODES * ENTRY_BYTES, 6)
 })
 
-test('where a clock goes wrong the messages are counted all the same', () => {
+test('messages are still counted under a clock fault', () => {
   const scenario = { actions: [{ at: 0, kind: 'offset', node: 1, aheadMs: 10 }] }
   const raw = { measure: 'growing', scenario, across: { name: 'nodes', values: [4] }, trials: 1 }
   const plan = readPlan(raw, CROWD_REGISTRY)

@@ -3,7 +3,7 @@ import { CROWD_REGISTRY } from '../../../../src/fleet/registry.ts'
 import { readPlan } from '../../../../src/lab/sweep/plan.ts'
 import { tryOne } from '../../../../src/lab/sweep/task.ts'
 
-test('of three nodes half know the news when one more has it, which takes a round', () => {
+test('half of three nodes have an update once a second node has it, after one round', () => {
   const plan = readPlan(
     { measure: 'spreading', across: { name: 'nodes', values: [3] }, trials: 20 },
     CROWD_REGISTRY,
