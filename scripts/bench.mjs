@@ -16,7 +16,7 @@ if (!buildIfNeeded()) giveUp('The page could not be built: the messages above sa
 const program = await bundle('bench', 'test/bench/main.ts')
 
 const { urls, close } = await serve({ port: 0 })
-// A process of its own: the server must not share a thread with what is measured.
+// A separate process, so that the server does not share a thread with the benchmark.
 const bench = spawn(process.execPath, [program, ...process.argv.slice(2)], {
   stdio: ['ignore', 'inherit', 'inherit'],
   env: { ...process.env, GOSSIP_URL: urls[0], GOSSIP_BROWSER: browser },

@@ -1,11 +1,11 @@
-// A TypeScript program for the terminal, as one file that Node runs at once.
+// Bundles a TypeScript program into one file that Node can run directly.
 import { renameSync, rmSync } from 'node:fs'
 import { inProject, isFresh, root } from './project.mjs'
 
 /**
- * Bundles `entry` to .cache/NAME/main.mjs if it is missing or out of date, and returns where it is.
- * Packages stay outside. The bundle is made aside and moved into place, so that two commands
- * started together never run half a file.
+ * Bundles `entry` to .cache/NAME/main.mjs if it is missing or out of date, and returns the path. Packages
+ * stay external. The bundle is written elsewhere and then moved into place, so that concurrent commands never
+ * run a partial file.
  * @param {string} name
  * @param {string} entry
  */

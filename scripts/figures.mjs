@@ -1,4 +1,5 @@
-// `npm run figures`: measures again all that docs/figures.md says, and writes it; --check only says what is out of date.
+// `npm run figures`: measures the figures in docs/figures.md and rewrites it. --check only reports what is
+// out of date.
 import './node.mjs'
 import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -22,7 +23,7 @@ const folder = mkdtempSync(join(tmpdir(), 'figures-'))
 /** @param {string} line @returns {Promise<unknown>} */
 const ask = async (line) => {
   const [command = '', path = '', ...others] = line.split(' ')
-  // What a sweep keeps for whoever goes on with it is not to lie beside its plan.
+  // Keep a sweep's results file out of the plan's folder.
   const kept = command === 'sweep' ? ['--out', join(folder, `${basename(path)}l`)] : []
   const args = [lab, command, path, ...others, ...kept]
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: inProject('.') })
@@ -30,7 +31,7 @@ const ask = async (line) => {
 }
 
 /**
- * The answers to command lines, as many at a time as there are cores.
+ * Runs command lines, one per core at a time, and returns their output.
  * @param {readonly string[]} lines
  */
 const askAll = async (lines) => {

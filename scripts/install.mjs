@@ -1,4 +1,4 @@
-// The packages, exactly as the lock file has them. Nothing but Node's own modules is used here.
+// Installs the packages exactly as locked. Uses only Node's built-in modules.
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { giveUp, inProject, root } from './project.mjs'
@@ -18,8 +18,8 @@ const packagesIn = (path) => {
 }
 
 /**
- * Whether all is there that is asked for, in that version. What is optional may be missing, since it
- * is mostly for another machine. Dates say less: they change with every checkout and every copy.
+ * Whether every wanted package is installed in the right version. Optional ones may be missing, since most
+ * are for other platforms. File dates would be unreliable: every checkout or copy changes them.
  * @param {Packages} wanted
  * @param {Packages} present
  */
@@ -29,7 +29,7 @@ export const isComplete = (wanted, present) =>
       path === '' || (present[path] ? present[path].version === version : optional === true),
   )
 
-/** Installs what is missing. All talk goes to standard error: a command's output may be data. */
+/** Installs missing packages. Logs go to standard error, because a command's output may be data. */
 export const install = () => {
   const wanted = packagesIn('package-lock.json')
   if (isComplete(wanted, packagesIn('node_modules/.package-lock.json'))) return

@@ -13,7 +13,7 @@ if (sources.length === 0)
 
 /**
  * @param {string} path
- * @param {string} files What a folder stands for.
+ * @param {string} files The glob that a folder expands to.
  */
 const toGlob = (path, files) =>
   statSync(inProject(path), { throwIfNoEntry: false })?.isDirectory()

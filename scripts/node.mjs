@@ -1,4 +1,5 @@
-// Imported first by every command, and written so that also an old Node gets as far as its sentence.
+// Checks the Node version. Every command imports it first, and its syntax lets an old Node reach the error
+// message.
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
 
 if (major < 20 || (major === 20 && minor < 19)) {

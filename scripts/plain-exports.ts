@@ -8,8 +8,8 @@ for (const _ in Object.create(__vite_ssr_exports__));
 `
 
 /**
- * Vitest hands out each export through a getter, which a loop then calls for every constant that it reads. No export of `src`
- * changes once its file has run, so that in tests they become plain values.
+ * Turns exports into plain values in tests. Vitest exposes each export through a getter, which hot loops
+ * would call for every constant. This is safe because no export of `src` changes after its module has run.
  */
 export const plainExports = (): Plugin => ({
   name: 'plain-exports',

@@ -1,4 +1,4 @@
-// The project as files: where it lies, how old its parts are, and how its tools are run.
+// Helpers for the scripts: project paths, freshness checks and running tools.
 import { spawnSync } from 'node:child_process'
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -19,8 +19,8 @@ const everythingIn = (path) =>
     : []
 
 /**
- * Whether a product is younger than all that it was made of. Folders count too: a folder's own date
- * is what tells that a file in it was deleted.
+ * Whether a build output is newer than all its sources. Folders count too, because only a folder's date shows
+ * that a file was deleted.
  * @param {string} product
  * @param {readonly string[]} sources
  */
@@ -31,8 +31,8 @@ export const isFresh = (product, sources) => {
 }
 
 /**
- * Runs one of the project's tools, shows what it says, and tells whether it went well. Standard
- * input is closed, so that nothing can wait for an answer on a build machine.
+ * Runs one of the project's tools, shows its output and returns whether it succeeded. Standard input is
+ * closed, so that no prompt can hang a CI job.
  * @param {string} file
  * @param {readonly string[]} args
  * @param {{ stdout?: 'inherit' | 2, env?: NodeJS.ProcessEnv }} options
@@ -45,7 +45,7 @@ export const runTool = (file, args, { stdout = 'inherit', env = {} } = {}) =>
   }).status === 0
 
 /**
- * Says in one sentence why a command cannot go on, and ends it.
+ * Prints a one-sentence error and exits.
  * @param {string} sentence
  * @returns {never}
  */

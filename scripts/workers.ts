@@ -1,17 +1,17 @@
 import type { UserConfig } from 'vite'
 
 /**
- * Tells V8 to translate a script as it reads it. Otherwise it reads each function twice: to skip it, and when it is called.
- * That pays in the script of one protocol, of which most is called at once and in each of many workers.
+ * Makes V8 compile a script eagerly instead of parsing each function twice. This pays off for a protocol's
+ * script, most of which runs immediately in each of many workers.
  */
 const ALL_AT_ONCE = '//# allFunctionsCalledOnLoad'
 
-/** How the scripts of workers are built, for the page and for what measures it. */
+/** Build options for workers, shared by the page and the benchmarks. */
 export const workers: UserConfig['worker'] = {
   format: 'es',
   rolldownOptions: {
     output: {
-      // At each use of a `const` an engine checks that it has its value already; a `var` is only read.
+      // Engines check a `const` for initialisation on every use, but not a `var`.
       topLevelVar: true,
       postBanner: ({ facadeModuleId }) =>
         facadeModuleId?.includes('/fleet/shard/scripts/') ? ALL_AT_ONCE : '',

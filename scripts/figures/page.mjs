@@ -1,11 +1,11 @@
-// The page of figures as text.
+// Renders docs/figures.md and checks whether it is up to date.
 /** @typedef {import('./tables.mjs').Table} Table */
 /** @typedef {import('./tables.mjs').Row} Row */
 
-/** What stands in the place of a figure that was not measured. */
+/** The placeholder for a figure that was not measured. */
 export const UNMEASURED = '?'
 
-/** @param {readonly Table[]} tables @returns {readonly string[]} All command lines that the tables ask, each once. */
+/** @param {readonly Table[]} tables @returns {readonly string[]} The distinct command lines that the tables need. */
 export const linesOf = (tables) => [
   ...new Set(tables.flatMap(({ rows }) => rows).flatMap(({ asks }) => asks)),
 ]
@@ -14,7 +14,7 @@ export const linesOf = (tables) => [
 const line = (cells) => `| ${cells.join(' | ')} |`
 
 /**
- * A row of a table. `answer` gives what the lab answered to a command line; undefined where nobody asked.
+ * Renders a table row. `answer` returns the output of a command line, or undefined if it was not run.
  * @param {Table} table
  * @param {Row} row
  * @param {(line: string) => unknown} answer
@@ -54,8 +54,7 @@ export const pageOf = (tables, answer) =>
   `${[head, ...tables.map((table) => section(table, answer))].join('\n\n')}\n`
 
 /**
- * Where a page is out of date: the lines in which it is not what the tables make of the answers that there are. What was
- * not measured may be anything.
+ * Returns the lines in which the page differs from the expected text. Unmeasured figures match anything.
  * @param {string} page
  * @param {string} expected
  * @returns {readonly string[]}

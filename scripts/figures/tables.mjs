@@ -1,12 +1,12 @@
-// What docs/figures.md says: which figures, by which commands of the lab, beside which published ones.
+// The tables of docs/figures.md: the figures, the commands that measure them and the published values.
 
 /**
- * A row: what it says by itself, the command lines of the lab that it asks, and what it finds in their answers.
+ * A row: its fixed cells, the command lines that it runs, and the cells that it derives from their output.
  * @typedef {object} Row
  * @property {readonly string[]} says
  * @property {readonly string[]} asks
- * @property {(...answers: any[]) => readonly string[]} finds What the lab prints has no type that we could check here.
- * @property {boolean} [isQuick] Measured again by a test each time.
+ * @property {(...answers: any[]) => readonly string[]} finds The commands' output is untyped here.
+ * @property {boolean} [isQuick] Fast enough for a test to measure on every run.
  */
 
 /**
@@ -14,18 +14,21 @@
  * @property {string} title
  * @property {string} about What is measured, and how; a paragraph or several.
  * @property {readonly string[]} columns
- * @property {boolean} [asksBeside] Whether the command stands in the row's last column; else the text says it.
+ * @property {boolean} [asksBeside] Whether the last column shows the command. Otherwise the text does.
  * @property {readonly Row[]} rows
- * @property {string} [after] What has to be known to read it.
+ * @property {string} [after] Notes on how to read the table.
  */
 
 /** @param {number} value @param {number} digits */
 const fixed = (value, digits) => value.toFixed(digits)
 
-/** A mean over trials, and a dash for what the protocol does not know. @param {{ mean: number } | null} summary */
+/**
+ * Formats a mean, or a dash if the protocol has no such stage.
+ * @param {{ mean: number } | null} summary
+ */
 const mean = (summary) => (summary === null ? '–' : fixed(summary.mean, 2))
 
-/** As few digits as say it. @param {number} value */
+/** Drops trailing zeros. @param {number} value */
 const short = (value) => String(Number(value.toFixed(4)))
 
 /**
@@ -83,11 +86,11 @@ const published = {
   ],
 }
 
-/** What a plan in docs/plans found, by a row for each cluster and outcome. @param {string} name */
+/** The command that runs a plan in docs/plans. @param {string} name */
 const sweep = (name) => `sweep docs/plans/${name}.json`
 
 /**
- * The mean that was found; a dash for what never happened.
+ * Returns the mean of an outcome in a cell, or null if it never happened.
  * @param {{ rows: readonly { across: unknown, line: unknown, outcome: string, mean: number | null }[] }} found
  * @param {string} outcome
  * @param {unknown} across
@@ -210,7 +213,7 @@ here 115.
   rows: [pinged('by datagrams, then by a stream', true), pinged('by datagrams only', false)],
 }
 
-/** What a timestamp weighs in a list. */
+/** The size of one list entry. */
 const ENTRY_BYTES = 8
 
 /** @param {number} value */

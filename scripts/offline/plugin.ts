@@ -1,4 +1,4 @@
-/** Writes the service worker beside the built page, with the list of all that the page can ever ask for. */
+/** Emits the service worker next to the built page, with the list of all files that the page can request. */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -6,7 +6,7 @@ import type { Plugin } from 'vite'
 
 const source = fileURLToPath(new URL('service-worker.js', import.meta.url))
 
-/** What is there for others than the page. */
+/** Whether a file is one that the page itself never loads. */
 const isForOthers = (file: string): boolean => ['sw.js', '_headers', 'element.js'].includes(file)
 
 export const offline = (): Plugin => ({

@@ -1,4 +1,4 @@
-/** The page as one file: scripts, styles and workers stand in it, and its policy names them by their hashes. */
+/** Builds the page as one file: scripts, styles and workers are inlined, and the CSP lists their hashes. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { build, type Plugin } from 'vite'
@@ -6,7 +6,7 @@ import { build, type Plugin } from 'vite'
 const WORKER = /\.worker\.ts\?worker&url$/
 export const ONE_FILE = 'gossip-playground.html'
 
-/** A worker's script becomes a text that the page carries, in the place of an address. */
+/** Replaces each worker's URL with its source text. */
 export const workersAsText = (root: string): Plugin => ({
   name: 'workers-as-text',
   enforce: 'pre',
@@ -37,14 +37,14 @@ export const workersAsText = (root: string): Plugin => ({
 
 const hashOf = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
 
-/** Nothing in a script may end the element that it stands in. */
+/** Escapes anything that would close the enclosing script element. */
 const asInline = (code: string): string =>
   code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--')
 
 export const intoOneFile = (root: string): Plugin => ({
   name: 'into-one-file',
   enforce: 'post',
-  // Vite still writes something into the scripts at the very end.
+  // Run last, because Vite still modifies the scripts at the very end.
   generateBundle: {
     order: 'post',
     handler(_options, bundle) {

@@ -6,8 +6,8 @@ import { intoOneFile, workersAsText } from './plugin.ts'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /**
- * `npm run build:file`: the page as one file, for where there is no server. VITE_ADDRESS says where the page can be found in
- * public, so that its links lead there.
+ * `npm run build:file`: builds the page as one file that needs no server. VITE_ADDRESS is the page's public
+ * URL, which shared links point to.
  */
 export default defineConfig({
   root,

@@ -1,10 +1,10 @@
-// A lesson on a learning platform: the page in a frame, and what SCORM 1.2 wants to be told of it.
+// Runs a lesson on a learning platform: embeds the page in a frame and reports progress through SCORM 1.2.
 const STATUS = 'cmi.core.lesson_status'
 const PING_EVERY_MS = 100
 
 /**
- * The platform's own object, which is on one of the windows around this one, or around the one that opened it; null where
- * there is none. Windows of other hosts may not be looked into.
+ * Finds the SCORM API object on an ancestor of this window or of its opener. Returns null if there is none.
+ * Cross-origin windows cannot be inspected.
  */
 const findPlatform = (from) => {
   try {
@@ -20,7 +20,7 @@ const platform = findPlatform(window)
 const began = Date.now()
 const wanted = new URLSearchParams(location.search).get('lesson')
 
-/** A length of time as SCORM writes it: hours, minutes, seconds. */
+/** Formats a duration as SCORM's hours, minutes and seconds. */
 const spoken = (ms) => {
   const parts = [ms / 3_600_000, (ms / 60_000) % 60, (ms / 1000) % 60]
   return parts.map((part, at) => String(Math.floor(part)).padStart(at === 0 ? 4 : 2, '0')).join(':')
@@ -33,7 +33,7 @@ const hear = ({ data: { event, lesson } }) => {
 }
 
 platform?.LMSInitialize('')
-// Who was through once stays so, also when he looks at it again.
+// A completed lesson stays completed when it is reopened.
 if (platform && !/completed|passed/.test(platform.LMSGetValue(STATUS)))
   platform.LMSSetValue(STATUS, 'incomplete')
 addEventListener('pagehide', () => {
@@ -43,7 +43,7 @@ addEventListener('pagehide', () => {
 
 const frame = document.querySelector('iframe')
 frame.src = `gossip-playground.html${location.search}`
-// The page answers as soon as it is there: to each question, but one answer is enough.
+// Poll until the page has loaded. It replies to every ping, but one reply is enough.
 const asking = setInterval(() => frame.contentWindow.postMessage('PING', '*'), PING_EVERY_MS)
 addEventListener('message', function meet({ source, data, ports: [port] }) {
   if (source !== frame.contentWindow || data !== 'PONG') return

@@ -1,4 +1,4 @@
-/** The lessons as a SCORM 1.2 package: a table of contents for the platform, and the page that each entry opens. */
+/** Builds the lessons as a SCORM 1.2 package: a manifest, and the page that each entry opens. */
 import { strToU8, type Zippable, zipSync } from 'fflate'
 import { LESSONS } from '../../src/app/lessons/registry.ts'
 import { loadLaterMessages } from '../../src/locales/index.ts'
@@ -6,13 +6,13 @@ import type { Language } from '../../src/locales/language.ts'
 
 export { LANGUAGES } from '../../src/locales/language.ts'
 
-/** The same sources give the same file, whenever it is made. */
+/** A fixed date makes the build reproducible. */
 const MADE_AT = new Date(2000, 0, 1)
 
 const SIGNS: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
 const plain = (text: string): string => text.replace(/[&<>"]/g, (sign) => SIGNS[sign] ?? sign)
 
-/** What the platform reads first: one entry a lesson, and the files that are there. */
+/** Returns the SCORM manifest: one entry per lesson, and the list of files. */
 const manifest = (language: Language, titles: readonly string[], files: readonly string[]): string => `\
 <?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="gossip-playground" version="1.0"
@@ -41,7 +41,7 @@ ${files.map((name) => `      <file href="${name}" />`).join('\n')}
 </manifest>
 `
 
-/** The package as the bytes of a ZIP file; `files` by their names, lesson.html among them. */
+/** Returns the package as a ZIP file. `files` is keyed by name and includes lesson.html. */
 export async function coursePackage(language: Language, files: Zippable): Promise<Uint8Array> {
   const { lessonTitles } = await loadLaterMessages(language)
   const titles = LESSONS.map(({ name }) => lessonTitles[name]?.title ?? name)
