@@ -1,8 +1,7 @@
-/** Puts shapes on a canvas of which there are very many: all of one look at once. */
+/** Canvas painting of batched shapes: all shapes of one style share one path. */
 import type { Palette } from './palette.ts'
 import type { Strokes, Triangles } from './shape.ts'
 
-/** Draws all lines in one go. */
 export function paintStrokes(context: CanvasRenderingContext2D, strokes: Strokes, palette: Palette): void {
   const { points, ink, width, opacity, dash } = strokes
   context.strokeStyle = palette[ink]
@@ -18,7 +17,6 @@ export function paintStrokes(context: CanvasRenderingContext2D, strokes: Strokes
   context.globalAlpha = 1
 }
 
-/** Draws all triangles in one go. */
 export function paintTriangles(
   context: CanvasRenderingContext2D,
   { points, ink, opacity, hollow }: Triangles,

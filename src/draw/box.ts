@@ -1,7 +1,7 @@
 import type { Point } from './point.ts'
 import type { Size } from './size.ts'
 
-/** A rectangle by its top left corner. */
+/** A rectangle, positioned by its top-left corner. */
 export interface Box extends Point, Size {}
 
 export function boxAround({ x, y }: Point, { width, height }: Size): Box {
@@ -16,7 +16,7 @@ export function scaled({ width, height }: Size, scale: number): Size {
   return { width: width * scale, height: height * scale }
 }
 
-/** Whether two boxes come nearer to each other than `gap`. */
+/** Whether two boxes overlap or are less than `gap` apart. */
 export function overlaps(a: Box, b: Box, gap = 0): boolean {
   return (
     a.x < b.x + b.width + gap &&
@@ -30,7 +30,7 @@ export function contains(box: Box, { x, y }: Point): boolean {
   return x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height
 }
 
-/** The box moved as little as possible to lie within an area that starts at the origin. */
+/** Moves the box as little as possible so that it lies inside an area anchored at the origin. */
 export function keptInside(box: Box, area: Size): Box {
   return { ...box, x: clamp(box.x, 0, area.width - box.width), y: clamp(box.y, 0, area.height - box.height) }
 }

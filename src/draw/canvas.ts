@@ -1,4 +1,4 @@
-/** Puts a scene on a canvas. */
+/** Paints a scene on a canvas. */
 import { paintStrokes, paintTriangles } from './batches.ts'
 import { paintEnvelope } from './envelope.ts'
 import type { Palette } from './palette.ts'
@@ -6,7 +6,7 @@ import type { Arc, Circle, Cross, Envelope, Label, Line, Rect, Scene, Shape } fr
 import { stroke } from './stroke.ts'
 import { paintSwarm, SMALL_SIZE } from './swarm.ts'
 
-/** Paints the scene over whatever is there; coordinates are CSS pixels, `scale` is device pixels for each. */
+/** Paints the scene without clearing first. Coordinates are CSS pixels; `scale` is the device pixel ratio. */
 export function paintScene(
   context: CanvasRenderingContext2D,
   scene: Scene,
@@ -22,7 +22,6 @@ export function paintScene(
   if (small.length > 0) paintSwarm(context, small, palette)
 }
 
-/** Makes a canvas empty. */
 export function clearCanvas(context: CanvasRenderingContext2D): void {
   context.setTransform(1, 0, 0, 1, 0, 0)
   context.clearRect(0, 0, context.canvas.width, context.canvas.height)

@@ -1,23 +1,23 @@
-/** Sharper than this costs frames and shows nothing. */
-const MOST = 2
+/** A higher pixel ratio lowers the frame rate for no visible gain. */
+const MAX_PIXEL_RATIO = 2
 
-/** How many device pixels a picture has for each pixel of the page. */
+/** Returns the device pixel ratio to draw at. */
 export function densityNow(): number {
-  return Math.min(devicePixelRatio, MOST)
+  return Math.min(devicePixelRatio, MAX_PIXEL_RATIO)
 }
 
 /**
- * Tells when it is another: the window has come to another screen, or somebody has zoomed. No event says so in every
- * browser, so it is looked at once a frame. The answer ends it.
+ * Calls `changed` when the pixel ratio changes (zoom, or a move to another screen). Polls once per frame,
+ * because no event reports this in every browser. Returns a function that stops watching.
  */
 export function watchDensity(changed: () => void): () => void {
-  let known = devicePixelRatio
-  const look = (): void => {
-    frame = requestAnimationFrame(look)
-    if (known === devicePixelRatio) return
-    known = devicePixelRatio
+  let last = devicePixelRatio
+  const poll = (): void => {
+    frame = requestAnimationFrame(poll)
+    if (last === devicePixelRatio) return
+    last = devicePixelRatio
     changed()
   }
-  let frame = requestAnimationFrame(look)
+  let frame = requestAnimationFrame(poll)
   return () => cancelAnimationFrame(frame)
 }

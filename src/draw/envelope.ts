@@ -1,12 +1,15 @@
-/** A message on a canvas: an envelope, a round ask or an arrowhead, turned to where it flies. */
+/**
+ * Paints a message on a canvas: an envelope, a disc (request) or an arrowhead (reply), rotated to its
+ * heading.
+ */
 import type { Palette } from './palette.ts'
 import type { Envelope } from './shape.ts'
 import { stroke } from './stroke.ts'
 
-/** How large a call that asks is beside an envelope. */
+/** The radius of a request's disc, relative to an envelope's size. */
 export const ROUND_ASK = 0.85
 
-/** Paints one message that is large enough for its flap or its letter. */
+/** Paints one message that is large enough to show its flap or letter. */
 export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envelope, palette: Palette): void {
   const { x, y, dx, dy, size, tail, look, letter, ink } = envelope
   context.save()
@@ -26,14 +29,14 @@ export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envel
   stroke(context, palette[ink], Math.max(1, size * 0.16), [])
   context.beginPath()
   if (look === 'answer') {
-    // An answer is an arrowhead: it goes back to the one who asked.
+    // A reply is an arrowhead, pointing back at the requester.
     context.moveTo(w, 0)
     context.lineTo(-w, h)
     context.lineTo(-w * 0.5, 0)
     context.lineTo(-w, -h)
     context.closePath()
   } else if (look === 'ask') {
-    // Round, because whatever else would look like an envelope when it flies askew.
+    // A disc, because any other shape looks like an envelope once rotated.
     context.arc(0, 0, size * ROUND_ASK, 0, 2 * Math.PI)
   } else context.rect(-w, -h, 2 * w, 2 * h)
   context.fill()
@@ -50,7 +53,7 @@ export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envel
   if (letter !== null) paintLetter(context, envelope, letter, palette)
 }
 
-/** The letter stands upright, wherever the message flies. */
+/** The letter stays upright whatever the heading. */
 function paintLetter(
   context: CanvasRenderingContext2D,
   { x, y, size }: Envelope,

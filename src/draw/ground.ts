@@ -3,19 +3,18 @@ import type { Palette } from './palette.ts'
 import type { Scene } from './shape.ts'
 
 /**
- * What lies under a picture, on a canvas of its own that nobody sees: while nothing in it changes, a frame copies it instead
- * of painting hundreds of shapes again.
+ * An offscreen canvas that caches a view's static background, so that a frame copies it instead of repainting
+ * hundreds of shapes.
  */
 export interface Ground {
   /** In device pixels. */
   resize(width: number, height: number): void
-  /** Paints the next scene even if it is the same. */
+  /** Forces the next `paint` to redraw, even if the scene is the same. */
   forget(): void
-  /** The canvas with the scene on it. */
+  /** Returns the canvas, repainted only if the scene has changed. */
   paint(scene: Scene, palette: Palette, scale: number): HTMLCanvasElement
 }
 
-/** An empty ground. */
 export function createGround(): Ground {
   const canvas = document.createElement('canvas')
   const context = canvas.getContext('2d') as CanvasRenderingContext2D

@@ -1,12 +1,13 @@
+/** Resolves the scene's colour roles (inks) from the theme's CSS variables. */
 import type { Ink } from './shape.ts'
 
 export type Palette = Readonly<Record<Ink, string>> & {
   readonly font: string
-  /** How much larger than usual the page's text is. */
+  /** The root font size relative to the default 16 px. */
   readonly textScale: number
 }
 
-/** Which of the theme's variables each ink is. */
+/** The CSS variable behind each ink. */
 export const VARIABLES: Readonly<Record<Ink, string>> = {
   ink: '--ink',
   soft: '--soft',
@@ -34,14 +35,14 @@ export const VARIABLES: Readonly<Record<Ink, string>> = {
   sideB: '--side-b',
 }
 
-/** The inks as references to the theme, for SVG that is part of the page. */
+/** The inks as `var()` references, for inline SVG. */
 export const THEME_INKS = Object.fromEntries(
   Object.entries(VARIABLES).map(([ink, variable]) => [ink, `var(${variable})`]),
 ) as Readonly<Record<Ink, string>>
 
-const USUAL_PX = 16
+const DEFAULT_FONT_PX = 16
 
-/** Reads the theme's colours off an element. */
+/** Reads the theme's colours and font from an element's computed style. */
 export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element)
   const inks = Object.entries(VARIABLES).map(([ink, variable]) => [
@@ -49,6 +50,6 @@ export function readPalette(element: Element): Palette {
     style.getPropertyValue(variable).trim(),
   ])
   const rootPx = Number.parseFloat(getComputedStyle(document.documentElement).fontSize)
-  const textScale = rootPx / USUAL_PX
+  const textScale = rootPx / DEFAULT_FONT_PX
   return { ...(Object.fromEntries(inks) as Record<Ink, string>), font: style.fontFamily, textScale }
 }

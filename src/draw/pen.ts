@@ -9,7 +9,7 @@ export interface TextStyle {
   readonly ink?: Ink
   readonly bold?: boolean
   readonly anchor?: 'start' | 'middle' | 'end'
-  /** A text that would be wider is set smaller. */
+  /** Wider text is scaled down to fit. */
   readonly maxWidth?: number
   readonly struck?: boolean
 }
@@ -20,7 +20,7 @@ export interface Pen {
   /** Writes a line of text whose middle is at height `y`, and returns its width. */
   text(text: string, x: number, y: number, style: TextStyle): number
   rect(box: Box, style: RectStyle): void
-  /** Lines of one look: x1, y1, x2, y2 for each. */
+  /** Adds line segments of one style: x1, y1, x2, y2 for each. */
   strokes(points: readonly number[], ink: Ink, width: number, dash?: readonly number[]): void
   /** A triangle that points along a unit vector. */
   triangle(at: Point, direction: Point, size: number, ink: Ink): void
@@ -37,7 +37,7 @@ export function textWidth(text: string, size: number, bold = false): number {
   return emsOf(text) * size * (bold ? BOLD_WIDTH : REGULAR_WIDTH)
 }
 
-/** About where a label lies. */
+/** Estimates a label's bounding box. */
 export function boxOfLabel({ x, y, text, size, weight, anchor }: Label): Box {
   const width = textWidth(text, size, weight > 400)
   const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2
@@ -62,10 +62,10 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
   }
   return {
     strokes,
-    text(text, x, y, { size: wanted, ink = 'ink', bold = false, anchor = 'start', maxWidth, struck }) {
+    text(text, x, y, { size: requested, ink = 'ink', bold = false, anchor = 'start', maxWidth, struck }) {
       if (text === '') return 0
       const size =
-        wanted * Math.min(1, (maxWidth ?? Number.POSITIVE_INFINITY) / textWidth(text, wanted, bold))
+        requested * Math.min(1, (maxWidth ?? Number.POSITIVE_INFINITY) / textWidth(text, requested, bold))
       const width = textWidth(text, size, bold)
       shapes.push({
         shape: 'label',
@@ -111,7 +111,7 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
   }
 }
 
-/** Breaks a text into lines no wider than `width`: at spaces, or where a script has none, between any two letters. */
+/** Wraps text to `width`, breaking at spaces or between CJK characters. */
 export function wrap(text: string, size: number, width: number): string[] {
   const lines: string[] = []
   let line = ''

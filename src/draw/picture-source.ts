@@ -1,35 +1,36 @@
+/** The registry of visible views that can be exported as an image. */
 import type { Palette } from './palette.ts'
 import type { Scene } from './shape.ts'
 import type { Size } from './size.ts'
 
-/** What was painted last: enough to draw it once more in another way. */
+/** The last painted scene, with what is needed to render it again in another format. */
 export interface Painted {
   readonly scene: Scene
   readonly palette: Palette
   readonly size: Size
-  /** The sentence that stands below it on the page. */
+  /** The caption shown below the view. */
   readonly caption?: string
 }
 
-/** What can be saved as a picture: the views on the page offer it while they can be seen. */
+/** An exportable view. Views register one while they are visible. */
 export interface PictureSource {
-  /** Null before the first picture. */
+  /** Returns null before the first paint. */
   painted(): Painted | null
-  /** The canvas that holds the whole picture; left out where part of it is text on the page. */
+  /** The canvas with the whole image. Omitted if part of the view is DOM text. */
   readonly canvas?: HTMLCanvasElement
 }
 
 const sources: PictureSource[] = []
 
-/** Offers a picture before all that were offered; the answer withdraws it. */
-export function offerPicture(offered: PictureSource): () => void {
-  sources.push(offered)
+/** Makes `source` the current one. Returns a function that unregisters it. */
+export function offerPicture(source: PictureSource): () => void {
+  sources.push(source)
   return () => {
-    sources.splice(sources.indexOf(offered), 1)
+    sources.splice(sources.indexOf(source), 1)
   }
 }
 
-/** The picture that was offered last; null when there is none. */
+/** Returns the most recently registered source, or null. */
 export function currentPicture(): PictureSource | null {
   return sources.at(-1) ?? null
 }

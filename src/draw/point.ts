@@ -1,4 +1,4 @@
-/** A place in a picture, in its pixels. */
+/** A position in scene coordinates. */
 export interface Point {
   readonly x: number
   readonly y: number

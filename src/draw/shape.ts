@@ -1,5 +1,5 @@
-/** The shapes that the graph's picture is made of, as data; a painter puts them on a canvas or into an SVG. */
-/** Colours go by role; the theme decides what they look like. */
+/** A scene is a list of shapes as plain data, which can be painted on a canvas or rendered as SVG. */
+/** A colour role. The theme maps it to a colour. */
 export type Ink =
   | 'ink'
   | 'soft'
@@ -35,7 +35,7 @@ export interface Line {
   readonly ink: Ink
   readonly width: number
   readonly opacity: number
-  /** Left out, it is whole. */
+  /** Defaults to a solid line. */
   readonly dash?: readonly number[]
 }
 
@@ -48,9 +48,9 @@ export interface Rect {
   readonly fill: Ink | null
   readonly opacity: number
   readonly ink: Ink | null
-  /** How thick its edge is. */
+  /** The stroke width. */
   readonly line: number
-  /** Of its corners; left out, they are square. */
+  /** The corner radius. Defaults to square corners. */
   readonly radius?: number
   readonly dash?: readonly number[]
 }
@@ -66,7 +66,7 @@ export interface Circle {
   readonly dash: readonly number[]
 }
 
-/** A part of a ring, from turn to turn; 0 is twelve o'clock, clockwise. */
+/** A circular arc. `from` and `to` are in turns, clockwise from twelve o'clock. */
 export interface Arc {
   readonly shape: 'arc'
   readonly x: number
@@ -87,23 +87,23 @@ export interface Label {
   readonly size: number
   readonly weight: number
   readonly ink: Ink
-  /** Which part of the text stands at x; left out, its middle. */
+  /** The text anchor. Defaults to the middle. */
   readonly anchor?: 'start' | 'end'
   readonly struck?: boolean
 }
 
-/** A message: an envelope that looks where it goes, with its tail behind it. */
+/** A message glyph, pointing in its direction of travel, with a trail behind it. */
 export interface Envelope {
   readonly shape: 'envelope'
   readonly x: number
   readonly y: number
-  /** The direction of flight, as a vector of length 1. */
+  /** The direction of travel, as a unit vector. */
   readonly dx: number
   readonly dy: number
   readonly size: number
   readonly tail: number
   readonly look: 'letter' | 'ask' | 'answer'
-  /** What stands on it; null where one kind needs no telling apart. */
+  /** The letter that identifies the message kind, or null if none is needed. */
   readonly letter: string | null
   readonly ink: Ink
 }
@@ -118,7 +118,7 @@ export interface Cross {
   readonly opacity: number
 }
 
-/** Very many lines of one look: four numbers for each, from x, y to x, y. */
+/** A batch of line segments of one style: x1, y1, x2, y2 for each. */
 export interface Strokes {
   readonly shape: 'strokes'
   readonly points: readonly number[]
@@ -128,13 +128,13 @@ export interface Strokes {
   readonly dash: readonly number[]
 }
 
-/** Very many triangles of one look: six numbers for each. */
+/** A batch of triangles of one style: six coordinates for each. */
 export interface Triangles {
   readonly shape: 'triangles'
   readonly points: readonly number[]
   readonly ink: Ink
   readonly opacity: number
-  /** Only their edges are drawn. */
+  /** Whether to draw the outline only. */
   readonly hollow: boolean
 }
 

@@ -1,4 +1,4 @@
-/** The place that a picture has, in pixels of the page. */
+/** Dimensions in CSS pixels. */
 export interface Size {
   readonly width: number
   readonly height: number

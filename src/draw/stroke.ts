@@ -1,4 +1,4 @@
-/** Sets how the next line is drawn. */
+/** Sets the context's stroke style. */
 export function stroke(
   context: CanvasRenderingContext2D,
   colour: string,

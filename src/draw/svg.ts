@@ -16,24 +16,26 @@ export interface SvgElement {
   readonly text?: string
 }
 
-/** The document's text. */
+/** Renders a scene as a standalone SVG document. */
 export function sceneSvg(scene: Scene, palette: Palette, { width, height }: Size): string {
   const shapes = scene.flatMap((shape) => svgElements(shape, palette).map(markup)).join('\n')
   const frame = `xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${round(width)} ${round(height)}"`
-  const ground = `<rect width="100%" height="100%" fill="${palette.paper}"/>`
-  return `<svg ${frame} font-family="${escapeXml(palette.font)}" text-anchor="middle">\n${ground}\n${shapes}\n</svg>\n`
+  const background = `<rect width="100%" height="100%" fill="${palette.paper}"/>`
+  return `<svg ${frame} font-family="${escapeXml(palette.font)}" text-anchor="middle">\n${background}\n${shapes}\n</svg>\n`
 }
 
-/** An attribute's value as it is written. */
+/** Formats an attribute value, rounding numbers to two decimals. */
 export function attributeText(value: string | number): string {
   return typeof value === 'number' ? round(value) : value
 }
 
 function markup({ tag, attributes, text }: SvgElement): string {
-  const written = Object.entries(attributes)
+  const attributeList = Object.entries(attributes)
     .map(([name, value]) => (value === undefined ? '' : ` ${name}="${attributeText(value)}"`))
     .join('')
-  return text === undefined ? `<${tag}${written}/>` : `<${tag}${written}>${escapeXml(text)}</${tag}>`
+  return text === undefined
+    ? `<${tag}${attributeList}/>`
+    : `<${tag}${attributeList}>${escapeXml(text)}</${tag}>`
 }
 
 /** The elements that draw a shape, inside an <svg> whose text-anchor is "middle". */
@@ -81,7 +83,7 @@ export function svgElements(shape: Shape, inks: Inks): readonly SvgElement[] {
   }
 }
 
-/** A path that is not filled unless `look` says so. */
+/** A path, unfilled unless `look` sets a fill. */
 function path(d: string, look: Attributes): SvgElement {
   return { tag: 'path', attributes: { d, fill: 'none', ...look } }
 }
@@ -103,7 +105,7 @@ function pair(points: readonly number[], at: number): string {
   return `${round(points[at] as number)},${round(points[at + 1] as number)}`
 }
 
-/** A whole ring is two halves, because an SVG arc cannot end where it began. */
+/** Draws two half arcs, because an SVG arc cannot end at its starting point. */
 function arcPath({ x, y, r, from, to }: Arc): string {
   const at = (turn: number): string => {
     const angle = (turn - 0.25) * 2 * Math.PI
@@ -127,7 +129,7 @@ function envelopeElements(envelope: Envelope, inks: Inks): SvgElement[] {
   elements.push(path(outlineOf(look, w, h), { fill: inks[ink], ...stroke(inks[ink], edge), transform }))
   if (size < SMALL_SIZE) return elements
   if (letter !== null) {
-    // The letter stays upright, wherever the message flies.
+    // The letter stays upright whatever the heading.
     const height = size * 1.3
     const font = { 'font-size': height, 'font-weight': 700, fill: inks.paper }
     elements.push({ tag: 'text', attributes: { x, y: y + height * 0.36, ...font }, text: letter })

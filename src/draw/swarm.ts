@@ -1,24 +1,24 @@
 /**
- * Puts very many small messages on a canvas. They are too small for a flap or a letter, so that those which look alike
- * are one path: a cluster of 256 has a thousand of them under way, and painted one by one they would cost every frame.
+ * Paints many small messages on a canvas. They have no flap or letter, so all of one style share a path: a
+ * 256-node cluster has about 1,000 in flight, too many to paint one by one.
  */
 
 import { ROUND_ASK } from './envelope.ts'
 import type { Palette } from './palette.ts'
 import type { Envelope } from './shape.ts'
 
-/** From this size on a message bears its flap or its letter. */
+/** Messages smaller than this have no flap or letter. */
 export const SMALL_SIZE = 5
 
-/** Paints all tails, and then all bodies, look by look. */
+/** Paints all trails, then all bodies, grouped by style. */
 export function paintSwarm(
   context: CanvasRenderingContext2D,
   envelopes: readonly Envelope[],
   palette: Palette,
 ): void {
-  for (const [, alike] of groupsOf(envelopes, ({ ink }) => ink)) paintTails(context, alike, palette)
-  for (const [, alike] of groupsOf(envelopes, ({ ink, look }) => `${ink} ${look}`))
-    paintBodies(context, alike, palette)
+  for (const [, batch] of groupsOf(envelopes, ({ ink }) => ink)) paintTails(context, batch, palette)
+  for (const [, batch] of groupsOf(envelopes, ({ ink, look }) => `${ink} ${look}`))
+    paintBodies(context, batch, palette)
 }
 
 function groupsOf(
@@ -36,15 +36,15 @@ function groupsOf(
 
 function paintTails(
   context: CanvasRenderingContext2D,
-  alike: readonly [Envelope, ...Envelope[]],
+  batch: readonly [Envelope, ...Envelope[]],
   palette: Palette,
 ): void {
-  context.strokeStyle = palette[alike[0].ink]
-  context.lineWidth = alike[0].size * 0.3
+  context.strokeStyle = palette[batch[0].ink]
+  context.lineWidth = batch[0].size * 0.3
   context.setLineDash([])
   context.globalAlpha = 0.3
   context.beginPath()
-  for (const { x, y, dx, dy, size, tail } of alike) {
+  for (const { x, y, dx, dy, size, tail } of batch) {
     if (tail <= 0) continue
     context.moveTo(x - dx * (size + tail), y - dy * (size + tail))
     context.lineTo(x - dx * size, y - dy * size)
@@ -55,14 +55,14 @@ function paintTails(
 
 function paintBodies(
   context: CanvasRenderingContext2D,
-  alike: readonly [Envelope, ...Envelope[]],
+  batch: readonly [Envelope, ...Envelope[]],
   palette: Palette,
 ): void {
-  const [{ ink, size }] = alike
-  // Half the edge that a larger envelope is stroked with.
-  const grown = Math.max(1, size * 0.16) / 2
+  const [{ ink, size }] = batch
+  // Half the stroke width of a full-size envelope.
+  const outset = Math.max(1, size * 0.16) / 2
   context.beginPath()
-  for (const envelope of alike) addOutline(context, envelope, grown)
+  for (const envelope of batch) addOutline(context, envelope, outset)
   context.fillStyle = palette[ink]
   context.fill()
 }
@@ -70,12 +70,12 @@ function paintBodies(
 function addOutline(
   context: CanvasRenderingContext2D,
   { x, y, dx, dy, size, look }: Envelope,
-  grown: number,
+  outset: number,
 ): void {
-  const w = size + grown
-  const h = size * 0.7 + grown
+  const w = size + outset
+  const h = size * 0.7 + outset
   if (look === 'ask') {
-    const r = size * ROUND_ASK + grown
+    const r = size * ROUND_ASK + outset
     context.moveTo(x + r, y)
     context.arc(x, y, r, 0, 2 * Math.PI)
     return
@@ -92,6 +92,6 @@ function addOutline(
   context.closePath()
 }
 
-/** Corners along and across the way, in half lengths and half widths. */
+/** Corner offsets along and across the heading, in half lengths and half widths. */
 const BOX: readonly number[] = [-1, -1, 1, -1, 1, 1, -1, 1]
 const ARROW: readonly number[] = [1, 0, -1, 1, -0.5, 0, -1, -1]

@@ -1,9 +1,11 @@
-/** A Latin letter's width for each pixel of its height, on the whole. */
+/** Estimates text widths without measuring the font. */
+
+/** The average width of a Latin character, in ems. */
 const LATIN_EM = 0.58
-/** From here on letters are as wide as they are high. */
+/** Code points from here on (CJK) are 1 em wide. */
 const FIRST_WIDE_LETTER = 0x2e80
 
-/** About how wide a text is, in its own height, without asking a browser for the font. */
+/** Estimates the width of a text, in ems. */
 export function emsOf(text: string): number {
   let ems = 0
   for (const letter of text) ems += (letter.codePointAt(0) ?? 0) >= FIRST_WIDE_LETTER ? 1 : LATIN_EM

@@ -1,16 +1,17 @@
+/** Keeps a canvas renderer in step with its container's size and the theme. */
 import { type RefObject, useEffect } from 'react'
 import { densityNow, watchDensity } from './density.ts'
 import type { Size } from './size.ts'
 
-/** What a picture on a canvas is told. */
+/** The notifications that a canvas renderer receives. */
 export interface StagedPicture {
-  /** How large its place is, and how many device pixels a pixel has. */
+  /** `size` is the container's, in CSS pixels; `scale` is the device pixel ratio. */
   resize(size: Size, scale: number): void
-  /** The theme's colours have changed, or how large its letters are. */
+  /** Called when the theme's colours or font size change. */
   repaintTheme(): void
 }
 
-/** Tells a picture of the size of its place and of the theme, as long as it is on the page. */
+/** Notifies the renderer of size, pixel ratio and theme changes while it is mounted. */
 export function useStage(
   stage: RefObject<HTMLElement | null>,
   picture: RefObject<StagedPicture | null>,
@@ -27,7 +28,7 @@ export function useStage(
     sizes.observe(box)
     const stopDensity = watchDensity(measure)
     const theme = new MutationObserver(repaint)
-    // In a hall the letters are larger, too.
+    // Presentation mode changes the font size.
     const attributeFilter = ['data-theme', 'data-present']
     theme.observe(document.documentElement, { attributes: true, attributeFilter })
     const dark = matchMedia('(prefers-color-scheme: dark)')

@@ -8,13 +8,15 @@ interface Props {
   readonly heading: string
   readonly open: boolean
   readonly children: ReactNode
-  /** A class of its own. A dialog with a point stands there, and a click beside it closes it. */
+  /**
+   * An extra class. With `at`, the dialog is anchored at that point and a click on the backdrop closes it.
+   */
   readonly className?: string
   readonly at?: { readonly x: number; readonly y: number } | null
   close(): void
 }
 
-/** A dialog over the page. What is in it is there only while it is open, so it begins anew each time. */
+/** A modal dialog. Its children are mounted only while it is open, so their state resets each time. */
 export function Dialog({ heading, open, children, className, at = null, close }: Props) {
   const { dialogs } = useWords()
   const ref = useRef<HTMLDialogElement>(null)
@@ -22,13 +24,14 @@ export function Dialog({ heading, open, children, className, at = null, close }:
   useEffect(() => {
     const dialog = ref.current
     if (!dialog || dialog.open === open) return
-    // It takes the focus itself: some browsers would draw a ring around its first button, though nobody used a key.
+    // Focus the dialog itself: some browsers would show a focus ring on its first button even for mouse
+    // users.
     dialog.autofocus = true
     if (open) dialog.showModal()
     else dialog.close()
   }, [open])
   usePlace(ref, at, open)
-  const closeBeside = (event: MouseEvent): void => {
+  const closeOnBackdropClick = (event: MouseEvent): void => {
     if (at !== null && event.target === ref.current) close()
   }
   const classes = [className, at === null ? '' : 'placed'].filter(Boolean).join(' ')
@@ -39,14 +42,14 @@ export function Dialog({ heading, open, children, className, at = null, close }:
       className={classes || undefined}
       aria-labelledby={id}
       onCancel={(event) => {
-        // React also tells of a dialog within this one, and of a choice of files that was given up.
+        // React also bubbles `cancel` from nested dialogs and from dismissed file pickers.
         if (event.target !== event.currentTarget) return
         event.preventDefault()
         close()
       }}
-      // Word of a dialog that was closed may come when it is open again.
+      // The `close` event can arrive after the dialog has been reopened.
       onClose={({ currentTarget }) => currentTarget.open || close()}
-      onClick={closeBeside}
+      onClick={closeOnBackdropClick}
     >
       {open && (
         <>

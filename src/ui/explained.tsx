@@ -8,7 +8,7 @@ interface Props {
   readonly children: string
 }
 
-/** A sentence in which the words of the glossary explain themselves, each where it stands first. */
+/** Renders text with a tooltip on the first occurrence of each glossary term. */
 export function Explained({ children: text }: Props) {
   const { glossary } = useLaterWords()
   return partsOf(text, Object.values(glossary)).map(({ term, piece, at }) =>
@@ -18,11 +18,11 @@ export function Explained({ children: text }: Props) {
 
 interface TermProps {
   readonly term: TermWords
-  /** The word as it stands in the sentence. */
+  /** The term as written in the text. */
   readonly piece: string
 }
 
-/** A word that says what it means when one points at it, touches it, or comes to it by the keyboard. */
+/** A term that shows its definition on hover, touch or focus. */
 function Term({ term, piece }: TermProps) {
   const id = useId()
   const tip = useRef<HTMLSpanElement>(null)
@@ -33,7 +33,7 @@ function Term({ term, piece }: TermProps) {
   return (
     <>
       <dfn
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what it means must be within the keyboard's reach.
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the definition must be reachable by keyboard.
         tabIndex={0}
         aria-describedby={id}
         onPointerEnter={show}
@@ -51,17 +51,17 @@ function Term({ term, piece }: TermProps) {
 }
 
 interface Part {
-  /** Null for what needs no explaining. */
+  /** Null for plain text. */
   readonly term: TermWords | null
   readonly piece: string
   readonly at: number
 }
 
-/** Cuts a sentence at the words that are explained; of each only the first is. */
+/** Splits text at the first occurrence of each term. */
 export function partsOf(text: string, terms: readonly TermWords[]): readonly Part[] {
   const found = terms
     .flatMap((term) => {
-      // Letters on either side make it another word, and so does a hyphen; Chinese has no such sides.
+      // Match whole words only; a hyphen joins words. Chinese has no word boundaries.
       const match = new RegExp(`(?<![a-z]|[a-z]-)(?:${term.finds})(?![a-z]|-[a-z])`, 'i').exec(text)
       return match ? [{ term, piece: match[0], at: match.index }] : []
     })

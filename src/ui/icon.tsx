@@ -1,6 +1,6 @@
 import './icon.css'
 
-/** Drawn by hand, because letters that look like pictures differ from system to system. */
+/** The opening page's icons, as SVG paths, because symbol glyphs differ between systems. */
 const PATHS = {
   reset: 'M4.5 12a7.5 7.5 0 1 0 2.6-5.7M4.5 4.5v4.2h4.2',
   back: 'M16.5 6.5v11l-8-5.5zM6.5 6.5v11',
@@ -40,18 +40,18 @@ interface Props {
   readonly name: IconName
 }
 
-/** A small picture beside or instead of a word; whoever shows it says the word to screen readers. */
+/** A decorative icon. The caller provides the accessible name. */
 export function Icon({ name }: Props) {
   return <Outline path={PATHS[name]} filled={FILLED.has(name)} />
 }
 
 interface OutlineProps {
-  /** In a square of 24 by 24. */
+  /** Path data for a 24 × 24 view box. */
   readonly path: string
   readonly filled?: boolean
 }
 
-/** What an icon is drawn as. */
+/** Renders an icon's SVG. */
 export function Outline({ path, filled = false }: OutlineProps) {
   return (
     <svg className={filled ? 'icon filled' : 'icon'} viewBox="0 0 24 24" aria-hidden="true">

@@ -1,6 +1,6 @@
 import { Icon, type IconName, Outline } from './icon.tsx'
 
-/** The icons that are not there when the page opens, because only parts that are fetched later show them. */
+/** Icons that only lazily loaded components use, kept out of the opening bundle. */
 const PATHS = {
   dice: 'M4.5 6.5a2 2 0 0 1 2-2h11a2 2 0 0 1 2 2v11a2 2 0 0 1-2 2h-11a2 2 0 0 1-2-2zM9 8.9v.2M15 14.9v.2M12 11.9v.2',
   list: 'M9 6.5h11M9 12h11M9 17.5h11M4.5 6.5h.2M4.5 12h.2M4.5 17.5h.2',
@@ -30,7 +30,7 @@ interface Props {
   readonly name: LaterIconName
 }
 
-/** Any icon there is; for parts that are fetched later, and for these only. */
+/** Renders any icon. Import it only from lazily loaded modules. */
 export function LaterIcon({ name }: Props) {
   return isLater(name) ? <Outline path={PATHS[name]} filled={name === 'letter'} /> : <Icon name={name} />
 }

@@ -1,6 +1,6 @@
 import { useWords } from './words.ts'
 
-/** Stands in a dialog until what belongs there has been fetched. */
+/** The placeholder shown in a dialog while its content loads. */
 export function Meanwhile() {
   const { later } = useWords()
   return (

@@ -7,7 +7,7 @@ interface Props {
   act(): void
 }
 
-/** A sentence that says what is wrong, and what ends it. */
+/** An alert with one action button. */
 export function Notice({ text, label, act }: Props) {
   return (
     <div className="notice" role="alert">

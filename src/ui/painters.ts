@@ -1,24 +1,24 @@
 /**
- * What moves on the page is painted once a frame, all of it at the same cursor. A view that moves adds its painter
- * while it is on the page; the one loop of the app calls them all.
+ * The paint callbacks of the animated views. The app's single animation loop calls them all once per frame,
+ * so they show the same cursor.
  */
 const painters = new Set<() => void>()
-let covers = 0
+let suspensions = 0
 
-/** Adds a painter; the answer takes it away again. */
+/** Registers a painter. Returns a function that removes it. */
 export function addPainter(paint: () => void): () => void {
   painters.add(paint)
   return () => painters.delete(paint)
 }
 
-/** Something large that moves by itself lies over the page, which is not painted meanwhile; the answer takes it away again. */
+/** Suspends painting while a large animated overlay covers the page. Returns a function that resumes it. */
 export function coverPage(): () => void {
-  covers++
-  return () => void covers--
+  suspensions++
+  return () => void suspensions--
 }
 
-/** Paints everything that moves. */
+/** Calls every painter, unless painting is suspended. */
 export function paintAll(): void {
-  if (covers > 0) return
+  if (suspensions > 0) return
   for (const paint of painters) paint()
 }

@@ -3,11 +3,11 @@ import { Icon, type IconName } from './icon.tsx'
 
 interface Props extends Omit<ComponentProps<'button'>, 'type' | 'aria-label' | 'title' | 'children'> {
   readonly icon: IconName
-  /** What it does, for those who point at it and those who cannot see it. */
+  /** The tooltip and accessible name. */
   readonly label: string
 }
 
-/** A round button that shows a sign and no word. */
+/** A round, icon-only button. */
 export function RoundButton({ icon, label, className = '', ...rest }: Props) {
   return (
     <button

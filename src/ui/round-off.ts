@@ -1,4 +1,4 @@
-/** A figure that is read, not compared: with one place behind the point. */
+/** Rounds to one decimal place, for display. */
 export function oneDecimal(value: number): number {
   return Math.round(value * 10) / 10
 }

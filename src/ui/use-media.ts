@@ -1,21 +1,22 @@
+/** The layout's media queries, and a hook that tracks one. */
 import { useCallback, useSyncExternalStore } from 'react'
 
-/** From here on there is room for two views side by side; below it they are pages that one swipes between. */
+/** Wide enough for two views side by side. On narrower screens they are swipeable pages. */
 export const WIDE = '(min-width: 61rem)'
 
-/** From here on a text can be read in half of the room that a panel beside it leaves. */
+/** Wide enough to read code in half of the space that the side panel leaves. */
 export const ROOMY = '(min-width: 110rem)'
 
-/** On a phone, what is done to the run stands beside what is run, because the views need their whole line. */
+/** A phone. The run's actions move next to its settings, because the view tabs need a whole row. */
 export const NARROW = '(max-width: 44rem)'
 
-/** Where not even the panel has room there are no lanes below the time line: see lanes.css. */
+/** Too small for the fault lanes below the timeline: see lanes.css. */
 export const NO_LANES = '(max-width: 44rem) and (max-height: 38rem)'
 
-/** Whoever asks for less motion sees nothing glide or fly. */
+/** Disables gliding and in-flight animations. */
 export const STILL = '(prefers-reduced-motion: reduce)'
 
-/** Whether the screen is as the query says. */
+/** Whether the media query matches. Re-renders when that changes. */
 export function useMedia(query: string): boolean {
   const watch = useCallback(
     (watcher: () => void) => {

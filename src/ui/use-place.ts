@@ -8,28 +8,28 @@ interface Point {
 const MARGIN_PX = 8
 
 /**
- * Puts an open dialog beside a point and wholly into the window, whatever becomes of its size; the style sheet decides
- * whether it stands where it is put. Without a point it stands where dialogs stand.
+ * Positions an open dialog next to a point and keeps it in the viewport as it resizes. Sets `--x` and `--y`;
+ * the style sheet decides whether to use them. Without a point the dialog keeps its default position.
  */
 export function usePlace(ref: RefObject<HTMLElement | null>, at: Point | null, open: boolean): void {
   useLayoutEffect(() => {
     const dialog = ref.current
     if (!dialog || !open) return
-    const put = (): void => {
+    const position = (): void => {
       const { style, offsetWidth, offsetHeight } = dialog
       if (at === null) {
         style.removeProperty('--x')
         style.removeProperty('--y')
         return
       }
-      const inside = (wanted: number, size: number, room: number): number =>
-        Math.max(MARGIN_PX, Math.min(wanted + MARGIN_PX, room - size - MARGIN_PX))
-      style.setProperty('--x', `${inside(at.x, offsetWidth, innerWidth)}px`)
-      style.setProperty('--y', `${inside(at.y, offsetHeight, innerHeight)}px`)
+      const clampToViewport = (anchor: number, size: number, available: number): number =>
+        Math.max(MARGIN_PX, Math.min(anchor + MARGIN_PX, available - size - MARGIN_PX))
+      style.setProperty('--x', `${clampToViewport(at.x, offsetWidth, innerWidth)}px`)
+      style.setProperty('--y', `${clampToViewport(at.y, offsetHeight, innerHeight)}px`)
     }
-    const sizes = new ResizeObserver(put)
+    const sizes = new ResizeObserver(position)
     sizes.observe(dialog)
-    put()
+    position()
     return () => sizes.disconnect()
   }, [ref, at, open])
 }

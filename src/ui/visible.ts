@@ -1,18 +1,15 @@
 import { createContext, useContext, useEffect } from 'react'
 import { addPainter } from './painters.ts'
 
-/**
- * Whether what is below can be seen; the shell hands it down. What cannot be seen costs nothing: it is neither painted
- * nor told that the run has moved.
- */
+/** Whether the subtree is visible; provided by the shell. Hidden views are neither painted nor refreshed. */
 export const VisibleContext = createContext(true)
 
-/** Whether the component is where somebody can see it. */
+/** Whether the component is visible. */
 export function useVisible(): boolean {
   return useContext(VisibleContext)
 }
 
-/** Paints once a frame, while it can be seen. The painter must stay the same from render to render. */
+/** Calls `paint` once per frame while the component is visible. `paint` must be stable across renders. */
 export function usePainter(paint: () => void): void {
   const visible = useVisible()
   useEffect(() => (visible ? addPainter(paint) : undefined), [visible, paint])
