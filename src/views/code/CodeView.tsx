@@ -14,24 +14,24 @@ interface Props {
   readonly run: Run
 }
 
-/** The protocol as the lines that run: one follows a call through them, or changes them. */
+/** Shows the protocol's script, in the debugger or in the editor. */
 export function CodeView({ run }: Props) {
   const scenario = useRun(run, (state) => state.scenario)
   const [isEditing, setEditing] = useState(false)
-  /** The line that is changed, from 1; where one began, and what has become of that text. */
-  const [place, setPlace] = useState({ line: 1, from: '', text: '' })
+  /** The editor's line (1-based), the source that editing started from, and the current source. */
+  const [cursor, setCursor] = useState({ line: 1, from: '', text: '' })
   const text = textToRead(scenario)
-  // Another text has drafts of its own; so has that of a run that was put in the place of this one.
+  // Drafts are keyed by the original source, so another script or another run has its own.
   const began = scenario.code?.text ?? scenario.protocol
   if (isEditing) {
     const close = (): void => setEditing(false)
-    // It stays when the text runs and is changed further; another text begins above.
-    const line = began === place.from || began === place.text ? place.line : 1
-    const moveTo = (to: number, written: string): void => setPlace({ line: to, from: began, text: written })
+    // Keep the line when the edited script is run and edited again. Another script starts at line 1.
+    const line = began === cursor.from || began === cursor.text ? cursor.line : 1
+    const moveTo = (to: number, source: string): void => setCursor({ line: to, from: began, text: source })
     return <EditPane key={began} run={run} began={began} line={line} moveTo={moveTo} close={close} />
   }
   const edit = (from: number): void => {
-    setPlace({ line: from, from: began, text: began })
+    setCursor({ line: from, from: began, text: began })
     setEditing(true)
   }
   const draft = readDraft(began)

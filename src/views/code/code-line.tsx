@@ -4,18 +4,18 @@ import { Tokens } from './token-spans.tsx'
 interface Props {
   readonly number: number
   readonly text: string
-  /** A part of it that is marked, in characters; nothing is where both are the same. */
+  /** The highlighted range, in characters. Empty if `from` equals `to`. */
   readonly from?: number
   readonly to?: number
-  /** What its number does when it is pressed; left out, nothing. */
+  /** The accessible name of the line number's button. If omitted, the number is not a button. */
   readonly runs?: string
-  /** Whether the Tab key comes to its number. */
+  /** Whether the line number is in the tab order. */
   readonly isEntry?: boolean
-  /** What the mark says, by its look. */
+  /** The highlight's style. */
   readonly mark?: 'runs' | 'wrong'
 }
 
-/** A line of a program behind its number. */
+/** A line of code with its line number. */
 export const CodeLine = memo(function CodeLine(props: Props) {
   const { number, text, from = 0, to = 0, mark, runs, isEntry = false } = props
   return (

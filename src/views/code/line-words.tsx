@@ -7,7 +7,7 @@ interface Props {
   readonly params: Params
 }
 
-/** What the words of a line mean, for whoever comes to it by the keyboard or by a touch. */
+/** Lists the meanings of a line's tokens, for keyboard and touch users. */
 export function LineWords({ line, params }: Props) {
   const words = useLaterWords()
   const meanings = meaningsIn(line, params, words)

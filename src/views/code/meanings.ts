@@ -1,10 +1,12 @@
-/** What the words of a text mean that it has not made itself. */
+/** Looks up the meanings of the built-in names, operators and parameters that a script uses. */
 import type { Params } from '../../core/parameter.ts'
 import type { Meaning } from '../../locales/declared/code-names.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { tokensOf } from './tokens.ts'
 
-/** What a word or a sign means; null where the text itself says it. `params` are the settings of the run. */
+/**
+ * Returns a token's meaning, or null for names that the script defines. `params` are the run's parameters.
+ */
 export function meaningOf(word: string, params: Params, words: LaterMessages): Meaning | null {
   const { codeNames, codeWords, format, parameters } = words
   for (const table of [codeNames, codeWords])
@@ -16,7 +18,7 @@ export function meaningOf(word: string, params: Params, words: LaterMessages): M
   return { written, means: words.codeView.setting(label, hint) }
 }
 
-/** The same for all of a line, each once and in their order. */
+/** Returns the meanings of a line's distinct tokens, in order. */
 export function meaningsIn(line: string, params: Params, words: LaterMessages): readonly Meaning[] {
   const found = new Set(tokensOf(line).map(({ text }) => text))
   return [...found].flatMap((word) => meaningOf(word, params, words) ?? [])

@@ -2,7 +2,7 @@ import { useContext } from 'react'
 import { useLaterWords } from '../../ui/words.ts'
 import { TasksContext } from '../tasks-context.ts'
 
-/** Leads to the tasks on the text, whether one reads or changes it. */
+/** The button that opens the coding exercises, in both the debugger and the editor. */
 export function TasksButton() {
   const { codeView } = useLaterWords()
   const openTasks = useContext(TasksContext)

@@ -1,4 +1,4 @@
-/** A line of a program cut into pieces that are printed alike; it serves the teaching texts and the Go beside them. */
+/** A tokenizer for syntax highlighting, used for both the scripts and the Go listing. */
 
 export type TokenKind = 'keyword' | 'function' | 'number' | 'string' | 'comment' | 'word' | 'plain'
 
@@ -32,15 +32,15 @@ const KEYWORDS = new Set([
 ])
 
 /**
- * A comment, a text in quotes, a number, a word with the bracket that makes a call of it, a sign that says as much as a
- * word; else one character.
+ * Matches a comment, a string, a number, an identifier (noting a following parenthesis), an operator, or
+ * other text.
  */
-const PIECE =
+const TOKEN =
   /(\/\/.*)|('(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?|`[^`]*`?)|(\b\d[\d_]*(?:\.\d+)?)|([A-Za-z_$][\w$]*)(?=(\s*\()?)|([=!]==|&&|\|\||[?!])|([^\w$'"`/=!&|?]+|[\s\S])/g
 
-/** The pieces of a line, which together are the line. */
+/** Splits a line into tokens that concatenate back to the line. */
 export function tokensOf(line: string): readonly Token[] {
-  return [...line.matchAll(PIECE)].map(([text, comment, quoted, number, word, call, sign]) => ({
+  return [...line.matchAll(TOKEN)].map(([text, comment, quoted, number, word, call, operator]) => ({
     text,
     kind: comment
       ? 'comment'
@@ -49,7 +49,7 @@ export function tokensOf(line: string): readonly Token[] {
         : number
           ? 'number'
           : word === undefined
-            ? sign === undefined
+            ? operator === undefined
               ? 'plain'
               : 'word'
             : KEYWORDS.has(word)

@@ -4,13 +4,13 @@ import { labelOf, protocolName } from '../../locales/label.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { leftOut } from './text-to-read.ts'
 
-interface Props {
+interface NoListingProps {
   readonly scenario: Scenario
   edit(): void
 }
 
-/** Why there is no text to read, and the way to one of one's own. */
-export function Untold({ scenario, edit }: Props) {
+/** Explains why there is no listing, and offers to write a script. */
+export function Untold({ scenario, edit }: NoListingProps) {
   const { codeView, format, parameters, protocolNames } = useLaterWords()
   const teaching = teachingTextOf(scenario.protocol)
   return (

@@ -1,27 +1,30 @@
 import { type RefObject, useEffect } from 'react'
 
 /**
- * Scrolls a box, and nothing around it, so far that what it is about can be seen, with some of what is above and below.
- * `about` is a selector, and `key` changes whenever that may be elsewhere.
+ * Scrolls a container so that the element matching `selector` is visible with some context. Runs again when
+ * `key` changes.
  */
-export function useInSight(box: RefObject<HTMLElement | null>, about: string, key: unknown): void {
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what the key stands for is read from the page.
+export function useInSight(box: RefObject<HTMLElement | null>, selector: string, key: unknown): void {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands in for DOM state.
   useEffect(() => {
-    const found = box.current?.querySelector(about)
-    if (box.current && found) bringIntoSight(box.current, found)
-  }, [about, key])
+    const element = box.current?.querySelector(selector)
+    if (box.current && element) bringIntoSight(box.current, element)
+  }, [selector, key])
 }
 
-/** How many times its own height is left above and below. */
-const AROUND = 6
+/** The margin above and below the element, in multiples of its height. */
+const MARGIN_LINES = 6
 
-/** Scrolls a box, and nothing around it: on a phone the page itself would move, and could not be moved back. */
-export function bringIntoSight(box: HTMLElement, found: Element): void {
-  const room = box.getBoundingClientRect()
-  const { top, bottom, height } = found.getBoundingClientRect()
-  const margin = Math.min(AROUND * height, (room.height - height) / 2)
-  const above = room.top + margin - top
-  const below = bottom + margin - room.bottom
+/**
+ * Scrolls only `box`, not its ancestors: on a phone the page itself would move and could not be scrolled
+ * back.
+ */
+export function bringIntoSight(box: HTMLElement, element: Element): void {
+  const bounds = box.getBoundingClientRect()
+  const { top, bottom, height } = element.getBoundingClientRect()
+  const margin = Math.min(MARGIN_LINES * height, (bounds.height - height) / 2)
+  const above = bounds.top + margin - top
+  const below = bottom + margin - bounds.bottom
   if (above > 0) box.scrollTop -= above
   else if (below > 0) box.scrollTop += below
 }

@@ -6,48 +6,52 @@ import { showTip } from '../../ui/tip.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { meaningOf } from './meanings.ts'
 
-interface Pointed {
+interface HoveredToken {
   readonly word: Element
   readonly meaning: Meaning
 }
 
-interface WordTip {
-  /** What the element around a program is told. */
+interface TokenTooltip {
+  /** Event handlers for the element around the code. */
   readonly pointing: {
     onPointerMove(event: PointerEvent): void
     onPointerDown(event: PointerEvent): void
     onPointerLeave(): void
   }
-  /** Stands within it. */
+  /** The tooltip, to render inside that element. */
   readonly tip: ReactNode
 }
 
-/** The words of a program say what they mean while one points at them; for the keyboard the same stands in `LineWords`. */
-export function useWordTip(params: Params): WordTip {
+/** Shows the meaning of the hovered token. `LineGlossary` offers the same to keyboard users. */
+export function useWordTip(params: Params): TokenTooltip {
   const words = useLaterWords()
-  const [pointed, setPointed] = useState<Pointed | null>(null)
+  const [hovered, setHovered] = useState<HoveredToken | null>(null)
   const box = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    if (pointed && box.current) showTip(box.current, pointed.word.getBoundingClientRect())
+    if (hovered && box.current) showTip(box.current, hovered.word.getBoundingClientRect())
     else box.current?.togglePopover(false)
-  }, [pointed])
-  const look = ({ clientX, clientY }: PointerEvent): void => {
-    // Over the words there may be the field in which one writes.
+  }, [hovered])
+  const updateHover = ({ clientX, clientY }: PointerEvent): void => {
+    // The editor's textarea may cover the tokens.
     const under = document.elementsFromPoint(clientX, clientY)
     const word = under.find((element) => element.matches('.code-text code span'))
-    if (word === pointed?.word) return
+    if (word === hovered?.word) return
     const meaning = word ? meaningOf(word.textContent ?? '', params, words) : null
-    setPointed(word && meaning ? { word, meaning } : null)
+    setHovered(word && meaning ? { word, meaning } : null)
   }
   const tip = (
     <div ref={box} popover="manual" role="tooltip" className="meaning">
-      <code>{pointed?.meaning.written}</code>
+      <code>{hovered?.meaning.written}</code>
       <br />
-      {pointed?.meaning.means}
+      {hovered?.meaning.means}
     </div>
   )
   return {
-    pointing: { onPointerMove: look, onPointerDown: look, onPointerLeave: () => setPointed(null) },
+    pointing: {
+      onPointerMove: updateHover,
+      onPointerDown: updateHover,
+      onPointerLeave: () => setHovered(null),
+    },
     tip,
   }
 }

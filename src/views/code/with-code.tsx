@@ -1,7 +1,7 @@
-/** A sentence in which pieces of a program stand between backticks. */
+/** Renders a sentence, formatting the parts between backticks as code. */
 export function WithCode({ children }: { readonly children: string }) {
   return children.split('`').map((piece, i) =>
-    // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a sentence have no other name than their place.
+    // biome-ignore lint/suspicious/noArrayIndexKey: parts are identified by position.
     i % 2 === 1 ? <code key={i}>{piece}</code> : piece,
   )
 }

@@ -17,7 +17,7 @@ interface Props {
   readonly run: Run
 }
 
-/** What would have happened if …: the run beside its twin, in which something is different. */
+/** Shows the run next to its twin. */
 export function CompareView({ run }: Props) {
   const words = useLaterWords()
   const { comparison, twin, problem } = useTwin(run)

@@ -4,13 +4,13 @@ import type { Beside } from '../beside.ts'
 import { differencesAbout } from '../different.ts'
 import { areTogether, haveOnePace } from './parting-words.ts'
 
-/** What another run says of one beside which it stands; `sign` says how many believe something else. */
-export function besideOf(run: Run, other: Run, sign: (count: number) => string): Beside {
+/** Describes `other` relative to `run`. `formatBadge` formats the number of differing beliefs. */
+export function besideOf(run: Run, other: Run, formatBadge: (count: number) => string): Beside {
   return {
     run: other,
     signOf(node) {
       const count = areTogether(run, other) ? differencesAbout(run.frame, other.frame, node) : 0
-      return count === 0 ? null : sign(count)
+      return count === 0 ? null : formatBadge(count)
     },
     lacks(message) {
       const { trace } = other

@@ -10,17 +10,17 @@ import { compareWith } from './begin.ts'
 import { MOST_NODES } from './twin-keeper.ts'
 import { nameInWords, PRESET, PROTOCOL, unitOf, valueInWords } from './value-words.ts'
 
-interface Props {
+interface ChangeFormProps {
   readonly run: Run
-  /** It has been chosen. */
+  /** Called after the form is submitted. */
   close(): void
 }
 
 const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 4294967295 })
 const NODES = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: MOST_NODES })
 
-/** Chooses the one thing that is different. */
-export function ChangeForm({ run, close }: Props) {
+/** The form that selects the one setting to change in the twin. */
+export function ChangeForm({ run, close }: ChangeFormProps) {
   const words = useLaterWords()
   const { compare } = words
   const scenario = useRun(run, (state) => state.scenario)
@@ -32,12 +32,12 @@ export function ChangeForm({ run, close }: Props) {
   ]
   const presets = (run.protocol.presets ?? []).length > 1 ? [PRESET] : []
   const [name, setName] = useState<string>(SEED.name)
-  const [typed, setTyped] = useState<string | null>(null)
+  const [input, setInput] = useState<string | null>(null)
   const parameter = parameters.find((one) => one.name === name)
-  const first = firstValue(name, parameter, run)
+  const suggested = suggestedValue(name, parameter, run)
   const { ticksPerRound, roundMs } = scenario.params
   const inRounds = isTickDuration(parameter)
-  const value = typed ?? (inRounds ? formatRounds(Number(first), ticksPerRound) : String(first ?? ''))
+  const value = input ?? (inRounds ? formatRounds(Number(suggested), ticksPerRound) : String(suggested ?? ''))
   const ticks = inRounds ? parseRounds(value, ticksPerRound) : null
   const choices = choicesOf(name, parameter, run)
   const id = useId()
@@ -46,7 +46,7 @@ export function ChangeForm({ run, close }: Props) {
       className="compare-form"
       onSubmit={(event) => {
         event.preventDefault()
-        void compareWith(run, { changes: [{ name, value: ticks ?? meant(value, first) }] })
+        void compareWith(run, { changes: [{ name, value: ticks ?? parseInput(value, suggested) }] })
         close()
       }}
     >
@@ -56,7 +56,7 @@ export function ChangeForm({ run, close }: Props) {
         value={name}
         onChange={(event) => {
           setName(event.target.value)
-          setTyped(null)
+          setInput(null)
         }}
       >
         {[SEED.name, PROTOCOL, ...presets, ...parameters.slice(1).map((one) => one.name)].map((one) => (
@@ -66,10 +66,10 @@ export function ChangeForm({ run, close }: Props) {
         ))}
       </select>
       {choices ? (
-        <select aria-label={compare.value} value={value} onChange={(event) => setTyped(event.target.value)}>
+        <select aria-label={compare.value} value={value} onChange={(event) => setInput(event.target.value)}>
           {choices.map((choice) => (
             <option key={choice} value={choice}>
-              {valueInWords(name, meant(choice, first), scenario.protocol, words)}
+              {valueInWords(name, parseInput(choice, suggested), scenario.protocol, words)}
             </option>
           ))}
         </select>
@@ -79,7 +79,7 @@ export function ChangeForm({ run, close }: Props) {
           step={inRounds ? 'any' : undefined}
           aria-label={compare.value}
           value={value}
-          onChange={(event) => setTyped(event.target.value)}
+          onChange={(event) => setInput(event.target.value)}
         />
       )}
       <span>
@@ -93,8 +93,8 @@ export function ChangeForm({ run, close }: Props) {
   )
 }
 
-/** What one would try first: something else than what is there. */
-function firstValue(name: string, parameter: Parameter | undefined, run: Run): ParameterValue | null {
+/** Suggests a value that differs from the current one. */
+function suggestedValue(name: string, parameter: Parameter | undefined, run: Run): ParameterValue | null {
   const { scenario } = run.store.get()
   if (name === SEED.name) return scenario.seed + 1
   if (name === NODES.name) return Math.min(MOST_NODES, scenario.nodes * 2)
@@ -103,7 +103,7 @@ function firstValue(name: string, parameter: Parameter | undefined, run: Run): P
   return Math.max(parameter.minimum, Math.round(valueIn(scenario.params, parameter) / 2))
 }
 
-/** The other values of what is no number; null when it is one. */
+/** Returns the alternative values of a non-numeric setting, or null for a numeric one. */
 function choicesOf(name: string, parameter: Parameter | undefined, run: Run): readonly string[] | null {
   const { scenario } = run.store.get()
   if (name === PROTOCOL)
@@ -115,8 +115,8 @@ function choicesOf(name: string, parameter: Parameter | undefined, run: Run): re
   return null
 }
 
-/** What was typed, as a value of the kind of the first. */
-function meant(typed: string, first: ParameterValue | null): ParameterValue {
-  if (typeof first === 'number') return typed.trim() === '' ? Number.NaN : Number(typed)
-  return typed === 'true' ? true : typed === 'false' ? false : typed
+/** Parses the input as the same type as the suggested value. */
+function parseInput(input: string, suggested: ParameterValue | null): ParameterValue {
+  if (typeof suggested === 'number') return input.trim() === '' ? Number.NaN : Number(input)
+  return input === 'true' ? true : input === 'false' ? false : input
 }

@@ -1,4 +1,4 @@
-/** What is different in a twin, in words. */
+/** Describes how a twin differs from its run. */
 import type { Variation } from '../../core/change.ts'
 import { parametersOf } from '../../core/cluster-parameters.ts'
 import { LOSS } from '../../core/steady-loss.ts'
@@ -10,10 +10,10 @@ import { paceOf } from '../moment.ts'
 import { isTickDuration } from '../rounds-input.ts'
 import { nameInWords, unitOf, valueInWords } from './value-words.ts'
 
-/** More differences than these are counted. */
+/** Further differences are only counted. */
 const MOST_NAMED = 2
 
-/** One change, with its unit. */
+/** Describes one change, with its unit. */
 export function changeInWords({ name, value }: Variation, run: Run, words: LaterMessages): string {
   const parameter = [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name)
   if (isTickDuration(parameter) && typeof value === 'number') {
@@ -21,13 +21,13 @@ export function changeInWords({ name, value }: Variation, run: Run, words: Later
     return words.compare.is(nameInWords(name, words), words.time.duration(value / ticksPerRound, roundMs))
   }
   const unit = unitOf(parameter, words)
-  // A seed is a name, and has no thousands.
-  const said =
+  // A seed is an identifier, so it has no thousands separators.
+  const formatted =
     name === 'seed' ? String(value) : valueInWords(name, value, run.store.get().scenario.protocol, words)
-  return words.compare.is(nameInWords(name, words), `${said} ${unit}`.trim())
+  return words.compare.is(nameInWords(name, words), `${formatted} ${unit}`.trim())
 }
 
-/** All that is different, as the heading of the twin. */
+/** Describes all differences, for the twin's heading. */
 export function differenceInWords(difference: Difference, run: Run, words: LaterMessages): string {
   const { compare, faultWords } = words
   const { changes, without, also } = difference

@@ -4,16 +4,16 @@ import type { Comparison } from '../../run/twin/comparison.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { PICTURES, pictureInWords, pictureOf } from './pictures.ts'
 
-interface Props {
+interface CompareControlsProps {
   readonly run: Run
   readonly comparison: Comparison
   readonly isChoosing: boolean
-  /** Chooses what is different, or does so no more. */
+  /** Toggles the form that selects the difference. */
   choose(): void
 }
 
-/** How the two are looked at, and what is done to whom. */
-export function Controls({ run, comparison, isChoosing, choose }: Props) {
+/** The toolbar: which view to compare, and whether actions apply to both runs. */
+export function Controls({ run, comparison, isChoosing, choose }: CompareControlsProps) {
   const words = useLaterWords()
   const { compare } = words
   const { name: shown } = pictureOf(comparison.picture)

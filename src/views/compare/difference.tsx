@@ -14,7 +14,7 @@ interface Props {
   readonly comparison: Comparison
 }
 
-const FIGURES: readonly ComparedFigure[] = [
+const METRICS: readonly ComparedFigure[] = [
   ...([
     'noticed',
     'noticingFirst',
@@ -28,37 +28,40 @@ const FIGURES: readonly ComparedFigure[] = [
 ]
 const TIMES: readonly ComparedFigure[] = ['noticingFirst', 'noticing', 'declaring']
 
-const NOT_YET = Object.fromEntries(FIGURES.map((name) => [name, null])) as Readonly<
+const NOT_YET = Object.fromEntries(METRICS.map((name) => [name, null])) as Readonly<
   Record<ComparedFigure, null>
 >
 
-/** What each of the two came to, the difference with its sign, and how to find out whether that is always so. */
+/**
+ * Shows both runs' metrics, their signed difference, and a button that repeats the comparison over many
+ * seeds.
+ */
 export function Difference({ run, twin, comparison }: Props) {
   useRefresh(run)
   useRefresh(twin)
   const { compare, format, time } = useLaterWords()
   const here = figuresOf(run)
-  // What they came to at different times is no difference.
+  // Metrics taken at different times are not comparable.
   const there = areTogether(run, twin) ? figuresOf(twin) : NOT_YET
-  // A time that neither of them knows says nothing.
-  const figures = FIGURES.filter((name) => here[name] !== null || there[name] !== null)
+  // Hide metrics that neither run has.
+  const figures = METRICS.filter((name) => here[name] !== null || there[name] !== null)
   const [roundMs, twinRoundMs] = [paceOf(run).roundMs, paceOf(twin).roundMs]
-  const write = (name: ComparedFigure, value: number | null, perRoundMs: number | null): string => {
+  const formatMetric = (name: ComparedFigure, value: number | null, perRoundMs: number | null): string => {
     if (value === null) return '–'
-    if (!TIMES.includes(name)) return format.number(inThreeDigits(value))
+    if (!TIMES.includes(name)) return format.number(roundToThreeDigits(value))
     return perRoundMs === null ? format.exactSeconds(value) : time.duration(value / perRoundMs, perRoundMs)
   }
-  const by = (name: ComparedFigure): string => {
+  const formatDifference = (name: ComparedFigure): string => {
     const [one, other] = [here[name], there[name]]
     if (one === null || other === null) return '–'
     if (one === other) return compare.same
     // Rounds of different lengths cannot be subtracted, so the difference is then in seconds only.
-    const amount = write(name, Math.abs(other - one), roundMs === twinRoundMs ? roundMs : null)
+    const amount = formatMetric(name, Math.abs(other - one), roundMs === twinRoundMs ? roundMs : null)
     return `${other > one ? '+' : '−'}${amount}`
   }
   const { changes, without, also } = comparison
   const [change = null, ...others] = changes
-  const isOne = others.length + without.length + also.length === 0 && change?.name !== 'seed'
+  const isSingleChange = others.length + without.length + also.length === 0 && change?.name !== 'seed'
   return (
     <div className="compare-figures">
       <table className="twin">
@@ -74,9 +77,12 @@ export function Difference({ run, twin, comparison }: Props) {
         </thead>
         <tbody>
           {[
-            { heading: compare.here, say: (name: ComparedFigure) => write(name, here[name], roundMs) },
-            { heading: compare.there, say: (name: ComparedFigure) => write(name, there[name], twinRoundMs) },
-            { heading: compare.difference, say: by },
+            { heading: compare.here, say: (name: ComparedFigure) => formatMetric(name, here[name], roundMs) },
+            {
+              heading: compare.there,
+              say: (name: ComparedFigure) => formatMetric(name, there[name], twinRoundMs),
+            },
+            { heading: compare.difference, say: formatDifference },
           ].map(({ heading, say }) => (
             <tr key={heading}>
               <th scope="row">{heading}</th>
@@ -92,7 +98,7 @@ export function Difference({ run, twin, comparison }: Props) {
         <button
           type="button"
           className="small"
-          onClick={() => measureWish.set({ wish: { change: isOne ? change : null } })}
+          onClick={() => measureWish.set({ wish: { change: isSingleChange ? change : null } })}
         >
           {compare.measure}
         </button>
@@ -101,8 +107,8 @@ export function Difference({ run, twin, comparison }: Props) {
   )
 }
 
-/** No figure of one run is worth more digits. */
-function inThreeDigits(value: number): number {
+/** A single run does not justify more than three significant digits. */
+function roundToThreeDigits(value: number): number {
   const unit = value >= 100 ? 1 : value >= 10 ? 10 : 100
   return Math.round(value * unit) / unit
 }

@@ -14,7 +14,7 @@ interface Props {
   readonly run: Run
 }
 
-/** What happened in a run, on a time line and as a list. */
+/** Shows one side's events, on a timeline and as a list. */
 export function Events({ run }: Props) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()

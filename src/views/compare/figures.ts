@@ -1,4 +1,4 @@
-/** What a run came to, to be held beside another one. */
+/** The summary metrics of a run, for comparison. */
 
 import type { Run } from '../../run/run.ts'
 import { msPerTick } from '../../run/twin/difference.ts'
@@ -8,20 +8,20 @@ import { curveOf, roundsTo } from '../spread/curve.ts'
 
 export interface ComparedFigures {
   readonly noticed: number
-  /** Times are in ms, for a tick may be of another length in the other run. */
+  /** Times are in ms, because the tick length can differ between the runs. */
   readonly noticingFirst: number | null
   readonly noticing: number | null
   readonly declaring: number | null
   readonly doubts: number
   readonly messages: number
   readonly bytes: number
-  /** Rounds until all had what is followed; null while it is not so, or nothing is. */
+  /** Rounds until the followed update reached every node. Null if it has not, or if none is followed. */
   readonly spread: number | null
 }
 
 export type ComparedFigure = keyof ComparedFigures
 
-/** The figures up to what is drawn. */
+/** Returns the run's metrics up to the cursor. */
 export function figuresOf(run: Run): ComparedFigures {
   const { trace, frame, store, looks } = run
   const { firstTicks, noticingTicks, declaringTicks, ...counts } = summaryOf(trace, frame.tick)

@@ -13,21 +13,21 @@ interface Props {
   readonly run: Run
   readonly twin: Run
   readonly picture: ComparedPicture
-  /** What is different in the twin. */
+  /** Describes how the twin differs. */
   readonly heading: string
 }
 
-/** Both runs in one picture each: side by side, or, where there is no room, one over the other with a slider between. */
+/** Shows both runs side by side or, on narrow screens, stacked with a slider. */
 export function Pair({ run, twin, picture, heading }: Props) {
   const { compare } = useLaterWords()
   const wide = useMedia(WIDE)
   const [share, setShare] = useState(50)
   const [here, there] = useMemo(() => createCommon(run), [run])
-  const point = usePointing()
-  // What is pointed at in the picture of the twin is struck there.
-  const pointThere = useMemo(
-    () => (pointed: Parameters<typeof point>[0]) => point({ ...pointed, run: twin }),
-    [point, twin],
+  const openMenu = usePointing()
+  // Actions chosen in the twin's view apply to the twin.
+  const openTwinMenu = useMemo(
+    () => (pointed: Parameters<typeof openMenu>[0]) => openMenu({ ...pointed, run: twin }),
+    [openMenu, twin],
   )
   const classes = ['compare-pair', wide ? '' : 'layered', picture.grows ? 'grows' : '']
   const cut = wide ? undefined : { clipPath: `inset(0 0 0 ${share}%)` }
@@ -36,7 +36,7 @@ export function Pair({ run, twin, picture, heading }: Props) {
       <Side heading={compare.here}>
         <Compared picture={picture} run={run} other={twin} common={here} />
       </Side>
-      <PointingContext value={pointThere}>
+      <PointingContext value={openTwinMenu}>
         <Side heading={heading} style={cut}>
           <Compared picture={picture} run={twin} other={run} common={there} />
         </Side>
@@ -62,9 +62,9 @@ interface ComparedProps {
   readonly common: Common
 }
 
-/** One of the two, with a sign wherever the other is something else. */
+/** One side's view, with badges where the other run differs. */
 function Compared({ picture: { Component }, run, other, common }: ComparedProps) {
-  // The other one may come later to the same moment.
+  // The other run may reach the cursor later.
   useRefresh(other)
   const { compare } = useLaterWords()
   const beside = useMemo(() => besideOf(run, other, compare.sign), [run, other, compare])

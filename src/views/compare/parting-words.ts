@@ -1,4 +1,4 @@
-/** Where two runs part, in words. */
+/** Finds and describes the point where a run and its twin diverge. */
 import { BELIEFS } from '../../core/belief.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
@@ -12,42 +12,47 @@ import { nameOf } from '../beliefs-shown.ts'
 import { differencesAbout } from '../different.ts'
 import { paceOf } from '../moment.ts'
 
-/** More nodes than these are not named. */
+/** The maximum number of nodes to list by name. */
 const MOST_NAMED = 4
 
-/** Whether both are drawn at the same moment; the twin may still be on its way. */
+/** Whether both runs show the same time. The twin may still be catching up. */
 export function areTogether(run: Run, twin: Run): boolean {
   const [here, there] = [run, twin].map((one) => one.frame.tick * msPerTick(one.store.get().scenario))
   return Math.abs((there ?? 0) - (here ?? 0)) < msPerTick(run.store.get().scenario)
 }
 
-/** Whether the ticks of both are of one length, so that there are events that both can have. */
+/** Whether both runs have the same tick length, so that their events can be compared. */
 export function haveOnePace(run: Run, twin: Run): boolean {
   const [here, there] = [run.store.get().scenario.params, twin.store.get().scenario.params]
   return here.roundMs === there.roundMs && here.ticksPerRound === there.ticksPerRound
 }
 
-/** The first event that they do not have in common, as far as both are drawn; null while there is none. */
+/** Returns the first event that the runs do not share, up to the cursor, or null. */
 export function partingNow(run: Run, twin: Run): Parting | null {
   return haveOnePace(run, twin)
     ? partingOf(run.trace, twin.trace, Math.min(run.frame.tick, twin.frame.tick))
     : null
 }
 
-/** When they part, and by what; to be said where it happens. */
-export function partingInWords(run: Run, twin: Run, parting: Parting, words: LaterMessages): string {
+/** Describes when the runs diverge and by which event. */
+export function partingInWords(run: Run, twin: Run, divergence: Parting, words: LaterMessages): string {
   const { compare } = words
-  const { tick, first, second } = parting
-  const pace = paceOf(run)
+  const { tick, first, second } = divergence
+  const timeBase = paceOf(run)
   const when =
-    tick === 0 ? compare.atOnce : compare.part(words.time.moment(tick / pace.ticksPerRound, pace.roundMs))
+    tick === 0
+      ? compare.atOnce
+      : compare.part(words.time.moment(tick / timeBase.ticksPerRound, timeBase.roundMs))
   const [here, there] = [tieOnlyIn(run, twin, first, words), tieOnlyIn(twin, run, second, words)]
   if (here !== null) return `${when} ${compare.onlyHere(here)}`
   if (there !== null) return `${when} ${compare.onlyThere(there)}`
-  return `${when} ${firstInWords(first, second, words)}`.trim()
+  return `${when} ${describeFirstDifference(first, second, words)}`.trim()
 }
 
-/** The tie that an event is part of, as a sentence; null if there is none, or the other run detects the failure then too. */
+/**
+ * Describes the tied detection that an event belongs to. Null if there is none, or if the other run detects
+ * the failure at the same tick.
+ */
 function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: LaterMessages): string | null {
   if (event?.kind !== 'judge') return null
   const detectionIn = ({ trace, news }: Run) =>
@@ -60,7 +65,11 @@ function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: LaterM
     : null
 }
 
-function firstInWords(here: PlainEvent | null, there: PlainEvent | null, words: LaterMessages): string {
+function describeFirstDifference(
+  here: PlainEvent | null,
+  there: PlainEvent | null,
+  words: LaterMessages,
+): string {
   const { compare } = words
   if (here === null) return there === null ? '' : compare.onlyThere(eventInWords(there, words))
   if (there === null) return compare.onlyHere(eventInWords(here, words))
@@ -77,7 +86,7 @@ function firstInWords(here: PlainEvent | null, there: PlainEvent | null, words: 
   return compare.takes(node, called, there.detail > here.detail)
 }
 
-/** An event in a few words. */
+/** Describes an event in a few words. */
 export function eventInWords(
   { kind, node, other, detail }: PlainEvent,
   { compare, views }: LaterMessages,
@@ -87,22 +96,22 @@ export function eventInWords(
     : compare.deeds[kind](nodeName(node), nodeName(other))
 }
 
-/** How much they have in common: events before they part, and deliveries after it. */
-export function likenessInWords(run: Run, twin: Run, parting: Parting, words: LaterMessages): string {
+/** Describes what the runs share: events before the divergence, and deliveries after it. */
+export function likenessInWords(run: Run, twin: Run, divergence: Parting, words: LaterMessages): string {
   const { compare, format } = words
   const position = Math.min(run.frame.tick, twin.frame.tick)
-  const share = sharedDeliveries(run.trace, twin.trace, parting.tick, position)
+  const share = sharedDeliveries(run.trace, twin.trace, divergence.tick, position)
   return [
-    parting.alike === null || parting.tick === 0
+    divergence.alike === null || divergence.tick === 0
       ? null
-      : compare.before(format.number(parting.alike), parting.alike === 1),
+      : compare.before(format.number(divergence.alike), divergence.alike === 1),
     share === null ? null : compare.after(format.percent(share)),
   ]
     .filter((part) => part !== null)
     .join(compare.comma)
 }
 
-/** About whom the two believe different things at this moment, as the signs in both pictures say it. */
+/** Names the members about which beliefs differ at the cursor, matching the badges in both views. */
 export function beliefsInWords(run: Run, twin: Run, { compare }: LaterMessages): string {
   const counts = Array.from(run.frame.up.keys(), (node) => differencesAbout(run.frame, twin.frame, node))
   const nodes = counts.flatMap((count, node) => (count > 0 ? [nodeName(node)] : []))

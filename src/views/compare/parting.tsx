@@ -13,21 +13,21 @@ import {
   partingNow,
 } from './parting-words.ts'
 
-interface Props {
+interface DivergenceSummaryProps {
   readonly run: Run
   readonly twin: Run
 }
 
-/** How long the two were alike, and what was different first, here and on the time line. */
-export function Parting({ run, twin }: Props) {
+/** Says when and how the runs diverge, and marks that point on the timeline. */
+export function Parting({ run, twin }: DivergenceSummaryProps) {
   useRefresh(run)
   useRefresh(twin)
   const words = useLaterWords()
   const { compare, transport, news } = words
   const failed = useRun(twin, (state) => state.status === 'failed')
-  const parting = partingNow(run, twin)
-  const sentence = parting && partingInWords(run, twin, parting, words)
-  const tick = parting?.tick ?? null
+  const divergence = partingNow(run, twin)
+  const sentence = divergence && partingInWords(run, twin, divergence, words)
+  const tick = divergence?.tick ?? null
   useEffect(() => {
     if (tick === null || sentence === null) return
     const look = { look: 'plain', icon: 'split', rank: 0 } as const
@@ -40,13 +40,13 @@ export function Parting({ run, twin }: Props) {
         {news.failed}
       </p>
     )
-  // The twin is drawn at the same time as soon as it has come so far.
+  // The twin is still catching up with the cursor.
   if (!areTogether(run, twin)) return <p className="compare-parting">{transport.computing}</p>
-  const pace = haveOnePace(run, twin) ? compare.alike : compare.otherPace
+  const fallback = haveOnePace(run, twin) ? compare.alike : compare.otherPace
   return (
     <p className="compare-parting">
-      <strong>{sentence ?? pace}</strong>{' '}
-      {parting && <span>{likenessInWords(run, twin, parting, words)}.</span>}{' '}
+      <strong>{sentence ?? fallback}</strong>{' '}
+      {divergence && <span>{likenessInWords(run, twin, divergence, words)}.</span>}{' '}
       <span>{beliefsInWords(run, twin, words)}</span>
     </p>
   )

@@ -1,14 +1,14 @@
+/** The views that a comparison can show side by side. */
 import type { ComponentType } from 'react'
 import type { LaterMessages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
 import { GraphView } from '../graph/GraphView.tsx'
 
-/** A way to look at both runs. */
 export interface ComparedPicture {
   readonly name: string
   readonly Component: ComponentType<{ readonly run: Run }>
-  /** Whether it is as high as what is in it; one that is not fills the height that it is given. */
+  /** Whether its height follows its content. Otherwise it fills the available height. */
   readonly grows: boolean
 }
 
@@ -29,7 +29,7 @@ export const PICTURES: readonly ComparedPicture[] = [
   { name: 'events', Component: Events, grows: true },
 ]
 
-/** The picture that a name means; links may bear names of pictures that this page does not have. */
+/** Looks up a view by name. Falls back to the first, because links may name unknown views. */
 export function pictureOf(name: string): ComparedPicture {
   return PICTURES.find((picture) => picture.name === name) ?? (PICTURES[0] as ComparedPicture)
 }

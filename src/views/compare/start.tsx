@@ -10,13 +10,13 @@ import { differenceInWords } from './change-words.ts'
 
 interface Props {
   readonly run: Run
-  /** Something has been chosen. */
+  /** Called after a difference has been selected. */
   close(): void
 }
 
 const NOTHING: Difference = { changes: [], without: [], also: [] }
 
-/** What one may want to see different, a click each; and everything else. */
+/** Offers common differences as buttons, and a form for the rest. */
 export function Start({ run, close }: Props) {
   const words = useLaterWords()
   const scenario = useRun(run, (state) => state.scenario)
@@ -24,7 +24,7 @@ export function Start({ run, close }: Props) {
     <div className="compare-start">
       <h2>{words.compare.try}</h2>
       <ul>
-        {triedFirst(scenario, run).map((difference) => {
+        {suggestedDifferences(scenario, run).map((difference) => {
           const name = differenceInWords(difference, run, words)
           return (
             <li key={name}>
@@ -46,8 +46,11 @@ export function Start({ run, close }: Props) {
   )
 }
 
-/** What a class asks first: chance, effort, damage, another idea. */
-function triedFirst({ seed, params, protocol, actions }: Scenario, run: Run): readonly Difference[] {
+/** The differences that a class asks about first: seed, fanout, message loss, another protocol, no faults. */
+function suggestedDifferences(
+  { seed, params, protocol, actions }: Scenario,
+  run: Run,
+): readonly Difference[] {
   const { fanout } = params
   const rival = run.registry.protocols.find(
     ({ name }) => name === (protocol === 'swim' ? 'timestamps' : 'swim'),

@@ -1,4 +1,7 @@
-/** Keeps the twin of a run as long as somebody looks at it: true to what is compared, and under the same cursor. */
+/**
+ * Manages a run's twin while it is in use: keeps it in step with the comparison's settings and the run's
+ * cursor.
+ */
 import { bad, type Problem } from '../../core/problem.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
@@ -11,59 +14,59 @@ import { withTwinCommands } from '../../run/twin/twin-commands.ts'
 import { addPainter } from '../../ui/painters.ts'
 
 export interface Compared {
-  /** Null while nothing is compared. */
+  /** Null if nothing is being compared. */
   readonly comparison: Comparison | null
-  /** Null while there is none, or none can be. */
+  /** Null if there is no comparison or the twin cannot be created. */
   readonly twin: Run | null
   readonly problem: Problem | null
 }
 
 export interface TwinKeeper {
   readonly store: Watched<Compared>
-  /** Keeps a twin from now on; the answer ends that, and with the last one the twin. */
+  /** Starts managing the twin and returns a release function. The twin closes with the last release. */
   hold(): () => void
 }
 
-/** Each node of both needs a worker, and a browser runs only so many. */
+/** Every node of both runs needs a worker, and browsers limit their number. */
 export const MOST_NODES = 64
 
 const NOTHING: Compared = { comparison: null, twin: null, problem: null }
-const keepers = new WeakMap<Run, TwinKeeper>()
+const managers = new WeakMap<Run, TwinKeeper>()
 
-/** The keeper of a run's twin; each run has one. */
+/** Returns the run's twin manager, creating it on first use. */
 export function twinKeeperOf(run: Run): TwinKeeper {
-  const known = keepers.get(run)
-  if (known) return known
-  const keeper = createKeeper(run)
-  keepers.set(run, keeper)
-  return keeper
+  const cached = managers.get(run)
+  if (cached) return cached
+  const manager = createManager(run)
+  managers.set(run, manager)
+  return manager
 }
 
-function createKeeper(run: Run): TwinKeeper {
+function createManager(run: Run): TwinKeeper {
   const store = createStore(NOTHING)
   let twin: Twin | null = null
-  let wanted: Scenario | null = null
+  let target: Scenario | null = null
   let seen: readonly unknown[] = []
-  let isBecoming = false
-  let holders = 0
+  let isUpdating = false
+  let refCount = 0
   let removePainter = (): unknown => undefined
 
   const close = (): void => {
     twin?.end()
     twin = null
-    wanted = null
+    target = null
   }
   const open = (scenario: Scenario): Run => {
     close()
-    wanted = scenario
+    target = scenario
     twin = openTwin(run, scenario)
     return withTwinCommands(run, twin.run)
   }
-  const become = async (current: Twin, scenario: Scenario): Promise<void> => {
-    isBecoming = true
-    const isSo = await current.become(scenario)
-    isBecoming = false
-    if (!isSo && twin === current) store.set({ twin: open(scenario) })
+  const update = async (current: Twin, scenario: Scenario): Promise<void> => {
+    isUpdating = true
+    const isUpdated = await current.become(scenario)
+    isUpdating = false
+    if (!isUpdated && twin === current) store.set({ twin: open(scenario) })
   }
   const change = (): void => {
     const { scenario } = run.store.get()
@@ -75,17 +78,17 @@ function createKeeper(run: Run): TwinKeeper {
       store.set({ comparison, twin: null, problem })
       return
     }
-    const isLike = twin !== null && wanted !== null && baseOf(wanted) === baseOf(next.value)
-    if (!isLike) store.set({ comparison, twin: open(next.value), problem: null })
+    const isReusable = twin !== null && target !== null && baseOf(target) === baseOf(next.value)
+    if (!isReusable) store.set({ comparison, twin: open(next.value), problem: null })
     else {
       store.set({ comparison })
-      if (twin && wanted && !sameScenario(wanted, next.value)) void become(twin, next.value)
-      wanted = next.value
+      if (twin && target && !sameScenario(target, next.value)) void update(twin, next.value)
+      target = next.value
     }
   }
-  const look = (): void => {
+  const poll = (): void => {
     const now = [run.store.get().scenario, run.looks.get().twin]
-    if (!isBecoming && now.some((part, i) => part !== seen[i])) {
+    if (!isUpdating && now.some((part, i) => part !== seen[i])) {
       seen = now
       change()
     }
@@ -95,12 +98,12 @@ function createKeeper(run: Run): TwinKeeper {
   return {
     store,
     hold() {
-      if (holders++ === 0) {
-        removePainter = addPainter(look)
-        look()
+      if (refCount++ === 0) {
+        removePainter = addPainter(poll)
+        poll()
       }
       return () => {
-        if (--holders > 0) return
+        if (--refCount > 0) return
         removePainter()
         seen = []
         close()
@@ -113,11 +116,11 @@ function createKeeper(run: Run): TwinKeeper {
 function tooLarge(...scenarios: readonly Scenario[]): Problem | null {
   const value = Math.max(...scenarios.map(({ nodes }) => nodes))
   if (value <= MOST_NODES) return null
-  const refused = bad('out-of-range', { name: 'nodes', value, minimum: 1, maximum: MOST_NODES })
-  return refused.problem
+  const result = bad('out-of-range', { name: 'nodes', value, minimum: 1, maximum: MOST_NODES })
+  return result.problem
 }
 
-/** All that makes a run but what is done to it. */
+/** A key for a scenario's protocol, seed and parameters, without its actions. */
 function baseOf({ protocol, seed, params }: Scenario): string {
   return `${protocol} ${seed} ${keyOf(params)}`
 }

@@ -1,4 +1,4 @@
-/** What can be different from one run to another, and what it is there. */
+/** Labels for the settings that can vary between runs, and for their values. */
 import type { Parameter, ParameterValue } from '../../core/parameter.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { choiceOf, labelOf, wordOf } from '../../locales/label.ts'
@@ -6,10 +6,10 @@ import { PRESET } from '../../run/twin/difference.ts'
 
 export { PRESET }
 
-/** What can be different besides the protocol's parameters. */
+/** The setting name that stands for the protocol itself. */
 export const PROTOCOL = 'protocol'
 
-/** The unit of a parameter's values; empty where it has none. */
+/** Returns a parameter's unit label, or an empty string. */
 export function unitOf(parameter: Parameter | undefined, words: LaterMessages): string {
   return parameter?.kind === 'number' ? wordOf(words.units, parameter.unit) : ''
 }
@@ -19,7 +19,7 @@ export function nameInWords(name: string, words: LaterMessages): string {
   return name === PROTOCOL ? words.settings.protocol : labelOf(words.parameters, name)
 }
 
-/** A value of what can be different; presets are named by their protocol. */
+/** Formats a setting's value. `protocol` is needed to name a preset. */
 export function valueInWords(
   name: string,
   value: ParameterValue,

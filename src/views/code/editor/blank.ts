@@ -1,4 +1,4 @@
-/** What a text begins with that is to become a protocol of one's own: nodes that know themselves and say nothing yet. */
+/** The template of a custom protocol: each node knows only itself and sends nothing. */
 export const BLANK = `let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)
 

@@ -2,13 +2,13 @@ import type { Complaint } from '../../../core/complaint.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import { WithCode } from '../with-code.tsx'
 
-interface Props {
+interface DiagnosticListProps {
   readonly complaints: readonly Complaint[]
   goTo(complaint: Complaint): void
 }
 
-/** What is wrong with a text, in sentences that lead to their lines. */
-export function Complaints({ complaints, goTo }: Props) {
+/** Lists a script's diagnostics. Clicking one jumps to its line. */
+export function Complaints({ complaints, goTo }: DiagnosticListProps) {
   const { code, codeView } = useLaterWords()
   return (
     <div className="code-complaints" aria-live="polite">

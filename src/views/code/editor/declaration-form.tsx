@@ -12,7 +12,7 @@ interface Props {
 
 const NUMBERS = ['default', 'minimum', 'maximum'] as const
 
-/** What there is to say of a protocol of one's own beside its text: what its lists hold, its messages and its settings. */
+/** Edits a custom protocol's declaration: its stamp kind, message kinds and parameters. */
 export function DeclarationForm({ typed, problem, change }: Props) {
   const { codeView, problems } = useLaterWords()
   const { declaring } = codeView
@@ -42,7 +42,7 @@ export function DeclarationForm({ typed, problem, change }: Props) {
         <option value="heartbeat">{declaring.counters}</option>
       </select>
       {settings.map((one, at) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a setting has no other name than its place while it is named.
+        // biome-ignore lint/suspicious/noArrayIndexKey: the name changes while it is being typed.
         <fieldset key={at}>
           <legend className="unseen">{declaring.setting(at + 1)}</legend>
           <input

@@ -1,4 +1,4 @@
-/** The declaration of a protocol of one's own as it is typed, before it is one. */
+/** The unvalidated form state of a custom protocol's declaration. */
 import { type OwnDeclaration, type OwnSetting, readOwn } from '../../../core/own-protocol.ts'
 import type { Result } from '../../../core/problem.ts'
 
@@ -11,14 +11,14 @@ export interface TypedSetting {
 
 export interface Typed {
   readonly stamp: OwnDeclaration['stamp']
-  /** With commas between them. */
+  /** Comma-separated. */
   readonly messages: string
   readonly settings: readonly TypedSetting[]
 }
 
 export const NEW_SETTING: TypedSetting = { name: '', default: '1', minimum: '0', maximum: '100' }
 
-/** A declaration, as it would have been typed. */
+/** Converts a declaration to form state. */
 export function typedOf({ stamp, messages, settings }: OwnDeclaration): Typed {
   const typed = ({ name, ...numbers }: OwnSetting): TypedSetting => ({
     name,
@@ -29,20 +29,20 @@ export function typedOf({ stamp, messages, settings }: OwnDeclaration): Typed {
   return { stamp, messages: messages.join(', '), settings: settings.map(typed) }
 }
 
-/** What was typed, as the declaration that it means, or what is wrong with it. */
+/** Parses and validates the form state. */
 export function readTyped({ stamp, messages, settings }: Typed): Result<OwnDeclaration> {
   return readOwn({
     stamp,
     messages: messages.split(/[,，、]/).flatMap((name) => name.trim() || []),
     settings: settings.map(({ name, ...numbers }) => ({
       name: name.trim(),
-      default: numberIn(numbers.default),
-      minimum: numberIn(numbers.minimum),
-      maximum: numberIn(numbers.maximum),
+      default: parseNumber(numbers.default),
+      minimum: parseNumber(numbers.minimum),
+      maximum: parseNumber(numbers.maximum),
     })),
   })
 }
 
-function numberIn(typed: string): number {
+function parseNumber(typed: string): number {
   return typed.trim() === '' ? Number.NaN : Number(typed)
 }

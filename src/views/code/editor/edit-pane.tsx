@@ -21,17 +21,20 @@ import { useDeclaring } from './use-declaring.ts'
 
 interface Props {
   readonly run: Run
-  /** What is changed: somebody's own text, or the name of the protocol that is told. */
+  /**
+   * The draft's key: the custom source being edited, or the name of the protocol whose listing is being
+   * edited.
+   */
   readonly began: string
-  /** Where the cursor is, from 1. */
+  /** The cursor's line (1-based). */
   readonly line: number
-  /** Is told of the text, too. */
+  /** Reports the cursor's line and the current source. */
   moveTo(line: number, text: string): void
-  /** Goes back to reading. */
+  /** Returns to the debugger. */
   close(): void
 }
 
-/** The protocol's text, to be changed, checked and run. What is written stays when one looks elsewhere meanwhile. */
+/** Edits, checks and runs the protocol's script. The draft persists when the user leaves the view. */
 export function EditPane({ run, began, line, moveTo, close }: Props) {
   const { codeView } = useLaterWords()
   const params = useRun(run, ({ scenario }) => scenario.params)
@@ -41,21 +44,21 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
   const [kept] = useState(() => readDraft(began))
   const original = began === protocol.name ? (teachingTextOf(began)?.text ?? BLANK) : began
   const [text, setText] = useState(kept ?? original)
-  const change = (written: string): void => {
-    setText(written)
-    keepDraft(began, written === original ? null : written)
+  const change = (source: string): void => {
+    setText(source)
+    keepDraft(began, source === original ? null : source)
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only what one comes from says where to begin.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the initial line applies only on mount.
   useEffect(() => {
     if (!field.current) return
-    // The button that opened the text is gone, and the focus with it; who is elsewhere stays there.
+    // The button that opened the editor has unmounted and lost the focus. Do not steal focus from elsewhere.
     if (document.activeElement === document.body) field.current.focus({ preventScroll: true })
     moveInto(field.current, { line, column: 1 })
   }, [])
   useEffect(() => {
     if (declares) keepOwnCode({ text, members: '', declares })
   }, [text, declares])
-  const complaints = useMemo(() => {
+  const diagnostics = useMemo(() => {
     const compiled = compile(text, protocol)
     return compiled.ok ? [] : compiled.complaints
   }, [text, protocol])
@@ -77,7 +80,7 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
       <TextEditor
         text={text}
         params={params}
-        complaints={complaints}
+        complaints={diagnostics}
         field={field}
         change={change}
         label={codeView.editor}
@@ -86,13 +89,13 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
       />
       <div className="code-aside">
         <Complaints
-          complaints={complaints}
+          complaints={diagnostics}
           goTo={(complaint) => field.current && goTo(field.current, complaint)}
         />
         <RunThis
           run={run}
           code={{ text, ...(declares && { declares }) }}
-          isWrong={complaints.length > 0 || declaring.problem !== null}
+          isWrong={diagnostics.length > 0 || declaring.problem !== null}
           done={done}
         />
         {declaring.typed && (

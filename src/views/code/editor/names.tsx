@@ -1,6 +1,6 @@
 import { useLaterWords } from '../../../ui/words.ts'
 
-/** What a text may say: the functions that are called in it, and those that it may call. */
+/** The script API reference: the handlers that a script defines and the built-ins that it can call. */
 export function Names({ kinds }: { readonly kinds: readonly string[] }) {
   const { codeNames, codeView } = useLaterWords()
   return (
@@ -8,12 +8,12 @@ export function Names({ kinds }: { readonly kinds: readonly string[] }) {
       <summary>{codeView.names}</summary>
       <p className="note">{codeView.namesGiven(kinds.map((kind) => `'${kind}'`).join(', '))}</p>
       <dl className="code-names">
-        {Object.entries(codeNames).map(([name, said]) => (
+        {Object.entries(codeNames).map(([name, entry]) => (
           <div key={name}>
             <dt>
-              <code>{said.written}</code>
+              <code>{entry.written}</code>
             </dt>
-            <dd>{said.means}</dd>
+            <dd>{entry.means}</dd>
           </div>
         ))}
       </dl>

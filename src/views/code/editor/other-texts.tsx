@@ -6,20 +6,22 @@ import { BLANK } from './blank.ts'
 import { ownCode } from './own-code.ts'
 import { write } from './text-editor.tsx'
 
-interface Props {
+interface ScriptPresetsProps {
   readonly run: Run
   readonly field: RefObject<HTMLTextAreaElement | null>
   readonly text: string
-  /** What the text began with. */
+  /** The source before any edits. */
   readonly original: string
-  /** What somebody had made of that before. */
+  /** The draft saved earlier, if any. */
   readonly kept: string | null
-  /** Whether the protocol is one's own already. */
+  /** Whether the protocol is already a custom one. */
   readonly isOwn: boolean
 }
 
-/** Other texts to go on from; each can be taken back like any change. */
-export function OtherTexts({ run, field, text, original, kept, isOwn }: Props) {
+/**
+ * Buttons that replace the source with the original, the saved draft or a blank script. Each can be undone.
+ */
+export function OtherTexts({ run, field, text, original, kept, isOwn }: ScriptPresetsProps) {
   const { codeView } = useLaterWords()
   const others = [
     { label: codeView.takeBack, other: original },

@@ -1,3 +1,4 @@
+/** The form that runs the edited script. */
 import { useId, useState } from 'react'
 import { parametersOf } from '../../../core/cluster-parameters.ts'
 import type { Code } from '../../../core/code.ts'
@@ -9,27 +10,27 @@ import type { Run } from '../../../run/run.ts'
 import { useLaterWords } from '../../../ui/words.ts'
 import { useLooks } from '../../use-run.ts'
 
-/** What was set of a protocol of one's own, as far as its declaration still knows it. */
+/** Returns the scenario's parameter values that are still valid under the new declaration. */
 function settingsFor(declares: OwnDeclaration, scenario: Scenario, registry: Registry): Params {
   const { params = {} } = leanScenario(scenario, registry) as { readonly params?: Params }
-  const known = parametersOf(declarationOf(declares))
-  const kept = known.flatMap((parameter) => {
+  const declared = parametersOf(declarationOf(declares))
+  const valid = declared.flatMap((parameter) => {
     const read = readValue(parameter, params[parameter.name])
     return read.ok ? [[parameter.name, read.value] as const] : []
   })
-  return Object.fromEntries(kept)
+  return Object.fromEntries(valid)
 }
 
 interface Props {
   readonly run: Run
-  /** The text, and what it declares where the protocol is one's own. */
+  /** The source and, for a custom protocol, its declaration. */
   readonly code: Omit<Code, 'members'>
   readonly isWrong: boolean
-  /** It runs. */
+  /** Called once the script is running. */
   done(): void
 }
 
-/** Runs the same scenario by a text, in all nodes or in one of them, as a branch beside what was there. */
+/** Reruns the scenario with the script on all nodes or on the selected one, as a new branch. */
 export function RunThis({ run, code, isWrong, done }: Props) {
   const { codeView } = useLaterWords()
   const id = useId()

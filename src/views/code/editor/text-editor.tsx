@@ -1,3 +1,4 @@
+/** A small code editor: a transparent textarea over highlighted lines. */
 import { type KeyboardEvent, type RefObject, useRef } from 'react'
 import type { Complaint } from '../../../core/complaint.ts'
 import type { Params } from '../../../core/parameter.ts'
@@ -8,33 +9,29 @@ import { type Edit, editBy, keyOf } from './typing.ts'
 
 interface Props {
   readonly text: string
-  /** The settings of the run, which the text may speak of. */
+  /** The run's parameters, which the script can refer to. */
   readonly params: Params
-  /** What a screen reader calls it. */
+  /** The accessible name. */
   readonly label: string
   readonly complaints: readonly Complaint[]
-  /** The field in which one writes. */
   readonly field: RefObject<HTMLTextAreaElement | null>
-  /** The line of the cursor, from 1. */
+  /** The cursor's line (1-based). */
   readonly cursor: number
   moveCursor(line: number): void
   change(text: string): void
 }
 
-/**
- * A program that is written: a field whose letters cannot be seen, over the same lines with their numbers and colours. So
- * the browser itself moves the cursor, takes back and reads aloud.
- */
+/** The textarea leaves caret movement, undo and screen reader support to the browser. */
 export function TextEditor({ text, params, label, complaints, field, cursor, moveCursor, change }: Props) {
   const { pointing, tip } = useWordTip(params)
-  /** After Escape the Tab key leaves. */
-  const leaves = useRef(false)
+  /** After Escape, Tab moves the focus instead of indenting. */
+  const tabLeaves = useRef(false)
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const { currentTarget } = event
     const key = keyOf(event.nativeEvent)
     if (key === null || key === 'Shift') return
-    const isLeaving = leaves.current && key.endsWith('Tab')
-    leaves.current = key === 'Escape'
+    const isLeaving = tabLeaves.current && key.endsWith('Tab')
+    tabLeaves.current = key === 'Escape'
     const { selectionStart: from, selectionEnd: to } = currentTarget
     const edit = editBy(key, { text, from, to })
     if (isLeaving || edit === null) return
@@ -45,17 +42,17 @@ export function TextEditor({ text, params, label, complaints, field, cursor, mov
     <div className="code-text code-editor" {...pointing}>
       <ol aria-hidden="true">
         {text.split('\n').map((line, i) => {
-          const wrong = complaints.find((one) => one.line === i + 1)
-          const from = (wrong?.column ?? 1) - 1
+          const diagnostic = complaints.find((one) => one.line === i + 1)
+          const from = (diagnostic?.column ?? 1) - 1
           return (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a line has no other name than its place.
+            // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified by position.
             <li key={i} className={cursor === i + 1 ? 'here' : undefined}>
               <CodeLine
                 number={i + 1}
                 text={line}
                 mark="wrong"
                 from={from}
-                to={from + (wrong?.length ?? 0)}
+                to={from + (diagnostic?.length ?? 0)}
               />
             </li>
           )
@@ -79,25 +76,25 @@ export function TextEditor({ text, params, label, complaints, field, cursor, mov
   )
 }
 
-/** Changes a part of what stands in a field as if it were typed, so that it can be taken back like all else. */
+/** Applies an edit as if it were typed, so that it can be undone. */
 export function write(field: HTMLTextAreaElement, { text, from, to, chosen }: Edit): void {
   field.focus()
   field.setSelectionRange(from, to)
-  // Nothing else that a script can do is remembered by the browser as a change that can be taken back.
-  // To delete nothing would take the letter before it.
+  // Only execCommand records a change in the browser's undo stack. Deleting an empty selection would remove
+  // the previous character.
   if (text !== '' || from < to) document.execCommand(text === '' ? 'delete' : 'insertText', false, text)
   field.setSelectionRange(...chosen)
 }
 
 type LineAndColumn = Pick<Complaint, 'line' | 'column'>
 
-/** Goes on writing there. */
-export function goTo(field: HTMLTextAreaElement, place: LineAndColumn): void {
+/** Focuses the editor at a line and column. */
+export function goTo(field: HTMLTextAreaElement, position: LineAndColumn): void {
   field.focus({ preventScroll: true })
-  moveInto(field, place)
+  moveInto(field, position)
 }
 
-/** Puts the cursor there, and the line into sight. */
+/** Moves the caret and scrolls its line into view. */
 export function moveInto(field: HTMLTextAreaElement, { line, column }: LineAndColumn): void {
   const before = field.value.split('\n').slice(0, line - 1)
   const at = before.reduce((length, one) => length + one.length + 1, 0) + column - 1

@@ -1,75 +1,75 @@
-/** What some keys do to a program beside writing a letter: its lines stay set in as they belong. */
+/** Auto-indentation: the edits made by Tab, Enter and closing brackets. */
 
-/** A text, and the part of it that is chosen; where nothing is, the cursor stands at both. */
+/** The text and its selection. Without a selection, `from` and `to` are both the caret. */
 export interface Writing {
   readonly text: string
   readonly from: number
   readonly to: number
 }
 
-/** A part of a text that another is put in the place of, and what is chosen afterwards. */
+/** Replaces the range with `text`, and gives the selection afterwards. */
 export interface Edit extends Writing {
   readonly chosen: readonly [from: number, to: number]
 }
 
-const STEP = '  '
+const INDENT = '  '
 const OPENS = /[{([]\s*$/
-/** On the same line, for one that stands further down closes something else or waits for a line in between. */
+/** Matches on the same line only: a bracket further down closes something else or needs a line in between. */
 const CLOSES = /^[^\S\n]*[})\]]/
 
-type Pressed = Pick<
+type KeyPress = Pick<
   KeyboardEvent,
   'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'isComposing' | 'keyCode'
 >
 
-/** What Safari calls the key that ends a word which is put together. */
+/** The key code that Safari reports for the key that ends IME composition. */
 const COMPOSING = 229
 
-/** The name of a key for `editBy`; null for a command, and while a word is put together, as Chinese ones are. */
-export function keyOf(pressed: Pressed): string | null {
+/** Returns the key's name for `editForKey`. Null for shortcuts and during IME composition. */
+export function keyOf(pressed: KeyPress): string | null {
   const { key, shiftKey, ctrlKey, metaKey, altKey, isComposing, keyCode } = pressed
   if (ctrlKey || metaKey || altKey || isComposing || keyCode === COMPOSING) return null
   return key === 'Tab' && shiftKey ? 'Shift Tab' : key
 }
 
-/** What a key does; null where it only writes what stands on it, or nothing. */
-export function editBy(key: string, writing: Writing): Edit | null {
+/** Returns the edit for a key, or null to let the browser handle it. */
+export function editBy(key: string, state: Writing): Edit | null {
   switch (key) {
     case 'Tab':
-      return withLines(writing, (line) => (line === '' && writing.from < writing.to ? line : STEP + line))
+      return mapSelectedLines(state, (line) => (line === '' && state.from < state.to ? line : INDENT + line))
     case 'Shift Tab':
-      return withLines(writing, (line) =>
-        line.startsWith(STEP) ? line.slice(STEP.length) : line.trimStart(),
+      return mapSelectedLines(state, (line) =>
+        line.startsWith(INDENT) ? line.slice(INDENT.length) : line.trimStart(),
       )
     case 'Enter':
-      return newLine(writing)
+      return newLine(state)
     case '}':
     case ')':
     case ']':
-      return closing(key, writing)
+      return closing(key, state)
     default:
       return null
   }
 }
 
-/** The line below is set in like this one, and more behind a bracket that opens. */
+/** Keeps the current indentation, plus one level after an opening bracket. */
 function newLine({ text, from, to }: Writing): Edit {
-  const before = text.slice(startOf(text, from), from)
+  const before = text.slice(lineStart(text, from), from)
   const indent = before.slice(0, before.search(/\S|$/))
   const isInside = OPENS.test(before) && !CLOSES.test(text.slice(to))
-  return put(`\n${indent}${isInside ? STEP : ''}`, from, to)
+  return insert(`\n${indent}${isInside ? INDENT : ''}`, from, to)
 }
 
-/** A bracket that closes stands as far out as the line that has opened it. */
+/** Outdents a closing bracket that starts a line. */
 function closing(bracket: string, { text, from, to }: Writing): Edit | null {
-  const start = startOf(text, from)
+  const start = lineStart(text, from)
   const isFirst = from === to && text.slice(start, from).trim() === ''
-  return isFirst && from - start >= STEP.length ? put(bracket, from - STEP.length, to) : null
+  return isFirst && from - start >= INDENT.length ? insert(bracket, from - INDENT.length, to) : null
 }
 
-/** Changes the lines in which something is chosen, and leaves that chosen. */
-function withLines({ text, from, to }: Writing, change: (line: string) => string): Edit {
-  const start = startOf(text, from)
+/** Transforms the selected lines and preserves the selection. */
+function mapSelectedLines({ text, from, to }: Writing, change: (line: string) => string): Edit {
+  const start = lineStart(text, from)
   const next = text.indexOf('\n', to)
   const end = next < 0 ? text.length : next
   const lines = text.slice(start, end).split('\n')
@@ -83,10 +83,10 @@ function withLines({ text, from, to }: Writing, change: (line: string) => string
   return { text: written, from: start, to: end, chosen }
 }
 
-function put(text: string, from: number, to: number): Edit {
+function insert(text: string, from: number, to: number): Edit {
   return { text, from, to, chosen: [from + text.length, from + text.length] }
 }
 
-function startOf(text: string, at: number): number {
+function lineStart(text: string, at: number): number {
   return text.lastIndexOf('\n', at - 1) + 1
 }

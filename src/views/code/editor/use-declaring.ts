@@ -6,17 +6,17 @@ import type { Run } from '../../../run/run.ts'
 import { readTyped, type Typed, typedOf } from './declaring.ts'
 
 export interface Declaring {
-  /** What the text is about. */
+  /** The declaration that the script is compiled against. */
   readonly protocol: Declaration
-  /** The declaration that the run is to carry; undefined where the protocol is one of the page's. */
+  /** The custom declaration to store in the run. Undefined for a built-in protocol. */
   readonly declares: OwnDeclaration | undefined
   readonly typed: Typed | null
-  /** What is wrong with what was typed; until it is mended, the last that was right holds. */
+  /** The form's validation error. Until it is fixed, the last valid declaration applies. */
   readonly problem: Problem | null
   change(typed: Typed): void
 }
 
-/** What a text is about, and the declaration while it is being changed. */
+/** Holds the declaration form's state and the last valid declaration. */
 export function useDeclaring(run: Run): Declaring {
   const [declares, setDeclares] = useState(() => run.store.get().scenario.code?.declares)
   const [typed, setTyped] = useState(() => declares && typedOf(declares))

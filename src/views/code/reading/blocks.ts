@@ -1,19 +1,19 @@
-/** A text cut where its functions begin, so that something can stand beside each. */
+/** Splits a script into top-level blocks, so that the Go listing can be aligned with each function. */
 export interface TextBlock {
-  /** The function that it is; empty for what stands outside of functions. */
+  /** The function's name, or empty for top-level code. */
   readonly name: string
   readonly lines: readonly TextLine[]
 }
 
 export interface TextLine {
-  /** From 1. */
+  /** 1-based. */
   readonly number: number
-  /** Where it begins in the text, in characters. */
+  /** The line's character offset in the source. */
   readonly start: number
   readonly text: string
 }
 
-/** The blocks of a text: one begins behind a blank line, with a line that stands at the rim. */
+/** A block starts at an unindented line after a blank line. */
 export function blocksOf(text: string): readonly TextBlock[] {
   const blocks: { name: string; lines: TextLine[] }[] = []
   let start = 0
@@ -33,7 +33,7 @@ export function blocksOf(text: string): readonly TextBlock[] {
   }))
 }
 
-/** Whether a block is a function of several lines that is not of the rule itself. */
+/** Whether a block is a multi-line helper function, as opposed to one of the protocol's main functions. */
 export function isBeside({ name, lines }: TextBlock, rule: readonly string[]): boolean {
   return name !== '' && lines.length > 1 && !rule.includes(name)
 }

@@ -11,20 +11,20 @@ import type { NearCalls } from './use-call.ts'
 interface Props {
   readonly run: Run
   readonly calls: NearCalls
-  /** The call whose lines are on the page; null while none are. */
+  /** The call being shown, or null. */
   readonly shown: Call | null
-  /** Takes the keys to the lines. */
+  /** Moves the focus to the code. */
   toLines(): void
   readonly children: ReactNode
 }
 
-/** Which call is on the page, and the way to those before and after it. */
+/** Shows the current call, with buttons for the previous and next one. */
 export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, toLines, children }: Props) {
   const words = useLaterWords()
   const { codeView, transport } = words
   const call = current && (shown ?? current)
   const begin = (): void => {
-    // The button goes away, and with it the focus would.
+    // The button is about to unmount, which would lose the focus.
     toLines()
     void go(1)
   }

@@ -1,7 +1,7 @@
 import type { LaterMessages } from '../../../locales/index.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
 
-/** What a call is about, in a few words. */
+/** Describes a handler call in a few words. */
 export function callInWords({ kind, node, from }: Call, { codeView }: LaterMessages): string {
   if (kind === 'deliver') return codeView.reads(node, from)
   if (kind === 'down') return codeView.ended(node)

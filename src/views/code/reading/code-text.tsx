@@ -12,20 +12,20 @@ import type { Walk } from './use-walk.ts'
 
 interface Props {
   readonly text: string
-  /** The settings of the run, which the text may speak of. */
+  /** The run's parameters, which the script can refer to. */
   readonly params: Params
-  /** What ran in the call; nothing while none is followed. */
+  /** The steps that the call executed. Empty if no call is shown. */
   readonly steps: readonly LineStep[]
   readonly walk: Walk
-  /** The functions that are read first; left out, all. */
+  /** The protocol's main functions. The others start folded. If undefined, none are folded. */
   readonly rule: readonly string[] | undefined
-  /** What stands beside the functions; nothing when nobody asked for it. */
+  /** The Go functions to show alongside. Empty unless requested. */
   readonly original: readonly OriginalPart[]
-  /** Where it stands: who has it in focus goes from line to line by keys. */
+  /** The listing's element. While it has the focus, the keys step through the lines. */
   readonly place: RefObject<HTMLDivElement | null>
 }
 
-/** The text, a function under the other, with the line lit that runs. */
+/** Renders the script function by function, highlighting the current line. */
 export function CodeText({ text, params, steps, walk, rule, original, place }: Props) {
   const { codeView } = useLaterWords()
   const keys = useId()
@@ -35,7 +35,7 @@ export function CodeText({ text, params, steps, walk, rule, original, place }: P
   const step = steps[walk.at] ?? null
   useInSight(place, '[aria-current]', `${step?.line} ${original.length}`)
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and this is a text.
+    // biome-ignore lint/a11y/useSemanticElements: a code listing is not a form.
     <div
       className="code-text"
       ref={place}
@@ -43,9 +43,9 @@ export function CodeText({ text, params, steps, walk, rule, original, place }: P
       role="group"
       aria-label={codeView.lines}
       aria-describedby={keys}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keys go from line to line here.
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys step through the lines.
       tabIndex={0}
-      onKeyDown={(event) => goAmongNumbers(event) || walk.onKeyDown(event)}
+      onKeyDown={(event) => moveBetweenLineNumbers(event) || walk.onKeyDown(event)}
       onClick={(event) => {
         const line = lineClicked(event)
         if (line !== null) walk.run(line)
@@ -70,28 +70,29 @@ export function CodeText({ text, params, steps, walk, rule, original, place }: P
   )
 }
 
-/** From the number of a line the keys go to those above and below it; false where they mean something else. */
-function goAmongNumbers(event: KeyboardEvent<HTMLElement>): boolean {
+/** Moves the focus between line numbers with the arrow keys. Returns whether it handled the event. */
+function moveBetweenLineNumbers(event: KeyboardEvent<HTMLElement>): boolean {
   const numbers = [...event.currentTarget.querySelectorAll<HTMLElement>('button.line-number')]
   const at = numbers.indexOf(event.target as HTMLElement)
-  const way = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-  if (at < 0 || way === undefined) return false
+  const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+  if (at < 0 || direction === undefined) return false
   event.preventDefault()
   event.stopPropagation()
-  numbers[at + way]?.focus()
+  numbers[at + direction]?.focus()
   return true
 }
 
-/** The line of the text that was clicked; null when something else was meant. */
+/** Returns the clicked line. Null for a click on a fold button or the end of a text selection. */
 function lineClicked({ target }: MouseEvent): number | null {
-  const isMeant = target instanceof Element && !target.closest('.code-fold') && getSelection()?.isCollapsed
-  const line = isMeant ? target.closest<HTMLElement>('[data-line]')?.dataset.line : undefined
+  const isLineClick =
+    target instanceof Element && !target.closest('.code-fold') && getSelection()?.isCollapsed
+  const line = isLineClick ? target.closest<HTMLElement>('[data-line]')?.dataset.line : undefined
   return line === undefined ? null : Number(line)
 }
 
 interface LinesProps {
   readonly block: TextBlock
-  /** Whether it is more than its first line only when somebody asks for it, or when it runs. */
+  /** Whether only the first line shows until the block is expanded or executed. */
   readonly isFolded: boolean
   readonly step: LineStep | null
   /** The lines that ran in this call. */
@@ -101,32 +102,32 @@ interface LinesProps {
 function Lines({ block: { lines }, isFolded, step, ran }: LinesProps) {
   const { codeView } = useLaterWords()
   const [isOpen, setOpen] = useState(false)
-  const isWhole = !isFolded || isOpen || lines.some(({ number }) => number === step?.line)
+  const isExpanded = !isFolded || isOpen || lines.some(({ number }) => number === step?.line)
   return (
     <ol start={lines[0]?.number}>
-      {(isWhole ? lines : lines.slice(0, 1)).map(({ number, text, start }, i) => {
-        // Of some lines a part runs: the head of a loop, or what is left when a function has answered.
-        const lit = step?.line === number ? step : null
+      {(isExpanded ? lines : lines.slice(0, 1)).map(({ number, text, start }, i) => {
+        // A step can cover part of a line: a loop header, or the rest of a statement after a call returns.
+        const current = step?.line === number ? step : null
         return (
           <li
             key={number}
             data-line={number}
             className={ran.has(number) ? 'ran' : undefined}
-            aria-current={lit ? 'step' : undefined}
+            aria-current={current ? 'step' : undefined}
           >
             <CodeLine
               number={number}
               text={text}
               runs={codeView.runsNext(number)}
               isEntry={number === (step?.line ?? 1)}
-              from={lit ? Math.max(0, lit.start - start) : 0}
-              to={lit ? Math.min(text.length, lit.end - start) : 0}
+              from={current ? Math.max(0, current.start - start) : 0}
+              to={current ? Math.min(text.length, current.end - start) : 0}
             />
             {isFolded && i === 0 && (
               <button
                 type="button"
                 className="quiet code-fold"
-                aria-expanded={isWhole}
+                aria-expanded={isExpanded}
                 onClick={() => setOpen(!isOpen)}
               >
                 {codeView.more(lines.length - 1)}

@@ -4,19 +4,19 @@ import { useLaterWords } from '../../../ui/words.ts'
 import { valueInWords } from './value-words.ts'
 import type { Assigned } from './walk.ts'
 
-interface Props {
-  /** Lists with a number for each member. */
+interface PerMemberTableProps {
+  /** The per-member arrays. */
   readonly tables: readonly Named[]
   readonly changes: readonly Assigned[]
-  /** Names that may stand for a member. */
+  /** Variables that may hold a member's id. */
   readonly pointers: readonly Named[]
 }
 
-/** Names under which texts go through the members, or speak of one. */
+/** Variable names that scripts conventionally use for a member's id. */
 const MEMBER_NAMES = new Set(['id', 'member', 'node', 'from'])
 
-/** The lists of a node side by side, a member a row. */
-export function MemberTable({ tables, changes, pointers }: Props) {
+/** Shows a node's per-member arrays side by side, one row per member. */
+export function MemberTable({ tables, changes, pointers }: PerMemberTableProps) {
   const words = useLaterWords()
   const members = Math.max(0, ...tables.map(({ value }) => (value as Float64Array).length))
   if (members === 0) return null

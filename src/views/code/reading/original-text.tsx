@@ -3,7 +3,7 @@ import { useLaterWords } from '../../../ui/words.ts'
 import { Tokens } from '../token-spans.tsx'
 import type { OriginalPart } from './original.ts'
 
-/** A function of the original, with what is wrong in it below the line that it is about. */
+/** A function of the original Go program, with each bug explained below its line. */
 export function OriginalText({ part: { beside, lines, mistakes } }: { readonly part: OriginalPart }) {
   const { codeView } = useLaterWords()
   return (
@@ -12,7 +12,7 @@ export function OriginalText({ part: { beside, lines, mistakes } }: { readonly p
       {lines.map((text, line) => {
         const mistake = mistakes.find((one) => one.line === line)
         return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the lines stay as they are.
+          // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change.
           <li key={line} className={mistake ? 'mistaken' : undefined}>
             <code>
               <Tokens text={text} />

@@ -1,18 +1,18 @@
 /**
- * The original system, told anew from its description as the small Go program that it was, with its mistakes. Nothing here
- * runs: it is read beside the text that does.
+ * A reconstruction of the original Go program from its description, bugs included. It is never run, only
+ * shown next to the script.
  */
 
-/** A function of the original, beside the function of the text that does its work. */
+/** A Go function, paired with the script function that does the same job. */
 export interface OriginalPart {
-  /** Its name in the text. */
+  /** The name of the script function. */
   readonly beside: string
   readonly lines: readonly string[]
-  /** What is wrong in it, by the line that it is about, from 0. */
+  /** Its bugs, by 0-based line. */
   readonly mistakes: readonly { readonly line: number; readonly what: Mistake }[]
 }
 
-/** The names of what the original does wrong; the sentences are in `locales`. */
+/** The original's bugs. Their descriptions are in `locales`. */
 export type Mistake = 'neverStamped' | 'wrongKey' | 'nobodyAlive'
 
 const TYPES = `type MemberList struct {
@@ -80,7 +80,7 @@ const FIND = `func FindNodeByID(id string) *Node {
 	return nil
 }`
 
-/** Beside which protocol's text it stands. */
+/** The protocol whose listing has a Go original. */
 export const ORIGINAL_OF = 'timestamps'
 
 export const ORIGINAL: readonly OriginalPart[] = [

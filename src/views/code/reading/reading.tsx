@@ -19,13 +19,13 @@ import { Values } from './values.tsx'
 interface Props {
   readonly run: Run
   readonly text: string
-  /** Whether somebody has changed it, and did not let that run yet. */
+  /** Whether there are edits that have not been run. */
   readonly hasDraft: boolean
-  /** Goes on to changing the text, at a line. */
+  /** Opens the editor at a line. */
   edit(line: number): void
 }
 
-/** The text, and one call of a node after the other, line by line. */
+/** Steps through the nodes' handler calls line by line. */
 export function Reading({ run, text, hasDraft, edit }: Props) {
   const { codeView } = useLaterWords()
   const calls = useCall(run)
@@ -33,7 +33,7 @@ export function Reading({ run, text, hasDraft, edit }: Props) {
   const { shown } = following
   const walk = useWalk(run, following, calls)
   const scenario = useRun(run, (state) => state.scenario)
-  // Beside a text that somebody has changed it would look like what is to become of that.
+  // Next to an edited script, the Go would look like a target to reach.
   const hasOriginal = scenario.protocol === ORIGINAL_OF && !scenario.code
   const [showsOriginal, showOriginal] = useState(false)
   const followed = calls.call === null ? null : (shown?.followed ?? null)
@@ -43,10 +43,10 @@ export function Reading({ run, text, hasDraft, edit }: Props) {
   const lines = useRef<HTMLDivElement>(null)
   const aside = useRef<HTMLDivElement>(null)
   useInSight(aside, '.pointed', steps[walk.at])
-  /** It takes a moment to come to a call far away. */
-  const isLate = calls.call !== null && shown?.call.position !== calls.call.position
+  /** Replaying a distant call takes a moment. */
+  const isLoading = calls.call !== null && shown?.call.position !== calls.call.position
   return (
-    <section className={withOriginal ? 'code with-original' : 'code'} aria-busy={isLate}>
+    <section className={withOriginal ? 'code with-original' : 'code'} aria-busy={isLoading}>
       <CallBar run={run} calls={calls} shown={shown?.call ?? null} toLines={() => lines.current?.focus()}>
         <button type="button" className="quiet" onClick={() => edit(line)}>
           {hasDraft ? codeView.goOn : codeView.change}

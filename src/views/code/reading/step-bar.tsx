@@ -2,15 +2,15 @@ import { RoundButton } from '../../../ui/round-button.tsx'
 import { useLaterWords } from '../../../ui/words.ts'
 import type { Walk } from './use-walk.ts'
 
-interface Props {
+interface StepBarProps {
   readonly walk: Walk
   readonly steps: number
 }
 
-/** Where in the call one is, and the ways from line to line. */
-export function StepBar({ walk, steps }: Props) {
+/** Shows the position within the call, with controls to step between lines. */
+export function StepBar({ walk, steps }: StepBarProps) {
   const { codeView } = useLaterWords()
-  const place = codeView.stepOf(walk.at + 1, steps)
+  const positionLabel = codeView.stepOf(walk.at + 1, steps)
   return (
     <div className="code-steps">
       <RoundButton icon="up" label={codeView.lastLine} onClick={() => walk.line(-1)} />
@@ -21,10 +21,10 @@ export function StepBar({ walk, steps }: Props) {
         max={steps - 1}
         value={walk.at}
         aria-label={codeView.step}
-        aria-valuetext={place}
+        aria-valuetext={positionLabel}
         onChange={({ currentTarget }) => walk.goTo(currentTarget.valueAsNumber)}
       />
-      <span className="note figure">{place}</span>
+      <span className="note figure">{positionLabel}</span>
       <button type="button" title={codeView.nextChangeTitle} onClick={() => walk.change(1)}>
         {codeView.nextChange}
       </button>

@@ -8,16 +8,16 @@ import { callInWords } from './call-words.ts'
 import { valueInWords } from './value-words.ts'
 import { outcomeOf } from './walk.ts'
 
-interface Props {
+interface StepSummaryProps {
   readonly text: string
   readonly followed: FollowedInvocation
   readonly at: number
-  /** What runs after this call, if that is known. */
+  /** The next call, if known. */
   readonly next: Call | null
 }
 
-/** What the lit line does, in words that a screen reader says too. */
-export function ThisLine({ text, followed, at, next }: Props) {
+/** Describes the effects of the current line, in a live region. */
+export function ThisLine({ text, followed, at, next }: StepSummaryProps) {
   const words = useLaterWords()
   const { codeView } = words
   const { steps, complaint, isWhole } = followed
@@ -25,7 +25,7 @@ export function ThisLine({ text, followed, at, next }: Props) {
   const caller = steps[step.caller]
   const { named, kept, dice, sent, calls, ends } = outcomeOf(followed, at)
   const assigned = [...named, ...kept]
-  const does = [
+  const effects = [
     ...(step.answer === undefined ? [] : [codeView.answered(valueInWords(step.answer, '', words))]),
     ...dice.map(({ result, sides }) => codeView.threw(result, sides)),
     ...(sent.length > 0 ? [codeView.sends(words.format.list(sent.map(({ to }) => nodeName(to))))] : []),
@@ -45,10 +45,10 @@ export function ThisLine({ text, followed, at, next }: Props) {
             </code>
           </li>
         ))}
-        {does.map((one) => (
+        {effects.map((one) => (
           <li key={one}>{one}</li>
         ))}
-        {assigned.length + does.length === 0 && <li className="note">{codeView.nothing}</li>}
+        {assigned.length + effects.length === 0 && <li className="note">{codeView.nothing}</li>}
       </ul>
       {isLast && complaint && (
         <p className="refused">

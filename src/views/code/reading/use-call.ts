@@ -4,26 +4,26 @@ import { type Call, callBefore, findCall, lastCall, nextCall } from '../../../tr
 import { useLooks, usePlayer, useRun } from '../../use-run.ts'
 
 export interface NearCalls {
-  /** The last call that is over at the cursor, of the chosen node if there is one; null while the run plays. */
+  /** The last call completed at the cursor, on the selected node if there is one. Null during playback. */
   readonly call: Call | null
   readonly isPlaying: boolean
-  /** The call that comes after it, whichever node it is of; null when that was not computed yet. */
+  /** The next call on any node, or null if it has not been simulated yet. */
   readonly next: Call | null
-  /** Brings the cursor to the next call, or to the last one when `way` is −1, and chooses its node. */
-  go(way: -1 | 1): Promise<void>
-  /** Brings it to a call that may not be computed yet, and to a step of that. */
+  /** Moves the cursor to the next (1) or previous (−1) call and selects its node. */
+  go(direction: -1 | 1): Promise<void>
+  /** Moves the cursor to a step of a call, simulating up to it if necessary. */
   goTo(name: Omit<Call, 'position'>, step: number): Promise<void>
 }
 
-/** A cluster that is quiet for longer has nothing to show. */
-const PATIENCE_ROUNDS = 50
+/** Stop searching for the next call after this many idle rounds. */
+const MAX_SEARCH_ROUNDS = 50
 
-/** The call at the cursor, and the way to others. */
+/** Returns the call at the cursor and functions that move to other calls. */
 export function useCall(run: Run): NearCalls {
   const isPlaying = usePlayer(run, ({ playing }) => playing)
   const cursorTick = usePlayer(run, ({ playing, cursorTick: tick }) => (playing ? null : tick))
   const selected = useLooks(run, (looks) => looks.selected)
-  // What is settled later may be the next call, and another scenario has others.
+  // Re-render when more rounds settle or the scenario changes: either can change the next call.
   usePlayer(run, ({ playing, settledRounds }) => (playing ? null : settledRounds))
   useRun(run, ({ scenario }) => scenario)
   const call = cursorTick === null ? null : lastCall(run.trace, cursorTick, selected)
@@ -32,14 +32,14 @@ export function useCall(run: Run): NearCalls {
 
   const findNext = async (): Promise<Call | null> => {
     const from = now.current?.position ?? -1
-    for (let rounds = 0; rounds < PATIENCE_ROUNDS; rounds++) {
+    for (let rounds = 0; rounds < MAX_SEARCH_ROUNDS; rounds++) {
       const found = nextCall(run.trace, from, null)
       if (found) return found
       await run.player.seek((run.trace.rounds + 1) * run.trace.ticksPerRound)
     }
     return null
   }
-  const stand = async ({ position, node }: Call, step: number | null): Promise<void> => {
+  const seekTo = async ({ position, node }: Call, step: number | null): Promise<void> => {
     await run.player.seek(position)
     run.looks.set({ selected: node, step: step === null ? null : { position, step } })
   }
@@ -47,15 +47,15 @@ export function useCall(run: Run): NearCalls {
     call,
     isPlaying,
     next: cursorTick === null ? null : nextCall(run.trace, call?.position ?? -1, null),
-    async go(way) {
+    async go(direction) {
       const from = now.current
-      const found = way > 0 ? await findNext() : from && callBefore(run.trace, from, null)
-      if (found) await stand(found, null)
+      const found = direction > 0 ? await findNext() : from && callBefore(run.trace, from, null)
+      if (found) await seekTo(found, null)
     },
     async goTo(name, step) {
       await run.player.seek(name.tick + 1)
       const found = findCall(run.trace, name)
-      if (found) await stand(found, step)
+      if (found) await seekTo(found, step)
     },
   }
 }

@@ -10,7 +10,7 @@ import type { Run } from '../../../run/run.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
 import { useRun } from '../../use-run.ts'
 
-/** A call, and what ran in it; null when none of the text did. */
+/** A call and its recorded steps. `followed` is null if no script code ran. */
 export interface ShownCall {
   readonly scenario: Scenario
   readonly text: string
@@ -19,16 +19,18 @@ export interface ShownCall {
 }
 
 export interface CallFollowing {
-  /** What ran in a call; until it is known, what ran in the one before of the same run. */
+  /** The replayed call. While a replay is pending, this is the previous call of the same run. */
   readonly shown: ShownCall | null
-  /** The next call after a tick, or after a call, in which a line of the text runs; null when it does not soon. */
+  /**
+   * Finds the next call after a tick or call that executes `line`. Resolves to null if there is none soon.
+   */
   find(after: Pick<Call, 'tick'> & Partial<Call>, line: number): Promise<FollowedCall | null>
 }
 
-/** No call is called so, and what comes after it are the calls of later ticks. */
+/** Matches no real call, so a search from it starts at the next tick. */
 const NO_CALL = { kind: 'wake', node: -1, from: -1, seq: -1 } as const
 
-/** Follows the call at the cursor. */
+/** Replays the call at the cursor to record its steps. */
 export function useFollowed(run: Run, text: string, call: Call | null): CallFollowing {
   const scenario = useRun(run, (state) => state.scenario)
   const [follower, setFollower] = useState<Follower | null>(null)
@@ -39,15 +41,15 @@ export function useFollowed(run: Run, text: string, call: Call | null): CallFoll
     return () => started.dispose()
   }, [])
   const key = call && `${call.node} ${call.position}`
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the same call may be another object each time.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the call, whose object identity changes.
   useEffect(() => {
     if (follower === null || call === null) return
-    let isWanted = true
+    let isCurrent = true
     void follower.follow({ scenario, text, call }).then((followed) => {
-      if (isWanted) setShown({ scenario, text, call, followed })
+      if (isCurrent) setShown({ scenario, text, call, followed })
     })
     return () => {
-      isWanted = false
+      isCurrent = false
     }
   }, [follower, scenario, text, key])
   return {

@@ -1,3 +1,4 @@
+/** The debugger's stepping commands and their keys. */
 import { type KeyboardEvent, useRef, useState } from 'react'
 import type { Scenario } from '../../../core/scenario.ts'
 import type { Run } from '../../../run/run.ts'
@@ -8,24 +9,27 @@ import type { CallFollowing } from './use-followed.ts'
 import { changeBeside } from './walk.ts'
 
 export interface Walk {
-  /** Which step is on the page. */
+  /** The index of the current step. */
   readonly at: number
   goTo(step: number): void
-  /** To the next line or the last, on into the call beside it where this one ends. */
-  line(way: -1 | 1): void
-  /** To where something changes or is sent, or else to the end of the call, and only from there on into the one beside it. */
-  change(way: -1 | 1): void
-  /** To where a line of the text runs next, in this call or a later one. */
+  /** Steps one line forward or back, crossing into the adjacent call at either end. */
+  line(direction: -1 | 1): void
+  /**
+   * Steps to the next state change or send. Stops at the end of the call before crossing into the adjacent
+   * one.
+   */
+  change(direction: -1 | 1): void
+  /** Runs to the next execution of a line, in this call or a later one. */
   run(line: number): void
-  /** The line that was looked for from here, when it does not run soon. */
+  /** The line that the last search from this position failed to reach. */
   readonly missed: number | null
   onKeyDown(event: KeyboardEvent): void
 }
 
-/** Where somebody stands who looks for a line. */
+/** The position from which a search for a line started. */
 interface SearchStart {
   readonly scenario: Scenario
-  /** Null while it plays: then it is another all the time. */
+  /** Null during playback, when it changes constantly. */
   readonly cursorTick: number | null
   readonly step: CallStep | null
 }
@@ -34,7 +38,7 @@ function isSame(one: SearchStart, other: SearchStart): boolean {
   return one.scenario === other.scenario && one.cursorTick === other.cursorTick && one.step === other.step
 }
 
-/** Goes through the steps of one call after the other. */
+/** Tracks the current step and moves it within and across calls. */
 export function useWalk(run: Run, { shown, find }: CallFollowing, calls: NearCalls): Walk {
   const here: SearchStart = {
     scenario: useRun(run, ({ scenario }) => scenario),
@@ -44,41 +48,41 @@ export function useWalk(run: Run, { shown, find }: CallFollowing, calls: NearCal
   const now = useRef(here)
   now.current = here
   const [missed, setMissed] = useState<{ readonly line: number; readonly from: SearchStart } | null>(null)
-  /** Whoever goes back line by line comes to the end of the call before. */
-  const [comesBack, setComesBack] = useState(false)
+  /** Stepping backwards enters the previous call at its last step. */
+  const [startsAtEnd, setStartsAtEnd] = useState(false)
   const followed = shown?.followed ?? null
   const steps = followed?.steps ?? []
   const last = Math.max(0, steps.length - 1)
   const position = shown?.call.position
-  const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : comesBack ? last : 0
+  const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : startsAtEnd ? last : 0
   const setAt = (step: number): void => {
     if (position !== undefined) run.looks.set({ step: { position, step } })
   }
 
-  const leave = (way: -1 | 1, toItsEnd = way < 0): void => {
-    setComesBack(toItsEnd)
-    void calls.go(way)
+  const leave = (direction: -1 | 1, toItsEnd = direction < 0): void => {
+    setStartsAtEnd(toItsEnd)
+    void calls.go(direction)
   }
-  const goTo = (step: number | null, way: -1 | 1): void => {
-    if (step === null || step < 0 || step > last || followed === null) leave(way)
+  const goTo = (step: number | null, direction: -1 | 1): void => {
+    if (step === null || step < 0 || step > last || followed === null) leave(direction)
     else setAt(step)
   }
-  const line = (way: -1 | 1): void => goTo(at + way, way)
-  const change = (way: -1 | 1): void => {
-    const end = way > 0 ? last : 0
-    goTo((followed && changeBeside(followed, at, way)) ?? (at === end ? null : end), way)
+  const line = (direction: -1 | 1): void => goTo(at + direction, direction)
+  const change = (direction: -1 | 1): void => {
+    const end = direction > 0 ? last : 0
+    goTo((followed && changeBeside(followed, at, direction)) ?? (at === end ? null : end), direction)
   }
   const runLine = async (number: number): Promise<void> => {
     const next = steps.findIndex((step, i) => i > at && step.line === number)
     if (next >= 0) return setAt(next)
     setMissed(null)
-    // Whoever looks for a line wants to be led there, and not to be carried on meanwhile.
+    // Pause, so that playback does not move the cursor during the search.
     if (calls.isPlaying) run.player.pause()
     const { cursorTick } = run.player.store.get()
     const from = { ...here, cursorTick }
-    // While it plays no call is on the page.
+    // No call is shown during playback, so search from the cursor.
     const found = await find(calls.call ?? { tick: Math.ceil(cursorTick) - 1 }, number)
-    // To find it may take so long that one has gone elsewhere.
+    // The user may have moved on during a slow search.
     if (!isSame(from, now.current)) return
     if (!found) return setMissed({ line: number, from })
     const step = found.steps.findIndex((one) => one.line === number)

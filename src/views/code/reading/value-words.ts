@@ -1,16 +1,16 @@
-/** Values as the text would write them, and numbers as the reader does. */
+/** Formats script values in script syntax, with localised numbers. */
 
 import type { Value } from '../../../code/value.ts'
 import { ABSENT, BELIEFS } from '../../../core/belief.ts'
 import type { LaterMessages } from '../../../locales/index.ts'
 
-/** Of a long list the first entries are shown. */
+/** Longer arrays are truncated. */
 const MOST_ENTRIES = 8
 
-/** Under this name a text keeps what it believes, and a number there is a word. */
+/** Numbers in the `beliefs` variable are shown by their constant's name. */
 const BELIEFS_NAME = /^beliefs\b/
 
-/** A value in a few letters; `path` is where it stands. */
+/** Formats a value compactly. `path` is the variable or element that holds it. */
 export function valueInWords(value: Value | undefined, path: string, words: LaterMessages): string {
   const { number } = words.format
   if (value === undefined) return words.codeView.gone

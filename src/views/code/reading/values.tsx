@@ -11,33 +11,33 @@ interface Props {
   readonly node: number
 }
 
-/** All values that there are when the lit line has run: what it has made of them is marked. */
+/** Shows all variables after the current line has run, and marks those that it changed. */
 export function Values({ followed, at, node }: Props) {
   const { codeView } = useLaterWords()
   const { steps } = followed
   const step = steps[at] as LineStep
   const { named, kept: changes } = outcomeOf(followed, at)
-  const locals = withNew(step.locals, named)
-  const kept = steps[at + 1]?.kept ?? followed.kept
-  const tables = [...kept, ...locals].filter(({ value }) => value instanceof Float64Array)
+  const locals = applyAssignments(step.locals, named)
+  const state = steps[at + 1]?.kept ?? followed.kept
+  const tables = [...state, ...locals].filter(({ value }) => value instanceof Float64Array)
   return (
     <div className="code-values">
       {locals.length > 0 && (
-        <Names heading={codeView.inFunction(step.routine)} names={locals} changes={named} />
+        <VariableList heading={codeView.inFunction(step.routine)} names={locals} changes={named} />
       )}
-      <Names heading={codeView.keeps(node)} names={kept} changes={changes} />
+      <VariableList heading={codeView.keeps(node)} names={state} changes={changes} />
       <MemberTable tables={tables} changes={changes} pointers={locals} />
     </div>
   )
 }
 
-interface NamesProps {
+interface VariableListProps {
   readonly heading: string
   readonly names: readonly Named[]
   readonly changes: readonly Assigned[]
 }
 
-function Names({ heading, names, changes }: NamesProps) {
+function VariableList({ heading, names, changes }: VariableListProps) {
   const words = useLaterWords()
   const single = names.filter(({ value }) => !(value instanceof Float64Array))
   if (single.length === 0) return null
@@ -58,8 +58,8 @@ function Names({ heading, names, changes }: NamesProps) {
   )
 }
 
-/** The names of a function after a line that has given values to some. */
-function withNew(names: readonly Named[], changed: readonly Assigned[]): readonly Named[] {
+/** Returns the locals with a line's assignments applied. */
+function applyAssignments(names: readonly Named[], changed: readonly Assigned[]): readonly Named[] {
   const fresh = changed.flatMap(({ path, value }) => (value === undefined ? [] : [{ name: path, value }]))
   const old = names.map((one) => fresh.find(({ name }) => name === one.name) ?? one)
   return [...old, ...fresh.filter(({ name }) => !names.some((one) => one.name === name))]

@@ -1,32 +1,30 @@
-/** The steps of a call as somebody goes through them: what came of each line, and where a change is. */
+/** Computes the effects of each step of a call, and finds the steps that change something. */
 import type { FollowedInvocation } from '../../../code/follow.ts'
 import type { LineStep, Named } from '../../../code/recording.ts'
 import type { Value } from '../../../code/value.ts'
 
-/** What came of a line. */
 export interface LineOutcome {
-  /** What the function's own names stand for since. */
+  /** Assignments to local variables. */
   readonly named: readonly Assigned[]
-  /** What is different in what the node keeps. */
+  /** Changes to the node's state. */
   readonly kept: readonly Assigned[]
   readonly dice: LineStep['dice']
   readonly sent: LineStep['sent']
-  /** The function of the text that runs next, because the line calls it; null when it calls none. */
+  /** The script function that the line calls, or null. */
   readonly calls: string | null
-  /** Whether the function has come to its end. */
+  /** Whether the function returns after this step. */
   readonly ends: boolean
 }
 
-/** A name, or an entry of a list, and what stands there now; undefined when it is gone. */
+/** A variable or array element and its new value, which is undefined if it was removed. */
 export interface Assigned {
   readonly path: string
   readonly value: Value | undefined
 }
 
-/** What came of a step. */
 export function outcomeOf({ steps }: FollowedInvocation, at: number): LineOutcome {
   const step = steps[at] as LineStep
-  const after = steps.find((later, i) => i > at && isOfSameCall(later, step))
+  const after = steps.find((candidate, i) => i > at && isOfSameCall(candidate, step))
   const follows = steps[at + 1]
   return {
     named: after === undefined ? [] : after.locals.filter((local) => isNew(local, step.locals)).map(assigned),
@@ -38,14 +36,14 @@ export function outcomeOf({ steps }: FollowedInvocation, at: number): LineOutcom
   }
 }
 
-/** The next step, or the last one when `way` is −1, at which something is changed or sent; null when there is none. */
-export function changeBeside(followed: FollowedInvocation, at: number, way: -1 | 1): number | null {
-  for (let i = at + way; i >= 0 && i < followed.steps.length; i += way)
+/** Returns the next (1) or previous (−1) step that changes or sends something, or null. */
+export function changeBeside(followed: FollowedInvocation, at: number, direction: -1 | 1): number | null {
+  for (let i = at + direction; i >= 0 && i < followed.steps.length; i += direction)
     if (changesSomething(followed, i)) return i
   return null
 }
 
-/** Whether the node comes to keep something else, sends, or changes a list that it is making. */
+/** Whether the step changes the node's state, sends a message, or mutates a local array or object. */
 function changesSomething(followed: FollowedInvocation, at: number): boolean {
   const { changes, sent, locals } = followed.steps[at] as LineStep
   if (changes.length + sent.length > 0) return true
@@ -53,7 +51,7 @@ function changesSomething(followed: FollowedInvocation, at: number): boolean {
   return named.some(({ path, value }) => value instanceof Object && locals.some(({ name }) => name === path))
 }
 
-/** Two functions that are called from outside have no caller, and one runs after the other. */
+/** Compares the routine too, because consecutive top-level handlers both have no caller. */
 function isOfSameCall(one: LineStep, other: LineStep): boolean {
   return one.caller === other.caller && one.routine === other.routine
 }
