@@ -10,12 +10,12 @@ interface Props {
   readonly picture: RefObject<Picture | null>
 }
 
-/** A hand that trembles draws no line. */
+/** Smaller movements count as a click. */
 const SLACK_PX = 6
-/** Points nearer to each other than this are one. */
+/** Points closer than this are merged. */
 const STEP_PX = 3
 
-/** Takes the line that divides the cluster; a touch on a node sends it to the other side. */
+/** Captures the line that partitions the cluster. A click on a node moves it to the other side. */
 export function CutLayer({ cutting, picture }: Props) {
   const [line, setLine] = useState<readonly Point[]>([])
   const [drawing, setDrawing] = useState(false)
@@ -49,7 +49,7 @@ export function CutLayer({ cutting, picture }: Props) {
       if (target.kind === 'node') cutting.divide(toggled(cutting.sideA, target.node))
     }
   }
-  // What was drawn is forgotten when the page asks for another line.
+  // Clear the line when the page resets the partition.
   const shown = drawing || cutting.sideA !== null ? line : []
   return (
     <svg

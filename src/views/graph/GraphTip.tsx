@@ -1,3 +1,4 @@
+/** The graph's tooltip for nodes, rings and messages. */
 import { type RefObject, useEffect, useState } from 'react'
 import type { LaterMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
@@ -18,15 +19,15 @@ interface Props {
   readonly picture: RefObject<Picture | null>
 }
 
-/** Where the pointer is in the picture, or which node the keyboard is at. */
+/** The pointer's position in the graph, or the node that has the keyboard focus. */
 type Spot = { readonly x: number; readonly y: number } | { readonly node: number }
 
-/** Within so many radii lies the body, and around it the ring. */
+/** The outer edges of the body and the ring, in node radii. */
 const BODY_RADII = 1.15
 const RING_RADII = 1.7
 const MESSAGE_PX = 12
 
-/** Says in a line what the pointer or the keyboard is at: a body, a ring or a message. */
+/** Describes the body, ring or message under the pointer or keyboard focus. */
 export function GraphTip({ run, stage, picture }: Props) {
   useRefresh(run)
   const words = useLaterWords()
@@ -80,7 +81,7 @@ function sayAt(run: Run, spot: Spot, picture: Picture, words: LaterMessages): Sa
   const found = nodeAt(picture, target.node)
   if (!found) return null
   const radii = Math.hypot(found.x - spot.x, found.y - spot.y) / picture.input.radius
-  // The rest of a node is its list, which speaks for itself.
+  // The rest of the node is its list, which needs no tooltip.
   if (radii > RING_RADII) return null
   const isBody = radii < BODY_RADII
   return { text: (isBody ? bodyInWords : ringInWords)(run, target.node, words), place: found.place }
@@ -93,14 +94,14 @@ function nodeAt({ input }: Picture, node: number) {
   return { x: at.x, y: at.y, place: { x: at.x, top: at.y - reach, bottom: at.y + reach } }
 }
 
-/** What a node is, or, with one node's eyes, what is believed of it. */
+/** Describes a node's actual state or, in an observer's view, the observer's belief about it. */
 function bodyInWords(run: Run, node: number, words: LaterMessages): string {
   const { observer } = run.looks.get()
   if (observer !== null && observer !== node) return cellInWords(run, { observer, subject: node }, words)
   return words.tips.body(nodeName(node), stateInWords(run, node, words))
 }
 
-/** What the others believe of a node, as far as anybody does. */
+/** Summarises the other nodes' beliefs about a node. */
 function ringInWords(run: Run, node: number, words: LaterMessages): string {
   const opinions = opinionsOf(run.frame, node)
   const held = beliefsShown(run.protocol).filter((belief) => (opinions[belief] as number) > 0)

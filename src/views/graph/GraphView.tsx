@@ -42,13 +42,13 @@ export function GraphView({ run }: { readonly run: Run }) {
   const pointer = usePointer(run, picture)
   const { control, isZoomed } = useZoom(stage, picture, nodes)
   const [reached, setReached] = useState(0)
-  /** The node that the Tab key comes to. */
+  /** The node that is in the tab order. */
   const stop = reached < nodes ? reached : 0
 
   const zoomBy = (factor: number): void => control?.by(factor, picture.current?.input.places[focusOf(run)])
   const visible = useVisible()
   useEffect(() => (visible ? onZoomRequest(zoomBy) : undefined))
-  // The view follows the keyboard to a node that is out of sight.
+  // Pan to the focused node if it is off screen.
   useEffect(() => {
     const input = picture.current?.input
     const place = input?.places[reached]
@@ -57,7 +57,7 @@ export function GraphView({ run }: { readonly run: Run }) {
   const walk = (event: KeyboardEvent): void => {
     const plain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey
     if (!plain || !event.key.startsWith('Arrow')) return
-    // Where there is no node further on, the key does nothing: it would step a round otherwise.
+    // Consume the key even if there is no node in that direction, or it would step a round.
     event.preventDefault()
     const next = neighbourOf(picture.current?.input.places ?? [], stop, event.key)
     if (next !== null)

@@ -10,7 +10,7 @@ interface Props {
   readonly node: number
   readonly label: string
   readonly selected: boolean
-  /** Whether the Tab key comes to this node: of all nodes it stops at one, and the arrows lead on. */
+  /** Whether this node is the graph's single tab stop. Arrow keys move between nodes. */
   readonly isStop: boolean
   reach(node: number): void
   readonly picture: RefObject<Picture | null>
@@ -25,7 +25,7 @@ const NUDGES: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, NUDGE_PX],
 }
 
-/** What makes a painted node a thing that can be reached, named, chosen and moved. The canvas draws it. */
+/** Makes a node on the canvas focusable, labelled, selectable and draggable. */
 export const NodeButton = memo(function NodeButton({
   run,
   node,

@@ -1,14 +1,17 @@
-/** A node as another one sees it: all of it is belief, and where that is wrong a small sign says what is true. */
+/**
+ * Draws a node as one observer believes it to be. A small badge shows the actual state where the belief is
+ * wrong.
+ */
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import type { Ink, Shape } from '../../draw/shape.ts'
 import { isMistaken } from '../../trace/questions/notice.ts'
 import { addRing, LABEL_RADIUS, label } from './node-parts.ts'
 import type { SceneInput } from './scene-input.ts'
 
-/** What of the picture's input such a node needs. */
+/** The part of the scene's input that this needs. */
 export type BelievedInput = Pick<SceneInput, 'frame' | 'places' | 'radius' | 'names' | 'textScale' | 'muted'>
 
-/** How a body looks to one who believes this of it: the ink of its edge, its dashes, and whether it is filled. */
+/** A body's style for a belief. */
 interface Believed {
   readonly ink: Ink
   readonly dash: readonly number[]
@@ -38,7 +41,7 @@ export function addBelieved(shapes: Shape[], input: BelievedInput, node: number,
   if (isMistaken(frame, observer, node)) addTruth(shapes, input, node)
 }
 
-/** What is true, at the side: a cross for a node that is down, a small body for one that is up. */
+/** Adds the actual-state badge: a cross for a node that is down, a small body for one that is up. */
 function addTruth(shapes: Shape[], { frame, places, radius }: BelievedInput, node: number): void {
   const place = places[node] as { x: number; y: number }
   const r = Math.max(3, radius * 0.26)

@@ -1,21 +1,21 @@
 /**
- * The pairs that called lately: each leaves a line behind that fades as it grows old. It fades by whole rounds, and not
- * with every answer that comes back in between, so that the ground of a large cluster stands still most of the time.
+ * The links between nodes that recently exchanged a message. They fade in whole rounds rather than with each
+ * reply, so that a large cluster's background rarely needs repainting.
  */
 import type { Flight } from '../../trace/questions/flight.ts'
 
-/** For how many rounds a call leaves a line behind. */
+/** The number of rounds for which a link stays visible. */
 export const AFTERGLOW_ROUNDS = 2
 
 export interface CallLink {
-  /** The lower of the two. */
+  /** The lower node id. */
   readonly low: number
   readonly high: number
-  /** From 1, in this round, down to 0. */
+  /** 1 in the current round, falling to 0. */
   readonly freshness: number
 }
 
-/** The calls whose lines can still be seen. */
+/** Returns the links that are still visible. */
 export function callsOf(
   flights: readonly Flight[],
   nodes: number,

@@ -1,16 +1,16 @@
-/** A line that is drawn through the cluster divides it into two sides. */
+/** Splits the nodes into two sides along a hand-drawn line. */
 import { polygonContains } from 'd3'
 import type { Point } from '../../draw/point.ts'
 
-/** An end is prolonged in the direction that it had over so many pixels. */
+/** An end is extended in the direction of its last this many pixels. */
 const DIRECTION_PX = 24
-/** A line whose ends meet goes around something. */
+/** A line whose ends are this close is a closed loop. */
 const CLOSED_PX = 40
 const CLOSED_SHARE = 0.2
-/** The way round, far outside the picture, in so many steps. */
+/** The number of segments in the arc that closes an open line. */
 const ROUND_STEPS = 16
 
-/** The nodes on one side of a line, the fewer if there is a difference; null when there is nobody on the other. */
+/** Returns the nodes on the smaller side of the line, or null if all are on one side. */
 export function divide(line: readonly Point[], places: readonly Point[]): readonly number[] | null {
   const around = isClosed(line) ? line : prolonged(line, places)
   if (around === null) return null
@@ -30,7 +30,9 @@ function isClosed(line: readonly Point[]): boolean {
   return distance(first, last) < Math.min(CLOSED_PX, CLOSED_SHARE * length)
 }
 
-/** The line with both ends prolonged to far outside, and closed by a way round the picture. */
+/**
+ * Closes an open line into a polygon, by extending both ends and joining them with an arc around the graph.
+ */
 function prolonged(line: readonly Point[], places: readonly Point[]): readonly Point[] | null {
   const first = line[0]
   const last = line.at(-1)
@@ -44,7 +46,7 @@ function prolonged(line: readonly Point[], places: readonly Point[]): readonly P
   return [start, ...line, end, ...wayRound(end, start, centre)]
 }
 
-/** From an end of a line straight on, away from the rest of it. */
+/** Extends an end of the line outwards by `far`. */
 function outward(end: Point, line: readonly Point[], far: number): Point | null {
   const from = line.find((point) => distance(point, end) >= DIRECTION_PX) ?? line.at(-1)
   const length = from ? distance(from, end) : 0
@@ -52,7 +54,7 @@ function outward(end: Point, line: readonly Point[], far: number): Point | null 
   return { x: end.x + ((end.x - from.x) / length) * far, y: end.y + ((end.y - from.y) / length) * far }
 }
 
-/** Points on a circle around everything, from near one point to near another. */
+/** Returns points on a circle that encloses everything, from one point's angle to the other's. */
 function wayRound(from: Point, to: Point, centre: Point): readonly Point[] {
   const start = Math.atan2(from.y - centre.y, from.x - centre.x)
   const end = Math.atan2(to.y - centre.y, to.x - centre.x)

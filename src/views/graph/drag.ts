@@ -1,18 +1,18 @@
 import { type PointerEvent, useRef } from 'react'
 
-/** What a node's button needs to be dragged, and still be a button when it is only clicked. */
+/** Pointer handlers that make a button draggable and keep it clickable. */
 export interface DragHandlers {
   onPointerDown(event: PointerEvent<HTMLElement>): void
   onPointerMove(event: PointerEvent<HTMLElement>): void
   onPointerUp(event: PointerEvent<HTMLElement>): void
-  /** The system has taken the pointer away, for a gesture of its own. */
+  /** Called when the system takes over the pointer for its own gesture. */
   onPointerCancel(event: PointerEvent<HTMLElement>): void
 }
 
-/** A hand that trembles is no drag. */
+/** Smaller movements count as a click. */
 const SLACK_PX = 5
 
-/** Tells where the pointer drags something to, relative to the element's parent; `ended` says whether it was one. */
+/** Reports drag positions relative to the element's parent. `wasDrag` distinguishes a drag from a click. */
 export function useDrag(moved: (x: number, y: number) => void): DragHandlers & { wasDrag(): boolean } {
   const start = useRef<{ readonly x: number; readonly y: number } | null>(null)
   const dragged = useRef(false)

@@ -1,30 +1,30 @@
-/** Where a message is on its way from node to node. */
+/** Computes a message's position between its sender and its receiver. */
 import type { Point } from '../../draw/point.ts'
 import type { Size } from '../../draw/size.ts'
 import { type Flight, progressOf } from '../../trace/questions/flight.ts'
 import type { Geometry } from './geometry.ts'
 
 export interface WayInput extends Pick<Geometry, 'level' | 'hubs' | 'cards' | 'radius'> {
-  /** Whether the link from one node to another was cut at a tick, so that nothing sent then gets through. */
+  /** Whether the link in this direction was cut at a tick. */
   isCut(from: number, to: number, tick: number): boolean
 }
 
-/** A message on its way, in pixels. */
+/** An in-flight message's position, in pixels. */
 export interface FlightPlace extends Point {
   /** The direction of flight, as a unit vector. */
   readonly dx: number
   readonly dy: number
-  /** How far it has come. */
+  /** The distance travelled. */
   readonly behind: number
 }
 
 /** A message leaves and reaches a node this many radii from its centre. */
 const PORT = 1.5
-/** A message on a link that is cut gets this far. */
+/** The fraction of a cut link that a message travels. */
 const CUT_AT = 0.5
 const POINT: Size = { width: 0, height: 0 }
 
-/** Where a message of a size is at a position. */
+/** Returns where a message of the given size is at a cursor position. */
 export function placeOf(flight: Flight, input: WayInput, position: number, size = POINT): FlightPlace {
   const { from, to, sentTick, isStream } = flight
   const [a, b] = [input.hubs[from] as Point, input.hubs[to] as Point]

@@ -1,15 +1,15 @@
-/** What is followed, in the graph: who has it, over how many hops, and by whose messages. */
+/** Draws the followed update on the graph: who has it, after how many hops, and through which messages. */
 import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
 import type { Infection } from '../../trace/questions/infection.ts'
 import type { Following } from '../follow/followed.ts'
 
-/** Smaller bodies than these have the number of hops where larger ones have their name. */
+/** On smaller bodies the hop count replaces the name. */
 const BADGE_RADIUS = 10
-/** Where on its way a line bears its arrowhead. */
+/** The arrowhead's position, as a fraction of the line. */
 const ARROW_AT = 0.56
 
-/** A line for each message that brought it, from the one who told to the one who was told. */
+/** Adds an arrow from sender to receiver for each message that delivered the update. */
 export function addTree(
   shapes: Shape[],
   { infections }: Following,
@@ -43,7 +43,10 @@ export function addTree(
   }
 }
 
-/** All who were told, those too who have told others and do not have it any more. */
+/**
+ * Returns every infection that has a parent, including those of nodes that passed the update on and have
+ * since lost it.
+ */
 function tellings(infections: readonly (Infection | null)[]): ReadonlySet<Infection> {
   const told = new Set<Infection>()
   for (const infection of infections)
@@ -51,7 +54,7 @@ function tellings(infections: readonly (Infection | null)[]): ReadonlySet<Infect
   return told
 }
 
-/** Over how many hops a node has it: beside its name, or in its place. */
+/** Adds a node's hop count, as a badge or in place of its name. */
 export function addHops(
   shapes: Shape[],
   { hops }: Infection,

@@ -1,4 +1,4 @@
-/** What lies under a pointer in the picture: a message, a node, a link, or the ground. */
+/** Hit testing: finds the message, node or link under the pointer. */
 import { contains } from '../../draw/box.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Flight } from '../../trace/questions/flight.ts'
@@ -7,7 +7,7 @@ import { placeOf } from './flight-way.ts'
 import { RING_REACH } from './geometry.ts'
 import type { SceneInput } from './scene-input.ts'
 
-/** A finger is less exact than a mouse. */
+/** Hit radii. Touch is less precise than a mouse. */
 const MESSAGE_PX = { mouse: 11, touch: 20 }
 const LINK_PX = { mouse: 6, touch: 14 }
 
@@ -64,7 +64,7 @@ function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y)
 }
 
-/** From a point to the nearest point of the segment between two others. */
+/** Returns the distance from a point to the segment from `a` to `b`. */
 function distanceToLine(a: Point, b: Point, { x, y }: Point): number {
   const dx = b.x - a.x
   const dy = b.y - a.y

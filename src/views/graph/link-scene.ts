@@ -1,15 +1,15 @@
-/** The links in the picture: who called lately, and what is cut. */
+/** Draws the links of the graph: recent exchanges and cut links. */
 
 import type { Ink, Line, Shape } from '../../draw/shape.ts'
 import type { CallLink } from './calls.ts'
 import type { SceneInput } from './scene-input.ts'
 
-/** A link that is cut has a hole so wide. */
+/** The width of the gap in a cut link. */
 const HOLE_PX = 18
 const STOP_PX = 6
 const CUT_DASH = [5, 4]
 
-/** A line for each pair that called lately, and a broken one for each link that is cut. */
+/** Adds a line for each recent exchange, and a broken one for each cut link. */
 export function addLinks(shapes: Shape[], input: SceneInput): void {
   // A card's own tether stands for its link, unless that is cut.
   const tethered = input.messages.cards.filter(
@@ -55,7 +55,7 @@ function addLink(shapes: Shape[], input: SceneInput, { low, high, freshness }: C
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1
   const dx = (b.x - a.x) / length
   const dy = (b.y - a.y) / length
-  /** A bar across the link, so far along it. */
+  /** A bar across the link, at a distance along it. */
   const stop = (at: number): Line => {
     const x = a.x + dx * at
     const y = a.y + dy * at
@@ -67,7 +67,7 @@ function addLink(shapes: Shape[], input: SceneInput, { low, high, freshness }: C
   }
   const near = length / 2 - HOLE_PX / 2
   const far = length / 2 + HOLE_PX / 2
-  // The half that nothing leaves is broken; of a link that is cut one way the other half is whole.
+  // Each half is dashed if its node cannot send, so a one-way cut leaves the other half solid.
   shapes.push(
     line(a.x, a.y, a.x + dx * near, a.y + dy * near, there ? CUT_DASH : undefined),
     line(a.x + dx * far, a.y + dy * far, b.x, b.y, back ? CUT_DASH : undefined),

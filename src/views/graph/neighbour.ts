@@ -1,4 +1,4 @@
-/** Which node an arrow key leads to. */
+/** Arrow-key navigation between the graph's nodes. */
 import type { Point } from '../../draw/point.ts'
 
 /** The direction of each arrow key. */
@@ -9,7 +9,7 @@ const WAYS: Readonly<Record<string, Point>> = {
   ArrowDown: { x: 0, y: 1 },
 }
 
-/** The nearest node of those that lie more in the key's direction than beside it; null when there is none. */
+/** Returns the nearest node within 45° of the key's direction, or null. */
 export function neighbourOf(places: readonly Point[], from: number, key: string): number | null {
   const way = WAYS[key]
   const start = places[from]

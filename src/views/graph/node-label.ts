@@ -6,7 +6,7 @@ import { beliefsShown, nameOf } from '../beliefs-shown.ts'
 import { cellInWords } from '../cell-words.ts'
 import { stateInWords } from '../node-state.ts'
 
-/** What a node is called to those who do not see it: what it is, and what is believed of it. */
+/** Returns a node's accessible name: its actual state and the others' beliefs about it. */
 export function labelOf(run: Run, node: number, words: Messages): string {
   const { frame, protocol } = run
   const { observer } = run.looks.get()

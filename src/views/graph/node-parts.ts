@@ -1,9 +1,9 @@
-/** What every node in the picture has, whoever looks at it: a ring and a name. */
+/** Draws a node's belief ring and name. */
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import type { Ink, Label, Shape } from '../../draw/shape.ts'
 import type { SceneInput } from './scene-input.ts'
 
-/** Smaller bodies than these bear no name, unless the node is chosen. */
+/** Smaller bodies show no name unless the node is selected. */
 export const LABEL_RADIUS = 8
 
 /** What the ring shows, clockwise. */

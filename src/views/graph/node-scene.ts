@@ -1,6 +1,6 @@
 /**
- * A node in the picture. As the cluster is: its body is what it is, its ring what the others believe of it. With one
- * node's eyes: body and ring are what that node believes, and where it is wrong a small sign says what is true.
+ * Draws a node. Normally its body is its actual state and its ring is what the others believe. In an
+ * observer's view both show that observer's belief, with a badge where it is wrong.
  */
 import { LEFT, NOT_YET } from '../../core/event.ts'
 import type { Shape } from '../../draw/shape.ts'
@@ -91,14 +91,14 @@ function addRunning(shapes: Shape[], input: SceneInput, node: number): void {
   if (infection) addHops(shapes, infection, place, radius, textScale)
 }
 
-/** A process that is stopped bears the two bars that stop a recording. */
+/** A frozen process shows the pause symbol. */
 function addFrozen(shapes: Shape[], { places, radius }: SceneInput, node: number): void {
   const { x, y } = places[node] as { x: number; y: number }
   shapes.push({ shape: 'circle', x, y, r: radius, fill: 'frozenSoft', ink: 'frozen', width: 2.5, dash: [] })
   addPause(shapes, x, y, radius)
 }
 
-/** No process: killed, gone by itself, or not there yet. */
+/** A node without a process: killed, left, or not yet joined. */
 function addAbsent(shapes: Shape[], { frame, places, radius }: SceneInput, node: number): void {
   const { x, y } = places[node] as { x: number; y: number }
   const reason = frame.reason[node]
@@ -119,7 +119,7 @@ function addAbsent(shapes: Shape[], { frame, places, radius }: SceneInput, node:
   else shapes.push({ shape: 'cross', x, y, size: radius * 0.42, ink: 'alarm', width: 2.5, opacity: 1 })
 }
 
-/** To which side a node would go: A is square, B is round. */
+/** Adds the side that a node is on in the partition being drawn: A is square, B is round. */
 function addSide(
   shapes: Shape[],
   { places, radius, textScale }: SceneInput,

@@ -1,11 +1,11 @@
-/** The small signs that say what is wrong with a node, drawn by hand so that a canvas and an SVG show the same. */
+/** The symbols for a node's state, drawn as shapes so that canvas and SVG output match. */
 import type { Ink, Line, Shape } from '../../draw/shape.ts'
 
 function line(x1: number, y1: number, x2: number, y2: number, width: number, ink: Ink = 'ink'): Line {
   return { shape: 'line', x1, y1, x2, y2, ink, width, opacity: 1 }
 }
 
-/** Two bars: it stands still. */
+/** Two bars: the node is frozen. */
 export function addPause(shapes: Shape[], x: number, y: number, r: number): void {
   const width = Math.max(2, r * 0.26)
   for (const side of [-1, 1]) {
@@ -14,7 +14,7 @@ export function addPause(shapes: Shape[], x: number, y: number, r: number): void
   }
 }
 
-/** An arrow: it has gone by itself. */
+/** An arrow: the node has left. */
 export function addArrow(shapes: Shape[], x: number, y: number, r: number): void {
   const head = r * 0.3
   const tip = x + r * 0.45
@@ -25,13 +25,13 @@ export function addArrow(shapes: Shape[], x: number, y: number, r: number): void
   )
 }
 
-/** A plus: it will join. */
+/** A plus: the node has yet to join. */
 export function addPlus(shapes: Shape[], x: number, y: number, r: number): void {
   const reach = r * 0.4
   shapes.push(line(x - reach, y, x + reach, y, 2, 'soft'), line(x, y - reach, x, y + reach, 2, 'soft'))
 }
 
-/** A clock face: its clock is wrong. */
+/** A clock face: the node's clock is skewed. */
 export function addClock(shapes: Shape[], x: number, y: number, r: number): void {
   shapes.push(
     { shape: 'circle', x, y, r, fill: 'paper', ink: 'ink', width: 1.5, dash: [] },
@@ -40,7 +40,7 @@ export function addClock(shapes: Shape[], x: number, y: number, r: number): void
   )
 }
 
-/** An hourglass: it is slow. */
+/** An hourglass: the node is slow. */
 export function addHourglass(shapes: Shape[], x: number, y: number, r: number): void {
   const w = r * 0.6
   const h = r * 0.85

@@ -39,7 +39,7 @@ export interface Picture extends Pick<Stage, 'pin' | 'release' | 'maxZoom'> {
   /** Paints the run's drawn moment. Returns whether the nodes' buttons have to follow. */
   paint(words: PictureWords, glides: boolean): boolean
   targetAt(at: Point, by: 'mouse' | 'touch'): Target
-  /** Shows to which side each node would go; null shows none. */
+  /** Previews a partition's sides. Null clears the preview. */
   divide(sideA: ReadonlySet<number> | null): void
   /** Outlines the message or link that the pointer is over. */
   point(target: Target | null): void

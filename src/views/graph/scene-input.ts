@@ -1,4 +1,4 @@
-/** All that the graph's picture shows. */
+/** The input of the graph's scene. */
 import type { MessageKind } from '../../core/protocol.ts'
 import type { Box } from '../../draw/box.ts'
 import type { Ink } from '../../draw/shape.ts'
@@ -28,23 +28,23 @@ export interface SceneInput extends Geometry, TableInput, MessageInput {
   readonly messages: PlacedMessages
   /** The protocol's kinds of messages. */
   readonly kinds: readonly MessageKind[]
-  /** Whether so many of them can occur that a letter has to tell their envelopes apart. */
+  /** Whether envelopes need a letter to distinguish the message kinds. */
   readonly lettered: boolean
   readonly ticksPerRound: number
   /** How much larger than usual the page's text is. */
   readonly textScale: number
   readonly names: readonly string[]
-  /** Who called lately. */
+  /** The links of recent exchanges. */
   readonly calls: readonly CallLink[]
   /** The links that were cut one by one. */
   readonly cutLinks: readonly { readonly low: number; readonly high: number }[]
-  /** The nodes of side A, while the cluster is being divided. */
+  /** The nodes on side A while a partition is being drawn. */
   readonly sideA: ReadonlySet<number> | null
   /** What the pointer is over. */
   readonly pointed: Target | null
   readonly selected: number | null
   readonly open: OpenTable | null
-  /** The member about which the selected node's belief is asked. */
+  /** The member of the selected observer–member pair. */
   readonly asked: number | null
   /** The node as which the cluster is viewed. */
   readonly observer: number | null
@@ -57,6 +57,6 @@ export interface SceneInput extends Geometry, TableInput, MessageInput {
   /** The share of its timeout that is left for the first node to miss a silent one; null if none is waiting. */
   leastLeft(node: number): number | null
   inkOf(flight: Flight): Ink
-  /** Whether a message is outlined; left out, none is. */
+  /** Whether to outline a message. Defaults to none. */
   readonly isLit?: ((flight: Flight) => boolean) | undefined
 }

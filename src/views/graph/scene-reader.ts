@@ -1,4 +1,4 @@
-/** Reads from a run all that the graph's picture shows of it at the drawn moment. */
+/** Collects everything that the graph's scene needs from a run at the cursor. */
 import { UNKNOWN } from '../../core/belief.ts'
 import type { Plan } from '../../core/plan.ts'
 import type { Box } from '../../draw/box.ts'

@@ -1,44 +1,44 @@
 /**
- * Moves bodies by d3's forces, a step whenever it is asked to. d3's own simulation does the same and brings a timer and
- * events, which the page's loop makes superfluous and the opening page would wait for.
+ * Steps particles under d3's forces on demand. d3's own simulation brings a timer and events, which the
+ * page's animation loop makes unnecessary and which would enlarge the opening bundle.
  */
 import type { Force, SimulationNodeDatum } from 'd3'
 
-/** What a force moves: it changes how far the body goes in the next step, before friction. */
+/** A body whose velocity the forces change. */
 export interface Particle extends SimulationNodeDatum {
   index: number
   x: number
   y: number
   vx: number
   vy: number
-  /** Where it is kept, whatever pushes it; null where it is free. */
+  /** The pinned position, or null if the body is free. */
   fx: number | null
   fy: number | null
 }
 
-/** What is left of a step after friction. */
+/** The fraction of its velocity that a body keeps in each step. */
 export const AFTER_FRICTION = 0.55
-/** The forces act the less the longer the bodies have been moving, and at last not at all. */
+/** The decay of alpha per step, and the alpha below which the simulation stops. */
 const COOLING = 0.03
 const RESTING = 0.004
 
 export interface Simulation<B extends Particle> {
-  /** Puts these forces in the place of those before; each has its turn in every step. */
+  /** Replaces the forces. Each is applied once per step. */
   apply(forces: readonly Force<B, undefined>[]): void
-  /** Lets the forces act at least so strongly again, from 0 to 1. */
+  /** Raises alpha (0 to 1) to at least this value. */
   warm(alpha: number): void
-  /** Takes a step; false when all is at rest. */
+  /** Advances one step. Returns false once at rest. */
   tick(): boolean
 }
 
-/** A simulation of bodies that are moved in place. */
+/** Creates a simulation that moves `bodies` in place. */
 export function createSimulation<B extends Particle>(bodies: B[]): Simulation<B> {
   let forces: readonly Force<B, undefined>[] = []
   let alpha = 1
   return {
     apply(next) {
       forces = next
-      // d3 asks for dice to part two bodies in the very same place. Any direction will do, and always the same one.
+      // d3 needs a random source to separate coincident bodies. A constant keeps the layout deterministic.
       for (const force of forces) force.initialize?.(bodies, () => 1)
     },
     warm(least) {

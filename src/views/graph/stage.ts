@@ -20,7 +20,7 @@ export interface Zoom extends Point {
 
 export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
 
-/** How the graph is looked at. */
+/** The graph's size, zoom and hover state. */
 export interface Viewport {
   readonly area: Size
   /** How much larger than usual the page's text is. */

@@ -1,9 +1,10 @@
+/** Pointer handling on the graph: hover, selection and context menus. */
 import { type MouseEvent, type PointerEvent, type RefObject, useRef } from 'react'
 import type { Run } from '../../run/run.ts'
 import { middleOf, type Target, usePointing } from '../pointing.ts'
 import type { Picture } from './picture.ts'
 
-/** What the stage of the graph needs so that whatever is drawn on it can be pointed at. */
+/** The pointer handlers of the graph's container. */
 export interface PointerHandlers {
   onPointerDown(event: PointerEvent<HTMLElement>): void
   onPointerMove(event: PointerEvent<HTMLElement>): void
@@ -14,13 +15,13 @@ export interface PointerHandlers {
   onClick(event: MouseEvent<HTMLElement>): void
 }
 
-/** A finger that rests for so long means more than a tap. */
+/** The duration of a long press. */
 const LONG_MS = 500
 const SLACK_PX = 8
 
 /**
- * A right click or a long touch asks for the menu of what lies there; a message or a link, which cannot be chosen, asks
- * for it by any click.
+ * A right click or long press opens the target's menu. Messages and links cannot be selected, so any click
+ * opens theirs.
  */
 export function usePointer(run: Run, picture: RefObject<Picture | null>): PointerHandlers {
   const point = usePointing()
@@ -67,7 +68,7 @@ export function usePointer(run: Run, picture: RefObject<Picture | null>): Pointe
     onContextMenu(event) {
       event.preventDefault()
       letGo()
-      // A key has no place of its own.
+      // A menu opened by keyboard has no pointer position.
       const focused =
         event.button === 2 ? null : event.target instanceof Element ? nodeOf(event.target) : null
       const at = focused === null ? { x: event.clientX, y: event.clientY } : middleOf(event.target as Element)
@@ -87,7 +88,9 @@ export function usePointer(run: Run, picture: RefObject<Picture | null>): Pointe
   }
 }
 
-/** The click that ends a long touch is none, wherever it falls: what the touch has opened may lie under the finger. */
+/**
+ * Suppresses the click that ends a long press, which might otherwise land on the menu that has just opened.
+ */
 function swallowClick(): void {
   const over = new AbortController()
   const { signal } = over
@@ -101,7 +104,7 @@ function swallowClick(): void {
     window.addEventListener(next, () => over.abort(), { capture: true, signal })
 }
 
-/** Where something was pointed at. React's events forget that once they are over. */
+/** A copy of an event's target and position. React clears `currentTarget` after dispatch. */
 interface Spot {
   readonly target: EventTarget
   readonly currentTarget: Element
@@ -113,7 +116,7 @@ function spotOf({ target, currentTarget, clientX, clientY }: Spot): Spot {
   return { target, currentTarget, clientX, clientY }
 }
 
-/** The node whose button an element is. */
+/** Returns the node whose button contains the element, or null. */
 function nodeOf(element: Element): number | null {
   const button = element.closest('.graph-node')
   if (button === null || button.parentElement === null) return null

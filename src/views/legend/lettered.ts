@@ -1,9 +1,9 @@
 import { kindsInUse } from '../../core/protocol.ts'
 
-/** So many kinds are told apart by their shapes alone, if they have different ones. */
+/** Up to this many kinds can be distinguished by shape alone, if their shapes differ. */
 const UNLETTERED_KINDS = 2
 
-/** Whether a letter has to tell the kinds of messages apart that can occur. */
+/** Whether envelopes need a letter to distinguish the message kinds in use. */
 export function isLettered(...inUse: Parameters<typeof kindsInUse>): boolean {
   const kinds = kindsInUse(...inUse)
   const shapes = new Set(kinds.map(({ shape }) => shape))

@@ -1,16 +1,19 @@
-/** What the legend has put out of sight. The run keeps it as names, which live as long as the page. */
+/**
+ * The items that the user has hidden in the legend. The view state stores them by name, for the life of the
+ * page.
+ */
 import { BELIEFS } from '../../core/belief.ts'
 import type { MessageKind } from '../../core/protocol.ts'
 
-/** The name under which nodes that are down are kept. */
+/** The name for nodes that are down. */
 export const MUTED_DOWN = 'down'
 
-/** The name under which a kind of message is kept. A belief goes by its own. */
+/** Returns the name for a message kind. Beliefs use their own names. */
 export function mutedMessage(kind: string): string {
   return `message ${kind}`
 }
 
-/** What is out of sight, as pictures ask for it. */
+/** The hidden items, in the form that scenes need. */
 export interface Muted {
   /** Indexes into BELIEFS. */
   readonly beliefs: ReadonlySet<number>
@@ -19,7 +22,7 @@ export interface Muted {
   readonly down: boolean
 }
 
-/** Reads the names. */
+/** Resolves the stored names. */
 export function mutedOf(names: readonly string[], kinds: readonly MessageKind[]): Muted {
   return {
     beliefs: indexesOf(BELIEFS, (belief) => names.includes(belief)),

@@ -1,4 +1,4 @@
-/** Which states of nodes and links can be seen at the drawn moment, so that the legend need explain no others. */
+/** Finds the node and link states that are visible at the cursor, so that the legend lists only those. */
 import { LEFT, NOT_YET } from '../../core/event.ts'
 import type { Run } from '../../run/run.ts'
 import { isAnyCut } from '../../trace/questions/cut-sides.ts'
@@ -6,7 +6,7 @@ import { aheadMsOf, strideOf } from '../node-state.ts'
 
 export type ShownState = 'frozen' | 'left' | 'absent' | 'slow' | 'clock' | 'cut'
 
-/** The states that can be seen, in the order in which they are explained. */
+/** Returns the visible states, in legend order. */
 export function statesShown(run: Run): readonly ShownState[] {
   const { frame } = run
   const nodes = Array.from({ length: frame.nodes }, (_, node) => node)
