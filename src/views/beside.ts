@@ -1,21 +1,22 @@
+/** Gives a view access to the other run of a comparison. */
 import { createContext } from 'react'
 import type { Run } from '../run/run.ts'
 
-/** A message as it can be found in another run. */
+/** Identifies a message across runs. */
 interface Message {
   readonly from: number
   readonly to: number
   readonly sentTick: number
 }
 
-/** The run that stands beside another in a comparison. */
+/** The other run of a comparison. */
 export interface Beside {
   readonly run: Run
-  /** Says at a node that it is believed to be something else there; null when it is not. */
+  /** Returns the badge for a node about which beliefs differ in the other run, or null. */
   signOf(node: number): string | null
-  /** Whether a message is not sent there. */
+  /** Whether the other run did not send this message. */
   lacks(message: Message): boolean
 }
 
-/** Null where a run is looked at alone. */
+/** Null outside a comparison. */
 export const BesideContext = createContext<Beside | null>(null)

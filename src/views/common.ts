@@ -1,6 +1,6 @@
 /**
- * Two views that are compared are looked at in the same way: what is chosen in one of them is chosen in both, and both have
- * one scale. A view that stands alone has its choices for itself.
+ * Links the two views of a comparison, so that they share their options and scales. A single view has its
+ * own.
  */
 import { createContext, useContext, useEffect, useMemo } from 'react'
 import type { Run } from '../run/run.ts'
@@ -9,10 +9,13 @@ import { useStore } from '../ui/use-store.ts'
 import type { Sort } from './matrix/order.ts'
 import type { Pane } from './space-time/plane.ts'
 
-interface Choices {
+interface ViewOptions {
   /** How the matrix is sorted. */
   readonly sort: Sort
-  /** Which part of the run the lanes show, in the ticks of the first run; null while they go with the cursor. */
+  /**
+   * The visible range of the space-time diagram, in the primary run's ticks. Null while it follows the
+   * cursor.
+   */
   readonly pane: Pane | null
   readonly allLanes: boolean
 }
@@ -20,21 +23,20 @@ interface Choices {
 type Extents = Readonly<Record<string, number>>
 
 export interface Common {
-  readonly choices: Store<Choices>
-  /** How far each scale of a side has to reach. */
+  readonly choices: Store<ViewOptions>
+  /** The extent that each side needs for each scale. */
   readonly extents: Store<Extents>
-  /** Which of the two it is. */
   readonly side: 'here' | 'there'
-  /** The first of the two runs. */
+  /** The primary run. */
   readonly first: Run | null
 }
 
-/** Null where a run is looked at alone. */
+/** Null outside a comparison. */
 export const CommonContext = createContext<Common | null>(null)
 
-/** What two sides have in common, at first. */
+/** Creates the shared state for both sides of a comparison. */
 export function createCommon(first: Run | null = null): readonly [Common, Common] {
-  const choices = createStore<Choices>({ sort: 'id', pane: null, allLanes: false })
+  const choices = createStore<ViewOptions>({ sort: 'id', pane: null, allLanes: false })
   const extents = createStore<Extents>({})
   return [
     { choices, extents, first, side: 'here' },
@@ -42,19 +44,19 @@ export function createCommon(first: Run | null = null): readonly [Common, Common
   ]
 }
 
-/** The choices of a view. */
-export function useChoiceStore(): Store<Choices> {
+/** Returns the store of view options, which is shared in a comparison. */
+export function useChoiceStore(): Store<ViewOptions> {
   const common = useContext(CommonContext)
   const own = useMemo(() => createCommon()[0].choices, [])
   return common?.choices ?? own
 }
 
-/** The run with which a view goes along the time: the first of two, or the one that stands alone. */
+/** Returns the run that drives the time axis: the primary run in a comparison, otherwise `run`. */
 export function useLead(run: Run): Run {
   return useContext(CommonContext)?.first ?? run
 }
 
-/** How far a scale reaches: as far as this view needs it, or as the other one does, if that is further. */
+/** Returns a scale's extent: the larger of what this view and the linked view need. */
 export function useExtent(name: string, needed: number): number {
   const common = useContext(CommonContext)
   const own = useMemo(() => createCommon()[0].extents, [])

@@ -1,21 +1,20 @@
-/** The cluster while it is being divided by hand: the graph takes a line, and the page asks whether it is meant. */
+/** The partition that the user is drawing on the graph, before it is confirmed. */
 import { createContext, useContext } from 'react'
 
 export interface Cutting {
-  /** The nodes of side A; null until a line was drawn. */
+  /** The nodes on side A, or null until a line has been drawn. */
   readonly sideA: ReadonlySet<number> | null
-  /** Side A is these now. */
   divide(sideA: ReadonlySet<number> | null): void
 }
 
-/** Null while nobody wants to divide anything. */
+/** Null unless the user is drawing a partition. */
 export const CuttingContext = createContext<Cutting | null>(null)
 
 export function useCutting(): Cutting | null {
   return useContext(CuttingContext)
 }
 
-/** A node changes sides; before there are any, it is alone on its own. */
+/** Moves a node to the other side. With no sides yet, the node alone forms side A. */
 export function toggled(sideA: ReadonlySet<number> | null, node: number): ReadonlySet<number> {
   const next = new Set(sideA)
   if (!next.delete(node)) next.add(node)

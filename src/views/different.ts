@@ -1,14 +1,14 @@
-/** Where the nodes of two runs that stand beside each other believe different things. */
+/** Compares beliefs between the two runs of a comparison. */
 import { type Frame, isRunning } from '../trace/frame.ts'
 
-/** Whether an observer that runs in both believes another thing of a member here than there. */
+/** Whether an observer that is running in both frames has different beliefs about a member. */
 export function isDifferent(here: Frame, there: Frame, observer: number, member: number): boolean {
   if (observer === member || Math.max(observer, member) >= Math.min(here.nodes, there.nodes)) return false
   if (!isRunning(here, observer) || !isRunning(there, observer)) return false
   return here.beliefs[observer * here.nodes + member] !== there.beliefs[observer * there.nodes + member]
 }
 
-/** How many observers believe another thing of a member here than there. */
+/** Counts the observers whose belief about a member differs between the frames. */
 export function differencesAbout(here: Frame, there: Frame, member: number): number {
   let count = 0
   for (let observer = 0; observer < here.nodes; observer++)

@@ -1,3 +1,4 @@
+/** Maps faults to icons. */
 import type { Fault } from '../core/fault.ts'
 import type { LaterIconName } from '../ui/later-icon.tsx'
 
@@ -22,7 +23,7 @@ const BY_KIND: Readonly<Record<string, LaterIconName>> = {
   flip: 'bit',
 }
 
-/** Of a fault that has no picture of its own, the question that it answers has one. */
+/** Fallback icons by fault category. */
 const BY_QUESTION: Readonly<Record<Fault['question'], LaterIconName>> = {
   life: 'bolt',
   pace: 'slow',
@@ -35,7 +36,6 @@ const BY_QUESTION: Readonly<Record<Fault['question'], LaterIconName>> = {
   none: 'check',
 }
 
-/** The small picture of a fault. */
 export function faultIcon({ kind, question }: Pick<Fault, 'kind' | 'question'>): LaterIconName {
   return (Object.hasOwn(BY_KIND, kind) ? BY_KIND[kind] : undefined) ?? BY_QUESTION[question]
 }

@@ -1,9 +1,9 @@
-/** A view may wish that what it shows of one run is measured over many; the page's shell answers. */
+/** Lets a view ask the shell to open an experiment that repeats the current run with many seeds. */
 import type { Variation } from '../core/change.ts'
 import { createStore } from '../run/store.ts'
 
 export interface MeasureWish {
-  /** What is different in the other half of the runs; null where all are of one kind. */
+  /** The variation applied to half of the runs, or null for none. */
   readonly change: Variation | null
 }
 

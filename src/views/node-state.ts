@@ -1,4 +1,4 @@
-/** What is wrong with the processes that are there: their clocks, and how slow they are. */
+/** The faults that affect a running node: clock skew, slowdown and partitions. */
 import { clockAt, type Pace } from '../core/clock.ts'
 import type { Messages } from '../locales/index.ts'
 import type { Run } from '../run/run.ts'
@@ -6,13 +6,13 @@ import { NO_SIDE } from '../trace/questions/sides.ts'
 import { paceOf, truthInWords } from './moment.ts'
 import { trueSides } from './sides.ts'
 
-/** By how much a node's clock is ahead of the true time, in ms; negative when it is behind. */
-export function aheadMsOf(run: Run, node: number, pace: Pace = paceOf(run)): number {
+/** Returns how far a node's clock is ahead of true time, in ms. Negative if it is behind. */
+export function aheadMsOf(run: Run, node: number, timeBase: Pace = paceOf(run)): number {
   const tick = Math.floor(run.frame.tick)
-  return run.plan.clockOf(node).at(tick) - clockAt(tick, pace)
+  return run.plan.clockOf(node).at(tick) - clockAt(tick, timeBase)
 }
 
-/** What a node is and what is wrong with it, in words. */
+/** Describes a node's actual state and the faults that affect it. */
 export function stateInWords(run: Run, node: number, words: Messages): string {
   const { clock, slow } = signsOf(run, node, words)
   const { signs } = words.graph
@@ -24,22 +24,22 @@ export function stateInWords(run: Run, node: number, words: Messages): string {
   return parts.join(', ')
 }
 
-/** From how many of the others that are up a node is cut off, because no link between their sides is whole. */
+/** Counts the running nodes that a partition separates from this one. */
 export function cutOffFrom(run: Run, node: number): number {
   const sides = trueSides(run)
   if (sides[node] === NO_SIDE) return 0
   return sides.reduce((count, side) => count + Number(side !== NO_SIDE && side !== sides[node]), 0)
 }
 
-/** What is to be said of a node at its shoulder, in a word each; null when it is not so. */
+/** The short badges shown next to a node. Null where one does not apply. */
 export interface Signs {
   readonly clock: string | null
   readonly slow: string | null
-  /** How many believe another thing of it in the run beside this one, if there is one. */
+  /** In a comparison, how many observers have a different belief about the node in the other run. */
   readonly different?: string | null | undefined
 }
 
-/** What is wrong with a node. */
+/** Returns the clock skew and slowdown badges of a node. */
 export function signsOf(run: Run, node: number, { graph }: Messages): Signs {
   if (run.frame.up[node] !== 1) return { clock: null, slow: null }
   const aheadMs = aheadMsOf(run, node)
@@ -50,7 +50,7 @@ export function signsOf(run: Run, node: number, { graph }: Messages): Signs {
   }
 }
 
-/** Of how many ticks a node uses one; 1 for one that is not slow. */
+/** Returns n if the node runs on one tick in n, so 1 at normal speed. */
 export function strideOf(run: Run, node: number): number {
   const { tick } = run.frame
   let every = 1

@@ -1,21 +1,22 @@
+/** The registry of views. */
 import type { ComponentType } from 'react'
 import type { Looks } from '../run/looks.ts'
 import type { Run } from '../run/run.ts'
 import { later } from '../ui/later.tsx'
 import { GraphView } from './graph/GraphView.tsx'
 
-/** Which signs the legend explains; null when there are none, or when the view's own head says what they mean. */
-type Signs = 'all' | 'beliefs' | null
+/** Which symbols the legend explains. Null if there are none or the view explains its own. */
+type LegendKind = 'all' | 'beliefs' | null
 
-/** A way to look at a run: a function of the run and its cursor. */
+/** A view renders a run at its cursor. */
 export interface View {
   readonly name: string
   readonly Component: ComponentType<{ readonly run: Run }>
-  /** Which signs of the legend it shows, always or as it is looked at. */
-  readonly legend: Signs | ((looks: Pick<Looks, 'twin'>) => Signs)
-  /** Whether it scrolls in its place; one that does not draws itself as large as its place is. */
+  /** The legend that the view needs, fixed or depending on the view state. */
+  readonly legend: LegendKind | ((looks: Pick<Looks, 'twin'>) => LegendKind)
+  /** Whether the view scrolls. Otherwise it fills its container. */
   readonly scrolls: boolean
-  /** Whether it stays while another is looked at, because it has places that a person gave to things. */
+  /** Whether the view stays mounted while hidden, to keep positions that the user has set. */
   readonly stays: boolean
 }
 
@@ -26,7 +27,7 @@ const Compare = later(async () => (await import('./compare/CompareView.tsx')).Co
 const Code = later(async () => (await import('./code/CodeView.tsx')).CodeView)
 const Table = later(async () => (await import('./table/TableView.tsx')).TableView)
 
-/** Every view there is; one line adds one. All but the first are fetched when shown. */
+/** All views. Every one but the first is loaded lazily. */
 export const VIEWS: readonly View[] = [
   { name: 'graph', legend: 'all', Component: GraphView, scrolls: false, stays: true },
   { name: 'matrix', legend: 'beliefs', Component: Matrix, scrolls: false, stays: true },
@@ -37,28 +38,27 @@ export const VIEWS: readonly View[] = [
   { name: 'table', legend: null, Component: Table, scrolls: true, stays: false },
 ]
 
-/** What a newcomer sees. */
 export const FIRST_VIEW = VIEWS[0] as View
 
-/** The view that a name means; links may bear names of views that this page does not have. */
+/** Looks up a view by name. Falls back to the default, because links may name unknown views. */
 export function viewOf(name: string): View {
   return VIEWS.find((view) => view.name === name) ?? FIRST_VIEW
 }
 
-/** The view that stands beside the one on the page; null when there is none, or none of that name. */
+/** Returns the second view of a split view, or null if there is none or its name is unknown. */
 export function besideOf({ view, beside }: Pick<Looks, 'view' | 'beside'>): View | null {
   return VIEWS.find(({ name }) => name === beside && name !== viewOf(view).name) ?? null
 }
 
-/** Which signs the legend has to explain for the views on the page. */
-export function legendOf(looks: Pick<Looks, 'view' | 'beside' | 'twin'>): Signs {
+/** Returns the legend that covers all visible views. */
+export function legendOf(looks: Pick<Looks, 'view' | 'beside' | 'twin'>): LegendKind {
   const shown = [viewOf(looks.view), besideOf(looks)].map((view) =>
     typeof view?.legend === 'function' ? view.legend(looks) : view?.legend,
   )
   return shown.find((each) => each === 'all') ?? shown.find((each) => each === 'beliefs') ?? null
 }
 
-/** The view after another, round and round. */
+/** Returns the name of the next view, wrapping around. */
 export function viewAfter(name: string): string {
   return (VIEWS[(VIEWS.indexOf(viewOf(name)) + 1) % VIEWS.length] as View).name
 }

@@ -1,4 +1,7 @@
-/** The wait between a death and its being noticed: how long somebody has not heard of a node that it believes live. */
+/**
+ * Progress towards failure detection: how long observers have not heard from a node that they still believe
+ * live.
+ */
 import { ABSENT, LIVE } from '../core/belief.ts'
 import type { Run } from '../run/run.ts'
 import { isRunning } from '../trace/frame.ts'
@@ -7,23 +10,23 @@ import { trueSides } from './sides.ts'
 import { stampAges } from './stamp.ts'
 
 export interface Silence {
-  /** Who has waited longest, and so will be the first to notice. */
+  /** The observer that has waited longest, and so will detect the failure first. */
   readonly observer: number
-  /** By its own clock. */
+  /** Measured on the observer's clock. */
   readonly silentMs: number
-  /** After so long it holds the node stale. */
+  /** The timeout after which the observer marks the node stale. */
   readonly failMs: number
 }
 
 /**
- * The longest silence about a node among those that believe it live and cannot hear of it, because it does not run or they
- * are cut off from it; null when there are none, or in a protocol in which time alone decides nothing.
+ * Returns the longest silence among observers that believe the node live although it is down or partitioned
+ * from them. Null if there are none, or if the protocol does not detect failures by timeout alone.
  */
 export function silenceAbout(run: Run, node: number): Silence | null {
   const { frame, protocol } = run
   const failMs = run.store.get().scenario.params.tFailMs
   if (!protocol.bySilence || typeof failMs !== 'number') return null
-  // Nearly always no link is cut, and then whoever runs is heard by all.
+  // Fast path: with no link cut, a running node can reach everyone.
   const runs = isRunning(frame, node)
   if (runs && !isAnyCut(run.plan, Math.floor(frame.tick))) return null
   const ageMs = stampAges(run)

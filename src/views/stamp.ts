@@ -1,37 +1,37 @@
-/** What a stamp is and how old it is, in whatever its protocol counts. */
+/** Formats stamps (a protocol's timestamps, heartbeats or incarnation numbers) and computes their age. */
 import type { Declaration } from '../core/protocol.ts'
 import type { Messages } from '../locales/index.ts'
 import type { Run } from '../run/run.ts'
 import type { Frame } from '../trace/frame.ts'
 
-type Counting = Pick<Declaration, 'stamp'>
+type StampKind = Pick<Declaration, 'stamp'>
 
-/** A stamp by itself, for a column: a time, or a number. */
-export function stampInBrief({ stamp: counts }: Counting, stamp: number, { format }: Messages): string {
-  return counts === 'timestamp' ? format.seconds(stamp) : format.number(stamp)
+/** Formats a stamp for a table cell, as a time or a number. */
+export function stampInBrief({ stamp: kind }: StampKind, stamp: number, { format }: Messages): string {
+  return kind === 'timestamp' ? format.seconds(stamp) : format.number(stamp)
 }
 
-/** A stamp with what it is, for a sentence. */
-export function stampInWords({ stamp: counts }: Counting, stamp: number, { stamps }: Messages): string {
-  return stamps[counts].of(stamp)
+/** Formats a stamp with its kind, for use in a sentence. */
+export function stampInWords({ stamp: kind }: StampKind, stamp: number, { stamps }: Messages): string {
+  return stamps[kind].of(stamp)
 }
 
 /**
- * Whether an old stamp says anything: an incarnation stays the same as long as nobody doubts the member, and so does a
- * rumour. Nor does the age of what one is not meant to hear of again.
+ * Whether a stamp's age is meaningful. It is not for incarnation numbers, which change only on suspicion, for
+ * rumours, or where a node hears from only some members.
  */
-export function ages({ stamp: counts, hearsSome }: Pick<Declaration, 'stamp' | 'hearsSome'>): boolean {
-  return hearsSome !== true && (counts === 'timestamp' || counts === 'heartbeat')
+export function ages({ stamp: kind, hearsSome }: Pick<Declaration, 'stamp' | 'hearsSome'>): boolean {
+  return hearsSome !== true && (kind === 'timestamp' || kind === 'heartbeat')
 }
 
 /**
- * How old the stamp of a pair of observer and subject is at the drawn moment, in ms and by the observer's own clocks: a
- * timestamp says so itself, any other is as old as the moment at which the observer learned it.
+ * Returns a function from a pair index to the age of its stamp at the cursor, in ms on the observer's clock.
+ * A timestamp's age follows from its value; other stamps age from when the observer learned them.
  */
 export function stampAges(run: Run, frame: Frame = run.frame): (pair: number) => number {
   const { protocol, plan } = run
   const { nodes, tick, stamps, learnedTicks } = frame
-  /** By observer, as far as somebody has asked. */
+  /** Each observer's current time, computed on demand. */
   const nowMs: number[] = []
   return (pair) => {
     const observer = Math.floor(pair / nodes)

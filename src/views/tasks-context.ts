@@ -1,4 +1,4 @@
-/** How a view leads to the small tasks on the protocol's text: the page opens them; without a page, nothing does. */
+/** Provides the function that opens the coding exercises. The default does nothing. */
 import { createContext } from 'react'
 
 export const TasksContext = createContext<() => void>(() => undefined)

@@ -1,7 +1,8 @@
+/** The tooltip of the canvas views. */
 import './tip.css'
 import { useLayoutEffect, useRef } from 'react'
 
-/** What a tip is about, in pixels of the view that shows it. */
+/** The tooltip's anchor, in the view's pixels. */
 export interface TipPlace {
   readonly x: number
   readonly top: number
@@ -15,17 +16,17 @@ interface Props extends TipPlace {
 const GAP_PX = 6
 
 /**
- * A line about what is under the pointer or has the focus: above it, or below it where there is no room. Those who do not
- * see the view are told the same by the name of the thing.
+ * Shows a line of text above the anchor, or below if it does not fit. Hidden from screen readers, which get
+ * the same text from the target's accessible name.
  */
 export function Tip({ x, top, bottom, children: text }: Props) {
   const tip = useRef<HTMLDivElement>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another text is wider or narrower.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the text determines the width.
   useLayoutEffect(() => {
     const box = tip.current
-    const room = box?.offsetParent
-    if (!box || !room) return
-    const left = Math.max(0, Math.min(x - box.offsetWidth / 2, room.clientWidth - box.offsetWidth))
+    const container = box?.offsetParent
+    if (!box || !container) return
+    const left = Math.max(0, Math.min(x - box.offsetWidth / 2, container.clientWidth - box.offsetWidth))
     const above = top - box.offsetHeight - GAP_PX
     box.style.transform = `translate(${left}px, ${above < 0 ? bottom + GAP_PX : above}px)`
   }, [x, top, bottom, text])

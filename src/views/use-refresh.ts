@@ -1,6 +1,6 @@
 /**
- * A run changes at every frame, and nobody reads numbers that fast. Panels and tables look at it a few times a second,
- * at most, and only when something has changed; so React never stands in the way of the picture.
+ * Throttles React updates. A run changes on every frame, but panels and tables re-render at most a few times
+ * a second, and only after a change, so that they do not slow down the animation.
  */
 import { useSyncExternalStore } from 'react'
 import type { Run } from '../run/run.ts'
@@ -9,20 +9,19 @@ import { useVisible } from '../ui/visible.ts'
 
 interface Refresh {
   watch(watcher: () => void): () => void
-  /** Counts the beats. */
+  /** The number of refreshes so far. */
   beats(): number
 }
 
-const BEAT_MS = 125
-/** Tables of many rows are drawn less often. */
-const SLOW_BEAT_MS = 300
+const REFRESH_MS = 125
+/** Large clusters refresh less often, because their tables are long. */
+const SLOW_REFRESH_MS = 300
 const MANY_NODES = 64
 
 const refreshes = new WeakMap<Run, Refresh>()
 
 /**
- * Renders the component again when the run has moved, a few times a second, while it can be seen; answers with the
- * number of the beat.
+ * Re-renders the component, throttled, when the run changes while it is visible. Returns the refresh count.
  */
 export function useRefresh(run: Run): number {
   const refresh = refreshOf(run)
@@ -34,8 +33,8 @@ function watchNothing(): () => void {
 }
 
 function refreshOf(run: Run): Refresh {
-  const known = refreshes.get(run)
-  if (known) return known
+  const cached = refreshes.get(run)
+  if (cached) return cached
   const refresh = createRefresh(run)
   refreshes.set(run, refresh)
   return refresh
@@ -48,10 +47,10 @@ function createRefresh(run: Run): Refresh {
   let lastMs = Number.NEGATIVE_INFINITY
   let seen: readonly unknown[] = []
 
-  const look = (): void => {
+  const poll = (): void => {
     const nowMs = performance.now()
-    if (nowMs - lastMs < (run.trace.nodes > MANY_NODES ? SLOW_BEAT_MS : BEAT_MS)) return
-    const now = momentOf(run)
+    if (nowMs - lastMs < (run.trace.nodes > MANY_NODES ? SLOW_REFRESH_MS : REFRESH_MS)) return
+    const now = dependenciesOf(run)
     if (now.every((part, i) => part === seen[i])) return
     seen = now
     lastMs = nowMs
@@ -62,7 +61,7 @@ function createRefresh(run: Run): Refresh {
   return {
     watch(watcher) {
       watchers.add(watcher)
-      removePainter ??= addPainter(look)
+      removePainter ??= addPainter(poll)
       return () => {
         watchers.delete(watcher)
         if (watchers.size > 0) return
@@ -74,8 +73,11 @@ function createRefresh(run: Run): Refresh {
   }
 }
 
-/** What a panel can depend on. An act in the past changes the words of rounds that were settled already. */
-function momentOf(run: Run): readonly unknown[] {
+/**
+ * Everything that a panel can depend on. Includes the round's trace words, because an action in the past
+ * rewrites settled rounds.
+ */
+function dependenciesOf(run: Run): readonly unknown[] {
   const { trace, frame } = run
   const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
   return [

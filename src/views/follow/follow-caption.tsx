@@ -13,7 +13,7 @@ interface Props {
   readonly followed: Followed
 }
 
-/** Says which timestamp is being followed, and how far it has come. */
+/** The banner that names the followed update and says how far it has spread. */
 export function FollowCaption({ run, followed }: Props) {
   useRefresh(run)
   const words = useLaterWords()

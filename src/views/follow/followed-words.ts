@@ -1,4 +1,4 @@
-/** What is followed, and how far it has come, in words. */
+/** Describes the followed update and how far it has spread. */
 import type { LaterMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Followed } from '../../run/look-values.ts'
@@ -8,7 +8,7 @@ import { type Infection, type Spread, withinRounds } from '../../trace/questions
 import { oneDecimal } from '../../ui/round-off.ts'
 import { stampInWords } from '../stamp.ts'
 
-/** A stamp, or the next one while it is not made. */
+/** Names the followed stamp, or "the next one" if it has not been created yet. */
 export function followedInWords(
   run: Run,
   { member, stamp, next }: Followed,
@@ -21,7 +21,7 @@ export function followedInWords(
     : words.followed.heading(member, stampInWords(run.protocol, made, words))
 }
 
-/** How many of the nodes that are up have it, and when all do, within how many rounds they got it, as a sentence. */
+/** Says how many running nodes have the update and, once all do, how many rounds that took. */
 export function spreadInWords(run: Run, spread: Spread, { followed }: LaterMessages): string {
   const { frame, trace } = run
   const holders = spread.infections.filter((infection) => infection !== null)
@@ -30,7 +30,7 @@ export function spreadInWords(run: Run, spread: Spread, { followed }: LaterMessa
   return reachInWords(spread, countUp(frame), frame.tick, trace.ticksPerRound, { followed })
 }
 
-/** The same where somebody has it, of so many nodes that are up at a tick. */
+/** Like `describeSpread`, for an update that some node has. `up` is the number of nodes running at `tick`. */
 export function reachInWords(
   { infections, first }: Pick<Spread, 'infections' | 'first'>,
   up: number,
@@ -45,7 +45,7 @@ export function reachInWords(
   return followed.all(up, Math.max(...holders.map((holder) => withinRounds(first, holder, ticksPerRound))))
 }
 
-/** From whom a node has it, and from whom they have it, as a sentence; null for a node that needs none. */
+/** Describes the chain of nodes through which a node got the update. Null if there is nothing to explain. */
 export function causeInWords(
   { infections, first }: Spread,
   node: number,
@@ -62,11 +62,11 @@ export function causeInWords(
   if (infection.hops !== null) return chain
   let root = infection
   while (root.parent) root = root.parent
-  // It may have been told so at its start, or have gone on from what an earlier process left behind.
+  // The root may have had it from its start, or restored it from an earlier process.
   return `${chain} ${root.from < 0 && root.tick >= 0 ? followed.fromStart(nodeName(root.node)) : followed.letGo}`
 }
 
-/** The node, the one who told it, the one who told that one, as far as it is known. */
+/** Returns the node, the node that infected it, and so on, as far back as is known. */
 function chainOf(infection: Infection): number[] {
   const nodes = [infection.node]
   for (let one = infection; one.from >= 0; one = one.parent) {

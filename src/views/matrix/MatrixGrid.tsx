@@ -1,3 +1,4 @@
+/** Keyboard, pointer and screen reader access to the canvas matrix. */
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Pair } from '../../run/look-values.ts'
@@ -6,7 +7,7 @@ import type { Spot } from './geometry.ts'
 
 interface Props {
   readonly nodes: number
-  /** The cell that the keyboard is at: its place in the displayed order, its nodes and what it says. */
+  /** The keyboard's cell: its position in display order, its nodes and its description. */
   readonly spot: Spot
   readonly pair: Pair
   readonly text: string
@@ -14,7 +15,7 @@ interface Props {
   move(spot: Spot): void
   ask(spot: Spot): void
   focus(focused: boolean): void
-  /** The pointer is at a point of the matrix; null when it has left. */
+  /** Reports the pointer's position in the matrix, or null when it leaves. */
   point(at: { readonly x: number; readonly y: number } | null, clicked: boolean): void
 }
 
@@ -28,20 +29,20 @@ const MOVES: Readonly<Record<string, (spot: Spot, last: number, all: boolean) =>
 }
 
 /**
- * What makes the painted matrix a grid for the keyboard and for screen readers. Only the cell that one is at is in the
- * document, with its row and its place: 65 536 of them would help nobody.
+ * An ARIA grid over the canvas. Only the active cell and its row are in the DOM, because there can be 65,536
+ * cells.
  */
 export function MatrixGrid({ nodes, spot, pair, text, asked, move, ask, focus, point }: Props) {
   const { matrix } = useLaterWords()
   const id = `cell-${pair.observer}-${pair.subject}`
-  const press = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.metaKey) return
     if (event.key === 'Enter' || event.key === ' ') ask(spot)
     else {
       const next = MOVES[event.key]?.(spot, nodes - 1, event.ctrlKey)
       if (next === undefined) return
-      const inside = (at: number): number => Math.min(Math.max(at, 0), nodes - 1)
-      move({ row: inside(next.row), column: inside(next.column) })
+      const clampIndex = (at: number): number => Math.min(Math.max(at, 0), nodes - 1)
+      move({ row: clampIndex(next.row), column: clampIndex(next.column) })
     }
     event.preventDefault()
   }
@@ -60,23 +61,23 @@ export function MatrixGrid({ nodes, spot, pair, text, asked, move, ask, focus, p
       aria-rowcount={nodes}
       aria-colcount={nodes + 1}
       aria-activedescendant={id}
-      onKeyDown={press}
+      onKeyDown={onKeyDown}
       onFocus={() => focus(true)}
       onBlur={() => focus(false)}
       onPointerMove={(event) => pointTo(event, false)}
       onPointerLeave={() => point(null, false)}
       onPointerUp={(event) => pointTo(event, true)}
     >
-      {/* biome-ignore lint/a11y/useSemanticElements: the grid is no table. */}
-      {/* biome-ignore lint/a11y/useFocusableInteractive: the grid has the focus, and says which cell it is at. */}
+      {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
+      {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
       <div role="row" className="unseen" aria-rowindex={spot.row + 1}>
-        {/* biome-ignore lint/a11y/useSemanticElements: the grid is no table. */}
-        {/* biome-ignore lint/a11y/useFocusableInteractive: the grid has the focus, and says which cell it is at. */}
+        {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
+        {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
         <span role="rowheader" aria-colindex={1}>
           {nodeName(pair.observer)}
         </span>
-        {/* biome-ignore lint/a11y/useSemanticElements: the grid is no table. */}
-        {/* biome-ignore lint/a11y/useFocusableInteractive: the grid has the focus, and says which cell it is at. */}
+        {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
+        {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
         <span role="gridcell" id={id} key={id} aria-colindex={spot.column + 2} aria-selected={asked}>
           {text}
         </span>

@@ -21,14 +21,14 @@ import { useMatrix } from './use-matrix.ts'
 
 const FIRST: Pair = { observer: 0, subject: 0 }
 
-/** Who believes what of whom: observers down, members across, each cell a belief and the age of its stamp. */
+/** Shows what each observer (row) believes about each member (column). */
 export function MatrixView({ run }: { readonly run: Run }) {
   const nodes = useRun(run, (state) => state.scenario.nodes)
-  // Another number of nodes is another matrix.
-  return <MatrixOf key={nodes} run={run} nodes={nodes} />
+  // Remount when the number of nodes changes.
+  return <SizedMatrix key={nodes} run={run} nodes={nodes} />
 }
 
-function MatrixOf({ run, nodes }: { readonly run: Run; readonly nodes: number }) {
+function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number }) {
   useRefresh(run)
   const words = useLaterWords()
   const asked = useLooks(run, (looks) => looks.pair)
@@ -42,12 +42,12 @@ function MatrixOf({ run, nodes }: { readonly run: Run; readonly nodes: number })
   const cells = useRef<HTMLCanvasElement>(null)
   const marks = useRef<HTMLCanvasElement>(null)
   const names = useMemo(() => Array.from({ length: nodes }, (_, node) => nodeName(node)), [nodes])
-  const looked = hovered ?? (focused ? cursor : null)
-  const around = lensAt ?? looked ?? asked
+  const active = hovered ?? (focused ? cursor : null)
+  const around = lensAt ?? active ?? asked
   const beside = useContext(BesideContext)?.run ?? null
-  const wish = useRef<MatrixWish>({ sort, names, looked, around, focused, beside })
-  wish.current = { sort, names, looked, around, focused: focused && hovered === null, beside }
-  const matrix = useMatrix(run, { stage, cells, marks }, wish)
+  const options = useRef<MatrixWish>({ sort, names, looked: active, around, focused, beside })
+  options.current = { sort, names, looked: active, around, focused: focused && hovered === null, beside }
+  const matrix = useMatrix(run, { stage, cells, marks }, options)
 
   const pairAt = ({ row, column }: Spot): Pair => {
     const order = matrix.current?.order
@@ -57,7 +57,7 @@ function MatrixOf({ run, nodes }: { readonly run: Run; readonly nodes: number })
     const order = matrix.current?.order
     return { row: order?.indexOf(observer) ?? observer, column: order?.indexOf(subject) ?? subject }
   }
-  const ask = (pair: Pair): void => askAbout(run.looks, isSame(pair, asked) ? null : pair)
+  const togglePair = (pair: Pair): void => askAbout(run.looks, isSame(pair, asked) ? null : pair)
   const point = (to: { readonly x: number; readonly y: number } | null, clicked: boolean): void => {
     const geometry = matrix.current?.geometry
     const lens = geometry && lensOver(geometry, around && spotOf(around))
@@ -65,15 +65,15 @@ function MatrixOf({ run, nodes }: { readonly run: Run; readonly nodes: number })
     const spot = inLens ?? (to && geometry ? spotAt(geometry, to.x, to.y) : null)
     setHovered(spot && pairAt(spot))
     if (spot === null) return
-    // While the pointer is in the lens, what it shows stays.
+    // The lens stays put while the pointer is inside it.
     if (!inLens) setLensAt(pairAt(spot))
     if (!clicked) return
     setCursor(pairAt(spot))
-    ask(pairAt(spot))
+    togglePair(pairAt(spot))
   }
-  const shown = looked ?? asked
+  const shown = active ?? asked
   const lead = ages(run.protocol) ? words.matrix.leadAges : words.matrix.lead
-  const place = looked && matrix.current && cellPlace(matrix.current.geometry, spotOf(looked))
+  const anchor = active && matrix.current && cellAnchor(matrix.current.geometry, spotOf(active))
   return (
     <div className="matrix">
       <div className="matrix-head">
@@ -94,17 +94,17 @@ function MatrixOf({ run, nodes }: { readonly run: Run; readonly nodes: number })
             setLensAt(pairAt(spot))
             setCursor(pairAt(spot))
           }}
-          ask={(spot) => ask(pairAt(spot))}
+          ask={(spot) => togglePair(pairAt(spot))}
           focus={setFocused}
           point={point}
         />
-        {place && <Tip {...place}>{beliefInWords(run, looked, words)}</Tip>}
+        {anchor && <Tip {...anchor}>{beliefInWords(run, active, words)}</Tip>}
       </div>
     </div>
   )
 }
 
-function cellPlace({ left, top, cell }: Geometry, { row, column }: Spot): TipPlace {
+function cellAnchor({ left, top, cell }: Geometry, { row, column }: Spot): TipPlace {
   return { x: left + (column + 0.5) * cell, top: top + row * cell, bottom: top + (row + 1) * cell }
 }
 

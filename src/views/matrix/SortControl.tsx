@@ -3,13 +3,13 @@ import { useId } from 'react'
 import { useLaterWords } from '../../ui/words.ts'
 import { SORTS, type Sort } from './order.ts'
 
-interface Props {
+interface SortControlProps {
   readonly sort: Sort
   change(sort: Sort): void
 }
 
-/** In which order the nodes stand. */
-export function SortControl({ sort, change }: Props) {
+/** Selects the order of rows and columns. */
+export function SortControl({ sort, change }: SortControlProps) {
   const { matrix } = useLaterWords()
   const name = useId()
   return (

@@ -4,10 +4,10 @@ import type { Run } from '../../run/run.ts'
 import { paceOf } from '../moment.ts'
 import { ages, stampAges } from '../stamp.ts'
 
-/** In a protocol without a bound of its own, so many rounds without news count as old. */
+/** For protocols without a timeout, a stamp counts as old after this many rounds. */
 const OLD_ROUNDS = 20
 
-/** How old a pair's stamp is at the drawn moment, as a share of the age at which it turns stale. */
+/** Returns a function from a pair index to its stamp's age at the cursor, as a fraction of the timeout. */
 export function ageShares(run: Run): (pair: number) => number {
   if (!ages(run.protocol)) return () => 0
   const oldMs = oldAgeMs(run.store.get().scenario.params, paceOf(run))
@@ -15,7 +15,7 @@ export function ageShares(run: Run): (pair: number) => number {
   return (pair) => ageMs(pair) / oldMs
 }
 
-/** The age from which a stamp counts as old. */
+/** Returns the age at which a stamp counts as old, in ms. */
 export function oldAgeMs({ tFailMs }: Params, { roundMs }: Pace): number {
   return typeof tFailMs === 'number' ? Math.max(1, tFailMs) : OLD_ROUNDS * roundMs
 }

@@ -1,31 +1,31 @@
 /**
- * What a cell of the matrix looks like, as one number: what is believed and how old the stamp is, or what is no belief.
- * Live is filled and pales with age, stale is striped, suspect half filled, removed hollow, dead crossed, unknown a
- * dot: no two of them differ by colour alone.
+ * Encodes a matrix cell's belief and age as one number, its style, and draws it. Live is filled and fades
+ * with age, stale is striped, suspect half filled, removed hollow, dead crossed and unknown a dot, so that
+ * colour is never the only cue.
  */
 import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import type { Ink, Scene, Shape } from '../../draw/shape.ts'
 
-/** How many steps of age can be told apart. */
+/** The number of distinguishable age steps. */
 export const SHADES = 6
-/** What a node says of itself. */
+/** The style of the diagonal, where a node is its own observer. */
 export const SELF = BELIEFS.length * SHADES
-/** Nothing: the observer has ended, or the belief is out of sight. */
+/** The style of an empty cell: the observer is down, or the belief is hidden in the legend. */
 export const NOTHING = SELF + 1
 export const STYLES = NOTHING + 1
 
-/** The style of a belief; `age` is a share of the age at which the next belief is due. */
+/** Returns a belief's style. `age` is a fraction of the time until the next state change. */
 export function styleOf(belief: number, age: number): number {
   const shade = Math.floor(age * SHADES)
   return belief * SHADES + Math.min(Math.max(shade, 0), SHADES - 1)
 }
 
-/** The belief that a style shows; none of a node itself and of nothing. */
+/** Returns a style's belief, or null for the diagonal and for empty cells. */
 export function beliefOf(style: number): number | null {
   return style < SELF ? Math.floor(style / SHADES) : null
 }
 
-/** How much of its ink a style has left. */
+/** Returns a style's opacity, which falls with age. */
 export function strengthOf(style: number): number {
   return 1 - 0.12 * (style % SHADES)
 }
@@ -39,12 +39,11 @@ const INKS: Readonly<Record<number, Ink>> = {
   [UNKNOWN]: 'line',
 }
 
-/** The ink of a belief. */
 export function inkOf(belief: number): Ink {
   return INKS[belief] as Ink
 }
 
-/** The shapes of a cell whose upper left corner stands at a place. */
+/** Returns the shapes of a cell with its top-left corner at (x, y). */
 export function styleShapes(style: number, x: number, y: number, size: number): Scene {
   const belief = beliefOf(style)
   const gap = size >= 8 ? 1 : 0
@@ -125,8 +124,8 @@ export function styleShapes(style: number, x: number, y: number, size: number): 
 }
 
 /**
- * Whether a pixel of a cell that is too small for shapes is inked: the beliefs differ by how much of their cell they
- * fill, down to two pixels.
+ * Whether a pixel is painted in a cell too small for shapes. Each belief has its own fill pattern, down to
+ * cells of two pixels.
  */
 export function isInked(belief: number, x: number, y: number, size: number): boolean {
   switch (belief) {

@@ -1,46 +1,52 @@
-/** Where the matrix and its lens lie in their place. All in CSS pixels; cells begin and end between device pixels. */
+/**
+ * Lays out the matrix and its magnifying lens. Lengths are CSS pixels, with cell edges aligned to device
+ * pixels.
+ */
 import type { Size } from '../../draw/size.ts'
 
 export interface Geometry {
   readonly nodes: number
   readonly cell: number
-  /** The upper left corner of the cells. */
+  /** The top-left corner of the cells. */
   readonly left: number
   readonly top: number
-  /** How long a row of cells is. */
+  /** The length of a row of cells. */
   readonly side: number
   readonly textPx: number
-  /** Null where the cells are large enough to be read and hit. */
+  /** Null if the cells are large enough to read and click. */
   readonly lens: Lens | null
 }
 
 export interface Lens {
   readonly cell: number
-  /** How many cells it shows along each side. */
+  /** The number of cells along each side. */
   readonly cells: number
-  /** Whether it lies over the matrix, because there is no room beside it. */
+  /** Whether the lens overlaps the matrix, for lack of space beside it. */
   readonly over: boolean
-  /** The upper left corner of its cells; where it lies over the matrix, when a cell on the left or the right is looked at. */
+  /**
+   * The top-left corner of its cells. An overlapping lens has one x for cells in the left half and one for
+   * the right half.
+   */
   readonly y: number
   readonly xOfLeft: number
   readonly xOfRight: number
 }
 
-/** A place in the displayed order, along both sides. */
+/** A cell's position in display order. */
 export interface Spot {
   readonly row: number
   readonly column: number
 }
 
 export interface MatrixRoom extends Size {
-  /** Device pixels for each CSS pixel. */
+  /** The device pixel ratio. */
   readonly scale: number
   readonly textScale: number
-  /** Whether it is a finger that has to hit the cells. */
+  /** Whether the pointer is coarse (touch). */
   readonly coarse: boolean
 }
 
-/** Cells that are smaller than this need a lens: to be read, or to be hit by a finger. */
+/** Smaller cells need a lens to be read or touched. */
 const READABLE_PX = 13
 const TOUCHABLE_PX = 28
 const LARGEST_CELL_PX = 56
@@ -50,13 +56,13 @@ const LENS_CELL_PX = 22
 const LENS_TOUCH_PX = 26
 const LENS_CELLS = [11, 9, 7, 5]
 
-/** The geometry of a matrix of so many nodes in a room. */
-export function geometryOf(nodes: number, room: MatrixRoom): Geometry {
-  const { width, height, scale, textScale, coarse } = room
+/** Lays out a matrix of `nodes` rows and columns in a viewport. */
+export function geometryOf(nodes: number, viewport: MatrixRoom): Geometry {
+  const { width, height, scale, textScale, coarse } = viewport
   const textPx = 12 * textScale
   const margin = marginPx(nodes, textPx)
-  const reach = Math.min(width, height) - margin - EDGE_PX
-  const cell = Math.max(1, Math.floor(Math.min(reach / nodes, LARGEST_CELL_PX) * scale)) / scale
+  const available = Math.min(width, height) - margin - EDGE_PX
+  const cell = Math.max(1, Math.floor(Math.min(available / nodes, LARGEST_CELL_PX) * scale)) / scale
   const side = cell * nodes
   const base = { nodes, cell, side, textPx, top: margin }
   const spare = (used: number): number => Math.max(0, Math.floor((width - used) / 2))
@@ -81,32 +87,32 @@ export function geometryOf(nodes: number, room: MatrixRoom): Geometry {
   return { ...base, left, lens: { cell: lensCell, cells, over: false, y: margin, xOfLeft: x, xOfRight: x } }
 }
 
-/** Room for the longest name and the sign of what is true. */
+/** Returns the margin needed for the longest node name and its state symbol. */
 export function marginPx(nodes: number, textPx: number): number {
   return Math.ceil((`n${nodes - 1}`.length * 0.62 + 1.5) * textPx)
 }
 
-/** The cell at a point of the matrix; null beside it. */
+/** Returns the cell at a point, or null outside the matrix. */
 export function spotAt({ left, top, cell, nodes }: Geometry, x: number, y: number): Spot | null {
   const row = Math.floor((y - top) / cell)
   const column = Math.floor((x - left) / cell)
   return row >= 0 && row < nodes && column >= 0 && column < nodes ? { row, column } : null
 }
 
-/** What the lens shows of the matrix, and where, when a cell is looked at. */
+/** The lens's position and the cells that it shows. */
 export interface LensPlace {
   readonly x: number
   readonly y: number
   readonly cell: number
-  /** How many cells along each side; a small matrix has fewer than the lens could show. */
+  /** The number of cells along each side, limited by the size of the matrix. */
   readonly cells: number
   readonly firstRow: number
   readonly firstColumn: number
 }
 
 /**
- * The lens over a cell, kept inside the matrix; null where there is none. While nothing is looked at it shows the
- * beginning, unless it would hide something.
+ * Returns the lens centred on a cell and clamped to the matrix, or null if there is no lens. Without a cell
+ * it shows the first ones, unless it would cover the matrix.
  */
 export function lensOver({ lens, nodes }: Geometry, around: Spot | null): LensPlace | null {
   if (lens === null || (around === null && lens.over)) return null
@@ -117,7 +123,7 @@ export function lensOver({ lens, nodes }: Geometry, around: Spot | null): LensPl
   return { x, y: lens.y, cell: lens.cell, cells, firstRow: first(row), firstColumn: first(column) }
 }
 
-/** The cell at a point of a lens; null beside it. */
+/** Returns the cell at a point, or null outside the lens. */
 export function spotInLens(
   { x, y, cell, cells, firstRow, firstColumn }: LensPlace,
   px: number,

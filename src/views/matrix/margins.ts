@@ -1,14 +1,14 @@
-/** What stands on the margins of the matrix: the nodes' names, and what is true of them. */
+/** Draws the matrix's margins: node names and symbols for their actual state. */
 
 import type { Scene, Shape } from '../../draw/shape.ts'
 import { addPause } from '../graph/node-signs.ts'
 import { type LensPlace, marginPx } from './geometry.ts'
 import type { MatrixInput } from './matrix-input.ts'
 
-/** Names stand at least so many of their heights apart. */
+/** The minimum distance between row labels, in font sizes. */
 const ROW_GAP = 1.1
 
-interface Stretch {
+interface CellWindow {
   readonly x: number
   readonly y: number
   readonly cell: number
@@ -17,35 +17,35 @@ interface Stretch {
   readonly firstColumn: number
 }
 
-/** The names and signs along the whole matrix, or along what a lens shows of it. */
+/** Returns the margins of the whole matrix, or of the lens. */
 export function marginShapes(input: MatrixInput, lens?: LensPlace): Scene {
   const { geometry } = input
   const { left, top, cell, nodes } = geometry
   const whole = { x: left, y: top, cell, cells: nodes, firstRow: 0, firstColumn: 0 }
-  const stretch: Stretch = lens ?? whole
+  const view: CellWindow = lens ?? whole
   const shapes: Shape[] = []
   const widest = marginPx(nodes, geometry.textPx)
-  const behind = lens ? paperBehind(stretch, widest) : []
+  const behind = lens ? paperBehind(view, widest) : []
   const every = {
-    row: Math.ceil((ROW_GAP * geometry.textPx) / stretch.cell),
-    column: Math.ceil((`n${nodes - 1}`.length * 0.68 * geometry.textPx) / stretch.cell),
+    row: Math.ceil((ROW_GAP * geometry.textPx) / view.cell),
+    column: Math.ceil((`n${nodes - 1}`.length * 0.68 * geometry.textPx) / view.cell),
   }
   const { order, selected, observer } = input
-  const standing = [selected, observer].flatMap((node) => (node === null ? [] : [order.indexOf(node)]))
-  /** Names stand at regular distances, and give way to those that must be there. */
+  const highlighted = [selected, observer].flatMap((node) => (node === null ? [] : [order.indexOf(node)]))
+  /** Labels are evenly spaced, but give way to those of highlighted nodes. */
   const isNamed = (at: number, first: number, step: number): boolean => {
-    const near = standing.map((place) => Math.abs(place - first - at))
+    const near = highlighted.map((position) => Math.abs(position - first - at))
     return near.includes(0) || (at % step === 0 && near.every((distance) => distance >= step))
   }
-  for (let at = 0; at < stretch.cells; at++) {
-    addRow(shapes, input, stretch, at, isNamed(at, stretch.firstRow, every.row))
-    addColumn(shapes, input, stretch, at, isNamed(at, stretch.firstColumn, every.column))
+  for (let at = 0; at < view.cells; at++) {
+    addRow(shapes, input, view, at, isNamed(at, view.firstRow, every.row))
+    addColumn(shapes, input, view, at, isNamed(at, view.firstColumn, every.column))
   }
   return [...behind, ...shapes]
 }
 
-/** A lens may lie over the matrix, and must not be read together with it. */
-function paperBehind({ x, y, cell, cells }: Stretch, margin: number): Scene {
+/** A backing that separates the lens from the matrix beneath it. */
+function paperBehind({ x, y, cell, cells }: CellWindow, margin: number): Scene {
   const side = cells * cell + margin
   return [
     {
@@ -62,18 +62,18 @@ function paperBehind({ x, y, cell, cells }: Stretch, margin: number): Scene {
   ]
 }
 
-function addRow(shapes: Shape[], input: MatrixInput, stretch: Stretch, at: number, named: boolean): void {
+function addRow(shapes: Shape[], input: MatrixInput, view: CellWindow, at: number, named: boolean): void {
   const { order, names, geometry, selected, observer, frame } = input
-  const node = order[stretch.firstRow + at] as number
+  const node = order[view.firstRow + at] as number
   const { textPx } = geometry
-  const y = stretch.y + (at + 0.5) * stretch.cell
-  const stands = node === selected || node === observer
-  addSign(shapes, input, node, stretch.x - textPx * 0.65, y, stretch.cell, 'row')
-  if (frame.up[node] !== 1 && stretch.cell >= 7)
+  const y = view.y + (at + 0.5) * view.cell
+  const isHighlighted = node === selected || node === observer
+  addStateSymbol(shapes, input, node, view.x - textPx * 0.65, y, view.cell, 'row')
+  if (frame.up[node] !== 1 && view.cell >= 7)
     shapes.push({
       shape: 'line',
-      x1: stretch.x,
-      x2: stretch.x + stretch.cells * stretch.cell,
+      x1: view.x,
+      x2: view.x + view.cells * view.cell,
       y1: y,
       y2: y,
       ink: 'line',
@@ -82,39 +82,41 @@ function addRow(shapes: Shape[], input: MatrixInput, stretch: Stretch, at: numbe
     })
   if (!named) return
   const text = names[node] ?? ''
-  const x = stretch.x - textPx * 1.3 - (text.length * textPx * 0.6) / 2
+  const x = view.x - textPx * 1.3 - (text.length * textPx * 0.6) / 2
   shapes.push({
     shape: 'label',
     x,
     y: y + textPx * 0.35,
     text,
     size: textPx,
-    weight: stands ? 700 : 400,
-    ink: stands ? 'ink' : 'soft',
+    weight: isHighlighted ? 700 : 400,
+    ink: isHighlighted ? 'ink' : 'soft',
   })
 }
 
-function addColumn(shapes: Shape[], input: MatrixInput, stretch: Stretch, at: number, named: boolean): void {
+function addColumn(shapes: Shape[], input: MatrixInput, view: CellWindow, at: number, named: boolean): void {
   const { order, names, geometry, selected, observer } = input
-  const node = order[stretch.firstColumn + at] as number
+  const node = order[view.firstColumn + at] as number
   const { textPx } = geometry
-  const x = stretch.x + (at + 0.5) * stretch.cell
-  addSign(shapes, input, node, x, stretch.y - textPx * 0.65, stretch.cell, 'column')
+  const x = view.x + (at + 0.5) * view.cell
+  addStateSymbol(shapes, input, node, x, view.y - textPx * 0.65, view.cell, 'column')
   if (!named) return
-  const stands = node === selected || node === observer
+  const isHighlighted = node === selected || node === observer
   shapes.push({
     shape: 'label',
     x,
-    y: stretch.y - textPx * 1.4,
+    y: view.y - textPx * 1.4,
     text: names[node] ?? '',
     size: textPx,
-    weight: stands ? 700 : 400,
-    ink: stands ? 'ink' : 'soft',
+    weight: isHighlighted ? 700 : 400,
+    ink: isHighlighted ? 'ink' : 'soft',
   })
 }
 
-/** What a node is: a body as in the graph; where there is no room for one, a bar at those that are down, a short one at the frozen. */
-function addSign(
+/**
+ * Adds a node's state symbol as in the graph. Small cells get a bar instead: long for down, short for frozen.
+ */
+function addStateSymbol(
   shapes: Shape[],
   { frame, geometry }: MatrixInput,
   node: number,

@@ -1,31 +1,31 @@
-/** All that the matrix's picture shows. */
+/** The input of the matrix scene. */
 import type { Frame } from '../../trace/frame.ts'
 import type { Geometry, Spot } from './geometry.ts'
 
 export interface MatrixInput {
   readonly frame: Frame
-  /** The nodes in the order in which they stand along both sides. */
+  /** The nodes in display order, for both rows and columns. */
   readonly order: Int32Array
-  /** Where a side ends and the next begins, in that order. */
+  /** The display positions at which a new partition side starts. */
   readonly borders: readonly number[]
-  /** A pair's age as a share of the age at which a member becomes stale. */
+  /** Returns a pair's age as a fraction of the timeout. */
   ageOf(pair: number): number
-  /** Beliefs that are out of sight. */
+  /** Beliefs hidden in the legend. */
   readonly muted: ReadonlySet<number>
   readonly geometry: Geometry
   readonly names: readonly string[]
-  /** Nodes, whose row and column stand out. */
+  /** The selected node, whose row and column are outlined. */
   readonly selected: number | null
-  /** The node whose row is looked at alone. */
+  /** The observer whose row is shown alone. */
   readonly observer: number | null
-  /** Cells in the displayed order: the one that was asked about, and the one under the pointer or the keyboard. */
+  /** In display order: the selected cell, and the one under the pointer or keyboard focus. */
   readonly asked: Spot | null
   readonly looked: Spot | null
-  /** The cell around which the lens shows the matrix, where there is one. */
+  /** The cell that the lens is centred on. */
   readonly around: Spot | null
-  /** Whether the keyboard is on the matrix. */
+  /** Whether the matrix has the keyboard focus. */
   readonly focused: boolean
-  /** The frame of the run beside this one; null where there is none. */
+  /** The other run's frame in a comparison, or null. */
   readonly beside: Frame | null
   readonly followed: { readonly member: number; readonly stamp: number } | null
 }

@@ -1,4 +1,4 @@
-/** In which order the nodes stand along both sides of the matrix. */
+/** Sorts the matrix's rows and columns. */
 import { ABSENT } from '../../core/belief.ts'
 import type { Frame } from '../../trace/frame.ts'
 import { NO_SIDE } from '../../trace/questions/sides.ts'
@@ -7,12 +7,12 @@ export const SORTS = ['id', 'age', 'side'] as const
 
 export type Sort = (typeof SORTS)[number]
 
-/** Ages in one band are not told apart, so that a sorted matrix keeps still while nothing much changes. */
+/** Ages are bucketed, so that small changes do not reorder the matrix. */
 const BANDS = 4
 
 /**
- * The nodes in the order in which they stand; `sides` says who is cut off from whom, `ageOf` gives a pair's age as a
- * share of the age of a stale one.
+ * Returns the nodes in display order. `sides` gives each node's partition side, and `ageOf` a pair's age as a
+ * fraction of the timeout.
  */
 export function orderOf(
   frame: Frame,
@@ -26,7 +26,7 @@ export function orderOf(
   return ids.sort((a, b) => (keys[a] as number) - (keys[b] as number) || a - b)
 }
 
-/** Where a new side begins, in the order of the nodes; the dead are one too. */
+/** Returns the positions in `order` at which a new side starts. Nodes that are down form a side too. */
 export function bordersOf(sides: Int32Array, order: Int32Array): readonly number[] {
   const keys = sideKeys(sides)
   const borders: number[] = []
@@ -35,12 +35,12 @@ export function bordersOf(sides: Int32Array, order: Int32Array): readonly number
   return borders
 }
 
-/** The dead stand last. */
+/** Nodes that are down sort last. */
 function sideKeys(sides: Int32Array): Int32Array {
   return sides.map((side) => (side === NO_SIDE ? sides.length : side))
 }
 
-/** How old the others' stamps of a node are on average, in bands; what nobody has is the oldest. */
+/** The bucketed mean age of the stamps that others hold for each node. A missing stamp counts as oldest. */
 function ageKeys({ nodes, up, stamps }: Frame, ageOf: (pair: number) => number): Int32Array {
   return Int32Array.from({ length: nodes }, (_, subject) => {
     let sum = 0

@@ -1,4 +1,4 @@
-/** Reads off a run all that the matrix shows of it at the drawn moment. */
+/** Collects everything that the matrix scene needs from a run at the cursor. */
 import type { Pair } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { mutedOf } from '../legend/muted.ts'
@@ -8,23 +8,23 @@ import type { Geometry, Spot } from './geometry.ts'
 import type { MatrixInput } from './matrix-input.ts'
 import { bordersOf, orderOf, type Sort } from './order.ts'
 
-/** What a person has chosen in the matrix alone. */
+/** The matrix's own view options. */
 export interface MatrixWish {
   readonly sort: Sort
   readonly names: readonly string[]
-  /** The cell under the pointer or the keyboard. */
+  /** The cell under the pointer or keyboard focus. */
   readonly looked: Pair | null
-  /** The cell around which the lens shows the matrix. */
+  /** The cell that the lens is centred on. */
   readonly around: Pair | null
   readonly focused: boolean
-  /** The run with which this one is compared. */
+  /** The other run of a comparison. */
   readonly beside: Run | null
 }
 
-/** The matrix of a run as somebody wishes to see it. */
-export function readMatrix(run: Run, wish: MatrixWish, geometry: Geometry): MatrixInput {
+/** Builds the scene's input from the run and the view options. */
+export function readMatrix(run: Run, options: MatrixWish, geometry: Geometry): MatrixInput {
   const { frame, protocol } = run
-  const { sort, names, focused } = wish
+  const { sort, names, focused } = options
   const { selected, observer, pair, muted, followed } = run.looks.get()
   const ageOf = ageShares(run)
   const sides = sidesShown(run)
@@ -43,9 +43,9 @@ export function readMatrix(run: Run, wish: MatrixWish, geometry: Geometry): Matr
     focused,
     borders: sort === 'side' ? bordersOf(sides, order) : [],
     muted: mutedOf(muted, protocol.messageKinds).beliefs,
-    beside: wish.beside?.frame ?? null,
+    beside: options.beside?.frame ?? null,
     asked: spotOf(pair),
-    looked: spotOf(wish.looked),
-    around: spotOf(wish.around),
+    looked: spotOf(options.looked),
+    around: spotOf(options.around),
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The matrix as data: observers down, members across, each cell what the observer believes of the member and how old
- * its stamp is; on the margins what is true. A pure function of the frame and of what is chosen.
+ * Builds the matrix's scene as a pure function of the frame and the view options. Each cell shows an
+ * observer's belief about a member and its stamp's age; the margins show the actual state.
  */
 import { ABSENT, LIVE } from '../../core/belief.ts'
 import type { Scene, Shape } from '../../draw/shape.ts'
@@ -10,7 +10,7 @@ import { type Geometry, type LensPlace, lensOver } from './geometry.ts'
 import { marginShapes } from './margins.ts'
 import type { MatrixInput } from './matrix-input.ts'
 
-/** Fills in the style of every cell, row by row in the displayed order. */
+/** Writes every cell's style to `styles`, row by row in display order. */
 export function fillStyles(
   { frame, order, ageOf, muted }: Pick<MatrixInput, 'frame' | 'order' | 'ageOf' | 'muted'>,
   styles: Uint8Array,
@@ -18,22 +18,22 @@ export function fillStyles(
   const { nodes, up, beliefs, stamps } = frame
   let at = 0
   for (let row = 0; row < nodes; row++) {
-    const who = order[row] as number
-    const silent = up[who] !== 1
+    const rowNode = order[row] as number
+    const isDown = up[rowNode] !== 1
     for (let column = 0; column < nodes; column++) {
       const subject = order[column] as number
-      const pair = who * nodes + subject
+      const pair = rowNode * nodes + subject
       const belief = beliefs[pair] as number
       let style = NOTHING
-      if (who === subject) style = SELF
-      else if (!silent && !muted.has(belief))
+      if (rowNode === subject) style = SELF
+      else if (!isDown && !muted.has(belief))
         style = styleOf(belief, stamps[pair] === ABSENT ? 0 : belief === LIVE ? ageOf(pair) : ageOf(pair) - 1)
       styles[at++] = style
     }
   }
 }
 
-/** Everything: the cells and what is marked on them. For small cells a run of equal ones is one shape. */
+/** Returns the complete scene, cells and overlay. Runs of equal tiny cells become one shape. */
 export function matrixScene(input: MatrixInput): Scene {
   const { frame, geometry } = input
   const styles = new Uint8Array(frame.nodes * frame.nodes)
@@ -56,7 +56,7 @@ export function matrixScene(input: MatrixInput): Scene {
   return [...shapes, ...markScene(input, styles)]
 }
 
-/** Below this a cell has no room for shapes. */
+/** Whether a cell is too small for shapes. */
 export function isTiny(cellPx: number): boolean {
   return cellPx < 7
 }
@@ -79,13 +79,13 @@ function tinyShapes(style: number, x: number, y: number, width: number, height: 
   ]
 }
 
-/** What lies over the cells: the margins, what is chosen, and the lens. */
+/** Returns the overlay: margins, highlights and the lens. */
 export function markScene(input: MatrixInput, styles: Uint8Array): Scene {
   const { geometry, looked, asked, around, focused, order, observer } = input
   const { left, top, cell, side, nodes } = geometry
   const shapes: Shape[] = []
   const row = observer === null ? -1 : order.indexOf(observer)
-  if (row >= 0) addVeil(shapes, geometry, row)
+  if (row >= 0) dimOtherRows(shapes, geometry, row)
   shapes.push(...marginShapes(input))
   const outline = (x: number, y: number, width: number, height: number, line: number): void => {
     shapes.push({ shape: 'rect', x, y, width, height, fill: null, opacity: 1, ink: 'ink', line })
@@ -99,14 +99,14 @@ export function markScene(input: MatrixInput, styles: Uint8Array): Scene {
   }
   addFollowed(shapes, input)
   addDifferent(shapes, input)
-  const chosen = input.selected === null ? -1 : order.indexOf(input.selected)
-  // A line around a small row must not hide it.
+  const selectedRow = input.selected === null ? -1 : order.indexOf(input.selected)
+  // Outset the outline, so that it does not hide a thin row.
   const out = isTiny(cell) ? 1.5 : 0
   const outlineRow = (row: number, line: number): void =>
     outline(left - out, top + row * cell - out, side + 2 * out, cell + 2 * out, line)
-  if (chosen >= 0 && observer === null) {
-    outlineRow(chosen, isTiny(cell) ? 1 : 1.5)
-    outline(left + chosen * cell - out, top - out, cell + 2 * out, side + 2 * out, 1)
+  if (selectedRow >= 0 && observer === null) {
+    outlineRow(selectedRow, isTiny(cell) ? 1 : 1.5)
+    outline(left + selectedRow * cell - out, top - out, cell + 2 * out, side + 2 * out, 1)
   }
   if (row >= 0) outlineRow(row, 2)
   if (asked) outline(left + asked.column * cell, top + asked.row * cell, cell, cell, 3)
@@ -121,7 +121,7 @@ export function markScene(input: MatrixInput, styles: Uint8Array): Scene {
 }
 
 /** Dims all rows but one. */
-function addVeil(shapes: Shape[], { left, top, cell, side, nodes }: Geometry, row: number): void {
+function dimOtherRows(shapes: Shape[], { left, top, cell, side, nodes }: Geometry, row: number): void {
   for (const [first, rows] of [
     [0, row],
     [row + 1, nodes - row - 1],
@@ -139,7 +139,7 @@ function addVeil(shapes: Shape[], { left, top, cell, side, nodes }: Geometry, ro
     })
 }
 
-/** Who has what is followed: a dot on the cells of its column. */
+/** Adds a dot for each observer that has the followed update. */
 function addFollowed(shapes: Shape[], { frame, order, followed, geometry }: MatrixInput): void {
   if (followed === null) return
   const { left, top, cell, nodes } = geometry
@@ -162,7 +162,7 @@ function addFollowed(shapes: Shape[], { frame, order, followed, geometry }: Matr
   }
 }
 
-/** What is believed differently in the run beside this one: a small square in the corner of the cell. */
+/** Adds a small square to the corner of each cell that differs in the other run. */
 function addDifferent(shapes: Shape[], { frame, order, beside, geometry }: MatrixInput): void {
   if (beside === null) return
   const { left, top, cell, nodes } = geometry
@@ -184,7 +184,7 @@ function addDifferent(shapes: Shape[], { frame, order, beside, geometry }: Matri
     }
 }
 
-/** The cells around the one that is looked at, large enough to be read. */
+/** Adds the lens, which magnifies the cells around the active one. */
 function addLens(
   shapes: Shape[],
   input: MatrixInput,

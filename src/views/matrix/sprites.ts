@@ -1,17 +1,16 @@
-/** The styles of cells, painted once, so that a frame only copies them. */
+/** A sprite sheet of the cell styles, so that a frame only copies pixels. */
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import type { Palette } from '../../draw/palette.ts'
 import { beliefOf, inkOf, isInked, STYLES, strengthOf, styleShapes } from './cell-style.ts'
 import { isTiny } from './scene.ts'
 
 export interface Sprites {
-  /** Paints every style anew, each so many device pixels large. */
+  /** Repaints every style at `cellPx` device pixels. */
   renew(palette: Palette, cellPx: number, scale: number): void
-  /** Copies a style onto a canvas that is empty there. */
+  /** Copies a style to a cleared area of the canvas. */
   draw(context: CanvasRenderingContext2D, style: number, x: number, y: number): void
 }
 
-/** No sprites yet. */
 export function createSprites(): Sprites {
   const canvas = document.createElement('canvas')
   const context = canvas.getContext('2d') as CanvasRenderingContext2D

@@ -6,18 +6,17 @@ import { usePainter, useVisible } from '../../ui/visible.ts'
 import { createMatrix, type Matrix } from './matrix.ts'
 import type { MatrixWish } from './read-matrix.ts'
 
-/** The elements that a matrix needs. */
 export interface MatrixElements {
   readonly stage: RefObject<HTMLDivElement | null>
   readonly cells: RefObject<HTMLCanvasElement | null>
   readonly marks: RefObject<HTMLCanvasElement | null>
 }
 
-/** Keeps a matrix on its canvases while the view is on the page: paints it once a frame, and follows its place's size. */
+/** Mounts a matrix renderer on the canvases, paints once per frame and tracks the container's size. */
 export function useMatrix(
   run: Run,
   { stage, cells, marks }: MatrixElements,
-  wish: RefObject<MatrixWish>,
+  options: RefObject<MatrixWish>,
 ): RefObject<Matrix | null> {
   const matrix = useRef<Matrix | null>(null)
   const visible = useVisible()
@@ -34,8 +33,8 @@ export function useMatrix(
     return offerPicture({ painted: () => matrix.current?.painted() ?? null, canvas: cells.current })
   }, [visible, cells])
   const paint = useCallback(() => {
-    matrix.current?.paint(wish.current)
-  }, [wish])
+    matrix.current?.paint(options.current)
+  }, [options])
   usePainter(paint)
   return matrix
 }

@@ -5,8 +5,8 @@ import type { JudgementNews } from '../../trace/questions/news-lines.ts'
 import { NO_SIDE } from '../../trace/questions/sides.ts'
 
 /**
- * Tells of judgements in the news whether the observer was cut off from whom it judged: it is then right that it does not
- * hear the other, and raises no false alarm.
+ * Returns a test for whether an observer was partitioned from the member that it suspected. Such a suspicion
+ * is not a false positive.
  */
 export function cutOffIn({ plan, news }: Pick<Run, 'plan' | 'news'>): (judgement: JudgementNews) => boolean {
   const sidesAt = cutSidesIn(news, plan)

@@ -1,4 +1,4 @@
-/** What is told in words: the news of a run, and between them the faults that leave no event of their own. */
+/** The feed of the event log: a run's events, merged with the faults that record no event of their own. */
 import { useMemo } from 'react'
 import { actionInWords } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
@@ -12,15 +12,18 @@ import { newsInWords, passingInWords } from './news-words.ts'
 import { useSeenNews } from './seen-news.ts'
 
 export interface NewsFeed {
-  /** In the order of their ticks, as far as they have been shown. */
+  /** In tick order, up to the furthest tick shown. */
   readonly items: readonly NewsItem[]
-  /** Some of them as lines. */
+  /** Groups items into log lines. */
   lines(items: readonly NewsItem[]): readonly NewsLine[]
-  /** A line of them as a sentence, without its full stop. */
+  /** Describes a line as a sentence, without the full stop. */
   say(line: NewsLine): string
 }
 
-/** What has been told so far, a few times a second. The time line needs no faults: its lanes show them. */
+/**
+ * Returns the feed so far, refreshed a few times a second. The timeline does not use it, because its lanes
+ * show the faults.
+ */
 export function useNewsFeed(run: Run): NewsFeed {
   const words = useLaterWords()
   const { news, horizonTick } = useSeenNews(run)
@@ -28,7 +31,7 @@ export function useNewsFeed(run: Run): NewsFeed {
   const faults = useMemo(() => faultNewsOf(spans), [spans])
   const begun = faults.filter(({ tick }) => tick < horizonTick)
   const isCutOff = cutOffIn(run)
-  const say = (line: NewsLine): string => {
+  const describe = (line: NewsLine): string => {
     const [item] = line
     const passing = line.filter(isPassing)
     if (isSome(passing)) return passingInWords(passing, passing.every(isCutOff), words)
@@ -36,7 +39,7 @@ export function useNewsFeed(run: Run): NewsFeed {
     const what = actionInWords(words.faultWords, item.span.action, paceOf(run))
     return item.kind === 'fault-begun' ? what : words.happened.over(what)
   }
-  return { items: merged(begun, news), lines: (items) => linesOf(items, isCutOff), say }
+  return { items: merged(begun, news), lines: (items) => linesOf(items, isCutOff), say: describe }
 }
 
 function isSome<Item>(items: readonly Item[]): items is readonly [Item, ...Item[]] {

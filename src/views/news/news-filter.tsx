@@ -3,29 +3,29 @@ import { nodeName } from '../../locales/node-name.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { NEWS_GROUPS, type NewsGroup, type NewsWish } from './news-kinds.ts'
 
-interface Props {
+interface EventFilterBarProps {
   readonly nodes: number
   readonly wish: NewsWish
-  change(wish: NewsWish): void
+  change(filter: NewsWish): void
 }
 
-/** Which news the list shows: of which kinds, and of which node. */
-export function NewsFilter({ nodes, wish, change }: Props) {
+/** Filters the log by event category and by node. */
+export function NewsFilter({ nodes, wish: filter, change }: EventFilterBarProps) {
   const { newsList } = useLaterWords()
   const toggle = (group: NewsGroup): void => {
-    const groups = new Set(wish.groups)
+    const groups = new Set(filter.groups)
     if (!groups.delete(group)) groups.add(group)
-    change({ ...wish, groups })
+    change({ ...filter, groups })
   }
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and this sends nothing.
+    // biome-ignore lint/a11y/useSemanticElements: the filter is not a form.
     <div className="news-filter" role="group" aria-label={newsList.filter}>
       {NEWS_GROUPS.map((group) => (
         <button
           key={group}
           type="button"
           className="filter"
-          aria-pressed={wish.groups.has(group)}
+          aria-pressed={filter.groups.has(group)}
           onClick={() => toggle(group)}
         >
           {newsList.kinds[group]}
@@ -33,9 +33,9 @@ export function NewsFilter({ nodes, wish, change }: Props) {
       ))}
       <select
         aria-label={newsList.node}
-        value={wish.node ?? ''}
+        value={filter.node ?? ''}
         onChange={(event) =>
-          change({ ...wish, node: event.target.value === '' ? null : Number(event.target.value) })
+          change({ ...filter, node: event.target.value === '' ? null : Number(event.target.value) })
         }
       >
         <option value="">{newsList.everyNode}</option>

@@ -1,10 +1,10 @@
-/** The kinds of news as they are shown: what each looks like, and which belong together. */
+/** Categorises events, picks their icons, and filters them for the event log. */
 import { strikes } from '../../trace/questions/fault-news.ts'
 import { linesOf, type NewsItem, type NewsLine } from '../../trace/questions/news-lines.ts'
 import type { LaterIconName } from '../../ui/later-icon.tsx'
 import { faultIcon } from '../fault-icon.ts'
 
-/** What one can ask for when one asks for less than everything. */
+/** The categories that the log can be filtered by. */
 export const NEWS_GROUPS = ['deaths', 'noticed', 'alarms', 'agreed', 'faults'] as const
 
 export type NewsGroup = (typeof NEWS_GROUPS)[number]
@@ -24,13 +24,11 @@ const ICONS: Readonly<Record<Exclude<NewsItem['kind'], 'fault-begun'>, LaterIcon
   'fault-over': 'check',
 }
 
-/** The small picture of a piece of news. */
 export function iconOf(item: NewsItem): LaterIconName {
   if (item.kind === 'fault-begun') return faultIcon(item.span.fault)
   return 'wrongly' in item && item.wrongly ? 'alarm' : ICONS[item.kind]
 }
 
-/** To which group a piece of news belongs. */
 export function groupOf(item: NewsItem): NewsGroup {
   switch (item.kind) {
     case 'down':
@@ -55,13 +53,13 @@ export function groupOf(item: NewsItem): NewsGroup {
   }
 }
 
-/** Which news are wanted: of these groups, and, unless it is null, of this node. */
+/** Selects events of the given categories and, unless `node` is null, about that node. */
 export interface NewsWish {
   readonly groups: ReadonlySet<NewsGroup>
   readonly node: number | null
 }
 
-/** Whether a piece of news is wanted. What concerns all concerns every node. */
+/** Whether an event passes the filter. Cluster-wide events match every node. */
 export function isWanted(item: NewsItem, { groups, node }: NewsWish): boolean {
   if (!groups.has(groupOf(item))) return false
   if (node === null || item.kind === 'agreed') return true
@@ -70,35 +68,35 @@ export function isWanted(item: NewsItem, { groups, node }: NewsWish): boolean {
   return item.node === node || ('observer' in item && item.observer === node)
 }
 
-/** What a list shows of the news at a position. */
+/** The part of the log that is shown at a tick. */
 export interface Excerpt {
-  /** What happened before the position, the newest first. */
+  /** The lines before the tick, newest first. */
   readonly latest: readonly NewsLine[]
-  /** How many more lines there are. */
+  /** The number of older lines left out. */
   readonly older: number
-  /** How many pieces of news lie ahead, and the first of those. */
+  /** The number of events after the tick, and the first of them. */
   readonly ahead: number
   readonly next: NewsItem | null
 }
 
-/** The wanted news around a position, at most so many lines of those before it. */
+/** Returns up to `limit` matching lines before `tick`, with counts of the rest. */
 export function excerptOf(
   news: readonly NewsItem[],
   tick: number,
-  wish: NewsWish,
-  most: number,
+  filter: NewsWish,
+  limit: number,
   toLines: (items: readonly NewsItem[]) => readonly NewsLine[] = linesOf,
 ): Excerpt {
-  const later = news.findIndex((item) => item.tick >= tick)
-  const now = later < 0 ? news.length : later
-  const ahead = news.slice(now).filter((item) => isWanted(item, wish))
+  const firstAhead = news.findIndex((item) => item.tick >= tick)
+  const now = firstAhead < 0 ? news.length : firstAhead
+  const ahead = news.slice(now).filter((item) => isWanted(item, filter))
   const lines = toLines(news.slice(0, now)).flatMap((line): readonly NewsLine[] => {
-    const [first, ...more] = line.filter((item) => isWanted(item, wish))
+    const [first, ...more] = line.filter((item) => isWanted(item, filter))
     return first === undefined ? [] : [[first, ...more]]
   })
   return {
-    latest: lines.slice(-most).reverse(),
-    older: Math.max(0, lines.length - most),
+    latest: lines.slice(-limit).reverse(),
+    older: Math.max(0, lines.length - limit),
     ahead: ahead.length,
     next: ahead[0] ?? null,
   }

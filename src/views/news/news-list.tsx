@@ -13,8 +13,8 @@ interface Props {
   readonly run: Run
 }
 
-/** So many are shown at first, and so many more each time somebody asks. */
-const PAGE = 40
+/** The number of lines shown at first, and added on each request. */
+const PAGE_SIZE = 40
 
 const EVERYTHING: NewsWish = { groups: new Set(NEWS_GROUPS), node: null }
 
@@ -45,17 +45,17 @@ function hasEvents({ items: [first] }: NewsFeed, { frame }: Run): boolean {
 /** The events up to the cursor, newest first. Each one links to its moment. */
 function EventList({ run, feed: { items, lines, say } }: Props & { readonly feed: NewsFeed }) {
   const { newsList } = useLaterWords()
-  const [wish, setWish] = useState(EVERYTHING)
+  const [filter, setFilter] = useState(EVERYTHING)
   const [pages, setPages] = useState(1)
-  const { latest, older, ahead, next } = excerptOf(items, run.frame.tick, wish, pages * PAGE, lines)
-  const change = (wished: NewsWish): void => {
-    setWish(wished)
+  const { latest, older, ahead, next } = excerptOf(items, run.frame.tick, filter, pages * PAGE_SIZE, lines)
+  const change = (nextFilter: NewsWish): void => {
+    setFilter(nextFilter)
     setPages(1)
   }
   const goTo = (item: NewsItem): void => void run.player.seek(item.tick + 1)
   return (
     <>
-      <NewsFilter nodes={run.trace.nodes} wish={wish} change={change} />
+      <NewsFilter nodes={run.trace.nodes} wish={filter} change={change} />
       {next !== null && (
         <button type="button" className="quiet ahead" title={newsList.aheadTitle} onClick={() => goTo(next)}>
           <Icon name="up" /> {newsList.ahead(ahead)}

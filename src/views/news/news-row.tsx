@@ -7,24 +7,24 @@ import { useLaterWords } from '../../ui/words.ts'
 import { paceOf } from '../moment.ts'
 import { iconOf } from './news-kinds.ts'
 
-interface Props {
+interface EventRowProps {
   readonly run: Run
   readonly line: NewsLine
   say(line: NewsLine): string
   goTo(item: NewsItem): void
 }
 
-/** So many are shown of a line that opens; each of them says much the same. */
+/** An expanded line lists at most this many events, since they are all alike. */
 const MOST_ITEMS = 100
 
-/** One line of the news. It leads to its moment, or, where it stands for several, opens and shows each of them. */
-export function NewsRow({ run, line, say, goTo }: Props) {
+/** One log line. A click seeks to its event or, if the line groups several, expands it. */
+export function NewsRow({ run, line, say, goTo }: EventRowProps) {
   const { format, newsList, news, transport } = useLaterWords()
   const [open, setOpen] = useState(false)
   const [item] = line
-  const pace = paceOf(run)
-  const round = transport.round(roundOf(item.tick, pace))
-  const seconds = format.roughly(clockAt(item.tick, pace))
+  const timeBase = paceOf(run)
+  const round = transport.round(roundOf(item.tick, timeBase))
+  const seconds = format.roughly(clockAt(item.tick, timeBase))
   const several = line.length > 1
   return (
     <li className={item.kind}>
@@ -53,7 +53,7 @@ export function NewsRow({ run, line, say, goTo }: Props) {
   )
 }
 
-/** What tells a piece of news from all others. */
+/** Returns a unique React key for an event. */
 export function keyOf(item: NewsItem): string {
   if ('span' in item) return `${item.kind} ${item.index}`
   return Object.values(item).join(' ')

@@ -4,7 +4,7 @@ import type { PassingNews } from '../../trace/questions/news-lines.ts'
 import { nameOf } from '../beliefs-shown.ts'
 import { endOf } from '../moment.ts'
 
-/** A piece of news as a sentence, without its full stop. */
+/** Describes an event as a sentence, without the full stop. */
 export function newsInWords(item: News, { happened, views }: LaterMessages): string {
   switch (item.kind) {
     case 'down':
@@ -16,14 +16,14 @@ export function newsInWords(item: News, { happened, views }: LaterMessages): str
     case 'goes-on':
       return happened.goesOn(item.node)
     case 'first-noticed':
-      return firstInWords(item, happened)
+      return describeFirstDetection(item, happened)
     case 'all-noticed':
     case 'all-declared':
       return happened.byAll(item.node, item.to === null ? null : nameOf(item.to))
     case 'declared':
       return item.wrongly
         ? happened.falseAlarm(views.believes[nameOf(item.to)](item.observer, item.node))
-        : firstInWords(item, happened)
+        : describeFirstDetection(item, happened)
     case 'false-alarm':
     case 'recovered':
       return passingInWords([item], false, { happened, views })
@@ -32,7 +32,7 @@ export function newsInWords(item: News, { happened, views }: LaterMessages): str
   }
 }
 
-function firstInWords(
+function describeFirstDetection(
   { node, observer, to, tied }: Judged & Tied,
   happened: LaterMessages['happened'],
 ): string {
@@ -40,8 +40,8 @@ function firstInWords(
 }
 
 /**
- * What nodes wrongly believed of others, or believe no longer, as one sentence. Who is cut off from whom he doubts raises
- * no false alarm.
+ * Describes a group of false positives, or their retractions, in one sentence. Suspicion across a partition
+ * is not called a false positive.
  */
 export function passingInWords(
   items: readonly [PassingNews, ...PassingNews[]],
@@ -52,11 +52,11 @@ export function passingInWords(
   const { again, doubted, falseAlarm, cutOff } = happened
   const nodes = new Set(items.map((item) => item.node)).size
   const observers = new Set(items.map((item) => item.observer)).size
-  const said = (one: string, { by, of, all }: typeof doubted): string => {
+  const phrase = (one: string, { by, of, all }: typeof doubted): string => {
     if (nodes === 1) return observers === 1 ? one : of(observers, node)
     return observers === 1 ? by(observer, nodes) : all(nodes)
   }
-  if (kind === 'recovered') return said(again.one(observer, node), again)
-  const what = said(views.believes[nameOf(to)](observer, node), doubted)
+  if (kind === 'recovered') return phrase(again.one(observer, node), again)
+  const what = phrase(views.believes[nameOf(to)](observer, node), doubted)
   return isCut ? cutOff(what) : falseAlarm(what)
 }

@@ -1,30 +1,30 @@
+/** Limits a run's events to those that the user has seen. The simulation runs ahead of the cursor. */
 import type { Run } from '../../run/run.ts'
 import { showAt } from '../../trace/questions/horizon.ts'
 import type { News } from '../../trace/questions/news.ts'
 import { withTies } from '../../trace/questions/news-fold.ts'
 import { useRefresh } from '../use-refresh.ts'
 
-/** The news of a run as far as it has been shown. */
 export interface SeenNews {
   readonly news: readonly News[]
-  /** The furthest tick that was ever shown. What was computed ahead of it is not told. */
+  /** The furthest tick shown so far. Events simulated beyond it stay hidden. */
   readonly horizonTick: number
 }
 
-/** What happened so far, a few times a second. */
+/** Returns the events seen so far, refreshed a few times a second. */
 export function useSeenNews(run: Run): SeenNews {
   useRefresh(run)
   const horizonTick = horizonOf(run)
-  return { news: withTies(run.trace, newsBefore(run.news, horizonTick)), horizonTick }
+  return { news: withTies(run.trace, eventsBefore(run.news, horizonTick)), horizonTick }
 }
 
-/** The furthest tick that was ever shown. */
+/** Returns the furthest tick that the cursor has reached. */
 export function horizonOf({ trace, frame }: Run): number {
   return showAt(trace, frame.tick)
 }
 
-/** News stand in the order of their ticks, and few of them lie ahead. */
-function newsBefore(news: readonly News[], tick: number): readonly News[] {
+/** Searches from the end, because events are in tick order and few lie ahead. */
+function eventsBefore(news: readonly News[], tick: number): readonly News[] {
   let end = news.length
   while (end > 0 && (news[end - 1] as News).tick >= tick) end--
   return end === news.length ? news : news.slice(0, end)

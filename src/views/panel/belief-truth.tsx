@@ -30,7 +30,7 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
   meeting: 'more',
 }
 
-/** The cluster as a whole: how far what its nodes believe is true. */
+/** Shows convergence, undetected failures and false positives for the whole cluster. */
 export function BeliefTruth({ run }: Props) {
   useRefresh(run)
   const { format, views } = useWords()
@@ -56,7 +56,7 @@ export function BeliefTruth({ run }: Props) {
         <span>
           {metrics.condition !== null && !detects
             ? truth.heard(informedIn(frame), metrics.up)
-            : conditionInWords(condition, frame, isCut ? sides : sidesOf(frame), isCut, truth)}
+            : describeCondition(condition, frame, isCut ? sides : sidesOf(frame), isCut, truth)}
         </span>
       </p>
       <dl>
@@ -94,7 +94,7 @@ export function BeliefTruth({ run }: Props) {
   )
 }
 
-function conditionInWords(
+function describeCondition(
   condition: Condition | null,
   frame: Frame,
   sides: Int32Array,

@@ -1,3 +1,4 @@
+/** The tree of a session's branches. */
 import './branch-tree.css'
 import { roundOf } from '../../core/clock.ts'
 import type { LaterMessages } from '../../locales/index.ts'
@@ -12,7 +13,7 @@ interface Props {
   readonly run: Run
 }
 
-/** What a branch is called: the name that somebody gave it, or what made it branch off. */
+/** Returns a branch's user-given name, or else describes the action that created it. */
 export function branchName(branch: Branch, words: LaterMessages): string {
   const { branches } = words.recording
   if (branch.name) return branch.name
@@ -25,7 +26,7 @@ export function branchName(branch: Branch, words: LaterMessages): string {
   )
 }
 
-/** All branches as a small tree; each can be named, and brought back to the page. */
+/** Lists all branches as a tree. Each can be renamed, compared or switched to. */
 export function BranchTree({ run }: Props) {
   const branches = useRun(run, (state) => state.branches)
   return <Branches run={run} branches={branches} parent={null} />
@@ -57,7 +58,7 @@ function BranchRow({ run, branch }: Props & { readonly branch: Branch }) {
   const { ticksPerRound, roundMs } = branch.scenario.params
   const name = branchName(branch, words)
   const isCurrent = branch.id === current
-  // Of the branch on the page it is known only how far it has come, until it is left.
+  // The current branch's `seenTick` is only updated on leaving it, so use the cursor too.
   const seenTick = usePlayer(run, (state) =>
     isCurrent ? Math.max(branch.seenTick, state.cursorTick) : branch.seenTick,
   )

@@ -8,7 +8,7 @@ interface Props {
   readonly node: number
 }
 
-/** How slow a member takes itself to be, where the protocol has members ask themselves that. */
+/** Shows a node's local health score (Lifeguard), if the protocol tracks one. */
 export function HealthLine({ run, node }: Props) {
   const words = useLaterWords()
   const { params } = useRun(run, (state) => state.scenario)

@@ -2,7 +2,7 @@ import type { Run } from '../../run/run.ts'
 import { dueAt, type Flight, isUnderWay } from '../../trace/questions/flight.ts'
 import { flightsBetween } from '../../trace/questions/flights.ts'
 
-/** The messages that are under way at the drawn position, in the order in which they are due. */
+/** Returns the messages in flight at the cursor, in order of arrival. */
 export function messagesUnderWay(run: Run): readonly Flight[] {
   const { trace, frame, shownTick } = run
   const round = Math.floor(shownTick / trace.ticksPerRound)

@@ -1,3 +1,4 @@
+/** The side panel's introduction for first-time visitors. */
 import './intro.css'
 import type { ReactNode } from 'react'
 import { workersFor } from '../../core/shards.ts'
@@ -5,13 +6,12 @@ import { useWords } from '../../ui/words.ts'
 
 interface Props {
   readonly nodes: number
-  /** Opens the first lesson; null while another prompt is on the page. */
+  /** Opens the first lesson. Null while another prompt is shown. */
   readonly learn: (() => void) | null
-  /** What comes next for whoever has begun to learn; left out or false, the first lesson is offered. */
+  /** The next step for a user who has started the lessons. If absent, the first lesson is offered. */
   readonly children?: ReactNode
 }
 
-/** What a newcomer reads first. */
 export function Intro({ nodes, learn, children }: Props) {
   const { intro } = useWords()
   const workers = workersFor(nodes)

@@ -11,14 +11,17 @@ interface Props {
   readonly run: Run
 }
 
-/** Which member that somebody still believes alive has not answered for longest: what SWIM goes by. */
+/**
+ * Shows the member believed alive whose last ack is the oldest. SWIM detects failures by acks, not by stamp
+ * age.
+ */
 export function LastAcked({ run }: Props) {
   useRefresh(run)
   const { views, format } = useWords()
   const { frame, trace, protocol } = run
   const ack = protocol.messageKinds.findIndex(({ name }) => name === 'ack')
   const longest = longestUnacked(trace, frame, ack)
-  const pace = paceOf(run)
+  const timeBase = paceOf(run)
   return (
     <div className={longest === null ? 'calm' : 'oldest'}>
       <dt>{views.truth.lastAcked}</dt>
@@ -27,7 +30,7 @@ export function LastAcked({ run }: Props) {
           views.truth.noneTrusted
         ) : (
           <>
-            {format.seconds(clockAt(frame.tick, pace) - clockAt(longest.tick, pace))}{' '}
+            {format.seconds(clockAt(frame.tick, timeBase) - clockAt(longest.tick, timeBase))}{' '}
             <button type="button" className="quiet" onClick={() => run.looks.set({ selected: longest.node })}>
               {nodeName(longest.node)}
             </button>

@@ -13,7 +13,7 @@ import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
   readonly run: Run
-  /** The sender, and the number that it gave the message. */
+  /** The sender and the message's sequence number. */
   readonly from: number
   readonly seq: number
 }
@@ -42,7 +42,7 @@ export function MessageContent({ run, from, seq }: Props) {
       {rows === null && <p className="note">{words.later.loading}</p>}
       {rows?.length === 0 && <p className="note">{message.empty}</p>}
       {rows !== null && rows.length > 0 && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be within the keyboard's reach.
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
         <div className="entries" tabIndex={0}>
           <table>
             <thead>

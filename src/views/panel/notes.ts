@@ -1,12 +1,15 @@
-/** What SWIM's members note besides what they believe: their own health, and who else accuses a suspect. */
+/**
+ * Reads the extra values that a protocol records per member, such as SWIM's health score and suspicion
+ * confirmations.
+ */
 import type { Declaration } from '../../core/protocol.ts'
 import type { Frame } from '../../trace/frame.ts'
 
-type Noting = Pick<Declaration, 'notes'>
+type WithNotes = Pick<Declaration, 'notes'>
 
-/** An observer's note of a member, by the note's name; null in a protocol that has none of that name. */
+/** Returns an observer's named note about a member, or null if the protocol has no such note. */
 export function noteOf(
-  { notes }: Noting,
+  { notes }: WithNotes,
   frame: Frame,
   name: string,
   observer: number,

@@ -6,28 +6,31 @@ import type { Notice } from '../../trace/questions/notice.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useWords } from '../../ui/words.ts'
 
-interface Props {
+interface DetectionListProps {
   readonly metrics: Metrics
-  /** The moment that they are about. */
+  /** The frame that the metrics describe. */
   readonly frame: Frame
 }
 
-/** A frozen node that was given up is a false alarm, however many agree. */
+/** Declaring a frozen node dead is a false positive, however many observers agree. */
 function iconOf({ truth, noticed, givenUp, observers }: Notice): 'alarm' | 'check' | 'cross' {
   if (truth === 'frozen' && givenUp > 0) return 'alarm'
   return noticed === observers ? 'check' : 'cross'
 }
 
-/** Whoever has said goodbye is no failure. */
+/** A graceful leave is not a failure. */
 function hasLeft({ node, truth }: Notice, { reason }: Frame): boolean {
   return truth === 'down' && reason[node] === LEFT
 }
 
-/** More than these say no more to the eye. */
-const MOST = 4
+/** Further lines are only counted. */
+const MAX_DETECTION_LINES = 4
 
-/** Where belief and truth part: who is down or frozen and noticed by how many, who is doubted though it runs. */
-export function NoticeList({ metrics, frame }: Props) {
+/**
+ * Lists the down or frozen nodes with how many observers have detected them, then the running nodes that are
+ * suspected.
+ */
+export function NoticeList({ metrics, frame }: DetectionListProps) {
   const { truth } = useWords().views
   const { silent, alarms } = metrics
   const lines = [
@@ -45,12 +48,12 @@ export function NoticeList({ metrics, frame }: Props) {
   if (lines.length === 0) return null
   return (
     <ul className="notices">
-      {lines.slice(0, MOST).map(({ key, icon, text }) => (
+      {lines.slice(0, MAX_DETECTION_LINES).map(({ key, icon, text }) => (
         <li key={key} className={icon}>
           <Icon name={icon} /> {text}
         </li>
       ))}
-      {lines.length > MOST && <li>{truth.more(lines.length - MOST)}</li>}
+      {lines.length > MAX_DETECTION_LINES && <li>{truth.more(lines.length - MAX_DETECTION_LINES)}</li>}
     </ul>
   )
 }

@@ -11,7 +11,10 @@ interface Props {
   readonly observer: number
 }
 
-/** Says with whose eyes the cluster is shown, so that nobody takes a belief for the truth. */
+/**
+ * The banner that names the observer whose beliefs are shown, so that they are not mistaken for the actual
+ * state.
+ */
 export function ObserverBanner({ run, observer }: Props) {
   useRefresh(run)
   const words = useLaterWords().observer

@@ -5,12 +5,14 @@ import { oldestTrusted } from '../../trace/questions/metrics.ts'
 import { useWords } from '../../ui/words.ts'
 import { stampAges } from '../stamp.ts'
 
-interface Props {
+interface OldestLiveStampProps {
   readonly run: Run
 }
 
-/** The oldest stamp by which anyone still believes anyone live: how far behind the truth trust may lag. */
-export function OldestTrusted({ run }: Props) {
+/**
+ * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
+ */
+export function OldestTrusted({ run }: OldestLiveStampProps) {
   const { views, format } = useWords()
   const { frame, protocol } = run
   const oldest = oldestTrusted(frame, stampAges(run))

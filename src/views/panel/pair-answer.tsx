@@ -1,3 +1,4 @@
+/** The details of a matrix cell: a belief and the messages that led to it. */
 import './panel-head.css'
 import './pair-answer.css'
 import { ABSENT } from '../../core/belief.ts'
@@ -18,7 +19,7 @@ interface Props {
   readonly pair: Pair
 }
 
-/** What an observer believes of a member, and by which messages it came to know: the answer of the matrix' cell. */
+/** Shows what an observer believes about a member, and the chain of messages that brought the stamp. */
 export function PairAnswer({ run, pair }: Props) {
   useRefresh(run)
   const words = useLaterWords()
@@ -66,7 +67,7 @@ interface HopProps {
   timeOf(tick: number): string
 }
 
-/** One message of the chain; it leads to the moment at which it was read. */
+/** One message of the chain. A click seeks to its delivery. */
 function HopRow({ run, hop, timeOf }: HopProps) {
   const { answer } = useLaterWords()
   const sent = hop.sentTick < 0 ? null : timeOf(hop.sentTick)

@@ -1,3 +1,4 @@
+/** The chart of the accrual failure detector's φ in a node's panel. */
 import './phi-curve.css'
 import type { PhiRules } from '../../core/phi-parameters.ts'
 import type { Run } from '../../run/run.ts'
@@ -15,19 +16,19 @@ interface Props {
 
 const HEIGHT = 84
 const ROUNDS = 48
-/** How far above the threshold a curve is still drawn. */
+/** The top of the y axis, as a multiple of the threshold. */
 const HEADROOM = 1.4
 const MARGIN = { top: 4, bottom: 4, right: 26 }
 const CURVE_HEIGHT = HEIGHT - MARGIN.top - MARGIN.bottom
 
-/** How sure the others are that a node is gone, where the protocol says that by φ. */
+/** Shows how strongly the other nodes suspect a node, for protocols that use φ. */
 export function PhiPanel({ run, node }: Props) {
   const { params } = useRun(run, (state) => state.scenario)
   const rules = phiRules(run.protocol, params)
   return rules && <PhiCurve run={run} node={node} rules={rules} />
 }
 
-/** One curve for each of the others, over the last rounds. */
+/** Draws one curve per observer over the recent rounds. */
 function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
   useRefresh(run)
   const words = useLaterWords()

@@ -2,16 +2,19 @@ import type { PhiRules } from '../../core/phi-parameters.ts'
 import type { SilentSpan } from '../../trace/questions/heard.ts'
 import { type ObserverClock, phiDuring } from './phi.ts'
 
-/** Where a curve is drawn: pixels of a tick and of a φ. */
+/** Scales from ticks and φ values to pixels. */
 export interface PhiScales {
   x(tick: number): number
   y(phi: number): number
 }
 
-/** So many points make a curve between two heartbeats look round. */
-const POINTS = 24
+/** Enough points for a curve between two heartbeats to look smooth. */
+const MAX_POINTS = 24
 
-/** The curve of one observer's φ from one tick to another, as an SVG path: it rises in silence and falls when heard. */
+/**
+ * Returns one observer's φ over a tick range as SVG path data. It rises during silence and drops at each
+ * heartbeat.
+ */
 export function phiPath(
   silences: readonly SilentSpan[],
   fromTick: number,
@@ -26,7 +29,7 @@ export function phiPath(
     const start = Math.max(silence.fromTick, fromTick)
     const end = Math.min(silences[i + 1]?.fromTick ?? untilTick, untilTick)
     if (end < start) return
-    const steps = Math.max(1, Math.min(POINTS, Math.ceil(scales.x(end) - scales.x(start))))
+    const steps = Math.max(1, Math.min(MAX_POINTS, Math.ceil(scales.x(end) - scales.x(start))))
     for (let step = 0; step <= steps; step++) {
       const tick = start + ((end - start) * step) / steps
       const phi = phiDuring(silence, tick, rules, clock)

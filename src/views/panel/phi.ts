@@ -1,4 +1,4 @@
-/** φ between two heartbeats: the trace says what it is computed from, and when a member was heard of. */
+/** Reconstructs φ between heartbeats from the arrival times and interval statistics in the trace. */
 import { ABSENT } from '../../core/belief.ts'
 import type { NodeClock } from '../../core/node-clock.ts'
 import { isReadBy, type Params } from '../../core/parameter.ts'
@@ -15,26 +15,26 @@ export type ObserverClock = Pick<NodeClock, 'at'>
 
 const US_PER_MS = 1000
 
-/** The panel of protocols that note what φ is computed from. */
+/** The panel name declared by protocols that record φ's inputs. */
 export const PHI_PANEL = 'phi'
 
-/** The rules of a protocol with φ; null for any other. */
+/** Returns the φ parameters, or null if the protocol does not use φ. */
 export function phiRules({ panel }: Pick<Declaration, 'panel'>, params: Params): PhiRules | null {
   return panel === PHI_PANEL && isReadBy(params, PHI_PARAMETERS) ? params : null
 }
 
-/** φ as an observer would find it now, on the scale of the threshold; null where it can say nothing. */
+/** Returns φ for a pair at the frame's tick, on the threshold's scale, or null if it is undefined. */
 export function phiIn(frame: Frame, pair: number, rules: PhiRules, clock: ObserverClock): number | null {
   return phiDuring(currentOf(frame, pair), frame.tick, rules, clock)
 }
 
-/** φ in words, with a digit behind the point. */
+/** Formats φ with one decimal place. */
 export function phiInBrief(phi: number | null, { format, members }: LaterMessages): string {
   if (phi === null) return members.none
   return phi === Number.POSITIVE_INFINITY ? '∞' : format.tenths(phi)
 }
 
-/** φ at a moment of a silence, by the observer's clock; null where what it is computed from is not known. */
+/** Returns φ at a tick within a silence, on the observer's clock. Null if its inputs are unknown. */
 export function phiDuring(
   { heardTick, notes }: SilentSpan,
   tick: number,
@@ -48,7 +48,10 @@ export function phiDuring(
   return phi === null ? null : Math.max(0, weighed(phi, rules.form))
 }
 
-/** The silences about a member in a span of rounds, by observers that are up; the last is the one that still goes on. */
+/**
+ * Returns, per running observer, the silences about a member within a span of rounds. The last one is still
+ * open.
+ */
 export function silencesIn(
   frame: Frame,
   trace: Trace,
@@ -60,13 +63,13 @@ export function silencesIn(
   for (let observer = 0; observer < frame.nodes; observer++) {
     const pair = observer * frame.nodes + subject
     if (observer === subject || frame.up[observer] !== 1 || frame.stamps[pair] === ABSENT) continue
-    complete.set(observer, completed(found.get(observer) ?? [], currentOf(frame, pair)))
+    complete.set(observer, completeSilences(found.get(observer) ?? [], currentOf(frame, pair)))
   }
   return complete
 }
 
-/** What goes on now is known from the frame, and so is a note that has not changed in all these rounds. */
-function completed(silences: readonly SilentSpan[], current: SilentSpan): readonly SilentSpan[] {
+/** Completes the list from the frame: the open silence, and any note that did not change within the span. */
+function completeSilences(silences: readonly SilentSpan[], current: SilentSpan): readonly SilentSpan[] {
   const last = silences.at(-1)
   if (last === undefined) return [current]
   const steady = current.notes.map((value, i) => (last.notes[i] === undefined ? value : undefined))

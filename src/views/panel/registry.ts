@@ -1,3 +1,4 @@
+/** The registry of protocol-specific sections in a node's panel. */
 import type { ComponentType } from 'react'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
@@ -11,10 +12,10 @@ interface Props {
 const PhiPanel = later(async () => (await import('./phi-curve.tsx')).PhiPanel)
 const RumourState = later(async () => (await import('./rumour-state.tsx')).RumourState)
 
-/** What a node's panel shows of a protocol, by the name that its declaration gives; one line adds one. */
+/** Keyed by the `panel` name in a protocol's declaration. */
 const PANELS: Readonly<Record<string, ComponentType<Props>>> = { [PHI_PANEL]: PhiPanel, rumour: RumourState }
 
-/** The panel of a name; null where a protocol names none. */
+/** Returns the named section, or null if the protocol declares none. */
 export function panelOf(name: string | undefined): ComponentType<Props> | null {
   return name !== undefined && Object.hasOwn(PANELS, name) ? (PANELS[name] ?? null) : null
 }

@@ -21,7 +21,10 @@ interface Props {
   readonly run: Run
 }
 
-/** A lane for each node, time to the right, messages as arrows; and of a chosen step what it can know of. */
+/**
+ * Shows a lane per node, time to the right and messages as arrows, with the causal past and future of the
+ * selected step.
+ */
 export function SpaceTimeView({ run }: Props) {
   const words = useLaterWords()
   const nodes = useRun(run, (state) => state.scenario.nodes)
@@ -37,15 +40,15 @@ export function SpaceTimeView({ run }: Props) {
   const stepChoices = useChoices(run, picture)
   const { choices, choose } = stepChoices
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: in another branch, or of another cluster, there is no such step.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the step does not exist in another branch or cluster.
   useEffect(() => choose(null), [branch, nodes])
   useEffect(() => {
     if (!canvas.current) return
     const current = createSpaceTimePicture(run, canvas.current, lead, beside)
     picture.current = current
-    const withdraw = offerPicture({ painted: current.painted, canvas: canvas.current })
+    const unregister = offerPicture({ painted: current.painted, canvas: canvas.current })
     return () => {
-      withdraw()
+      unregister()
       picture.current = null
     }
   }, [run, lead, beside])
@@ -55,8 +58,8 @@ export function SpaceTimeView({ run }: Props) {
   const painted = useRef({ choices, names, roundName })
   painted.current = { choices, names, roundName }
   const paint = useCallback(() => {
-    const { choices: now, names: called, roundName: axisLabel } = painted.current
-    picture.current?.paint(now, called, axisLabel)
+    const { choices: now, names: labels, roundName: axisLabel } = painted.current
+    picture.current?.paint(now, labels, axisLabel)
   }, [])
   usePainter(paint)
 
@@ -74,7 +77,7 @@ export function SpaceTimeView({ run }: Props) {
     <section className="space-time">
       <Tools stepChoices={stepChoices} asTable={asTable} setAsTable={setAsTable} />
       {asTable && <StepTable run={run} stepChoices={stepChoices} picture={picture} />}
-      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and this is a picture. */}
+      {/* biome-ignore lint/a11y/useSemanticElements: a diagram is not a form. */}
       <div
         className={asTable ? 'space-time-stage hidden' : 'space-time-stage'}
         ref={stage}

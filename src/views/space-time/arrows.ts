@@ -1,19 +1,19 @@
-/** Messages as arrows from lane to lane; those of one look are drawn at once, for there are thousands. */
+/** Draws messages as arrows between lanes, batched by style because there can be thousands. */
 import type { Ink, Shape } from '../../draw/shape.ts'
 import type { Arrow } from './content.ts'
 import type { Plane } from './plane.ts'
 
 export type ArrowLook = 'faint' | 'plain' | 'lit' | 'follow' | 'past' | 'future'
 
-interface Pen {
+interface Stroke {
   readonly ink: Ink
   readonly width: number
   readonly opacity: number
   readonly dash: readonly number[]
 }
 
-/** From the back to the front. Past and future differ by their dashes, too. */
-const PENS: Readonly<Record<ArrowLook, Pen>> = {
+/** In painting order. Past and future also differ by dash pattern, not only by colour. */
+const STROKES: Readonly<Record<ArrowLook, Stroke>> = {
   faint: { ink: 'soft', width: 1, opacity: 0.22, dash: [] },
   plain: { ink: 'soft', width: 1, opacity: 0.7, dash: [] },
   lit: { ink: 'ink', width: 2, opacity: 0.9, dash: [] },
@@ -22,55 +22,58 @@ const PENS: Readonly<Record<ArrowLook, Pen>> = {
   past: { ink: 'live', width: 2, opacity: 1, dash: [] },
 }
 
-/** Where there are more arrows than these, each has to be fainter for the picture to be read. */
+/** With more arrows than this, plain ones are drawn fainter to keep the diagram legible. */
 const DENSE_ARROWS = 500
 const DENSE_OPACITY = 0.4
 
-function penFor(look: ArrowLook, arrows: number): Pen {
-  const pen = PENS[look]
-  return look === 'plain' && arrows > DENSE_ARROWS ? { ...pen, opacity: DENSE_OPACITY } : pen
+function strokeFor(style: ArrowLook, arrows: number): Stroke {
+  const stroke = STROKES[style]
+  return style === 'plain' && arrows > DENSE_ARROWS ? { ...stroke, opacity: DENSE_OPACITY } : stroke
 }
 
-/** In lanes that are lower, arrows have no heads. */
+/** In thinner lanes, arrows have no heads. */
 const HEAD_LANE_PX = 7
 
-/** Adds the arrows that touch the plane: a full head brings news, a hollow one nothing new, a cross is lost. */
+/**
+ * Adds the visible arrows. A filled head brought an update, a hollow one nothing new, and a cross marks a
+ * lost message.
+ */
 export function addArrows(
   shapes: Shape[],
   arrows: readonly Arrow[],
   plane: Plane,
-  lookOf: (arrow: Arrow) => ArrowLook,
+  styleOf: (arrow: Arrow) => ArrowLook,
 ): void {
   const groups = new Map<ArrowLook, Arrow[]>()
   for (const arrow of arrows) {
     const [low, high] = [Math.min(arrow.from, arrow.to), Math.max(arrow.from, arrow.to)]
     if (high < plane.firstLane || low > plane.lastLane) continue
-    const look = lookOf(arrow)
-    const group = groups.get(look)
+    const style = styleOf(arrow)
+    const group = groups.get(style)
     if (group) group.push(arrow)
-    else groups.set(look, [arrow])
+    else groups.set(style, [arrow])
   }
-  for (const look of Object.keys(PENS) as ArrowLook[]) {
-    const group = groups.get(look)
-    if (group) addGroup(shapes, group, plane, penFor(look, arrows.length))
+  for (const style of Object.keys(STROKES) as ArrowLook[]) {
+    const group = groups.get(style)
+    if (group) addGroup(shapes, group, plane, strokeFor(style, arrows.length))
   }
 }
 
-function addGroup(shapes: Shape[], arrows: readonly Arrow[], plane: Plane, pen: Pen): void {
-  const { ink, opacity } = pen
+function addGroup(shapes: Shape[], arrows: readonly Arrow[], plane: Plane, stroke: Stroke): void {
+  const { ink, opacity } = stroke
   const lines: number[] = []
   const full: number[] = []
   const hollow: number[] = []
   const crosses: number[] = []
-  const head = plane.laneHeight < HEAD_LANE_PX ? 0 : Math.min(3, plane.laneHeight * 0.14) + pen.width
+  const head = plane.laneHeight < HEAD_LANE_PX ? 0 : Math.min(3, plane.laneHeight * 0.14) + stroke.width
   for (const { from, to, sentTick, endTick, isStream, end } of arrows) {
     const [x1, y1, x2, y2] = [plane.xOf(sentTick), plane.yOf(from), plane.xOf(endTick), plane.yOf(to)]
-    if (isStream) addRails(lines, x1, y1, x2, y2, pen.width + RAIL_PX)
+    if (isStream) addRails(lines, x1, y1, x2, y2, stroke.width + RAIL_PX)
     else lines.push(x1, y1, x2, y2)
     if (end === 'lost') addCross(crosses, x2, y2, Math.max(2.5, head))
     else if (head > 0 && end !== 'under-way') addHead(end === 'news' ? full : hollow, x1, y1, x2, y2, head)
   }
-  shapes.push({ shape: 'strokes', points: lines, ...pen })
+  shapes.push({ shape: 'strokes', points: lines, ...stroke })
   if (full.length > 0)
     shapes.push({ shape: 'triangles', points: full, ink, opacity: Math.max(opacity, 0.7), hollow: false })
   if (hollow.length > 0)
@@ -79,7 +82,7 @@ function addGroup(shapes: Shape[], arrows: readonly Arrow[], plane: Plane, pen: 
     shapes.push({ shape: 'strokes', points: crosses, ink: 'alarm', width: 2, opacity: 1, dash: [] })
 }
 
-/** A stream is two lines, so much apart as each is thick and a little more. */
+/** A stream is a double line, whose strokes are their width plus this much apart. */
 const RAIL_PX = 1.5
 
 function addRails(lines: number[], x1: number, y1: number, x2: number, y2: number, apart: number): void {

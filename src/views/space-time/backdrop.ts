@@ -1,4 +1,4 @@
-/** Lanes and arrows, which lie below all that moves: the same scene as long as it looks the same. */
+/** Memoises the static layer: lanes and arrows. */
 import type { Scene } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
 import type { Run } from '../../run/run.ts'
@@ -9,29 +9,29 @@ import type { Past } from './past.ts'
 import { type Pane, planeOf } from './plane.ts'
 import { groundScene } from './scene.ts'
 
-interface Sheet {
+interface Surface {
   readonly names: readonly string[]
   readonly size: Size
   readonly textScale: number
 }
 
 interface Backdrop {
-  sceneOf(content: Content, pane: Pane, chosen: StepName | null, sheet: Sheet): Scene
-  /** Has the next scene made anew, for it does not notice another size or theme by itself. */
+  sceneOf(content: Content, pane: Pane, chosen: StepName | null, sheet: Surface): Scene
+  /** Forces the next scene to be rebuilt. Call it when the size or theme changes. */
   forget(): void
 }
 
-/** The backdrop of a run, in which what the run beside it lacks is lit. */
+/** Creates the static layer, which highlights the messages that the other run did not send. */
 export function createBackdrop(run: Run, past: Past, beside: Beside | null): Backdrop {
-  let madeOf: readonly unknown[] = []
+  let lastInputs: readonly unknown[] = []
   let scene: Scene = []
   return {
     sceneOf(content, pane, chosen, { names, size, textScale }) {
       const { selected, followed } = run.looks.get()
       const cone = chosen && past.coneIn(pane, chosen)
-      const parts = [content, cone, pane.scroll, pane.allLanes, names.length, selected, chosen, followed]
-      if (parts.every((part, i) => part === madeOf[i])) return scene
-      madeOf = parts
+      const inputs = [content, cone, pane.scroll, pane.allLanes, names.length, selected, chosen, followed]
+      if (inputs.every((part, i) => part === lastInputs[i])) return scene
+      lastInputs = inputs
       scene = groundScene({
         plane: planeOf(pane, run.trace.nodes, size, textScale),
         content,
@@ -46,7 +46,7 @@ export function createBackdrop(run: Run, past: Past, beside: Beside | null): Bac
       return scene
     },
     forget() {
-      madeOf = []
+      lastInputs = []
     },
   }
 }

@@ -1,4 +1,4 @@
-/** What happened in a part of a run: each step, and each message with both of its ends. */
+/** Collects the steps and messages within a tick range, for the space-time diagram. */
 import type { Truth } from '../../core/truth.ts'
 import { originalSeq } from '../../trace/message-name.ts'
 import { lanesOf, type PlacedStep, type Posted } from '../../trace/questions/lanes.ts'
@@ -12,11 +12,11 @@ export interface Arrow {
   readonly sentTick: number
   readonly endTick: number
   readonly isStream: boolean
-  /** What became of it; a message that is not read within the settled rounds is under way. */
+  /** The message's fate. One that is not delivered within the settled rounds is still in flight. */
   readonly end: 'news' | 'old' | 'lost' | 'under-way'
 }
 
-/** From when to when a process was there. */
+/** The ticks during which a process existed. */
 export interface Life {
   readonly fromTick: number
   readonly toTick: number
@@ -28,11 +28,11 @@ export interface FrozenSpan extends Life {
 
 export interface Content {
   readonly arrows: readonly Arrow[]
-  /** In the trace's one fixed order. */
+  /** In the trace's total order. */
   readonly steps: readonly PlacedStep[]
-  /** By node, in their order. */
+  /** Per node, in time order. */
   readonly lives: readonly (readonly Life[])[]
-  /** When a node was frozen. */
+  /** The intervals during which a node was frozen. */
   readonly pauses: readonly FrozenSpan[]
 }
 
@@ -41,11 +41,11 @@ export interface ContentOptions {
   readonly news: readonly News[]
   readonly fromTick: number
   readonly toTick: number
-  /** A message is under way for so many rounds, at most. */
+  /** The longest time that a message can be in flight, in rounds. */
   readonly flightRounds: number
 }
 
-/** Collects what is to be seen between two ticks. */
+/** Collects everything visible between two ticks. */
 export function contentOf({ trace, news, fromTick, toTick, flightRounds }: ContentOptions): Content {
   const { ticksPerRound, rounds, nodes } = trace
   const first = Math.max(0, Math.floor(fromTick / ticksPerRound))
@@ -53,7 +53,7 @@ export function contentOf({ trace, news, fromTick, toTick, flightRounds }: Conte
   const steps: PlacedStep[] = []
   const sends = new Map<string, { readonly from: number; readonly tick: number; readonly posted: Posted }>()
   const ends = new Map<string, { readonly tick: number; readonly to: number; readonly end: Arrow['end'] }>()
-  /** When a message is to arrive that somebody moved or made on the way. */
+  /** The arrival times of messages that a fault delayed, redirected or duplicated. */
   const dues = new Map<string, { readonly tick: number; readonly to: number }>()
   for (
     let round = Math.max(0, first - flightRounds);
@@ -90,7 +90,7 @@ export function contentOf({ trace, news, fromTick, toTick, flightRounds }: Conte
       arrows.push({ from, to, seq, sentTick, endTick: tick, isStream, end })
   }
   for (const [key, { from, tick, posted }] of sends) add(key, from, posted.seq, tick, posted)
-  // A copy that somebody made of a message under way was never sent.
+  // A duplicate made in flight has no send event of its own.
   for (const [key, { tick, to }] of new Map([...dues, ...ends])) {
     const [from, seq] = key.split(' ').map(Number) as [number, number]
     const sent = sends.has(key) ? undefined : sends.get(`${from} ${originalSeq(seq)}`)
@@ -101,7 +101,7 @@ export function contentOf({ trace, news, fromTick, toTick, flightRounds }: Conte
   return { arrows, steps, lives: livesOf(news, up, endTick), pauses: pausesOf(news, nodes, endTick) }
 }
 
-/** When each process was there, by the news. */
+/** Derives each node's lifetimes from the events. */
 function livesOf(news: readonly News[], up: Uint8Array, endTick: number): Life[][] {
   const lives: Life[][] = Array.from(up, () => [])
   const since: (number | null)[] = Array.from(up, (one) => (one === 1 ? 0 : null))
@@ -118,7 +118,7 @@ function livesOf(news: readonly News[], up: Uint8Array, endTick: number): Life[]
   return lives
 }
 
-/** When each node stood still, by the news; one that ends is not frozen any more. */
+/** Derives the frozen intervals from the events. Going down ends a freeze. */
 function pausesOf(news: readonly News[], nodes: number, endTick: number): FrozenSpan[] {
   const pauses: FrozenSpan[] = []
   const since: (number | null)[] = new Array<number | null>(nodes).fill(null)
@@ -135,7 +135,7 @@ function pausesOf(news: readonly News[], nodes: number, endTick: number): Frozen
   return pauses
 }
 
-/** What a node is at a tick. */
+/** Returns whether a node is up, frozen or down at a tick. */
 export function truthAt({ lives, pauses }: Content, node: number, tick: number): Truth {
   const holds = ({ fromTick, toTick }: Life): boolean => tick >= fromTick && tick < toTick
   if (lives[node]?.some(holds) !== true) return 'down'

@@ -1,4 +1,4 @@
-/** What stands out on a lane: that a process ended or began, and what a node made of another. */
+/** The marks on a lane: a process starting or stopping, and its belief changes about other members. */
 import { DEAD, isDoubt, LIVE, REMOVED, STALE, SUSPECT } from '../../core/belief.ts'
 import { CRASHED, LEFT, QUIT } from '../../core/event.ts'
 import { verdictOn } from '../../core/truth.ts'
@@ -11,9 +11,9 @@ import type { Plane } from './plane.ts'
 export interface EventMark {
   readonly node: number
   readonly tick: number
-  /** Says what it is; the view's foot explains the letters. */
+  /** The mark's symbol, explained in the view's legend. */
   readonly letter: string
-  /** Of a judgement, who is judged. */
+  /** For a belief change, the member that it is about. */
   readonly subject: number | null
   readonly isFalseAlarm: boolean
   readonly ink: Ink
@@ -28,12 +28,12 @@ export const BELIEF_SIGNS: Readonly<Record<number, { readonly letter: string; re
   [DEAD]: { letter: 'D', ink: 'dead' },
 }
 
-/** Why a process ended, by an index into REASONS; most were killed. */
+/** Symbols by index into REASONS. The default is K, for killed. */
 const DOWN_LETTERS: Readonly<Record<number, string>> = { [CRASHED]: 'C', [LEFT]: 'X', [QUIT]: 'Q' }
 
 /**
- * The marks of some content. That a node hears of another for the first time is no judgement worth one; who is cut off
- * from whom it doubts raises no false alarm.
+ * Returns the marks for the content. First hearing of a member gets no mark, and suspicion across a partition
+ * is not a false positive.
  */
 export function marksOf(
   content: Content,
@@ -53,33 +53,33 @@ export function marksOf(
       marks.push({ node, tick, letter: DOWN_LETTERS[step.reason] ?? 'K', ink: 'alarm', ...event })
     if (kind === 'up' && tick > 0) marks.push({ node, tick, letter: 'U', ink: 'ink', ...event })
     for (const { subject, from, to } of step.judged) {
-      const sign = BELIEF_SIGNS[to]
-      if (!sign || !(isDoubt(to) || isDoubt(from))) continue
+      const symbol = BELIEF_SIGNS[to]
+      if (!symbol || !(isDoubt(to) || isDoubt(from))) continue
       const isFalseAlarm =
         verdictOn(truthAt(content, subject, tick), to) === 'false-alarm' &&
         !isCutOff({ tick, observer: node, node: subject })
-      marks.push({ node, tick, subject, isFalseAlarm, ...sign })
+      marks.push({ node, tick, subject, isFalseAlarm, ...symbol })
     }
   }
   return marks.sort((a, b) => a.tick - b.tick)
 }
 
-/** Lanes that are lower have no room for a letter. */
+/** Thinner lanes have no room for a letter. */
 const LETTER_LANE_PX = 11
 const WIDE_LETTER = 0.62
 
-/** Marks of one lane that have no room beside each other, and so share a box. */
+/** Overlapping marks on one lane, which share a box. */
 interface Group {
   readonly x: number
   readonly first: EventMark
   count: number
-  /** Null when they are of several kinds. */
+  /** Null if the marks are of different kinds. */
   letter: string | null
   ink: Ink
   isFalseAlarm: boolean
 }
 
-/** Puts the marks before a tick on the plane, faint when something else is to be looked at. */
+/** Adds the marks before `beforeTick`. A lower `opacity` fades them while a step is selected. */
 export function addMarks(
   shapes: Shape[],
   marks: readonly EventMark[],
@@ -115,10 +115,10 @@ export function addMarks(
   for (const group of groups) {
     const { node, subject } = group.first
     const y = plane.yOf(node)
-    const look = subject === null ? 'full' : 'outlined'
-    // It begins where it happened, so that nothing of it is seen before.
-    shapes.push(box(group.x, y - height / 2, widthOf(group), height, look, group.ink, opacity))
-    const colour = look === 'full' ? 'paper' : 'ink'
+    const style = subject === null ? 'full' : 'outlined'
+    // The box starts at the event, so that it reveals nothing early.
+    shapes.push(box(group.x, y - height / 2, widthOf(group), height, style, group.ink, opacity))
+    const colour = style === 'full' ? 'paper' : 'ink'
     if (opacity === 1) shapes.push(letters(group.x + 3, y + size * 0.36, textOf(group), size, colour))
   }
 }
@@ -130,24 +130,24 @@ function join(group: Group, { letter, ink, isFalseAlarm }: EventMark): void {
   group.isFalseAlarm ||= isFalseAlarm
 }
 
-/** Of one mark what it says, of several how many there are: "S n4", "S ×3", "×5 !". */
+/** A group's label, such as "S n4", "S ×3" or "×5 !". */
 function textOf({ first: { subject }, count, letter, isFalseAlarm }: Group): string {
   const who = count > 1 ? `×${count}` : subject === null ? '' : nodeName(subject)
   return [letter, who, isFalseAlarm && '!'].filter(Boolean).join(' ')
 }
 
-type Look = 'full' | 'outlined'
+type BoxStyle = 'full' | 'outlined'
 
 function box(
   x: number,
   y: number,
   width: number,
   height: number,
-  look: Look,
+  style: BoxStyle,
   ink: Ink,
   opacity: number,
 ): Shape {
-  const fill = look === 'full' || opacity < 1 ? ink : 'paper'
+  const fill = style === 'full' || opacity < 1 ? ink : 'paper'
   const edge = opacity < 1 ? null : ink
   return { shape: 'rect', x, y, width, height, fill, opacity, ink: edge, line: 1.5 }
 }

@@ -1,4 +1,4 @@
-/** What the trace says of the part of the run that is in the picture. It is read again only when that may be another. */
+/** Memoised trace queries for the part of the run in the viewport. */
 import type { Run } from '../../run/run.ts'
 import { type Cone, coneOf } from '../../trace/questions/causality.ts'
 import { type Spell, spellsOf } from '../../trace/questions/infection.ts'
@@ -11,11 +11,13 @@ import { type EventMark, marksOf } from './marks.ts'
 import type { Pane } from './plane.ts'
 
 export interface Past {
-  /** What happened in the pane. The answer is the same object as long as it is the same. */
+  /** Returns the viewport's content, as the same object while it is unchanged. */
   contentIn(pane: Pane): Shown
-  /** What a step in the pane can know of, and be known by; the same object as long as it is the same. */
+  /**
+   * Returns a step's causal past and future within the viewport, as the same object while it is unchanged.
+   */
   coneIn(pane: Pane, step: StepName): Cone
-  /** Who has the followed stamp, and since when; null when none is followed. */
+  /** Returns the intervals during which each node had the followed stamp, or null if none is followed. */
   spells(): readonly Spell[] | null
 }
 
@@ -24,11 +26,11 @@ export interface Shown {
   readonly marks: readonly EventMark[]
 }
 
-/** Reads a run, which may stand beside another one. */
+/** `beside` is the other run of a comparison, if any. */
 export function createPast(run: Run, beside: Beside | null): Past {
-  /** What the traces say; it changes when a round is settled, or settled anew. */
-  const pastKey = (): string => [run, ...(beside ? [beside.run] : [])].map(digestOf).join()
-  const readContent = lastOf((pane: Pane): Shown => {
+  /** Changes whenever a round of either trace is settled or re-settled. */
+  const traceKey = (): string => [run, ...(beside ? [beside.run] : [])].map(digestOf).join()
+  const readContent = memoizeLast((pane: Pane): Shown => {
     const { trace, news, plan } = run
     const toTick = pane.fromTick + pane.spanTicks
     const content = contentOf({
@@ -40,20 +42,22 @@ export function createPast(run: Run, beside: Beside | null): Past {
     })
     return { content, marks: marksOf(content, cutOffIn(run)) }
   })
-  const readCone = lastOf((step: StepName, from: number, to: number) => coneOf(run.trace, step, { from, to }))
+  const readCone = memoizeLast((step: StepName, from: number, to: number) =>
+    coneOf(run.trace, step, { from, to }),
+  )
 
   return {
     contentIn(pane) {
-      const key = `${pane.fromTick} ${pane.spanTicks} ${pastKey()} ${run.news.length}`
+      const key = `${pane.fromTick} ${pane.spanTicks} ${traceKey()} ${run.news.length}`
       return readContent(key, pane)
     },
     coneIn({ fromTick, spanTicks }, step) {
       const { ticksPerRound } = run.trace
       const from = Math.max(0, Math.floor(fromTick / ticksPerRound))
-      // What was never shown is not told, neither as a number.
+      // Do not reveal steps beyond the furthest tick shown, not even as a count.
       const seenTick = Math.min(fromTick + spanTicks, horizonOf(run))
       const to = Math.ceil(seenTick / ticksPerRound)
-      return readCone(`${step.round} ${step.order} ${from} ${to} ${pastKey()}`, step, from, to)
+      return readCone(`${step.round} ${step.order} ${from} ${to} ${traceKey()}`, step, from, to)
     },
     spells() {
       const { followed } = run.looks.get()
@@ -68,13 +72,13 @@ function digestOf({ trace }: Run): string {
   return `${trace.nodes} ${trace.rounds} ${high} ${low}`
 }
 
-/** Answers as it did last, as long as the key is the same. */
-function lastOf<Given extends readonly unknown[], Answer>(
-  read: (...given: Given) => Answer,
-): (key: string, ...given: Given) => Answer {
-  let last: { readonly key: string; readonly answer: Answer } | null = null
-  return (key, ...given) => {
-    if (last?.key !== key) last = { key, answer: read(...given) }
+/** Caches the last result while the key stays the same. */
+function memoizeLast<Args extends readonly unknown[], Value>(
+  read: (...args: Args) => Value,
+): (key: string, ...args: Args) => Value {
+  let last: { readonly key: string; readonly answer: Value } | null = null
+  return (key, ...args) => {
+    if (last?.key !== key) last = { key, answer: read(...args) }
     return last.answer
   }
 }

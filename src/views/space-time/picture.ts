@@ -1,6 +1,6 @@
 /**
- * The space-time picture while it is on the page. Lanes and arrows are painted on a canvas that nobody sees, and only
- * when they change; each frame copies it and paints the veil, the marks and the cursor over it.
+ * Paints the space-time diagram. Lanes and arrows are cached on an offscreen canvas; each frame copies it and
+ * paints the marks, the mask over the future and the cursor on top.
  */
 
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
@@ -23,38 +23,38 @@ import { createPast } from './past.ts'
 import { type Pane, type Plane, planeOf } from './plane.ts'
 import { topScene } from './scene.ts'
 
-/** What a person has chosen in this view. */
+/** The diagram's view options. */
 export interface Choices {
-  /** Null while the picture goes with the cursor. */
+  /** Null while the viewport follows the cursor. */
   readonly pane: Pane | null
   readonly chosen: StepName | null
   readonly allLanes: boolean
 }
 
 export interface SpaceTimePicture extends StagedPicture {
-  /** Paints the drawn moment, unless it looks the same as the last one. */
+  /** Paints the diagram at the cursor, unless nothing has changed. */
   paint(choices: Choices, names: readonly string[], roundName: (round: number) => string): void
-  /** What part of the run is in the picture, and where. */
+  /** Returns the current viewport. */
   pane(choices: Choices): Pane
   plane(choices: Choices): Plane
-  /** The step that was painted nearest to a point; null when none is near. */
+  /** Returns the step nearest to a point, or null if none is close. */
   stepAt(x: number, y: number, choices: Choices): PlacedStep | null
   cone(choices: Choices): Cone | null
   painted(): Painted
 }
 
-/** A finger is not more exact than this. */
-const REACH_PX = 18
+/** About the precision of a finger. */
+const HIT_RADIUS_PX = 18
 
-/** A picture of a run on a canvas, which goes along the time with the first of two that are compared. */
+/** Creates a renderer on a canvas. In a comparison, its time axis follows the primary run. */
 export function createSpaceTimePicture(
   run: Run,
   canvas: HTMLCanvasElement,
-  lead: Run,
+  primary: Run,
   beside: Beside | null,
 ): SpaceTimePicture {
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
-  const ground = createGround()
+  const background = createGround()
   const past = createPast(run, beside)
   const backdrop = createBackdrop(run, past, beside)
   let palette = readPalette(canvas)
@@ -64,47 +64,47 @@ export function createSpaceTimePicture(
   let below: Scene = []
   let above: Scene = []
 
-  const forget = (): void => {
+  const invalidate = (): void => {
     backdrop.forget()
     painted = ''
-    ground.forget()
+    background.forget()
   }
-  const paneNow = ({ pane, allLanes }: Choices): Pane => {
+  const currentPane = ({ pane, allLanes }: Choices): Pane => {
     const following = (): Pane =>
-      followingPane(lead.shownTick, horizonOf(lead), lead.trace.ticksPerRound, size.width)
-    return { ...(pane ?? inTicksOf(following(), lead, run)), allLanes }
+      followingPane(primary.shownTick, horizonOf(primary), primary.trace.ticksPerRound, size.width)
+    return { ...(pane ?? inTicksOf(following(), primary, run)), allLanes }
   }
-  const planeNow = (choices: Choices): Plane =>
-    planeOf(paneNow(choices), run.trace.nodes, size, palette.textScale)
-  /** A step that was chosen may have gone with its run, or with its round. */
-  const chosenNow = ({ chosen }: Choices): StepName | null =>
+  const currentPlane = (choices: Choices): Plane =>
+    planeOf(currentPane(choices), run.trace.nodes, size, palette.textScale)
+  /** The selected step may no longer exist, if its run or round was replaced. */
+  const selectedStep = ({ chosen }: Choices): StepName | null =>
     chosen && stepOf(run.trace, chosen) ? chosen : null
-  const coneNow = (choices: Choices): Cone | null => {
-    const chosen = chosenNow(choices)
-    return chosen && past.coneIn(paneNow(choices), chosen)
+  const currentCone = (choices: Choices): Cone | null => {
+    const chosen = selectedStep(choices)
+    return chosen && past.coneIn(currentPane(choices), chosen)
   }
 
   return {
-    pane: paneNow,
-    plane: planeNow,
-    cone: coneNow,
+    pane: currentPane,
+    plane: currentPlane,
+    cone: currentCone,
     resize(next, nextScale) {
       size = next
       scale = nextScale
       canvas.width = Math.round(next.width * scale)
       canvas.height = Math.round(next.height * scale)
-      ground.resize(canvas.width, canvas.height)
-      forget()
+      background.resize(canvas.width, canvas.height)
+      invalidate()
     },
     repaintTheme() {
       palette = readPalette(canvas)
-      forget()
+      invalidate()
     },
     painted: () => ({ scene: [...below, ...above], palette, size }),
     paint(choices, names, roundName) {
-      const pane = paneNow(choices)
+      const pane = currentPane(choices)
       const { content, marks } = past.contentIn(pane)
-      const chosen = chosenNow(choices)
+      const chosen = selectedStep(choices)
       const next = backdrop.sceneOf(content, pane, chosen, {
         names,
         size,
@@ -117,7 +117,7 @@ export function createSpaceTimePicture(
       if (now === painted) return
       painted = now
       above = topScene({
-        plane: planeNow(choices),
+        plane: currentPlane(choices),
         marks,
         names,
         textScale: palette.textScale,
@@ -129,15 +129,20 @@ export function createSpaceTimePicture(
         cursorTick: run.shownTick,
       })
       clearCanvas(context)
-      context.drawImage(ground.paint(below, palette, scale), 0, 0)
+      context.drawImage(background.paint(below, palette, scale), 0, 0)
       paintScene(context, above, palette, scale)
     },
     stepAt: (x, y, choices) =>
-      nearestStep(past.contentIn(paneNow(choices)).content, planeNow(choices), { x, y }, horizonOf(run)),
+      nearestStep(
+        past.contentIn(currentPane(choices)).content,
+        currentPlane(choices),
+        { x, y },
+        horizonOf(run),
+      ),
   }
 }
 
-/** Of the steps that have been seen, the nearest to a point within a finger's reach. */
+/** Returns the nearest step within the hit radius, among those already shown. */
 function nearestStep(
   { steps }: Content,
   plane: Plane,
@@ -145,12 +150,12 @@ function nearestStep(
   horizonTick: number,
 ): PlacedStep | null {
   let best: PlacedStep | null = null
-  let least = REACH_PX * REACH_PX
+  let bestDistance = HIT_RADIUS_PX * HIT_RADIUS_PX
   for (const placed of steps) {
     const [dx, dy] = [plane.xOf(placed.step.tick) - x, plane.yOf(placed.step.node) - y]
-    const far = dx * dx + dy * dy
-    if (far > least || placed.step.tick >= horizonTick) continue
-    least = far
+    const distance = dx * dx + dy * dy
+    if (distance > bestDistance || placed.step.tick >= horizonTick) continue
+    bestDistance = distance
     best = placed
   }
   return best

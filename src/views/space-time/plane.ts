@@ -1,25 +1,25 @@
-/** Where time and nodes are on the picture: time to the right, a lane for each node, downward. */
+/** The layout of the space-time diagram: time runs to the right, with one lane per node. */
 import type { Size } from '../../draw/size.ts'
 
-/** What part of the run is in the picture. */
+/** The visible part of the run. */
 export interface Pane {
   readonly fromTick: number
   readonly spanTicks: number
-  /** How far the lanes are scrolled, in pixels. */
+  /** The vertical scroll offset, in pixels. */
   readonly scroll: number
-  /** Whether all lanes are in the picture, however thin they become. */
+  /** Whether to fit all lanes, however thin. */
   readonly allLanes: boolean
 }
 
 export interface Plane {
   readonly size: Size
-  /** The part of the picture in which things happen. */
+  /** The plot area. */
   readonly left: number
   readonly right: number
   readonly top: number
   readonly bottom: number
   readonly laneHeight: number
-  /** How far the lanes can be scrolled. */
+  /** The maximum scroll offset. */
   readonly mostScroll: number
   readonly firstLane: number
   readonly lastLane: number
@@ -32,22 +32,22 @@ const GUTTER_PX = 46
 const AXIS_PX = 30
 const TOP_PX = 8
 const RIGHT_PX = 10
-/** A lane in which its name can be read. */
+/** The thinnest lane whose label is legible. */
 const LEAST_LANE_PX = 13
 const MOST_LANE_PX = 64
 
-/** The plane of a picture. */
-export function planeOf(pane: Pane, nodes: number, size: Size, textScale: number): Plane {
+/** Computes the scales and plot area for a viewport. */
+export function planeOf(viewport: Pane, nodes: number, size: Size, textScale: number): Plane {
   const left = GUTTER_PX * textScale
   const right = Math.max(left + 1, size.width - RIGHT_PX)
   const top = TOP_PX
   const bottom = Math.max(top + 1, size.height - AXIS_PX * textScale)
   const fitting = (bottom - top) / nodes
-  const least = pane.allLanes ? 0 : LEAST_LANE_PX * textScale
-  const laneHeight = Math.min(MOST_LANE_PX, Math.max(least, fitting))
+  const minLaneHeight = viewport.allLanes ? 0 : LEAST_LANE_PX * textScale
+  const laneHeight = Math.min(MOST_LANE_PX, Math.max(minLaneHeight, fitting))
   const mostScroll = Math.max(0, laneHeight * nodes - (bottom - top))
-  const scroll = Math.min(Math.max(0, pane.scroll), mostScroll)
-  const ticksPerPx = pane.spanTicks / (right - left)
+  const scroll = Math.min(Math.max(0, viewport.scroll), mostScroll)
+  const ticksPerPx = viewport.spanTicks / (right - left)
   return {
     size,
     left,
@@ -58,8 +58,8 @@ export function planeOf(pane: Pane, nodes: number, size: Size, textScale: number
     mostScroll,
     firstLane: Math.max(0, Math.floor(scroll / laneHeight)),
     lastLane: Math.min(nodes - 1, Math.floor((scroll + bottom - top) / laneHeight)),
-    xOf: (tick) => left + (tick - pane.fromTick) / ticksPerPx,
+    xOf: (tick) => left + (tick - viewport.fromTick) / ticksPerPx,
     yOf: (node) => top + (node + 0.5) * laneHeight - scroll,
-    tickAt: (x) => pane.fromTick + (x - left) * ticksPerPx,
+    tickAt: (x) => viewport.fromTick + (x - left) * ticksPerPx,
   }
 }

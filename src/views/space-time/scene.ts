@@ -1,7 +1,6 @@
 /**
- * The space-time picture as data: a lane for each node, time to the right, messages as arrows. A pure function of what
- * happened, the pane and what is chosen. Over the part that has not been shown yet lies a veil, so the picture need
- * not be made again while time passes.
+ * Builds the space-time diagram's scene as a pure function of the content, viewport and selection. A mask
+ * covers what has not been shown yet, so the static layer need not be rebuilt as time passes.
  */
 
 import type { Ink, Scene, Shape } from '../../draw/shape.ts'
@@ -21,22 +20,22 @@ export interface GroundInput {
   readonly names: readonly string[]
   readonly textScale: number
   readonly selected: number | null
-  /** When each node had what is followed; null when nothing is. */
+  /** The intervals during which each node had the followed stamp, or null. */
   readonly spells: readonly Spell[] | null
   readonly chosen: StepName | null
   readonly cone: Cone | null
-  /** Whether a message is to be seen first of all; left out, none is. */
+  /** Whether to highlight a message. Defaults to none. */
   readonly isLit?: (arrow: Arrow) => boolean
 }
 
-/** What stays while time passes: lanes and arrows. */
+/** Returns the static layer: lanes and arrows. */
 export function groundScene(input: GroundInput): Scene {
   const shapes: Shape[] = []
   addSelectedLane(shapes, input)
   addLives(shapes, input)
   addPauses(shapes, input)
   if (input.spells) addHolders(shapes, input.plane, input.spells)
-  addArrows(shapes, input.content.arrows, input.plane, lookOf(input))
+  addArrows(shapes, input.content.arrows, input.plane, arrowStyler(input))
   addCone(shapes, input)
   return shapes
 }
@@ -48,40 +47,40 @@ export interface TopInput {
   readonly textScale: number
   readonly ticksPerRound: number
   readonly cursorTick: number
-  /** The furthest tick that was ever shown. */
+  /** The furthest tick shown so far. */
   readonly horizonTick: number
   readonly selected: number | null
   readonly chosen: StepName | null
-  /** How a round is called on the axis. */
+  /** Formats a round's axis label. */
   roundName(round: number): string
 }
 
-/** What moves: the veil, the marks up to it, the cursor; and, over everything, the margins. */
+/** Returns the dynamic layer: marks, mask and cursor, with the margins on top. */
 export function topScene(input: TopInput): Scene {
-  const { plane, cursorTick, horizonTick, marks, textScale } = input
+  const { plane: layout, cursorTick, horizonTick, marks, textScale } = input
   const shapes: Shape[] = []
-  addMarks(shapes, marks, plane, horizonTick, textScale, input.chosen === null ? 1 : 0.4)
-  const cursor = clamp(plane.xOf(cursorTick), plane.left, plane.right)
-  const horizon = clamp(plane.xOf(Math.max(horizonTick, cursorTick)), plane.left, plane.right)
-  // What has been seen and lies ahead of the cursor is there, but faint; what was never shown is not told.
-  veil(shapes, plane, cursor, horizon, 0.6)
-  veil(shapes, plane, horizon, plane.size.width, 1)
-  if (plane.xOf(cursorTick) >= plane.left && plane.xOf(cursorTick) <= plane.right)
-    shapes.push(line(cursor, plane.top, cursor, plane.bottom + 4, 'ink', 2, 1))
+  addMarks(shapes, marks, layout, horizonTick, textScale, input.chosen === null ? 1 : 0.4)
+  const cursor = clamp(layout.xOf(cursorTick), layout.left, layout.right)
+  const horizon = clamp(layout.xOf(Math.max(horizonTick, cursorTick)), layout.left, layout.right)
+  // What lies ahead of the cursor is faded if it has been shown before, and hidden otherwise.
+  addMask(shapes, layout, cursor, horizon, 0.6)
+  addMask(shapes, layout, horizon, layout.size.width, 1)
+  if (layout.xOf(cursorTick) >= layout.left && layout.xOf(cursorTick) <= layout.right)
+    shapes.push(line(cursor, layout.top, cursor, layout.bottom + 4, 'ink', 2, 1))
   addMargins(shapes, input)
   return shapes
 }
 
-function addSelectedLane(shapes: Shape[], { plane, selected }: GroundInput): void {
+function addSelectedLane(shapes: Shape[], { plane: layout, selected }: GroundInput): void {
   if (selected === null) return
-  const y = plane.yOf(selected) - plane.laneHeight / 2
-  const width = plane.right - plane.left
+  const y = layout.yOf(selected) - layout.laneHeight / 2
+  const width = layout.right - layout.left
   shapes.push({
     shape: 'rect',
-    x: plane.left,
+    x: layout.left,
     y,
     width,
-    height: plane.laneHeight,
+    height: layout.laneHeight,
     fill: 'body',
     ink: null,
     line: 0,
@@ -89,61 +88,64 @@ function addSelectedLane(shapes: Shape[], { plane, selected }: GroundInput): voi
   })
 }
 
-/** A line where a process is; none where it is not. */
-function addLives(shapes: Shape[], { plane, content }: GroundInput): void {
+/** Adds a line along each lane while its process exists. */
+function addLives(shapes: Shape[], { plane: layout, content }: GroundInput): void {
   const points: number[] = []
-  for (let node = plane.firstLane; node <= plane.lastLane; node++)
+  for (let node = layout.firstLane; node <= layout.lastLane; node++)
     for (const { fromTick, toTick } of content.lives[node] ?? [])
-      addSpan(points, plane, node, fromTick, toTick)
+      addSpan(points, layout, node, fromTick, toTick)
   shapes.push({
     shape: 'strokes',
     points,
     ink: 'line',
-    width: plane.laneHeight < 8 ? 0.5 : 1.5,
+    width: layout.laneHeight < 8 ? 0.5 : 1.5,
     opacity: 1,
     dash: [],
   })
 }
 
-/** Where a process stands still, its line is a row of bars. */
-function addPauses(shapes: Shape[], { plane, content }: GroundInput): void {
+/** Draws the lane as a row of bars while its process is frozen. */
+function addPauses(shapes: Shape[], { plane: layout, content }: GroundInput): void {
   const points: number[] = []
   for (const { node, fromTick, toTick } of content.pauses)
-    if (node >= plane.firstLane && node <= plane.lastLane) addSpan(points, plane, node, fromTick, toTick)
-  const width = Math.min(8, plane.laneHeight * 0.6)
+    if (node >= layout.firstLane && node <= layout.lastLane) addSpan(points, layout, node, fromTick, toTick)
+  const width = Math.min(8, layout.laneHeight * 0.6)
   shapes.push({ shape: 'strokes', points, ink: 'soft', width, opacity: 0.8, dash: [2, 3] })
 }
 
-/** Since when a node has what is followed. */
-function addHolders(shapes: Shape[], plane: Plane, spells: readonly Spell[]): void {
+/** Highlights each lane while its node has the followed stamp. */
+function addHolders(shapes: Shape[], layout: Plane, spells: readonly Spell[]): void {
   const points: number[] = []
   for (const { infection, untilTick } of spells) {
     const { node, tick } = infection
-    if (node >= plane.firstLane && node <= plane.lastLane)
-      addSpan(points, plane, node, Math.max(0, tick), untilTick)
+    if (node >= layout.firstLane && node <= layout.lastLane)
+      addSpan(points, layout, node, Math.max(0, tick), untilTick)
   }
   shapes.push({
     shape: 'strokes',
     points,
     ink: 'follow',
-    width: Math.min(4, plane.laneHeight * 0.6),
+    width: Math.min(4, layout.laneHeight * 0.6),
     opacity: 0.45,
     dash: [],
   })
 }
 
-function addSpan(points: number[], plane: Plane, node: number, fromTick: number, toTick: number): void {
-  const from = Math.max(plane.xOf(fromTick), plane.left)
-  const to = Math.min(plane.xOf(toTick), plane.right)
-  const y = plane.yOf(node)
+function addSpan(points: number[], layout: Plane, node: number, fromTick: number, toTick: number): void {
+  const from = Math.max(layout.xOf(fromTick), layout.left)
+  const to = Math.min(layout.xOf(toTick), layout.right)
+  const y = layout.yOf(node)
   if (to > from) points.push(from, y, to, y)
 }
 
-/** How an arrow looks: what is followed and what is in the cone stand out, and then all others step back. */
-function lookOf({ spells, cone, names, isLit }: GroundInput): (arrow: Arrow) => ArrowLook {
-  const bringers = new Set<number>()
+/**
+ * Picks each arrow's style. Followed messages and those in the causal cone are emphasised, and the rest then
+ * fade.
+ */
+function arrowStyler({ spells, cone, names, isLit }: GroundInput): (arrow: Arrow) => ArrowLook {
+  const infecting = new Set<number>()
   for (const { infection } of spells ?? [])
-    if (infection.from >= 0) bringers.add(messageKey(names.length, infection.from, infection.seq))
+    if (infection.from >= 0) infecting.add(messageKey(names.length, infection.from, infection.seq))
   return (arrow) => {
     const { from, seq, end } = arrow
     const key = messageKey(names.length, from, originalSeq(seq))
@@ -152,19 +154,19 @@ function lookOf({ spells, cone, names, isLit }: GroundInput): (arrow: Arrow) => 
       if (cone.futureMessages.has(key)) return 'future'
       return 'faint'
     }
-    if (bringers.has(messageKey(names.length, from, seq))) return 'follow'
+    if (infecting.has(messageKey(names.length, from, seq))) return 'follow'
     if (isLit?.(arrow)) return 'lit'
     return spells || end === 'old' ? 'faint' : 'plain'
   }
 }
 
-/** The chosen step, and on each lane what it can know of and what can know of it. */
-function addCone(shapes: Shape[], { plane, content, chosen, cone }: GroundInput): void {
+/** Adds the selected step and the steps in its causal past and future. */
+function addCone(shapes: Shape[], { plane: layout, content, chosen, cone }: GroundInput): void {
   if (!chosen || !cone) return
-  const r = Math.min(4, plane.laneHeight * 0.3)
+  const r = Math.min(4, layout.laneHeight * 0.3)
   for (const { round, order, step } of content.steps) {
-    if (step.node < plane.firstLane || step.node > plane.lastLane) continue
-    const [x, y] = [plane.xOf(step.tick), plane.yOf(step.node)]
+    if (step.node < layout.firstLane || step.node > layout.lastLane) continue
+    const [x, y] = [layout.xOf(step.tick), layout.yOf(step.node)]
     const key = stepKey({ round, order })
     if (round === chosen.round && order === chosen.order) {
       shapes.push({ shape: 'circle', x, y, r: r + 1, fill: 'ink', ink: null, width: 0, dash: [] })
@@ -180,17 +182,17 @@ function addCone(shapes: Shape[], { plane, content, chosen, cone }: GroundInput)
 const AXIS_SPACING_PX = 140
 const HALF_LABEL_PX = 36
 
-/** The names of the lanes and the rounds, on paper that hides what is outside. */
+/** Adds the lane labels and the time axis, on opaque margins that hide any overflow. */
 function addMargins(shapes: Shape[], input: TopInput): void {
-  const { plane, names, selected, ticksPerRound, textScale, roundName } = input
-  const { left, top, bottom, size } = plane
+  const { plane: layout, names, selected, ticksPerRound, textScale, roundName } = input
+  const { left, top, bottom, size } = layout
   shapes.push(paper(0, 0, left, size.height), paper(0, 0, size.width, top))
   shapes.push(paper(0, bottom, size.width, size.height - bottom))
-  shapes.push(line(left, bottom, plane.right, bottom, 'line', 1, 1))
-  const height = Math.min(13 * textScale, Math.max(plane.laneHeight * 0.85, 9))
-  const every = Math.max(1, Math.ceil((height * 1.1) / plane.laneHeight))
+  shapes.push(line(left, bottom, layout.right, bottom, 'line', 1, 1))
+  const height = Math.min(13 * textScale, Math.max(layout.laneHeight * 0.85, 9))
+  const every = Math.max(1, Math.ceil((height * 1.1) / layout.laneHeight))
   names.forEach((text, node) => {
-    const y = plane.yOf(node)
+    const y = layout.yOf(node)
     if (y < top || y > bottom || (node % every !== 0 && node !== selected)) return
     const weight = node === selected ? 700 : 400
     const ink = node === selected ? 'ink' : 'soft'
@@ -205,11 +207,11 @@ function addMargins(shapes: Shape[], input: TopInput): void {
       anchor: 'end',
     })
   })
-  const from = plane.tickAt(left) / ticksPerRound
-  const to = plane.tickAt(plane.right) / ticksPerRound
+  const from = layout.tickAt(left) / ticksPerRound
+  const to = layout.tickAt(layout.right) / ticksPerRound
   const fontPx = 12 * textScale
-  for (const round of numberedRounds(to - from, plane.right - left, AXIS_SPACING_PX * textScale, from)) {
-    const x = plane.xOf(round * ticksPerRound)
+  for (const round of numberedRounds(to - from, layout.right - left, AXIS_SPACING_PX * textScale, from)) {
+    const x = layout.xOf(round * ticksPerRound)
     if (size.width - x < HALF_LABEL_PX * textScale) continue
     shapes.push(line(x, bottom, x, bottom + 5, 'soft', 1, 1))
     shapes.push({
@@ -224,14 +226,14 @@ function addMargins(shapes: Shape[], input: TopInput): void {
   }
 }
 
-function veil(shapes: Shape[], plane: Plane, from: number, to: number, opacity: number): void {
+function addMask(shapes: Shape[], layout: Plane, from: number, to: number, opacity: number): void {
   if (to <= from) return
   shapes.push({
     shape: 'rect',
     x: from,
-    y: plane.top,
+    y: layout.top,
     width: to - from,
-    height: plane.bottom - plane.top,
+    height: layout.bottom - layout.top,
     fill: 'paper',
     ink: null,
     line: 0,
@@ -255,6 +257,6 @@ function line(
   return { shape: 'line', x1, y1, x2, y2, ink, width, opacity }
 }
 
-function clamp(x: number, least: number, most: number): number {
-  return Math.min(Math.max(x, least), most)
+function clamp(x: number, min: number, max: number): number {
+  return Math.min(Math.max(x, min), max)
 }

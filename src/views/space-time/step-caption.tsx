@@ -17,7 +17,7 @@ interface Props {
   readonly picture: RefObject<SpaceTimePicture | null>
 }
 
-/** The chosen step in words; while none is chosen, what the signs mean. */
+/** Describes the selected step, or shows the legend if none is selected. */
 export function StepCaption({ run, stepChoices, picture }: Props) {
   useRefresh(run)
   const words = useLaterWords()
@@ -39,18 +39,18 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
           <RoundButton icon="close" label={spaceTime.clear} onClick={() => stepChoices.choose(null)} />
         </>
       ) : (
-        <Signs run={run} />
+        <SymbolLegend run={run} />
       )}
     </div>
   )
 }
 
-function Signs({ run }: { readonly run: Run }) {
+function SymbolLegend({ run }: { readonly run: Run }) {
   const words = useLaterWords()
   const { legend } = words.spaceTime
   const { params } = run.store.get().scenario
   const beliefs = run.protocol.beliefs.filter((belief) => belief !== UNKNOWN)
-  const signs = [
+  const symbols = [
     ['▲', legend.news],
     ['△', legend.old],
     ...(run.protocol.streams?.(params) ? ([['═', words.legend.stream]] as const) : []),
@@ -66,11 +66,11 @@ function Signs({ run }: { readonly run: Run }) {
     ['×2', legend.several],
   ] as const
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be within the keyboard's reach.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
     <ul className="space-time-signs" tabIndex={0}>
-      {signs.map(([sign, text]) => (
+      {symbols.map(([symbol, text]) => (
         <li key={text}>
-          <b aria-hidden="true">{sign}</b> {text}
+          <b aria-hidden="true">{symbol}</b> {text}
         </li>
       ))}
     </ul>

@@ -1,4 +1,4 @@
-/** The keys of the space-time view: they walk from step to step, zoom, and take the run to the chosen step. */
+/** The keyboard commands of the space-time diagram: select a step, zoom, and seek to the selected step. */
 import type { KeyboardEvent } from 'react'
 import type { Run } from '../../run/run.ts'
 import { stepBeside, stepNear, stepOf } from '../../trace/questions/lane-walk.ts'
@@ -14,15 +14,15 @@ interface Controls {
   move(pane: Pane | null): void
 }
 
-/** Does what a key means here, and leaves all others to the page. */
+/** Handles the diagram's keys and lets all others bubble. */
 export function hearStepKey(event: KeyboardEvent, run: Run, controls: Controls): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
   const { chosen, choose, zoom, move } = controls
   const commands: Readonly<Record<string, () => void>> = {
-    ArrowLeft: () => walk(run, controls, -1, false),
-    ArrowRight: () => walk(run, controls, 1, false),
-    ArrowUp: () => walk(run, controls, -1, true),
-    ArrowDown: () => walk(run, controls, 1, true),
+    ArrowLeft: () => moveSelection(run, controls, -1, false),
+    ArrowRight: () => moveSelection(run, controls, 1, false),
+    ArrowUp: () => moveSelection(run, controls, -1, true),
+    ArrowDown: () => moveSelection(run, controls, 1, true),
     Enter: () => seek(run, chosen),
     '+': () => zoom(ZOOM_STEP),
     '=': () => zoom(ZOOM_STEP),
@@ -38,8 +38,10 @@ export function hearStepKey(event: KeyboardEvent, run: Run, controls: Controls):
   else command?.()
 }
 
-/** Along a lane to the step before or after; across to the step of another lane that is the nearest in time. */
-function walk(run: Run, { chosen, choose }: Controls, way: -1 | 1, across: boolean): void {
+/**
+ * Selects the previous or next step on the lane or, with `across`, the step nearest in time on another lane.
+ */
+function moveSelection(run: Run, { chosen, choose }: Controls, direction: -1 | 1, across: boolean): void {
   const { trace } = run
   const horizon = Math.max(horizonOf(run), run.shownTick)
   const step = chosen && stepOf(trace, chosen)
@@ -48,11 +50,11 @@ function walk(run: Run, { chosen, choose }: Controls, way: -1 | 1, across: boole
     return
   }
   if (!across) {
-    const next = stepBeside(trace, chosen, way)
+    const next = stepBeside(trace, chosen, direction)
     if (next && next.step.tick < horizon) choose(next)
     return
   }
-  for (let node = step.node + way; node >= 0 && node < trace.nodes; node += way) {
+  for (let node = step.node + direction; node >= 0 && node < trace.nodes; node += direction) {
     const next = stepNear(trace, node, step.tick, horizon)
     if (next) {
       choose(next)

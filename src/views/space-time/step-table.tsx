@@ -11,17 +11,17 @@ import type { SpaceTimePicture } from './picture.ts'
 import { stepInWords, stepTime } from './step-words.ts'
 import type { StepChoices } from './use-choices.ts'
 
-interface Props {
+interface StepTableProps {
   readonly run: Run
   readonly stepChoices: StepChoices
   readonly picture: RefObject<SpaceTimePicture | null>
 }
 
-/** Nobody reads more rows. */
+/** Only the latest rows are shown. */
 const MOST_ROWS = 120
 
-/** The picture's twin: the steps in view of the selected node, or of all, the latest last. */
-export function StepTable({ run, stepChoices, picture }: Props) {
+/** The diagram's table alternative: the visible steps of the selected node, or of all nodes, oldest first. */
+export function StepTable({ run, stepChoices, picture }: StepTableProps) {
   useRefresh(run)
   const words = useLaterWords()
   const { table } = words.spaceTime
@@ -35,7 +35,7 @@ export function StepTable({ run, stepChoices, picture }: Props) {
   const rows = all.slice(-MOST_ROWS)
   const { chosen } = stepChoices.choices
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be within the keyboard's reach.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
     <div className="space-time-table" tabIndex={0}>
       <table className="twin">
         <caption>

@@ -1,4 +1,4 @@
-/** A step in words, for the one who chose it and for the table. */
+/** Describes a step, for the caption and the table. */
 import { clockAt, roundOf } from '../../core/clock.ts'
 import type { LaterMessages } from '../../locales/index.ts'
 import { kindName as nameOfKind } from '../../locales/label.ts'
@@ -9,29 +9,29 @@ import type { NodeStep, Posted } from '../../trace/questions/lanes.ts'
 import { nameOf } from '../beliefs-shown.ts'
 import { endOf, paceOf } from '../moment.ts'
 
-/** So many judgements or receivers are named; the others are counted. */
+/** Further belief changes or receivers are only counted. */
 const MOST_NAMED = 4
 
-/** When a step was, as a round and a time. */
+/** Formats a step's round and time. */
 export function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, words: LaterMessages): string {
-  const pace = paceOf(run)
-  return words.transport.positionOf(roundOf(tick, pace), clockAt(tick, pace))
+  const timeBase = paceOf(run)
+  return words.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))
 }
 
-/** What a step did, as sentences without their full stops. */
+/** Describes what a step did, without a final full stop. */
 export function stepInWords(run: Run, step: NodeStep, words: LaterMessages): string {
   const { spaceTime } = words
   const judged = step.judged.map(({ subject, to }) => words.views.believes[nameOf(to)](step.node, subject))
   const parts = [
-    beginningOf(run, step, words),
+    describeTrigger(run, step, words),
     step.learned > 0 ? spaceTime.learns(step.learned) : null,
-    ...named(judged, spaceTime.more),
-    ...sentInWords(run, step.sent, words),
+    ...truncateList(judged, spaceTime.more),
+    ...describeSends(run, step.sent, words),
   ]
   return spaceTime.joined(parts.filter((part) => part !== null))
 }
 
-function beginningOf(run: Run, step: NodeStep, words: LaterMessages): string {
+function describeTrigger(run: Run, step: NodeStep, words: LaterMessages): string {
   const name = nodeName(step.node)
   const { spaceTime } = words
   switch (step.kind) {
@@ -51,14 +51,14 @@ function beginningOf(run: Run, step: NodeStep, words: LaterMessages): string {
   }
 }
 
-function sentInWords(run: Run, sent: readonly Posted[], words: LaterMessages): string[] {
+function describeSends(run: Run, sent: readonly Posted[], words: LaterMessages): string[] {
   const byKind = new Map<string, string[]>()
   for (const posted of sent) {
     const kind = kindName(run, posted, words)
     byKind.set(kind, [...(byKind.get(kind) ?? []), nodeName(posted.to)])
   }
   return [...byKind].map(([kind, receivers]) =>
-    words.spaceTime.sends(kind, words.format.list(named(receivers, words.spaceTime.more))),
+    words.spaceTime.sends(kind, words.format.list(truncateList(receivers, words.spaceTime.more))),
   )
 }
 
@@ -66,7 +66,7 @@ function kindName(run: Run, { kind }: Posted, { messageKinds }: LaterMessages): 
   return nameOfKind(messageKinds, run.protocol.messageKinds[kind])
 }
 
-function named(all: readonly string[], more: (count: number) => string): string[] {
+function truncateList(all: readonly string[], more: (count: number) => string): string[] {
   return all.length <= MOST_NAMED + 1
     ? [...all]
     : [...all.slice(0, MOST_NAMED), more(all.length - MOST_NAMED)]

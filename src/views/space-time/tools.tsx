@@ -3,14 +3,14 @@ import { useLaterWords } from '../../ui/words.ts'
 import { ZOOM_STEP } from './pane.ts'
 import type { StepChoices } from './use-choices.ts'
 
-interface Props {
+interface ToolbarProps {
   readonly stepChoices: StepChoices
   readonly asTable: boolean
   setAsTable(asTable: boolean): void
 }
 
-/** Everything that a hand can do to the picture, as buttons. */
-export function Tools({ stepChoices, asTable, setAsTable }: Props) {
+/** Buttons for everything that gestures can do. */
+export function Tools({ stepChoices, asTable, setAsTable }: ToolbarProps) {
   const { spaceTime } = useLaterWords()
   const { choices, zoom, turn, move, showAllLanes, bounds } = stepChoices
   const buttons = [

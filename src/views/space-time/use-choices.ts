@@ -10,7 +10,7 @@ import type { Choices, SpaceTimePicture } from './picture.ts'
 import type { Pane } from './plane.ts'
 import { hearStepKey } from './step-keys.ts'
 
-/** What is chosen in this view, and what a person can change of it. */
+/** The diagram's view options and the commands that change them. */
 export interface StepChoices {
   readonly choices: Choices
   bounds(): PaneBounds
@@ -22,12 +22,12 @@ export interface StepChoices {
   onKeyDown(event: KeyboardEvent): void
 }
 
-/** The pane and the chosen step, and the keys that change them. */
+/** Holds the viewport and the selected step, and handles their keys. */
 export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>): StepChoices {
   const common = useChoiceStore()
-  const lead = useLead(run)
-  const known = useStore(common, (all) => all.pane)
-  const pane = known && inTicksOf(known, lead, run)
+  const primary = useLead(run)
+  const sharedPane = useStore(common, (all) => all.pane)
+  const pane = sharedPane && inTicksOf(sharedPane, primary, run)
   const allLanes = useStore(common, (all) => all.allLanes)
   const [chosen, setChosen] = useState<StepName | null>(null)
   const choices = { pane, chosen, allLanes }
@@ -35,7 +35,7 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
   last.current = choices
   const change = ({ chosen: step, ...part }: Partial<Choices>): void => {
     last.current = { ...last.current, ...part, ...(step === undefined ? {} : { chosen: step }) }
-    common.set(part.pane ? { ...part, pane: inTicksOf(part.pane, run, lead) } : part)
+    common.set(part.pane ? { ...part, pane: inTicksOf(part.pane, run, primary) } : part)
     if (step !== undefined) setChosen(step)
   }
   const bounds = (): PaneBounds => ({
@@ -43,7 +43,7 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
     endTick: Math.max(horizonOf(run), run.shownTick),
     mostScroll: picture.current?.plane(last.current).mostScroll ?? 0,
   })
-  const paneNow = (): Pane | null => picture.current?.pane(last.current) ?? null
+  const currentPane = (): Pane | null => picture.current?.pane(last.current) ?? null
 
   const choose = (name: StepName | null): void => {
     const step = name && stepOf(run.trace, name)
@@ -54,10 +54,10 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
     change({ chosen: name })
     run.looks.set({ selected: step.node })
     const plane = picture.current?.plane(last.current)
-    const pane = paneNow()
+    const pane = currentPane()
     if (!plane || !pane) return
     const shown = screen(pane, step.tick, bounds())
-    // The lane comes into the picture, too.
+    // Scroll the step's lane into view too.
     const y = plane.yOf(step.node)
     const above = Math.min(0, y - plane.laneHeight - plane.top)
     const below = Math.max(0, y + plane.laneHeight - plane.bottom)
@@ -65,7 +65,7 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
     if (next.fromTick !== pane.fromTick || next.scroll !== pane.scroll) change({ pane: next })
   }
   const zoom = (by: number): void => {
-    const pane = paneNow()
+    const pane = currentPane()
     if (!pane) return
     const step = last.current.chosen && stepOf(run.trace, last.current.chosen)
     const middle = pane.fromTick + pane.spanTicks / 2
@@ -73,7 +73,7 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
     change({ pane: zoomed(pane, by, around, bounds()) })
   }
   const turn = (pages: number): void => {
-    const pane = paneNow()
+    const pane = currentPane()
     if (pane) change({ pane: panned(pane, pages * pane.spanTicks, 0, bounds()) })
   }
   const move = (pane: Pane | null): void => change({ pane })
@@ -89,6 +89,6 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
   }
 }
 
-function clampTo(tick: number, { fromTick, spanTicks }: Pane, otherwise: number): number {
-  return tick >= fromTick && tick <= fromTick + spanTicks ? tick : otherwise
+function clampTo(tick: number, { fromTick, spanTicks }: Pane, fallback: number): number {
+  return tick >= fromTick && tick <= fromTick + spanTicks ? tick : fallback
 }

@@ -1,25 +1,26 @@
+/** Drag, pinch and wheel gestures for the space-time diagram. */
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react'
 import type { Point } from '../../draw/point.ts'
 import { type PaneBounds, panned, zoomed } from './pane.ts'
 import type { Pane, Plane } from './plane.ts'
 
-/** What a gesture on the picture needs to know, and what it changes. */
+/** The state that gestures read and the commands that they call. */
 export interface GestureTarget {
   plane(): Plane
   pane(): Pane
   bounds(): PaneBounds
   move(pane: Pane): void
-  /** A click, or a tap. */
+  /** Called on a click or tap. */
   choose(x: number, y: number): void
 }
 
-/** A hand that trembles does not drag. */
-const SLACK_PX = 5
+/** Smaller movements count as a click. */
+const DRAG_THRESHOLD_PX = 5
 const WHEEL_PX = 400
 
-/** Drags, pinches and turns the wheel on a picture; answers with the handlers of its element. */
+/** Handles drag, pinch and wheel gestures. Returns the pointer handlers for the element. */
 export function useGestures(stage: RefObject<HTMLElement | null>, target: GestureTarget) {
-  const fingers = useRef(new Map<number, Point>())
+  const pointers = useRef(new Map<number, Point>())
   const dragged = useRef(false)
   const latest = useRef(target)
   latest.current = target
@@ -27,13 +28,13 @@ export function useGestures(stage: RefObject<HTMLElement | null>, target: Gestur
   useEffect(() => {
     const box = stage.current
     if (!box) return
-    // React listens to the wheel in a way that cannot keep the page from moving.
-    const turn = (event: WheelEvent): void => {
+    // React's wheel listener is passive, so it cannot stop the page from scrolling.
+    const onWheel = (event: WheelEvent): void => {
       event.preventDefault()
       const { plane, pane, bounds, move } = latest.current
       const now = pane()
-      const place = box.getBoundingClientRect()
-      const [x, y] = [event.clientX - place.left, event.clientY - place.top]
+      const rect = box.getBoundingClientRect()
+      const [x, y] = [event.clientX - rect.left, event.clientY - rect.top]
       const { left, right } = plane()
       const ticksPerPx = now.spanTicks / (right - left)
       const sideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
@@ -41,15 +42,15 @@ export function useGestures(stage: RefObject<HTMLElement | null>, target: Gestur
       else if (sideways) move(panned(now, (event.deltaX || event.deltaY) * ticksPerPx, 0, bounds()))
       else if (y >= 0) move(zoomed(now, 2 ** (-event.deltaY / WHEEL_PX), plane().tickAt(x), bounds()))
     }
-    // Two fingers are for the picture, however the browser would like to use them.
-    const keep = (event: TouchEvent): void => {
+    // Keep two-finger gestures from zooming the page.
+    const onTouchMove = (event: TouchEvent): void => {
       if (event.touches.length > 1) event.preventDefault()
     }
-    box.addEventListener('wheel', turn, { passive: false })
-    box.addEventListener('touchmove', keep, { passive: false })
+    box.addEventListener('wheel', onWheel, { passive: false })
+    box.addEventListener('touchmove', onTouchMove, { passive: false })
     return () => {
-      box.removeEventListener('wheel', turn)
-      box.removeEventListener('touchmove', keep)
+      box.removeEventListener('wheel', onWheel)
+      box.removeEventListener('touchmove', onTouchMove)
     }
   }, [stage])
 
@@ -71,28 +72,28 @@ export function useGestures(stage: RefObject<HTMLElement | null>, target: Gestur
 
   return {
     onPointerDown(event: PointerEvent<HTMLElement>) {
-      if (fingers.current.size === 0) dragged.current = false
-      fingers.current.set(event.pointerId, pointOf(event))
+      if (pointers.current.size === 0) dragged.current = false
+      pointers.current.set(event.pointerId, pointOf(event))
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
-      const before = fingers.current.get(event.pointerId)
+      const before = pointers.current.get(event.pointerId)
       if (!before) return
       const now = pointOf(event)
-      if (!dragged.current && Math.hypot(now.x - before.x, now.y - before.y) <= SLACK_PX) return
+      if (!dragged.current && Math.hypot(now.x - before.x, now.y - before.y) <= DRAG_THRESHOLD_PX) return
       if (!dragged.current) event.currentTarget.setPointerCapture(event.pointerId)
       dragged.current = true
-      const [other] = [...fingers.current].filter(([id]) => id !== event.pointerId)
+      const [other] = [...pointers.current].filter(([id]) => id !== event.pointerId)
       if (other) pinch(before, now, other[1])
       else drag(before, now)
-      fingers.current.set(event.pointerId, now)
+      pointers.current.set(event.pointerId, now)
     },
     onPointerUp(event: PointerEvent<HTMLElement>) {
-      const finger = fingers.current.get(event.pointerId)
-      fingers.current.delete(event.pointerId)
-      if (finger && !dragged.current) target.choose(finger.x, finger.y)
+      const pointer = pointers.current.get(event.pointerId)
+      pointers.current.delete(event.pointerId)
+      if (pointer && !dragged.current) target.choose(pointer.x, pointer.y)
     },
     onPointerCancel(event: PointerEvent<HTMLElement>) {
-      fingers.current.delete(event.pointerId)
+      pointers.current.delete(event.pointerId)
     },
   }
 }

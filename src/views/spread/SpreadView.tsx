@@ -1,3 +1,4 @@
+/** The spread view: charts of dissemination, failure detection and traffic. */
 import '../../ui/table.css'
 import './spread.css'
 import { SUSPECT } from '../../core/belief.ts'
@@ -17,16 +18,16 @@ interface Props {
   readonly run: Run
 }
 
-/** More rounds than these are too many for the width of a chart. */
+/** The number of recent rounds that fit in a chart. */
 const MOST_ROUNDS = 80
 
-/** How a stamp spreads, beside what arithmetic expects; what that costs; and who noticed which outage when. */
+/** Shows how a stamp spreads compared with theory, when outages were detected, and the traffic. */
 export function SpreadView({ run }: Props) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { trace, frame } = run
-  const pace = paceOf(run)
-  const late = historyOf(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-MOST_ROUNDS)
+  const timeBase = paceOf(run)
+  const recent = historyOf(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-MOST_ROUNDS)
   return (
     <div className="spread" ref={ref}>
       <CurveSection run={run} width={width} />
@@ -35,14 +36,14 @@ export function SpreadView({ run }: Props) {
           {detectsFailures(run.protocol) && (
             <OutagesSection
               outages={outagesAt(trace, frame.tick)}
-              pace={pace}
+              pace={timeBase}
               tick={frame.tick}
               width={width}
               suspects={run.protocol.beliefs.includes(SUSPECT)}
             />
           )}
-          <BelievedSection rounds={late} roundMs={pace.roundMs} nodes={trace.nodes} width={width} />
-          <RatesSection rounds={late} roundMs={pace.roundMs} width={width} />
+          <BelievedSection rounds={recent} roundMs={timeBase.roundMs} nodes={trace.nodes} width={width} />
+          <RatesSection rounds={recent} roundMs={timeBase.roundMs} width={width} />
         </>
       )}
     </div>

@@ -5,25 +5,25 @@ import { useLaterWords } from '../../ui/words.ts'
 import { useExtent } from '../common.ts'
 import { Chart, fieldOf } from './chart.tsx'
 
-interface Props {
+interface BelievedSectionProps {
   readonly rounds: readonly RoundFigures[]
   readonly nodes: number
   readonly roundMs: number
   readonly width: number
 }
 
-const HEIGHT_PX = 180
+const BELIEVED_HEIGHT_PX = 180
 
-/** How many are believed live, and how many are. */
-export function BelievedSection({ rounds, nodes, roundMs, width }: Props) {
+/** Charts how many members are believed live against how many are up. */
+export function BelievedSection({ rounds, nodes, roundMs, width }: BelievedSectionProps) {
   const { spread, format, time } = useLaterWords()
   const most = useExtent('nodes', nodes)
   const last = rounds.at(-1)
   if (last === undefined) return null
   const from = rounds[0]?.round ?? 0
-  const field = fieldOf(width, HEIGHT_PX, from, from + Math.max(rounds.length, 10), most)
-  const { x, y } = field
-  // A round's figures are those at its end.
+  const layout = fieldOf(width, BELIEVED_HEIGHT_PX, from, from + Math.max(rounds.length, 10), most)
+  const { x, y } = layout
+  // A round's values are sampled at its end.
   const end = ({ round }: RoundFigures): number => x(round + 1)
   const truth = line<RoundFigures>(end, ({ up }) => y(up)).curve(curveStepAfter)
   const mean = line<RoundFigures>(end, ({ believed }) => y(believed))
@@ -38,7 +38,7 @@ export function BelievedSection({ rounds, nodes, roundMs, width }: Props) {
       <h2>{spread.believedHeading}</h2>
       <p>{sentence}</p>
       <Chart
-        field={field}
+        field={layout}
         label={sentence}
         xLabel={time.axisTitle(spread.roundAxis, roundMs)}
         number={format.number}

@@ -1,8 +1,9 @@
+/** A small SVG chart: linear scales, axes and grid lines. */
 import './chart.css'
 import type { ReactNode } from 'react'
 import { numberedRounds } from '../timeline/time-scale.ts'
 
-/** Where a chart's numbers are in its picture. */
+/** A chart's plot area and scales. */
 export interface Field {
   readonly width: number
   readonly height: number
@@ -12,9 +13,9 @@ export interface Field {
   readonly bottom: number
   readonly xFrom: number
   readonly xTo: number
-  /** 0 where height means nothing. */
+  /** 0 for a chart without a y axis. */
   readonly yTo: number
-  /** How much larger its letters are than usual. */
+  /** The font size relative to the default. */
   readonly scale: number
   x(value: number): number
   y(value: number): number
@@ -22,13 +23,13 @@ export interface Field {
 
 const MARGIN = { left: 40, right: 14, top: 14, bottom: 38 }
 
-/** How wide a digit is beside the axis. */
-const LETTER_PX = 6.5
+/** The width of a digit in an axis label. */
+const DIGIT_PX = 6.5
 
-/** The field of a chart of this size. */
+/** Lays out a chart of the given size and domain. */
 export function fieldOf(width: number, height: number, xFrom: number, xTo: number, yTo: number): Field {
   const scale = letterScale()
-  const left = Math.max(MARGIN.left, LETTER_PX * String(Math.floor(yTo)).length + 14) * scale
+  const left = Math.max(MARGIN.left, DIGIT_PX * String(Math.floor(yTo)).length + 14) * scale
   const { top } = MARGIN
   const right = Math.max(left + 1, width - MARGIN.right * scale)
   const bottom = height - MARGIN.bottom * scale
@@ -50,30 +51,29 @@ export function fieldOf(width: number, height: number, xFrom: number, xTo: numbe
   }
 }
 
-/** The usual size of the letters of a page. */
-const USUAL_PX = 16
+const DEFAULT_FONT_PX = 16
 
-/** How much larger the letters of the page are than usual, as they are for a room. */
+/** Returns the root font size relative to the default. It is larger in presentation mode. */
 export function letterScale(): number {
   if (typeof document === 'undefined') return 1
-  return Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / USUAL_PX
+  return Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / DEFAULT_FONT_PX
 }
 
-/** Pixels to a hundredth: what is finer nobody sees. */
+/** Rounds to a hundredth of a pixel. */
 export function rounded(px: number): number {
   return Math.round(px * 100) / 100
 }
 
 interface Props {
   readonly field: Field
-  /** What the picture says, for those who do not see it. */
+  /** The chart's text alternative. */
   readonly label: string
   readonly xLabel: string
   readonly children: ReactNode
   number(value: number): string
 }
 
-/** A chart's axes, with what is drawn between them. */
+/** Draws the axes and grid around `children`. */
 export function Chart({ field, label, xLabel, children, number }: Props) {
   const { width, height, left, right, top, bottom, xFrom, xTo, yTo, scale } = field
   return (

@@ -1,3 +1,4 @@
+/** The chart of a stamp's dissemination, with the theoretical band. */
 import { area, line } from 'd3'
 import type { SpreadTheory } from '../../core/theory.ts'
 import { useLaterWords } from '../../ui/words.ts'
@@ -9,27 +10,27 @@ interface Props {
   readonly curve: Curve
   readonly nodes: number
   readonly theory: SpreadTheory | null
-  /** The summary that stands beside the chart, in words. */
+  /** The chart's text alternative. */
   readonly label: string
   readonly roundMs: number
   readonly width: number
 }
 
 const HEIGHT_PX = 260
-/** Some rounds beyond the last of interest. */
-const ROOM_ROUNDS = 1
+/** Extra rounds after the last one of interest. */
+const PADDING_ROUNDS = 1
 const LEAST_ROUNDS = 4
 
-/** The curve of how many have it, and, where arithmetic knows it, what was to be expected. */
+/** Plots how many nodes have the stamp per round, against the theory where it applies. */
 export function CurveChart({ curve, nodes, theory, label, roundMs, width }: Props) {
   const { spread, format, time } = useLaterWords()
-  const expectedEnd = theory ? theory.band.to + ROOM_ROUNDS : 0
+  const expectedEnd = theory ? theory.band.to + PADDING_ROUNDS : 0
   const full = roundsTo(curve, nodes)
-  const needed = Math.max(LEAST_ROUNDS, expectedEnd, (full ?? Math.ceil(curve.now.rounds)) + ROOM_ROUNDS)
+  const needed = Math.max(LEAST_ROUNDS, expectedEnd, (full ?? Math.ceil(curve.now.rounds)) + PADDING_ROUNDS)
   const last = useExtent('rounds of a stamp', needed)
-  const field = fieldOf(width, HEIGHT_PX, 0, last, useExtent('nodes', nodes))
-  const { x, y } = field
-  // Once all have it, nothing more is to be seen.
+  const layout = fieldOf(width, HEIGHT_PX, 0, last, useExtent('nodes', nodes))
+  const { x, y } = layout
+  // The curve is flat once every node has the stamp.
   const points = curve.counts.slice(0, last + 1).map((count, round) => [round, count] as const)
   const inView = curve.now.rounds <= last
   const now = inView ? [[curve.now.rounds, curve.now.count] as const] : []
@@ -38,7 +39,12 @@ export function CurveChart({ curve, nodes, theory, label, roundMs, width }: Prop
     ([, count]) => y(count),
   )
   return (
-    <Chart field={field} label={label} xLabel={time.axisTitle(spread.rounds, roundMs)} number={format.number}>
+    <Chart
+      field={layout}
+      label={label}
+      xLabel={time.axisTitle(spread.rounds, roundMs)}
+      number={format.number}
+    >
       {theory && <Expected theory={theory} last={last} x={x} y={y} />}
       <path className="measured" d={path([...points, ...now]) ?? ''} />
       {points.map(([round, count]) => (
@@ -51,23 +57,23 @@ export function CurveChart({ curve, nodes, theory, label, roundMs, width }: Prop
           className="now"
           x1={x(curve.now.rounds)}
           x2={x(curve.now.rounds)}
-          y1={field.top}
-          y2={field.bottom}
+          y1={layout.top}
+          y2={layout.bottom}
         />
       )}
     </Chart>
   )
 }
 
-interface ExpectedProps {
+interface TheoryBandProps {
   readonly theory: SpreadTheory
   readonly last: number
   x(value: number): number
   y(value: number): number
 }
 
-/** The band from 5 to 95 %, the average, and between which rounds nine runs in ten end. */
-export function Expected({ theory, last, x, y }: ExpectedProps) {
+/** Draws the 5–95 % band, the mean, and the range of rounds in which nine runs in ten finish. */
+export function Expected({ theory, last, x, y }: TheoryBandProps) {
   const { spread, format } = useLaterWords()
   const rounds = Array.from({ length: last + 1 }, (_, round) => round)
   const at = (values: readonly number[], round: number): number => values[round] ?? theory.nodes

@@ -17,7 +17,7 @@ interface Props {
   readonly width: number
 }
 
-/** How the followed stamp spreads; while none is followed, a way to follow one. */
+/** Shows how the followed stamp spreads, or offers to follow one. */
 export function CurveSection({ run, width }: Props) {
   const words = useLaterWords()
   const { spread } = words
@@ -26,7 +26,7 @@ export function CurveSection({ run, width }: Props) {
   const selected = useLooks(run, (looks) => looks.selected)
   const { trace, frame, news } = run
   if (followed === null) {
-    // Who is down makes no more of them.
+    // A node that is down creates no new stamps.
     const isUp = (one: number | null): one is number => one !== null && frame.up[one] === 1
     const node = [selected, ...frame.up.keys()].find(isUp) ?? 0
     const next = nextOf(frame, node)
@@ -63,9 +63,9 @@ export function CurveSection({ run, width }: Props) {
   const full = roundsTo(curve, countUp(frame))
   const madeTick = curve.first.tick
   const tick = full === null ? frame.tick : Math.min(frame.tick, madeTick + full * trace.ticksPerRound)
-  const premise = premiseOf({ scenario, spans: run.plan.spans, trace, news, madeTick, tick })
-  const nodes = premise.theory?.nodes ?? Math.max(countUp(frame), ...curve.counts)
-  const sentence = curveInWords(curve, countUp(frame), frame.tick, trace.ticksPerRound, premise, words)
+  const applicability = premiseOf({ scenario, spans: run.plan.spans, trace, news, madeTick, tick })
+  const nodes = applicability.theory?.nodes ?? Math.max(countUp(frame), ...curve.counts)
+  const sentence = curveInWords(curve, countUp(frame), frame.tick, trace.ticksPerRound, applicability, words)
   return (
     <section className="spread-part">
       <h2>{spread.heading}</h2>
@@ -75,7 +75,7 @@ export function CurveSection({ run, width }: Props) {
           curve={curve}
           roundMs={scenario.params.roundMs}
           nodes={nodes}
-          theory={premise.theory}
+          theory={applicability.theory}
           label={`${heading}. ${sentence}`}
           width={width}
         />
@@ -84,7 +84,7 @@ export function CurveSection({ run, width }: Props) {
         <li>
           <span className="sign-line measured" aria-hidden="true" /> {spread.thisRun}
         </li>
-        {premise.theory && (
+        {applicability.theory && (
           <>
             <li>
               <span className="sign-line expected" aria-hidden="true" /> {spread.expected}
@@ -98,8 +98,8 @@ export function CurveSection({ run, width }: Props) {
           </>
         )}
       </ul>
-      <p className="note">{premiseInWords(premise, words)}</p>
-      <CurveTable run={run} curve={curve} theory={premise.theory} />
+      <p className="note">{premiseInWords(applicability, words)}</p>
+      <CurveTable run={run} curve={curve} theory={applicability.theory} />
     </section>
   )
 }

@@ -7,21 +7,21 @@ import { useLaterWords } from '../../ui/words.ts'
 import { paceOf } from '../moment.ts'
 import type { Curve } from './curve.ts'
 
-interface Props {
+interface CurveTableProps {
   readonly run: Run
   readonly curve: Curve
   readonly theory: SpreadTheory | null
 }
 
-/** Whatever comes later is the same round after round. */
+/** Later rounds only repeat the last value. */
 const MOST_ROWS = 60
 
-/** The chart's twin: round by round, and node by node. */
-export function CurveTable({ run, curve, theory }: Props) {
+/** The chart's table alternative, by round and by node. */
+export function CurveTable({ run, curve, theory }: CurveTableProps) {
   const words = useLaterWords()
   const { spread, format } = words
   const { table } = spread
-  const pace = paceOf(run)
+  const timeBase = paceOf(run)
   const holders = curve.infections
     .filter((infection) => infection !== null)
     .sort((a, b) => a.tick - b.tick || a.node - b.node)
@@ -72,7 +72,7 @@ export function CurveTable({ run, curve, theory }: Props) {
                 <td>
                   {tick < 0
                     ? words.members.none
-                    : words.transport.positionOf(roundOf(tick, pace), clockAt(tick, pace))}
+                    : words.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))}
                 </td>
                 <td>{from < 0 ? words.members.none : nodeName(from)}</td>
                 <td>{hops === null ? words.members.none : format.number(hops)}</td>

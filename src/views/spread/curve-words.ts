@@ -1,11 +1,11 @@
-/** The followed stamp's spread in words, beside what was to be expected. */
+/** Describes the followed stamp's spread, compared with theory. */
 import type { LaterMessages } from '../../locales/index.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { reachInWords } from '../follow/followed-words.ts'
 import { type Curve, roundsTo } from './curve.ts'
 import type { Premise } from './premise.ts'
 
-/** How it went beside what was to be expected; where nothing was, how many of the nodes that are up have it. */
+/** Compares the curve with the theory. Without a theory, says how many running nodes have the stamp. */
 export function curveInWords(
   curve: Curve,
   up: number,
@@ -27,7 +27,7 @@ export function curveInWords(
   return spread.soFar(curve.counts[round] as number, theory.nodes, round, expected, low, high)
 }
 
-/** Where the expectation comes from, or why there is none. */
+/** Describes the model behind the expected curve, or why none applies. */
 export function premiseInWords({ theory, lack }: Premise, { spread }: LaterMessages): string {
   if (theory) return spread.source(theory.nodes, spread.manners[theory.exchange], theory.fanout)
   return lack === null ? '' : spread.lacks[lack]

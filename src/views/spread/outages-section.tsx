@@ -1,3 +1,4 @@
+/** The spread view's failure detection section: how long each observer took to detect each outage. */
 import { clockAt, type Pace, roundOf } from '../../core/clock.ts'
 import type { Delays } from '../../locales/en-spacetime.ts'
 import type { LaterMessages } from '../../locales/index.ts'
@@ -10,39 +11,39 @@ import { Chart, type Field, fieldOf } from './chart.tsx'
 interface Props {
   readonly outages: readonly Outage[]
   readonly pace: Pace
-  /** The cursor. */
+  /** The cursor's tick. */
   readonly tick: number
   readonly width: number
-  /** Whether a node is suspected before it is declared dead, so that there are two things to tell. */
+  /** Whether the protocol suspects a node before declaring it dead, so that there are two times to show. */
   readonly suspects: boolean
 }
 
-/** The latest are enough. */
+/** Only the latest outages are shown. */
 const MOST_OUTAGES = 8
 const ROW_PX = 34
 const FRAME_PX = 48
 
-/** Of each node that did not answer: by whom it was noticed when. */
+/** Charts, for each outage, when each observer detected it. */
 export function OutagesSection({ outages, pace, tick, width, suspects }: Props) {
   const words = useLaterWords()
   const { spread, format, time, transport } = words
   const shown = outages.slice(-MOST_OUTAGES)
-  const inWords = (outage: Outage): string =>
-    [outageInWords(outage, tick, pace, words), suspects && deathInWords(outage, pace, words)]
+  const describe = (outage: Outage): string =>
+    [outageInWords(outage, tick, pace, words), suspects && describeDeclaration(outage, pace, words)]
       .filter(Boolean)
       .join(' ')
   const longest = Math.max(
     10,
-    // Of one that nobody has noticed, the axis holds all the time in which nobody has.
+    // For an undetected outage, the axis covers its whole duration.
     ...shown.map((outage) => {
       const { noticed, givenUp, endTick } = outage
-      const told = [...noticed.values(), ...(suspects ? givenUp.values() : [])]
-      const times = told.length > 0 ? told : [endTick ?? tick]
+      const detections = [...noticed.values(), ...(suspects ? givenUp.values() : [])]
+      const times = detections.length > 0 ? detections : [endTick ?? tick]
       return Math.max(...times.map((at) => (at - outage.tick) / pace.ticksPerRound))
     }),
   )
-  const reach = useExtent('rounds of an outage', longest)
-  const field = fieldOf(width, FRAME_PX + ROW_PX * shown.length, 0, Math.ceil(reach * 1.05), 0)
+  const extent = useExtent('rounds of an outage', longest)
+  const field = fieldOf(width, FRAME_PX + ROW_PX * shown.length, 0, Math.ceil(extent * 1.05), 0)
   return (
     <section className="spread-part">
       <h2>{spread.outagesHeading}</h2>
@@ -52,7 +53,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
         <>
           <Chart
             field={field}
-            label={shown.map((outage) => inWords(outage)).join(' ')}
+            label={shown.map((outage) => describe(outage)).join(' ')}
             xLabel={time.axisTitle(spread.sinceOutage, pace.roundMs)}
             number={format.number}
           >
@@ -76,7 +77,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
                   <th scope="row">
                     {transport.positionOf(roundOf(outage.tick, pace), clockAt(outage.tick, pace))}
                   </th>
-                  <td>{inWords(outage)}</td>
+                  <td>{describe(outage)}</td>
                 </tr>
               ))}
             </tbody>
@@ -87,7 +88,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
   )
 }
 
-/** How many running nodes have detected the outage, and when. */
+/** Describes how many running nodes detected the outage, and when. */
 export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words: LaterMessages): string {
   const { node, endTick, noticed, notice } = outage
   const { observers, strangers } = notice
@@ -103,8 +104,8 @@ export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words
     : words.spread.noticed(nodeName(node), notice.noticed, observers, delays, over)
 }
 
-/** How many have declared the node dead, and when; null while nobody has. */
-function deathInWords(outage: Outage, pace: Pace, words: LaterMessages): string | null {
+/** Describes how many declared the node dead, and when. Null if none has. */
+function describeDeclaration(outage: Outage, pace: Pace, words: LaterMessages): string | null {
   const delays = delaysOf(outage, outage.givenUp, pace, words)
   return delays && words.spread.declared(outage.givenUp.size, delays)
 }
@@ -142,8 +143,8 @@ const TALL_PX = 12
 const LOW_PX = 7
 
 /**
- * A stroke for each observer; the first and the last are taller. Where a suspicion comes first, it stands above the line,
- * and the declaration below it.
+ * Draws a tick mark per observer, taller for the first and last. With suspicion, suspicions are above the
+ * line and declarations below.
  */
 function Strip({ outage, row, field, pace, suspects }: StripProps) {
   const { spread, time } = useLaterWords()
@@ -151,14 +152,14 @@ function Strip({ outage, row, field, pace, suspects }: StripProps) {
   const strokes = (
     times: ReadonlyMap<number, number>,
     [up, down]: readonly [number, number],
-    inWords: (name: string, delay: string) => string,
+    describe: (name: string, delay: string) => string,
   ) =>
     [...times].map(([observer, at], i) => {
       const rounds = (at - outage.tick) / pace.ticksPerRound
       const [x, length] = [field.x(rounds), i === 0 || i === times.size - 1 ? TALL_PX : LOW_PX]
       return (
         <line key={`${observer} ${down}`} x1={x} x2={x} y1={y - up * length} y2={y + down * length}>
-          <title>{inWords(nodeName(observer), time.duration(rounds, pace.roundMs))}</title>
+          <title>{describe(nodeName(observer), time.duration(rounds, pace.roundMs))}</title>
         </line>
       )
     })

@@ -1,6 +1,6 @@
 /**
- * Whether arithmetic knows how the followed stamp spreads. It does where all gossip at once, tell what they knew at the
- * start of the round, and choose among all others alike; where one of these does not hold, no band is drawn.
+ * Decides whether the epidemic model applies to a spread. It assumes that all nodes gossip simultaneously,
+ * send what they knew at the start of the round, and pick peers uniformly. Otherwise no band is drawn.
  */
 import type { Scenario } from '../../core/scenario.ts'
 import type { Span } from '../../core/span.ts'
@@ -9,7 +9,7 @@ import { agreedAt } from '../../trace/questions/agreement.ts'
 import type { News } from '../../trace/questions/news.ts'
 import type { Trace } from '../../trace/trace.ts'
 
-/** Why no theory is known to hold. */
+/** The reason why the model does not apply. */
 export type Lack = 'protocol' | 'stagger' | 'late' | 'replies' | 'strangers' | 'disturbed' | 'let-go'
 
 export interface Premise {
@@ -22,59 +22,59 @@ export interface PremiseOptions {
   readonly spans: readonly Span[]
   readonly trace: Trace
   readonly news: readonly News[]
-  /** When the stamp was made. */
+  /** The tick at which the stamp was created. */
   readonly madeTick: number
-  /** Up to when it has been watched. */
+  /** The end of the observed interval. */
   readonly tick: number
 }
 
-/** The theory of a spread, or why there is none. */
+/** Returns the model for a stamp's spread, or the reason why none applies. */
 export function premiseOf(options: PremiseOptions): Premise {
   const { scenario, trace, madeTick } = options
-  const lack = mannerLack(scenario) ?? (isDisturbed(options) ? 'disturbed' : null)
-  if (lack !== null) return { theory: null, lack }
+  const mismatch = gossipModeMismatch(scenario) ?? (isDisturbed(options) ? 'disturbed' : null)
+  if (mismatch !== null) return { theory: null, lack: mismatch }
   const nodes = agreedAt(trace, madeTick)
   if (nodes === null) return { theory: null, lack: 'let-go' }
   if (nodes === 0) return { theory: null, lack: 'strangers' }
-  const { exchange, fanout } = mannerOf(scenario, nodes)
+  const { exchange, fanout } = gossipModeOf(scenario, nodes)
   return { theory: spreadTheory(nodes, exchange, fanout), lack: null }
 }
 
-/** The manner of gossip, if arithmetic knows how news spreads by it where all know each other and are left alone. */
+/** Returns the gossip mode if the model covers it, assuming full membership and no faults. Otherwise null. */
 export function knownManner(scenario: Scenario): Manner | null {
-  return mannerLack(scenario) === null ? mannerOf(scenario, scenario.nodes) : null
+  return gossipModeMismatch(scenario) === null ? gossipModeOf(scenario, scenario.nodes) : null
 }
 
-/** The theory of a spread in a whole and settled cluster, or why there is none. */
+/** Returns the model for a converged, fault-free cluster, or the reason why none applies. */
 export function theoryIn(scenario: Scenario): Premise {
-  const lack = mannerLack(scenario) ?? (scenario.actions.length > 0 ? 'disturbed' : null)
-  if (lack !== null) return { theory: null, lack }
-  const { exchange, fanout } = mannerOf(scenario, scenario.nodes)
+  const mismatch = gossipModeMismatch(scenario) ?? (scenario.actions.length > 0 ? 'disturbed' : null)
+  if (mismatch !== null) return { theory: null, lack: mismatch }
+  const { exchange, fanout } = gossipModeOf(scenario, scenario.nodes)
   return { theory: spreadTheory(scenario.nodes, exchange, fanout), lack: null }
 }
 
-/** How the nodes gossip: with how many a round, and in which direction. */
-function mannerOf({ params }: Scenario, nodes: number): Manner {
+/** Returns the scenario's exchange direction and fanout. */
+function gossipModeOf({ params }: Scenario, nodes: number): Manner {
   const exchange = EXCHANGES.find((each) => each === params.exchange) ?? 'push'
   return { exchange, fanout: params.spread === 'broadcast' ? nodes - 1 : Number(params.fanout) }
 }
 
-/** What about the scenario's manner of gossip is beyond the theory. */
-function mannerLack({ protocol, params }: Scenario): Lack | null {
+/** Returns the assumption that the scenario's gossip settings violate, or null. */
+function gossipModeMismatch({ protocol, params }: Scenario): Lack | null {
   if (protocol !== 'timestamps' && protocol !== 'heartbeats') return 'protocol'
   if (params.stagger === true) return 'stagger'
-  const { ticksPerRound: round, latencyMinTicks: least, latencyMaxTicks: most } = params
-  const answers = params.exchange === 'pull' || params.exchange === 'push-pull'
-  // Whatever is sent in a round, its answer too, has to be there before the next one begins.
-  if ((answers ? 2 : 1) * most >= round) return 'late'
-  if (!answers || params.snapshot === true) return null
-  // An answer must not carry what has come in since the round began: not what the call itself has just brought, and
-  // not what other answers have.
-  return params.exchange === 'push-pull' || most >= 2 * least ? 'replies' : null
+  const { ticksPerRound: round, latencyMinTicks: minLatency, latencyMaxTicks: maxLatency } = params
+  const hasReplies = params.exchange === 'pull' || params.exchange === 'push-pull'
+  // Every message of a round, including its reply, must arrive before the next round starts.
+  if ((hasReplies ? 2 : 1) * maxLatency >= round) return 'late'
+  if (!hasReplies || params.snapshot === true) return null
+  // A reply must not carry anything received during the round, whether from its own request or from other
+  // replies.
+  return params.exchange === 'push-pull' || maxLatency >= 2 * minLatency ? 'replies' : null
 }
 
-/** Whether something was done, or somebody was doubted, while it spread. */
+/** Whether a fault was active or a member was suspected during the spread. */
 function isDisturbed({ spans, news, madeTick, tick }: PremiseOptions): boolean {
-  const struck = spans.some(({ from, until }) => from < tick && (from >= madeTick || until > madeTick))
-  return struck || news.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
+  const hasFault = spans.some(({ from, until }) => from < tick && (from >= madeTick || until > madeTick))
+  return hasFault || news.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
 }

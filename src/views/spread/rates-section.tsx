@@ -11,7 +11,7 @@ interface Props {
 
 const HEIGHT_PX = 130
 
-/** What a node sends a round: messages, and bytes. */
+/** Charts the messages and bytes sent per node and round. */
 export function RatesSection({ rounds, roundMs, width }: Props) {
   const { spread, format } = useLaterWords()
   const last = rounds.at(-1)
@@ -20,7 +20,7 @@ export function RatesSection({ rounds, roundMs, width }: Props) {
   const half = width > 560 ? (width - 24) / 2 : width
   const messagesOf = (one: RoundFigures): number => perNode(one.messages, one)
   const bytesOf = (one: RoundFigures): number => perNode(one.bytes, one)
-  const sentence = spread.rates(tidy(messagesOf(last)), tidy(bytesOf(last)))
+  const sentence = spread.rates(twoDecimals(messagesOf(last)), twoDecimals(bytesOf(last)))
   return (
     <section className="spread-part">
       <h2>{spread.ratesHeading}</h2>
@@ -41,7 +41,7 @@ export function RatesSection({ rounds, roundMs, width }: Props) {
               roundMs={roundMs}
               width={half}
               label={`${name}. ${sentence}`}
-              titleOf={(one) => spread.rateAt(one.round, tidy(amountOf(one)))}
+              titleOf={(one) => spread.rateAt(one.round, twoDecimals(amountOf(one)))}
             />
           </figure>
         ))}
@@ -60,8 +60,8 @@ export function RatesSection({ rounds, roundMs, width }: Props) {
             {rounds.map((one) => (
               <tr key={one.round}>
                 <th scope="row">{format.number(one.round)}</th>
-                <td>{format.number(tidy(messagesOf(one)))}</td>
-                <td>{format.number(tidy(bytesOf(one)))}</td>
+                <td>{format.number(twoDecimals(messagesOf(one)))}</td>
+                <td>{format.number(twoDecimals(bytesOf(one)))}</td>
               </tr>
             ))}
           </tbody>
@@ -72,7 +72,7 @@ export function RatesSection({ rounds, roundMs, width }: Props) {
 }
 
 interface BarsProps {
-  /** What is measured. */
+  /** The name of the metric. */
   readonly name: string
   readonly rounds: readonly RoundFigures[]
   readonly roundMs: number
@@ -86,26 +86,26 @@ function Bars({ name, rounds, roundMs, width, label, amountOf, titleOf }: BarsPr
   const { spread, format, time } = useLaterWords()
   const from = rounds[0]?.round ?? 0
   const to = from + Math.max(rounds.length, 10)
-  const most = useExtent(name, Math.max(1, ...rounds.map(amountOf)))
-  const field = fieldOf(width, HEIGHT_PX, from, to, most * 1.1)
-  const thick = Math.max(1, field.x(from + 1) - field.x(from) - 1)
+  const max = useExtent(name, Math.max(1, ...rounds.map(amountOf)))
+  const layout = fieldOf(width, HEIGHT_PX, from, to, max * 1.1)
+  const thick = Math.max(1, layout.x(from + 1) - layout.x(from) - 1)
   return (
     <Chart
-      field={field}
+      field={layout}
       label={label}
       xLabel={time.axisTitle(spread.roundAxis, roundMs)}
       number={format.number}
     >
       {rounds.map((one) => {
-        const y = field.y(amountOf(one))
+        const y = layout.y(amountOf(one))
         return (
           <rect
             key={one.round}
             className="bar-mark"
-            x={field.x(one.round)}
+            x={layout.x(one.round)}
             y={y}
             width={thick}
-            height={field.bottom - y}
+            height={layout.bottom - y}
           >
             <title>{titleOf(one)}</title>
           </rect>
@@ -115,7 +115,6 @@ function Bars({ name, rounds, roundMs, width, label, amountOf, titleOf }: BarsPr
   )
 }
 
-/** As exact as anybody reads it. */
-function tidy(value: number): number {
+function twoDecimals(value: number): number {
   return Math.round(value * 100) / 100
 }

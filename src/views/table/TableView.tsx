@@ -17,7 +17,7 @@ interface Props {
   readonly run: Run
 }
 
-/** The graph's twin: every node, what it is, and what the others believe of it, in words and numbers. */
+/** Lists every node with its actual state and how many observers hold each belief about it. */
 export function TableView({ run }: Props) {
   useRefresh(run)
   const words = useLaterWords()
@@ -50,7 +50,7 @@ export function TableView({ run }: Props) {
       <tbody>
         {Array.from({ length: frame.nodes }, (_, node) => {
           const opinions = opinionsOf(frame, node)
-          const [leastMs, mostMs] = hasAges ? agesOf(frame, node, ageMs) : [null, null]
+          const [leastMs, mostMs] = hasAges ? ageRange(frame, node, ageMs) : [null, null]
           return (
             <TableRow
               // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index, and the table never reorders.
@@ -73,20 +73,20 @@ export function TableView({ run }: Props) {
   )
 }
 
-/** How old the others' timestamps of a node are, at the least and at the most. */
-function agesOf(
+/** Returns the minimum and maximum age, in ms, of the stamps that others hold for a node. */
+function ageRange(
   frame: Frame,
   subject: number,
   ageMs: (pair: number) => number,
 ): readonly [number | null, number | null] {
-  let least = Number.POSITIVE_INFINITY
-  let most = Number.NEGATIVE_INFINITY
+  let min = Number.POSITIVE_INFINITY
+  let max = Number.NEGATIVE_INFINITY
   for (let observer = 0; observer < frame.nodes; observer++) {
     if (observer === subject || !isRunning(frame, observer)) continue
     const pair = observer * frame.nodes + subject
     if (frame.stamps[pair] === ABSENT) continue
-    least = Math.min(least, ageMs(pair))
-    most = Math.max(most, ageMs(pair))
+    min = Math.min(min, ageMs(pair))
+    max = Math.max(max, ageMs(pair))
   }
-  return most === Number.NEGATIVE_INFINITY ? [null, null] : [least, most]
+  return max === Number.NEGATIVE_INFINITY ? [null, null] : [min, max]
 }

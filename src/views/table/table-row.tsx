@@ -6,28 +6,31 @@ import { useLaterWords } from '../../ui/words.ts'
 import { nameOf } from '../beliefs-shown.ts'
 import { middleOf, usePointing } from '../pointing.ts'
 
-interface Props {
+interface TableRowProps {
   readonly run: Run
   readonly node: number
   readonly up: boolean
   readonly truth: string
   /** The beliefs that have a column. */
   readonly columns: readonly number[]
-  /** How many of the others hold each belief, by index into BELIEFS, as a string that can be compared. */
+  /**
+   * The number of observers per belief, by index into BELIEFS. Joined into a string, so that `memo` can
+   * compare it.
+   */
   readonly opinions: string
-  /** Whether the age of a timestamp says anything in the protocol. */
+  /** Whether stamp ages are meaningful in the protocol. */
   readonly hasAges: boolean
-  /** The least and greatest age of its timestamp among the others; null when nobody has one. */
+  /** The minimum and maximum age of the node's stamp among the others, or null if none has one. */
   readonly leastMs: number | null
   readonly mostMs: number | null
   readonly selected: boolean
 }
 
-/** One node in the table that is the graph's twin. */
-export const TableRow = memo(function TableRow(props: Props) {
+/** One node's row. */
+export const TableRow = memo(function TableRow(props: TableRowProps) {
   const { run, node, up, truth, columns, hasAges, leastMs, mostMs, selected } = props
   const words = useLaterWords()
-  const point = usePointing()
+  const openMenu = usePointing()
   const { number, seconds } = words.format
   const counts = props.opinions.split(',').map(Number)
   const kind = up ? 'kill' : 'restart'
@@ -62,7 +65,7 @@ export const TableRow = memo(function TableRow(props: Props) {
           aria-label={words.acting.menu.moreFor(node)}
           title={words.acting.menu.moreFor(node)}
           onClick={({ currentTarget }) =>
-            point({ target: { kind: 'node', node }, ...middleOf(currentTarget) })
+            openMenu({ target: { kind: 'node', node }, ...middleOf(currentTarget) })
           }
         >
           <Icon name="more" />

@@ -1,3 +1,4 @@
+/** A scheduled action's bar on the timeline's lanes. */
 import type { KeyboardEvent, MouseEvent } from 'react'
 import type { Pace } from '../../core/clock.ts'
 import type { Span } from '../../core/span.ts'
@@ -12,7 +13,7 @@ import { spanInWords, timesInWords } from './span-words.ts'
 import type { Hold, Reschedule } from './use-reschedule.ts'
 
 interface Props {
-  /** What is shown: as it is scheduled, or as it would be if it were let go now. */
+  /** The action as scheduled or, during a drag, as it would be if dropped now. */
   readonly span: Span
   readonly bar: PlacedBar
   readonly isMoving: boolean
@@ -20,25 +21,25 @@ interface Props {
   readonly pace: Pace
   readonly hint: string
   readonly reschedule: Reschedule
-  /** Opens it at a place in the window, in pixels. */
+  /** Opens the action's menu at a viewport position. */
   open(at: { readonly x: number; readonly y: number }): void
   remove(): void
   becomeCurrent(): void
 }
 
-/** A label with less room would be a letter or two, which say less than the sign alone. */
+/** With less space a label would show only a letter or two, so only the icon is drawn. */
 const LEAST_LABEL_PX = 36
-/** About as wide as the tip is; nearer to the left end it stands behind the bar. */
+/** The tooltip's approximate width. Closer to the left edge, it goes after the bar. */
 const TIP_PX = 190
 const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 }
 
-/** One scheduled thing on its lane: it can be moved, stretched, opened and taken out. */
+/** A bar that can be moved, resized, opened and removed. */
 export function LaneBar(props: Props) {
   const { span, bar, isMoving, isCurrent, pace, hint, reschedule } = props
   const words = useLaterWords()
   const hold = (grip: Grip): Hold => ({ key: bar.key, span, grip })
-  const stretches = lasts(span)
-  const hear = (event: KeyboardEvent): void => {
+  const canResize = lasts(span)
+  const onKeyDown = (event: KeyboardEvent): void => {
     const rounds = ROUNDS[event.key]
     if (rounds !== undefined && !event.ctrlKey && !event.metaKey) {
       reschedule.nudge(hold(gripOf(event)), rounds)
@@ -50,7 +51,7 @@ export function LaneBar(props: Props) {
   }
   const openMenu = (event: MouseEvent<HTMLElement>): void => {
     event.preventDefault()
-    // Enter comes without a place. Neither it nor the other button ends a drag.
+    // A click made with Enter has no position. Only a primary-button click can be the end of a drag.
     if (event.detail === 0) props.open(middleOf(event.currentTarget))
     else if (event.button !== 0 || !reschedule.wasDrag()) props.open({ x: event.clientX, y: event.clientY })
   }
@@ -69,7 +70,7 @@ export function LaneBar(props: Props) {
   )
   const classes = [
     'lane-bar',
-    stretches ? 'lasting' : 'once',
+    canResize ? 'lasting' : 'once',
     isOpen(span) ? 'open' : '',
     isMoving ? 'moving' : '',
   ]
@@ -90,7 +91,7 @@ export function LaneBar(props: Props) {
         title={spanInWords(span, pace, words)}
         onFocus={props.becomeCurrent}
         onBlur={reschedule.commit}
-        onKeyDown={hear}
+        onKeyDown={onKeyDown}
         onClick={openMenu}
         onContextMenu={openMenu}
         onPointerDown={(event) => reschedule.grab(event, hold('whole'))}
@@ -105,8 +106,8 @@ export function LaneBar(props: Props) {
           </span>
         )}
       </button>
-      {stretches && grip('start')}
-      {stretches && grip('end')}
+      {canResize && grip('start')}
+      {canResize && grip('end')}
       {isMoving && (
         <output className={bar.x < TIP_PX ? 'lane-tip behind' : 'lane-tip'}>
           {timesInWords(span, pace, words)}

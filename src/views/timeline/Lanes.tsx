@@ -19,7 +19,7 @@ interface Props {
   readonly width: number
 }
 
-/** Everything that is scheduled, below the time line: nothing while there is nothing, and few rows unless asked. */
+/** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
 export function Lanes({ run, spanRounds, width }: Props) {
   const words = useLaterWords()
   const hint = useId()
@@ -27,7 +27,7 @@ export function Lanes({ run, spanRounds, width }: Props) {
   const { spans, scenario } = usePlan(run)
   const [keys] = useState(createLaneKeys)
   const edits = useMemo(() => createLaneEdits(run, keys), [run, keys])
-  const point = usePointing()
+  const openMenu = usePointing()
   const [all, setAll] = useState(false)
   const [current, setCurrent] = useState<number | null>(null)
   const { ticksPerRound } = run.trace
@@ -40,24 +40,24 @@ export function Lanes({ run, spanRounds, width }: Props) {
   const open = async (key: number, { x, y }: { readonly x: number; readonly y: number }): Promise<void> => {
     reschedule.commit()
     const action = await edits.actionOf(key)
-    if (action) point({ target: { kind: 'action', action }, x, y })
+    if (action) openMenu({ target: { kind: 'action', action }, x, y })
   }
   const remove = (key: number): void => {
     reschedule.cancel()
-    focusNear(list.current, 1)
+    focusAdjacent(list.current, 1)
     void edits.edit(key, null)
   }
   const tabbed = lanes.bars.some(({ bar }) => bar.key === current) ? current : lanes.bars[0]?.bar.key
-  const showAll = (wanted: boolean) => () => setAll(wanted)
+  const showAll = (isExpanded: boolean) => () => setAll(isExpanded)
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none.
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not a form.
     <div
       className="lanes"
       data-walked
       role="group"
       aria-label={words.acting.lanes.label}
       ref={list}
-      onKeyDown={(event) => walk(event, list.current)}
+      onKeyDown={(event) => handleArrowKey(event, list.current)}
     >
       <div className="lane-rows" style={{ height: `calc(${lanes.rows} * var(--lane))` }}>
         {lanes.bars.map(({ bar, span }) => (
@@ -97,19 +97,19 @@ export function Lanes({ run, spanRounds, width }: Props) {
   )
 }
 
-const WAYS: Readonly<Record<string, 1 | -1>> = { ArrowUp: -1, ArrowDown: 1 }
+const DIRECTIONS: Readonly<Record<string, 1 | -1>> = { ArrowUp: -1, ArrowDown: 1 }
 
-function walk(event: KeyboardEvent, list: HTMLElement | null): void {
-  const way = WAYS[event.key]
-  if (way === undefined || event.altKey || event.ctrlKey || event.metaKey) return
+function handleArrowKey(event: KeyboardEvent, list: HTMLElement | null): void {
+  const direction = DIRECTIONS[event.key]
+  if (direction === undefined || event.altKey || event.ctrlKey || event.metaKey) return
   event.preventDefault()
   event.stopPropagation()
-  focusNear(list, way)
+  focusAdjacent(list, direction)
 }
 
-/** Gives the focus to the next bar or the one before, as they stand in time. */
-function focusNear(list: HTMLElement | null, way: 1 | -1): void {
+/** Focuses the next or previous bar, in time order. */
+function focusAdjacent(list: HTMLElement | null, direction: 1 | -1): void {
   const buttons = [...(list?.querySelectorAll<HTMLElement>('.lane-bar > button, .lane-group') ?? [])]
   const now = buttons.indexOf(document.activeElement as HTMLElement)
-  buttons[now + way]?.focus()
+  buttons[now + direction]?.focus()
 }

@@ -3,14 +3,14 @@ import type { Run } from '../../run/run.ts'
 import { useLaterWords } from '../../ui/words.ts'
 import { useLooks } from '../use-run.ts'
 
-interface Props {
+interface GoalLineProps {
   readonly run: Run
   readonly spanRounds: number
   readonly width: number
 }
 
-/** Where the goal of a challenge is reached, or will be when all goes on as it is. */
-export function GoalLine({ run, spanRounds, width }: Props) {
+/** Marks the tick at which a challenge's goal is reached, or will be if nothing changes. */
+export function GoalLine({ run, spanRounds, width }: GoalLineProps) {
   const { goal, goalAt } = useLaterWords().lessons
   const tick = useLooks(run, (looks) => looks.goal)
   if (tick === null) return null

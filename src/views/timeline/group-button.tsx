@@ -11,7 +11,7 @@ interface GroupProps {
   open(): void
 }
 
-/** Several things where there is room for one. */
+/** A button that stands for several overlapping actions. */
 export function GroupButton({ group, spans, pace, open }: GroupProps) {
   const { format, acting, time } = useLaterWords()
   const { ticksPerRound, roundMs } = pace

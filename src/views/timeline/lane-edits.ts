@@ -3,17 +3,17 @@ import type { Run } from '../../run/run.ts'
 import type { LaneKeys } from './lane-keys.ts'
 
 /**
- * A hand is quicker than the run, and each edit puts another action in the place of a bar's. So a bar is named by its
- * key, and its action is looked up only when the edits before are done.
+ * The user can edit faster than the run applies edits, and each edit replaces the action. So a bar is
+ * identified by its key, and its action is looked up only after earlier edits have finished.
  */
 export interface LaneEdits {
-  /** The action of a bar; undefined if it was taken out. */
+  /** Resolves to a bar's action, or undefined if it was removed. */
   actionOf(key: number): Promise<Action | undefined>
-  /** Puts another action in the place of a bar's, or nothing. */
+  /** Replaces a bar's action, or removes it if `next` is null. */
   edit(key: number, next: Action | null): Promise<void>
 }
 
-/** Edits what a run has scheduled. The run itself shows what it refuses. */
+/** Creates the editor for a run's schedule. The run itself reports rejected edits. */
 export function createLaneEdits(run: Run, keys: LaneKeys): LaneEdits {
   let last: Promise<unknown> = Promise.resolve()
   const find = ({ actions }: Scenario, key: number): Action | undefined =>

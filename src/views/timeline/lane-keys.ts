@@ -1,32 +1,32 @@
 import type { Action } from '../../core/scenario.ts'
 
-/** Names for the things on the lanes that outlive an edit, so that what has the focus keeps it. */
+/** Stable keys for scheduled actions, so that a bar keeps the focus across an edit. */
 export interface LaneKeys {
   of(action: Action): number
-  /** Says that the next action that is the same as this one takes the place of an old one. */
+  /** Gives `from`'s key to the next action that equals `to`. */
   handOver(from: Action, to: Action): void
 }
 
 export function createLaneKeys(): LaneKeys {
-  const known = new WeakMap<Action, number>()
+  const keysByAction = new WeakMap<Action, number>()
   let next = 0
-  let heir: { readonly key: number; readonly content: string } | null = null
+  let pending: { readonly key: number; readonly content: string } | null = null
   const contentOf = (action: Action): string => JSON.stringify(Object.entries(action).sort())
   const keyFor = (action: Action): number => {
-    if (heir === null || heir.content !== contentOf(action)) return next++
-    const { key } = heir
-    heir = null
+    if (pending === null || pending.content !== contentOf(action)) return next++
+    const { key } = pending
+    pending = null
     return key
   }
   const of = (action: Action): number => {
-    const key = known.get(action) ?? keyFor(action)
-    known.set(action, key)
+    const key = keysByAction.get(action) ?? keyFor(action)
+    keysByAction.set(action, key)
     return key
   }
   return {
     of,
     handOver(from, to) {
-      heir = { key: of(from), content: contentOf(to) }
+      pending = { key: of(from), content: contentOf(to) }
     },
   }
 }

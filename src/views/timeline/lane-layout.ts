@@ -1,34 +1,34 @@
-/** Lanes under the time line: each scheduled thing has a place of its own, or is counted where there are too many. */
+/** Packs scheduled actions into rows below the timeline, and groups those that do not fit. */
 
-/** What is to be placed, in pixels along the time line. */
+/** An item to place, in pixels along the timeline. */
 export interface LaneItem {
   readonly key: number
   readonly x: number
-  /** 0 for what happens at once. */
+  /** 0 for an instantaneous action. */
   readonly width: number
-  /** How wide its label is. */
+  /** The label's width. */
   readonly label: number
 }
 
 export interface LaneRoom {
   readonly width: number
-  /** No more rows than these. */
+  /** The maximum number of rows. */
   readonly rows: number
-  /** Nobody can take hold of less than this. */
+  /** The minimum width of a bar that can be grabbed. */
   readonly least: number
 }
 
 export interface PlacedBar {
   readonly key: number
   readonly row: number
-  /** Where the bar begins and how long it is, so that it can be taken hold of. */
+  /** The bar's start and width, widened to the minimum. */
   readonly x: number
   readonly width: number
-  /** How much room the label has, in the bar and behind it. */
+  /** The width available to the label, inside and after the bar. */
   readonly room: number
 }
 
-/** Several things in a place where there is no room for each. */
+/** Overlapping items that share one button. */
 export interface PlacedGroup {
   readonly keys: readonly number[]
   readonly row: number
@@ -52,27 +52,30 @@ interface Box {
   readonly isPoint: boolean
 }
 
-/** Places everything, the earliest first, each in the first row that has room for it and its label. */
-export function placeLanes(items: readonly LaneItem[], room: LaneRoom): LaneLayout {
-  const boxes = items.map((item) => boxOf(item, room)).sort((a, b) => a.from - b.from || b.to - a.to)
-  const whole = fill(boxes, room.rows, room.width)
-  if (whole.left.length === 0) return withRooms(whole.rows, [], room.width)
-  // The last row is for what there is no other place for.
-  const part = fill(boxes, room.rows - 1, room.width)
-  const [singles, groups] = merged(part.left, room.rows - 1)
-  return withRooms([...part.rows, singles], groups, room.width)
+/** Places items in time order, each in the first row with room for it and its label. */
+export function placeLanes(items: readonly LaneItem[], constraints: LaneRoom): LaneLayout {
+  const boxes = items.map((item) => boxOf(item, constraints)).sort((a, b) => a.from - b.from || b.to - a.to)
+  const whole = fill(boxes, constraints.rows, constraints.width)
+  if (whole.left.length === 0) return withLabelWidths(whole.rows, [], constraints.width)
+  // Reserve the last row for the overflow.
+  const part = fill(boxes, constraints.rows - 1, constraints.width)
+  const [singles, groups] = groupOverlapping(part.left, constraints.rows - 1)
+  return withLabelWidths([...part.rows, singles], groups, constraints.width)
 }
 
-/** The place that a thing takes up so that it can be seen and taken hold of; nothing leaves the time line. */
-function boxOf({ key, x, width, label }: LaneItem, room: LaneRoom): Box {
+/** Returns an item's extent, widened to the minimum and kept within the timeline. */
+function boxOf({ key, x, width, label }: LaneItem, constraints: LaneRoom): Box {
   const isPoint = width === 0
-  const wide = Math.max(width, room.least)
+  const wide = Math.max(width, constraints.least)
   const from = isPoint ? x - wide / 2 : x
-  const inside = Math.min(from, room.width + room.least / 2 - wide)
+  const inside = Math.min(from, constraints.width + constraints.least / 2 - wide)
   return { key, from: inside, to: inside + wide, label, isPoint }
 }
 
-/** Fills some rows; `left` is what found no place. Before anything is left over, the labels give way. */
+/**
+ * Fills `count` rows; `left` holds the items that did not fit. Space for labels is dropped before any item
+ * is.
+ */
 function fill(boxes: readonly Box[], count: number, width: number): Filled {
   const labelled = fillRows(boxes, count, ({ from, to, label, isPoint }) => {
     const end = isPoint ? to + label : Math.max(to, from + label)
@@ -103,8 +106,8 @@ function fillRows(boxes: readonly Box[], count: number, endOf: (box: Box) => num
   return { rows, left }
 }
 
-/** What lies upon each other becomes a group. */
-function merged(boxes: readonly Box[], row: number): readonly [Box[], PlacedGroup[]] {
+/** Merges overlapping boxes into groups. */
+function groupOverlapping(boxes: readonly Box[], row: number): readonly [Box[], PlacedGroup[]] {
   const clusters: Box[][] = []
   let end = Number.NEGATIVE_INFINITY
   for (const box of boxes) {
@@ -123,8 +126,8 @@ function merged(boxes: readonly Box[], row: number): readonly [Box[], PlacedGrou
   return [singles, groups]
 }
 
-/** How far each label may reach: to whatever comes next in its row. */
-function withRooms(rows: readonly Box[][], groups: readonly PlacedGroup[], width: number): LaneLayout {
+/** Lets each label extend to the next item in its row. */
+function withLabelWidths(rows: readonly Box[][], groups: readonly PlacedGroup[], width: number): LaneLayout {
   const bars = rows.flatMap((boxes, row) => {
     const starts = [
       ...boxes.map(({ from }) => from),

@@ -1,4 +1,4 @@
-/** Marks on the time line: what happened when, and what matters most of it. */
+/** Turns a run's events into ranked timeline marks. */
 import { DEAD, STALE, SUSPECT } from '../../core/belief.ts'
 import { LEFT } from '../../core/event.ts'
 import type { LaterMessages } from '../../locales/index.ts'
@@ -14,27 +14,27 @@ export interface TimelineMark {
   readonly look: 'alarm' | 'stale' | 'ok' | 'plain'
   readonly icon: LaterIconName
   readonly text: string
-  /** What there is to be said beside the text, for whoever points at it. */
+  /** Extra text for the tooltip. */
   readonly more?: readonly string[]
-  /** The lower, the sooner it gets its place. */
+  /** Marks with a lower rank are placed first. */
   readonly rank: number
 }
 
-/** From this rank on, one mark is enough in a place where many would say the like. */
+/** Marks of this rank or higher are thinned to one per slot. */
 export const FALSE_ALARM_RANK = 4
 
-/** What the news say on the time line, a mark for each line of them. That an alarm was taken back is not told there. */
+/** Returns a mark per log line. Retracted false positives get none. */
 export function marksOfNews(news: readonly News[], words: LaterMessages): TimelineMark[] {
   return linesOf(news).flatMap(([first, ...more], i) => {
-    const sign = more.length === 0 ? sayNews(first, words) : sayAlarms([first, ...more], words)
-    return sign === null ? [] : [{ ...sign, key: `${i} ${first.kind}`, tick: first.tick }]
+    const content = more.length === 0 ? eventMark(first, words) : falsePositivesMark([first, ...more], words)
+    return content === null ? [] : [{ ...content, key: `${i} ${first.kind}`, tick: first.tick }]
   })
 }
 
-type Sign = Omit<TimelineMark, 'key' | 'tick'>
+type MarkContent = Omit<TimelineMark, 'key' | 'tick'>
 
-/** Several false alarms, which have a line of their own. */
-function sayAlarms(items: readonly NewsItem[], { transport }: LaterMessages): Sign | null {
+/** The mark for a line that groups several false positives. */
+function falsePositivesMark(items: readonly NewsItem[], { transport }: LaterMessages): MarkContent | null {
   const nodes = new Set(items.flatMap((item) => (item.kind === 'false-alarm' ? [item.node] : [])))
   const [node] = nodes
   if (node === undefined) return null
@@ -42,7 +42,7 @@ function sayAlarms(items: readonly NewsItem[], { transport }: LaterMessages): Si
   return { look: 'stale', icon: 'alarm', text, rank: FALSE_ALARM_RANK }
 }
 
-function sayNews(item: NewsItem, { ends, happened, transport, views }: LaterMessages): Sign | null {
+function eventMark(item: NewsItem, { ends, happened, transport, views }: LaterMessages): MarkContent | null {
   switch (item.kind) {
     case 'down': {
       const text = transport.ended(item.node, ends[endOf(item.reason)])
@@ -56,13 +56,13 @@ function sayNews(item: NewsItem, { ends, happened, transport, views }: LaterMess
       return { look: 'plain', icon: 'play', text: transport.goesOn(item.node), rank: 1 }
     case 'all-noticed':
     case 'all-declared': {
-      // That all have deleted what all held stale is too much for a line.
+      // The removal of a member that all had already marked stale needs no mark.
       if (item.kind === 'all-declared' && item.to !== DEAD) return null
       const text = transport.allNoticed(item.node, item.to === null ? null : nameOf(item.to))
-      const sign = item.wrongly
+      const content = item.wrongly
         ? ({ look: 'stale', icon: 'alarm' } as const)
         : ({ look: 'ok', icon: 'check' } as const)
-      return { ...sign, text, rank: item.to === SUSPECT ? 3 : 2 }
+      return { ...content, text, rank: item.to === SUSPECT ? 3 : 2 }
     }
     case 'first-noticed':
     case 'declared': {

@@ -1,4 +1,4 @@
-/** What parts of the page put on the time line that is no news of the run. */
+/** Timeline marks added by other components, such as the point where a comparison diverges. */
 import { createStore } from '../../run/store.ts'
 import type { TimelineMark } from './marks.ts'
 

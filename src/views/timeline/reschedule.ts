@@ -1,46 +1,46 @@
-/** Moving and stretching what is scheduled: from one action to another. Pure; whoever lets go says so to the run. */
+/** Pure functions that move and resize scheduled actions. The caller applies the result to the run. */
 import { NEVER } from '../../core/clock.ts'
 import { FOR_TICKS } from '../../core/fault.ts'
 import { valueIn } from '../../core/parameter.ts'
 import type { Action } from '../../core/scenario.ts'
 import type { Span } from '../../core/span.ts'
 
-/** By which part something is taken hold of. */
+/** The part of a bar that is dragged. */
 export type Grip = 'whole' | 'start' | 'end'
 
-/** The declaration of how long a fault lasts; null for one that happens at once. */
-function lastingOf({ fault }: Span): { readonly minimum: number; readonly maximum: number } | null {
+/** Returns the fault's duration field, or null for an instantaneous fault. */
+function durationField({ fault }: Span): { readonly minimum: number; readonly maximum: number } | null {
   const field = fault.fields.find(({ name }) => name === FOR_TICKS.name)
   return field?.kind === 'number' ? field : null
 }
 
-/** Whether it lasts, and so can be stretched. */
+/** Whether the action has a duration, and so can be resized. */
 export function lasts(span: Span): boolean {
-  return lastingOf(span) !== null
+  return durationField(span) !== null
 }
 
-/** Whether nothing ends it. */
+/** Whether the action lasts forever. */
 export function isOpen(span: Span): boolean {
   return lasts(span) && span.until === NEVER
 }
 
 /**
- * The action after its grip was moved by so many ticks. Nothing begins before the start of the run or lasts less than
- * its least; an end that is moved beyond `lastTick` is no end any more.
+ * Returns the action with `grip` moved by `ticks`, clamped to the start of the run and to its minimum
+ * duration. Moving the end past `lastTick` makes it open-ended.
  */
 export function moved(span: Span, grip: Grip, ticks: number, lastTick: number): Action {
   const { action, from, until } = span
-  const lasting = lastingOf(span)
-  if (grip === 'whole' || lasting === null) return { ...action, at: Math.max(0, action.at + ticks) }
-  const least = Math.max(1, lasting.minimum)
+  const duration = durationField(span)
+  if (grip === 'whole' || duration === null) return { ...action, at: Math.max(0, action.at + ticks) }
+  const minTicks = Math.max(1, duration.minimum)
   if (grip === 'start') {
     const open = action.forTicks === 0
-    const at = Math.max(0, open ? from + ticks : Math.min(from + ticks, endOf(action) - least))
-    return { ...action, at, forTicks: open ? 0 : Math.min(endOf(action) - at, lasting.maximum) }
+    const at = Math.max(0, open ? from + ticks : Math.min(from + ticks, endOf(action) - minTicks))
+    return { ...action, at, forTicks: open ? 0 : Math.min(endOf(action) - at, duration.maximum) }
   }
   const end = (isOpen(span) ? lastTick : until) + ticks
-  if (end > lastTick && lasting.minimum === 0) return { ...action, forTicks: 0 }
-  return { ...action, forTicks: Math.min(Math.max(least, end - from), lasting.maximum) }
+  if (end > lastTick && duration.minimum === 0) return { ...action, forTicks: 0 }
+  return { ...action, forTicks: Math.min(Math.max(minTicks, end - from), duration.maximum) }
 }
 
 function endOf(action: Action): number {

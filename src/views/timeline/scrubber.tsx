@@ -14,7 +14,7 @@ interface Props {
   readonly width: number
 }
 
-/** The cursor on its track: drag it, or move it by the arrow keys, a round at a time. */
+/** The cursor's slider. Drag it, or step a round at a time with the arrow keys. */
 export function Scrubber({ run, spanRounds, width }: Props) {
   useRefresh(run)
   const words = useWords()
@@ -28,11 +28,11 @@ export function Scrubber({ run, spanRounds, width }: Props) {
   useEffect(() => {
     let painted = Number.NaN
     return addPainter(() => {
-      const share = Math.min(1, run.shownTick / spanTicks)
-      if (share === painted || seeker.isBusy()) return
-      painted = share
-      if (past.current) past.current.style.transform = `scaleX(${share})`
-      if (thumb.current) thumb.current.style.transform = `translateX(${share * width}px)`
+      const fraction = Math.min(1, run.shownTick / spanTicks)
+      if (fraction === painted || seeker.isBusy()) return
+      painted = fraction
+      if (past.current) past.current.style.transform = `scaleX(${fraction})`
+      if (thumb.current) thumb.current.style.transform = `translateX(${fraction * width}px)`
       if (input.current) input.current.valueAsNumber = Math.floor(run.shownTick)
     })
   }, [run, seeker, spanTicks, width])
@@ -47,7 +47,7 @@ export function Scrubber({ run, spanRounds, width }: Props) {
     if (thumb.current) thumb.current.style.transform = `translateX(${(tick / spanTicks) * width}px)`
     seeker.seek(tick)
   }
-  const pace = paceOf(run)
+  const timeBase = paceOf(run)
   const shown = run.frame.tick
   return (
     <div className="scrubber">
@@ -66,7 +66,7 @@ export function Scrubber({ run, spanRounds, width }: Props) {
         step={1}
         defaultValue={0}
         aria-label={words.transport.position}
-        aria-valuetext={words.transport.positionOf(roundOf(shown, pace), clockAt(shown, pace))}
+        aria-valuetext={words.transport.positionOf(roundOf(shown, timeBase), clockAt(shown, timeBase))}
         onKeyDown={moveByKey}
         onChange={(event) => drag(event.target.valueAsNumber)}
       />

@@ -1,21 +1,21 @@
 import type { Run } from '../../run/run.ts'
 
-/** Seeks as a hand drags: one at a time, and of what came meanwhile only the last. */
+/** Serialises seeks during a drag: runs one at a time, and keeps only the latest pending one. */
 export interface Seeker {
-  /** Whether the cursor is still on its way. */
+  /** Whether a seek is in progress. */
   isBusy(): boolean
   seek(tick: number): void
 }
 
 export function createSeeker(run: Run): Seeker {
-  let wanted: number | null = null
+  let pending: number | null = null
   let busy = false
-  const work = async (): Promise<void> => {
+  const drain = async (): Promise<void> => {
     busy = true
     try {
-      while (wanted !== null) {
-        const tick = wanted
-        wanted = null
+      while (pending !== null) {
+        const tick = pending
+        pending = null
         await run.player.seek(tick)
       }
     } finally {
@@ -25,8 +25,8 @@ export function createSeeker(run: Run): Seeker {
   return {
     isBusy: () => busy,
     seek(tick) {
-      wanted = tick
-      if (!busy) void work()
+      pending = tick
+      if (!busy) void drain()
     },
   }
 }

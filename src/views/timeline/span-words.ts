@@ -4,7 +4,7 @@ import type { LaterMessages } from '../../locales/index.ts'
 import { actionInWords } from '../../locales/label.ts'
 import { isOpen, lasts } from './reschedule.ts'
 
-/** What is scheduled, and from when until when, in words. */
+/** Describes a scheduled action and its time range. */
 export function spanInWords(span: Span, pace: Pace, words: LaterMessages): string {
   return words.acting.lanes.at(
     actionInWords(words.faultWords, span.action, pace),
@@ -12,7 +12,7 @@ export function spanInWords(span: Span, pace: Pace, words: LaterMessages): strin
   )
 }
 
-/** Only from when until when. */
+/** Describes the time range only. */
 export function timesInWords(
   span: Span,
   { ticksPerRound, roundMs }: Pace,

@@ -1,18 +1,19 @@
+/** The extent and tick values of time axes. */
 import { ticks } from 'd3'
 
 const STEPS = [2, 3, 4, 5, 6, 8, 10]
 const LEAST_ROUNDS = 20
 
-/** How many rounds the time line spans: a round number that leaves room ahead, so that it seldom has to change. */
+/** Returns the timeline's length in rounds: a round number with headroom, so that it rarely changes. */
 export function spanFor(rounds: number): number {
-  const wanted = Math.max(LEAST_ROUNDS, rounds * 1.04 + 1)
+  const needed = Math.max(LEAST_ROUNDS, rounds * 1.04 + 1)
   for (let power = 10; ; power *= 10) {
-    const step = STEPS.find((candidate) => candidate * power >= wanted)
+    const step = STEPS.find((candidate) => candidate * power >= needed)
     if (step !== undefined) return step * power
   }
 }
 
-/** The rounds that get a number, about one in each `spacing` pixels. */
+/** Returns whole-number tick values, about one per `spacing` pixels. */
 export function numberedRounds(
   spanRounds: number,
   width: number,

@@ -24,7 +24,7 @@ export const TimelineAxis = memo(function TimelineAxis({ spanRounds, roundMs, wi
       {rounds.map((round) => {
         const x = (round / spanRounds) * width
         const edge = round === 0 ? 'start' : width - x < HALF_LABEL_PX ? 'end' : undefined
-        // Aligned to the end, a label needs the room of one and a half.
+        // A right-aligned label needs the space of one and a half.
         if (edge === 'end' && stepPx < SPACING_PX) return null
         return (
           <span key={round} className={edge} style={{ transform: `translateX(${x}px)` }}>

@@ -24,11 +24,11 @@ interface Props {
 }
 
 const TWO_LANES_PX = 520
-/** Half a mark's width; where there is one lane only, a thumb's. */
+/** Half a mark's width. With a single lane, half a touch target's. */
 const REACH_PX = 9
 const THUMB_REACH_PX = 20
 
-/** Whether nobody asked for it: what was scheduled stands on its lane, and is not told a second time above the track. */
+/** Returns a filter that drops events caused by scheduled actions, which the lanes already show. */
 function isUnplanned(actions: readonly Action[]): (item: News) => boolean {
   const planned = new Set(actions.map(({ at, node }) => `${at} ${node}`))
   return (item) => !('node' in item && isAction(item) && planned.has(`${item.tick} ${item.node}`))
@@ -38,7 +38,7 @@ function isAction({ kind }: News): boolean {
   return kind === 'down' || kind === 'up' || kind === 'froze' || kind === 'goes-on'
 }
 
-/** What happened when, above the time line. */
+/** Renders the event marks above the timeline. */
 export function TimelineMarks({ run, spanRounds, width }: Props) {
   const words = useLaterWords()
   const { scenario } = usePlan(run)
@@ -46,9 +46,9 @@ export function TimelineMarks({ run, spanRounds, width }: Props) {
   const { news } = useSeenNews(run)
   const { ticksPerRound } = run.trace
   const lanes = width >= TWO_LANES_PX ? 2 : 1
-  const known = news.length
+  const eventCount = news.length
   const others = useStore(otherMarks, ({ marks }) => marks)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the news only grow, so their number says whether they changed.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: events are only appended, so their count tracks changes.
   const marks = useMemo(
     () =>
       width === 0
@@ -64,7 +64,18 @@ export function TimelineMarks({ run, spanRounds, width }: Props) {
               more: words.transport.more,
             },
           ),
-    [known, news.at(-1)?.tick, spanRounds, ticksPerRound, width, lanes, words, hasLanes, scenario, others],
+    [
+      eventCount,
+      news.at(-1)?.tick,
+      spanRounds,
+      ticksPerRound,
+      width,
+      lanes,
+      words,
+      hasLanes,
+      scenario,
+      others,
+    ],
   )
   return (
     <>
@@ -79,10 +90,10 @@ interface PlacedProps {
   readonly marks: readonly PlacedMark[]
 }
 
-/** A mark brings the cursor right behind what it stands for. */
+/** Clicking a mark moves the cursor to just after its event. */
 const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
   const { news, transport } = useLaterWords()
-  const pace = paceOf(run)
+  const timeBase = paceOf(run)
   return (
     <div className="marks">
       {marks.map(({ key, tick, x, lane, look, icon, label, hidden, text, more = [] }) => {
@@ -93,10 +104,12 @@ const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
             type="button"
             className={`timeline-mark ${look} lane-${lane}`}
             style={{ transform: `translateX(${x}px)` }}
-            title={[text, transport.positionOf(roundOf(tick, pace), clockAt(tick, pace)), ...others].join(
-              ', ',
-            )}
-            aria-label={[...nameOf(label, text), ...others].join(', ')}
+            title={[
+              text,
+              transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase)),
+              ...others,
+            ].join(', ')}
+            aria-label={[...accessibleName(label, text), ...others].join(', ')}
             onClick={() => void run.player.seek(tick + 1)}
           >
             <LaterIcon name={icon} />
@@ -108,8 +121,8 @@ const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
   )
 })
 
-/** What a mark is called begins with what stands on it. */
-function nameOf(label: string, text: string): readonly string[] {
+/** The accessible name must start with the visible label. */
+function accessibleName(label: string, text: string): readonly string[] {
   if (text.startsWith(label)) return [text]
   return label.includes(text) ? [label] : [label, text]
 }

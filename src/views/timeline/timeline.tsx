@@ -1,3 +1,4 @@
+/** The timeline: the scrubber, the axis, event marks and the lanes of scheduled actions. */
 import './timeline.css'
 import { useMemo } from 'react'
 import type { Run } from '../../run/run.ts'
@@ -18,22 +19,22 @@ interface Props {
   readonly run: Run
 }
 
-/** What is planned no further ahead than this still widens the time line. */
-const PLAN_AHEAD = 3
+/** Actions scheduled within this many timeline lengths extend the timeline. */
+const SCHEDULE_LOOKAHEAD = 3
 
-/** The whole run at a glance: what was computed, what happened, and where the cursor is. */
+/** Shows how far the run has been simulated, what happened, and where the cursor is. */
 export function Timeline({ run }: Props) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { spans } = usePlan(run)
   const { ticksPerRound } = run.trace
   const horizon = Math.ceil(horizonOf(run) / ticksPerRound)
-  const reach = spanFor(horizon) * PLAN_AHEAD * ticksPerRound
+  const reach = spanFor(horizon) * SCHEDULE_LOOKAHEAD * ticksPerRound
   const goal = useLooks(run, (looks) => looks.goal) ?? 0
-  const planned = useMemo(() => [goal, ...spans.flatMap(({ from, until }) => [from, until])], [goal, spans])
+  const scheduled = useMemo(() => [goal, ...spans.flatMap(({ from, until }) => [from, until])], [goal, spans])
     .filter((tick) => tick < reach)
     .map((tick) => tick / ticksPerRound)
-  const spanRounds = spanFor(Math.max(horizon, ...planned))
+  const spanRounds = spanFor(Math.max(horizon, ...scheduled))
   return (
     <div className="timeline-place" ref={ref}>
       <div className="timeline">

@@ -10,16 +10,16 @@ import { type LaneItem, type PlacedBar, type PlacedGroup, placeLanes } from './l
 import { lasts } from './reschedule.ts'
 import type { Reschedule } from './use-reschedule.ts'
 
-interface Room {
+interface LaneOptions {
   readonly width: number
   readonly pxPerTick: number
-  /** Whether there are as many rows as it takes. */
+  /** Whether to use as many rows as needed. */
   readonly all: boolean
 }
 
 interface DrawnLanes {
   readonly rows: number
-  /** As they stand in time; one that is being moved keeps its turn, and with it the focus. */
+  /** In time order. A bar being dragged keeps its index, and therefore the focus. */
   readonly bars: readonly { readonly bar: PlacedBar; readonly span: Span }[]
   readonly groups: readonly { readonly group: PlacedGroup; readonly members: readonly Span[] }[]
 }
@@ -30,16 +30,16 @@ const THUMB_PX = 40
 const ALL_ROWS = 1000
 const ICON_PX = 24
 
-/** Where everything that is scheduled is drawn. */
+/** Lays out the scheduled actions. */
 export function useLanes(
   run: Run,
   keys: LaneKeys,
-  { width, pxPerTick, all }: Room,
+  { width, pxPerTick, all }: LaneOptions,
   nextOf: Reschedule['nextOf'],
 ): DrawnLanes {
   const words = useLaterWords()
   const { spans, faults, scenario } = usePlan(run)
-  const least = width >= WIDE_PX ? BAR_PX : THUMB_PX
+  const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
 
   const byKey = useMemo(() => new Map(spans.map((span) => [keys.of(span.action), span])), [spans, keys])
   const lanes = useMemo(() => {
@@ -48,10 +48,10 @@ export function useLanes(
       return { key, ...extentOf(span, pxPerTick, width), label }
     })
     const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
-    return placeLanes(items, { width, rows, least })
-  }, [byKey, words, pxPerTick, width, least, all, scenario.params])
+    return placeLanes(items, { width, rows, least: minWidth })
+  }, [byKey, words, pxPerTick, width, minWidth, all, scenario.params])
 
-  /** What is being moved is drawn where it would be; all else stays where it is. */
+  /** The bar being dragged is drawn at its new position; the others stay in place. */
   const shown = (key: number, span: Span): Span => {
     const next = nextOf(key)
     if (next === undefined) return span
@@ -61,16 +61,16 @@ export function useLanes(
   const drawn = (bar: PlacedBar, span: Span): PlacedBar => {
     if (nextOf(bar.key) === undefined) return bar
     const { x, width: wide } = extentOf(span, pxPerTick, width)
-    const long = Math.max(wide, least)
-    return { ...bar, x: lasts(span) ? x : x - least / 2, width: long, room: Math.max(bar.room, long) }
+    const long = Math.max(wide, minWidth)
+    return { ...bar, x: lasts(span) ? x : x - minWidth / 2, width: long, room: Math.max(bar.room, long) }
   }
   const inTime = [...lanes.bars].sort((a, b) => a.x - b.x)
   return {
     rows: lanes.rows,
     bars: inTime.flatMap((bar) => {
-      const planned = byKey.get(bar.key)
-      if (!planned) return []
-      const span = shown(bar.key, planned)
+      const scheduled = byKey.get(bar.key)
+      if (!scheduled) return []
+      const span = shown(bar.key, scheduled)
       return { bar: drawn(bar, span), span }
     }),
     groups: lanes.groups.map((group) => ({

@@ -1,16 +1,17 @@
+/** Dragging and keyboard editing of the bars on the timeline's lanes. */
 import { type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
 import type { Action } from '../../core/scenario.ts'
 import type { Span } from '../../core/span.ts'
 import type { LaneEdits } from './lane-edits.ts'
 import { type Grip, moved } from './reschedule.ts'
 
-/** Where a bar is on the screen, and not yet in the run. */
+/** A bar's new position, not yet applied to the run. */
 export interface BarDraft {
   readonly key: number
   readonly next: Action
 }
 
-/** A bar as it is shown, and where it is taken hold of. */
+/** A bar and the part of it that is being dragged. */
 export interface Hold {
   readonly key: number
   readonly span: Span
@@ -24,37 +25,37 @@ export interface LaneScale {
 }
 
 export interface Reschedule {
-  /** What is being moved. */
+  /** The edit in progress. */
   readonly draft: BarDraft | null
-  /** What a bar is to become, be it in the hand or let go and waiting for the run. */
+  /** Returns a bar's new action while it is being dragged or its edit is pending. */
   nextOf(key: number): Action | undefined
-  /** Takes hold of something with the pointer. */
+  /** Starts a drag. */
   grab(event: PointerEvent<HTMLElement>, hold: Hold): void
   drag(event: PointerEvent<HTMLElement>): void
   letGo(): void
-  /** Whether the pointer that was let go has moved something, and so has not only clicked. */
+  /** Whether the last pointer interaction was a drag rather than a click. */
   wasDrag(): boolean
-  /** Moves something by the keyboard; it is let go after a while, or when the focus leaves it. */
+  /** Moves a bar by keyboard. The edit is committed after a pause or on blur. */
   nudge(hold: Hold, rounds: number): void
-  /** Does what was prepared. */
+  /** Applies the edit in progress. */
   commit(): void
-  /** Leaves all as it was. */
+  /** Discards the edit in progress. */
   cancel(): void
 }
 
-/** A hand that trembles moves nothing. */
-const SLACK_PX = 5
-/** Several strokes of a key are one move. */
-const PAUSE_MS = 700
+/** Smaller movements count as a click. */
+const DRAG_THRESHOLD_PX = 5
+/** Key presses within this interval form one edit. */
+const KEY_COMMIT_DELAY_MS = 700
 
-/** Moves what is scheduled, by hand or key: at first only on the screen, and in the run when it is let go. */
+/** Previews a move or resize on screen, and applies it to the run on release. */
 export function useReschedule(edits: LaneEdits, scale: LaneScale): Reschedule {
   const [draft, setDraft] = useState<BarDraft | null>(null)
-  const [waiting, setWaiting] = useState<readonly BarDraft[]>([])
+  const [pending, setPending] = useState<readonly BarDraft[]>([])
   const held = useRef<(Hold & { readonly x: number }) | null>(null)
   const dragged = useRef(false)
   const timer = useRef(0)
-  // The last move of a pointer may not have been rendered when it lets go.
+  // A ref, because the last pointer move may not have rendered before the release.
   const moving = useRef<BarDraft | null>(null)
 
   const move = ({ key, span, grip }: Hold, ticks: number): void => {
@@ -71,27 +72,27 @@ export function useReschedule(edits: LaneEdits, scale: LaneScale): Reschedule {
     const left = moving.current
     if (left === null) return
     cancel()
-    setWaiting((all) => [...all, left])
-    void edits.edit(left.key, left.next).finally(() => setWaiting((all) => all.filter((one) => one !== left)))
+    setPending((all) => [...all, left])
+    void edits.edit(left.key, left.next).finally(() => setPending((all) => all.filter((one) => one !== left)))
   }
 
-  const drags = draft !== null
+  const isDragging = draft !== null
   useEffect(() => {
-    if (!drags) return
-    const hear = (event: KeyboardEvent): void => {
+    if (!isDragging) return
+    const onKeyDown = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return
       event.preventDefault()
       event.stopPropagation()
       cancel()
     }
-    window.addEventListener('keydown', hear, { capture: true })
-    return () => window.removeEventListener('keydown', hear, { capture: true })
-  }, [drags, cancel])
+    window.addEventListener('keydown', onKeyDown, { capture: true })
+    return () => window.removeEventListener('keydown', onKeyDown, { capture: true })
+  }, [isDragging, cancel])
   useEffect(() => () => clearTimeout(timer.current), [])
 
   return {
     draft,
-    nextOf: (key) => [...waiting, draft].findLast((one) => one?.key === key)?.next,
+    nextOf: (key) => [...pending, draft].findLast((one) => one?.key === key)?.next,
     grab(event, hold) {
       if (event.button !== 0) return
       dragged.current = false
@@ -102,9 +103,9 @@ export function useReschedule(edits: LaneEdits, scale: LaneScale): Reschedule {
     drag(event) {
       if (held.current === null) return
       const px = event.clientX - held.current.x
-      if (Math.abs(px) > SLACK_PX) dragged.current = true
+      if (Math.abs(px) > DRAG_THRESHOLD_PX) dragged.current = true
       if (!dragged.current) return
-      // Whole rounds are what a class counts; with Alt the hand is as free as the run.
+      // Snap to whole rounds, or to ticks with Alt.
       const unit = event.altKey ? 1 : scale.ticksPerRound
       move(held.current, Math.round(px / scale.pxPerTick / unit) * unit)
     },
@@ -116,7 +117,7 @@ export function useReschedule(edits: LaneEdits, scale: LaneScale): Reschedule {
     nudge(hold, rounds) {
       move(hold, rounds * scale.ticksPerRound)
       clearTimeout(timer.current)
-      timer.current = window.setTimeout(commit, PAUSE_MS)
+      timer.current = window.setTimeout(commit, KEY_COMMIT_DELAY_MS)
     },
     commit,
     cancel,
