@@ -3,7 +3,7 @@ import type { OpeningMessages } from './en.ts'
 import type { Messages } from './en-later.ts'
 import type { Language } from './language.ts'
 
-export type { Messages, Messages as LaterMessages } from './en-later.ts'
+export type { Messages } from './en-later.ts'
 
 /**
  * Loads the messages of the opening page; rejects if the download fails. The result has the full type so that all

@@ -1,8 +1,8 @@
 import './explained.css'
 import { type SyntheticEvent, useId, useRef } from 'react'
-import type { TermWords } from '../locales/declared/glossary.ts'
+import type { TermWords } from '../locales/declared-words.ts'
 import { showTip } from './tip.ts'
-import { useLaterWords } from './words.ts'
+import { useWords } from './words.ts'
 
 interface Props {
   readonly children: string
@@ -10,7 +10,7 @@ interface Props {
 
 /** Renders text with a tooltip on the first occurrence of each glossary term. */
 export function Explained({ children: text }: Props) {
-  const { glossary } = useLaterWords()
+  const { glossary } = useWords()
   return partsOf(text, Object.values(glossary)).map(({ term, piece, at }) =>
     term === null ? piece : <Term key={at} term={term} piece={piece} />,
   )

@@ -10,5 +10,3 @@ export function useWords(): Messages {
   if (messages === null) throw new Error('no messages are provided here')
   return messages
 }
-
-export const useLaterWords = useWords

@@ -69,19 +69,22 @@ describe('a program', () => {
 
 describe('errors are reported with their line, in words that a beginner can act on', () => {
   test.each([
-    ['memberlist[0] = 3', 'Line 4: `memberlist` is not known here. Did you mean `memberList`?'],
-    ['let a = 3 +', 'Line 5: `}` cannot stand here. Is a bracket, a comma or an operator missing before it?'],
+    ['memberlist[0] = 3', 'Line 4: `memberlist` is not defined. Did you mean `memberList`?'],
+    [
+      'let a = 3 +',
+      'Line 5: `}` is not expected here. Is a bracket, a comma or an operator missing before it?',
+    ],
     ['if (self == 3) return', 'Line 4: There is no operator `==`. Did you mean `===`?'],
     ['rnage(3)', 'Line 4: There is no function `rnage`. Did you mean `range`?'],
-    ['send(1)', 'Line 4: `send` takes 3 to 5 values, not 1.'],
+    ['send(1)', 'Line 4: `send` takes 3 to 5 arguments, not 1.'],
     [
       "send(1, 'pull', 3)",
-      'Line 4: There is no kind of message called `pull`. The kinds are push, request, reply.',
+      'Line 4: There is no message kind called `pull`. The kinds are push, request, reply.',
     ],
     ["send(0, 'push', 3)", 'Line 4: A node cannot send a message to itself.'],
     ['const a = 3\na = 4', 'Line 5: `a` cannot be changed.'],
     ['self = 4', 'Line 4: `self` cannot be changed.'],
-    ['let now = 4', 'Line 4: `now` already means something. Choose another name.'],
+    ['let now = 4', 'Line 4: `now` is already defined. Choose another name.'],
     [
       'memberList[4] = 0',
       'Line 4: `memberList[4]`: the list has no entry 4. The first is 0, and the last 3.',
@@ -90,22 +93,22 @@ describe('errors are reported with their line, in words that a beginner can act 
       'const a = { time: 3 }\na.tme = a.tme + 1',
       'Line 5: This record has no field `tme`. Did you mean `time`?',
     ],
-    ["const a = 'x' - 1", "Line 4: In `'x' - 1` there is a text where a number is needed."],
+    ["const a = 'x' - 1", "Line 4: In `'x' - 1` there is a string where a number is needed."],
     ['if (self) return', 'Line 4: In `self` there is a number where true or false is needed.'],
     ['const a = 0 / 0', 'Line 4: `0 / 0` has no result.'],
-    ['while (true) {}', 'Line 4: This took more than 250,800 steps and was stopped. Does a loop never end?'],
     [
-      'start()',
-      'Line 4: Too many functions wait for each other here. Does a function call itself without end?',
+      'while (true) {}',
+      'Line 4: This took more than 250,800 steps and was stopped. Is there an infinite loop?',
     ],
+    ['start()', 'Line 4: Too many nested calls. Does a function call itself forever?'],
     ['class A {}', 'Line 4: `class A {}` is not part of this language.'],
-    ["const a = 'x", "Line 4: What begins with `'` has no end."],
-    ['let a = 1\nlet a = 2', 'Line 5: `a` already means something. Choose another name.'],
+    ["const a = 'x", "Line 4: `'` is never closed."],
+    ['let a = 1\nlet a = 2', 'Line 5: `a` is already defined. Choose another name.'],
     [
       'memberList = []',
-      'Line 1: `memberList` must be a list with a number for each member, as perMember(0) makes one.',
+      'Line 1: `memberList` must be a list with a number for each member, such as perMember(0).',
     ],
-    ['beliefs[1] = 9', 'Line 2: 9 cannot stand in `beliefs`.'],
+    ['beliefs[1] = 9', 'Line 2: 9 is not allowed in `beliefs`.'],
   ])('%s', (lines, sentence) => {
     expect(saidOf(lines)).toEqual([sentence])
   })
@@ -124,18 +127,18 @@ describe('errors are reported with their line, in words that a beginner can act 
     ['if (3 not in seeds) return', 'Line 4: Write `!list.includes(…)` here, not `not in`.'],
     ['if (3 in seeds) return', 'Line 4: There is no operator `in`. Did you mean `list.includes(…)`?'],
     ['const a = 3 if self === 3 else 4', 'Line 4: Write `b ? a : c` here, not `a if b else c`.'],
-    ['const a = True', 'Line 4: `True` is not known here. Did you mean `true`?'],
-    ['const a = None', 'Line 4: `None` is not known here. Did you mean `null`?'],
+    ['const a = True', 'Line 4: `True` is not defined. Did you mean `true`?'],
+    ['const a = None', 'Line 4: `None` is not defined. Did you mean `null`?'],
     ['const a = len(seeds)', 'Line 4: There is no function `len`. Did you mean `list.length`?'],
     ['seeds.append(3)', 'Line 4: There is no function `append`. Did you mean `push`?'],
     ['# a note', 'Line 4: Write `//` here, not `#`.'],
     [
       'print(self)',
-      'Line 4: Nothing can be printed. Run the text and follow a call: all values stand beside its lines.',
+      'Line 4: There is no print function. Run the script and step through a call: the values appear beside each line.',
     ],
     ['count = 3', 'Line 4: `count` is new. Write `let count = …` the first time.'],
-    ['memberlist = 3', 'Line 4: `memberlist` is not known here. Did you mean `memberList`?'],
-    ['else now()', 'Line 4: `else` must stand right behind the `}` of an `if (…) { … }`.'],
+    ['memberlist = 3', 'Line 4: `memberlist` is not defined. Did you mean `memberList`?'],
+    ['else now()', 'Line 4: `else` must come right after the `}` of an `if (…) { … }`.'],
   ])('in the words of Python: %s', (lines, sentence) => {
     expect(saidOf(lines)).toEqual([sentence])
   })

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { enLater } from '../../src/locales/en-later.ts'
-import type { LaterMessages } from '../../src/locales/index.ts'
+import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { cloneFrame, type Frame } from '../../src/trace/frame.ts'
 import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
@@ -39,7 +39,7 @@ describe('the page’s statements are true after every round of any run', () => 
 /** A lie: the page reads something else than what is so, or says something else than what it reads. */
 interface Lie {
   run?(run: Run): Partial<Run>
-  words?(words: LaterMessages): Partial<LaterMessages>
+  words?(words: Messages): Partial<Messages>
 }
 
 /** The page reads another frame. */
@@ -134,7 +134,7 @@ test('a planted falsehood is caught, and a true statement is not', { timeout: 5 
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break
     const should = SAYINGS.map((one) => one.should(witness, run, enLater))
-    const isSo = (told: Run, words: LaterMessages): boolean =>
+    const isSo = (told: Run, words: Messages): boolean =>
       SAYINGS.every(({ says }, i) => JSON.stringify(says(told, words)) === JSON.stringify(should[i]))
     SAYINGS.forEach((one, i) => {
       expect(one.says({ ...run }, enLater), `${one.name}, after ${round} rounds`).toEqual(should[i])

@@ -5,7 +5,7 @@ import type { Fault } from '../../src/core/fault.ts'
 import type { Parameter } from '../../src/core/parameter.ts'
 import type { Declaration } from '../../src/core/protocol.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
-import { type LaterMessages, loadLaterMessages } from '../../src/locales/index.ts'
+import { loadLaterMessages, type Messages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { DECLARATIONS } from '../../src/protocols/registry.ts'
 import { EXPORTS } from '../../src/run/exports/registry.ts'
@@ -36,7 +36,7 @@ const namesOf = (list: readonly { readonly name: string }[]) => list.map(({ name
 const ofParameters = (language: string, what: string, words: Words, list: readonly Parameter[]) =>
   list.flatMap(({ name }) => lackingOf(language, what, words, name, ['label', 'hint']))
 
-function ofProtocol(declaration: Declaration, language: string, words: LaterMessages): string[] {
+function ofProtocol(declaration: Declaration, language: string, words: Messages): string[] {
   const { name, messageKinds, presets = [] } = declaration
   const parameters = parametersOf(declaration)
   const choices = parameters.flatMap((parameter) =>
@@ -59,10 +59,10 @@ function ofProtocol(declaration: Declaration, language: string, words: LaterMess
   ]
 }
 
-function ofFault({ kind, fields }: Fault, language: string, words: LaterMessages): string[] {
+function ofFault({ kind, fields }: Fault, language: string, words: Messages): string[] {
   const missing = lackingOf(language, 'the fault', words.faultWords, kind, ['name', 'does', 'expect'])
   const usual = Object.fromEntries(fields.map((field) => [field.name, field.default]))
-  const action = { ...usual, at: 0, kind } as Parameters<LaterMessages['faultWords'][string]['of']>[0]
+  const action = { ...usual, at: 0, kind } as Parameters<Messages['faultWords'][string]['of']>[0]
   const said = { [kind]: words.faultWords[kind]?.of(action, { roundMs: 250, ticksPerRound: 10 }) }
   return [
     ...missing,

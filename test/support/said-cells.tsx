@@ -1,7 +1,7 @@
 /** Extracts the text of single beliefs from the member list, the matrix and the legend. */
 import { BELIEFS } from '../../src/core/belief.ts'
 import { clockAt } from '../../src/core/clock.ts'
-import type { LaterMessages } from '../../src/locales/index.ts'
+import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { cellInWords } from '../../src/views/cell-words.ts'
 import { Legend } from '../../src/views/legend/legend.tsx'
@@ -102,7 +102,7 @@ const cellSentences: Saying = {
 }
 
 /** What a node is, since when. */
-function truthBy(witness: Witness, node: number, run: Run, { truth, ends }: LaterMessages): string {
+function truthBy(witness: Witness, node: number, run: Run, { truth, ends }: Messages): string {
   const since = (tick: number): number => clockAt(run.frame.tick, paceOf(run)) - clockAt(tick, paceOf(run))
   const [sinceTick, frozenTick] = [witness.changedTick(node), witness.frozenTick(node)]
   switch (witness.truth[node]) {

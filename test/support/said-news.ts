@@ -1,6 +1,6 @@
 /** The event log that the witness expects: its facts as text, and how they are grouped. */
 
-import type { LaterMessages } from '../../src/locales/index.ts'
+import type { Messages } from '../../src/locales/index.ts'
 import { actionInWords } from '../../src/locales/label.ts'
 import type { Run } from '../../src/run/run.ts'
 import { faultNewsOf } from '../../src/trace/questions/fault-news.ts'
@@ -19,7 +19,7 @@ type Passing = Fact & { readonly node: number; readonly observer: number; readon
 const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
 
 /** The lines of the news in the order of their first items. */
-export function linesByWitness(witness: Witness, run: Run, words: LaterMessages): readonly Told[] {
+export function linesByWitness(witness: Witness, run: Run, words: Messages): readonly Told[] {
   const faults = faultNewsOf(run.plan.spans)
     .filter(({ tick }) => tick < run.frame.tick)
     .map(({ kind, tick, span }) => {
@@ -75,7 +75,7 @@ export function factsOf(
 export function marksByWitness(
   witness: Witness,
   run: Run,
-  { ends, happened, transport, views }: LaterMessages,
+  { ends, happened, transport, views }: Messages,
 ): ReadonlySet<string> {
   return new Set(
     groupsOf(factsOf(witness, run)).map((group) => {
@@ -159,7 +159,7 @@ function mostOften(facts: readonly Passing[], field: 'node' | 'observer') {
 function manyInWords(
   facts: readonly Passing[],
   isCutOff: (fact: Passing) => boolean,
-  { happened, views }: LaterMessages,
+  { happened, views }: Messages,
 ): string {
   const { again, doubted, falseAlarm, cutOff } = happened
   const [first] = facts as readonly [Passing]
@@ -182,7 +182,7 @@ function inWords(
   facts: readonly Fact[],
   witness: Witness,
   isCutOff: (fact: Passing) => boolean,
-  words: LaterMessages,
+  words: Messages,
 ): string {
   const { happened } = words
   const [{ what, node = -1, observer = -1, to, reason }] = facts as [Fact]

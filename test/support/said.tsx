@@ -1,7 +1,7 @@
 /** Extracts the page's text at a moment, and derives the expected text from the witness. */
 import { clockAt } from '../../src/core/clock.ts'
 import { detectsFailures } from '../../src/core/protocol.ts'
-import type { LaterMessages } from '../../src/locales/index.ts'
+import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { historyOf } from '../../src/trace/questions/history.ts'
 import { spreadOf } from '../../src/trace/questions/infection.ts'
@@ -49,7 +49,7 @@ const panel: Saying = {
     ].map(plain),
 }
 
-function figuresOf(witness: Witness, run: Run, words: LaterMessages): readonly string[] {
+function figuresOf(witness: Witness, run: Run, words: Messages): readonly string[] {
   const { truth } = words.views
   const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
   const frozen = witness.truth.filter((one) => one === 'frozen').length
@@ -105,7 +105,7 @@ function sidesNow(witness: Witness, { plan, frame }: Run): readonly number[] {
 }
 
 /** Who is down, frozen or wrongly doubted, and how many have noticed: the first few. */
-function noticesOf(witness: Witness, run: Run, words: LaterMessages): readonly string[] {
+function noticesOf(witness: Witness, run: Run, words: Messages): readonly string[] {
   if (!detectsFailures(run.protocol)) return []
   const { truth } = words.views
   const sides = sidesNow(witness, run)
@@ -131,7 +131,7 @@ function noticesOf(witness: Witness, run: Run, words: LaterMessages): readonly s
 }
 
 /** How the cluster is, in a sentence. */
-function conditionOf(witness: Witness, run: Run, words: LaterMessages): string {
+function conditionOf(witness: Witness, run: Run, words: Messages): string {
   const { truth } = words.views
   if (!witness.truth.includes('up')) return truth.nobody
   if (!detectsFailures(run.protocol)) {

@@ -1,7 +1,7 @@
 /** Renders a component and extracts its text. */
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import type { LaterMessages } from '../../src/locales/index.ts'
+import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { WordsContext } from '../../src/ui/words.ts'
 import type { Witness } from './witness.ts'
@@ -9,12 +9,12 @@ import type { Witness } from './witness.ts'
 /** One thing that the page says: its words, and those that the witness would choose. */
 export interface Saying {
   readonly name: string
-  says(run: Run, words: LaterMessages): readonly string[]
-  should(witness: Witness, run: Run, words: LaterMessages): readonly string[]
+  says(run: Run, words: Messages): readonly string[]
+  should(witness: Witness, run: Run, words: Messages): readonly string[]
 }
 
 /** The text of what a part of the page shows. */
-export function textsOf(part: ReactNode, words: LaterMessages, within: RegExp): string[] {
+export function textsOf(part: ReactNode, words: Messages, within: RegExp): string[] {
   return textsIn(markupOf(part, words), within)
 }
 
@@ -22,7 +22,7 @@ export function textsIn(markup: string, within: RegExp): string[] {
   return [...markup.matchAll(within)].map((found) => plain(found.slice(1).join(' = ')))
 }
 
-export function markupOf(part: ReactNode, words: LaterMessages): string {
+export function markupOf(part: ReactNode, words: Messages): string {
   return withoutStacks(() => renderToStaticMarkup(<WordsContext value={words}>{part}</WordsContext>))
 }
 

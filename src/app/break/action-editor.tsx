@@ -3,7 +3,7 @@ import type { Action } from '../../core/scenario.ts'
 import { FAULTS } from '../../faults/registry.ts'
 import type { Run } from '../../run/run.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { compareWith } from '../../views/compare/begin.ts'
 import { draftOf, fieldsOf } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
@@ -17,7 +17,7 @@ interface Props {
 
 /** Edits or removes a scheduled action. */
 export function ActionEditor({ run, action, close }: Props) {
-  const { acting, compare } = useLaterWords()
+  const { acting, compare } = useWords()
   const [moment] = useState(() => momentOf(run))
   const fault = FAULTS.find(({ kind }) => kind === action.kind)
   if (fault === undefined) return null

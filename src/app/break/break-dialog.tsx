@@ -1,12 +1,12 @@
 /** The dialog for injecting a fault or editing a scheduled one. */
 import './break-dialog.css'
 import { useState } from 'react'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { later } from '../../ui/later.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import type { Pointed } from '../../views/pointing.ts'
 import type { Struck } from './choices.ts'
 
@@ -26,7 +26,7 @@ interface Props {
 
 /** Shows the faults for a target, next to that target. */
 export function BreakDialog({ run, breaking, cut, close }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const pointed = breaking === 'anything' ? null : breaking
   const targetRun = pointed?.run ?? run
   // Keep the last heading while the dialog closes.
@@ -57,10 +57,7 @@ export function BreakDialog({ run, breaking, cut, close }: Props) {
   )
 }
 
-function headingOf(
-  breaking: Breaking,
-  { breaking: { anything }, acting: { headings } }: LaterMessages,
-): string {
+function headingOf(breaking: Breaking, { breaking: { anything }, acting: { headings } }: Messages): string {
   if (breaking === 'anything') return anything
   const { target } = breaking
   switch (target.kind) {

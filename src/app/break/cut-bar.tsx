@@ -4,7 +4,7 @@ import { useLayoutEffect } from 'react'
 import { writeMembers } from '../../core/members.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 
 interface Props {
@@ -20,7 +20,7 @@ const MAX_NAMED = 6
 
 /** Lists the two sides of the drawn partition and asks for confirmation. */
 export function CutBar({ run, sideA, again, close }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { cutting } = words.acting
   const nodes = useRun(run, (state) => state.scenario.nodes)
   // A layout effect, so that Escape works as soon as the bar is visible.

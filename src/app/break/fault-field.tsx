@@ -4,7 +4,7 @@ import type { Parameter } from '../../core/parameter.ts'
 import type { Problem } from '../../core/problem.ts'
 import { labelOf } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { isTickDuration } from '../../views/rounds-input.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
 import { RoundsField } from '../settings/rounds-field.tsx'
@@ -24,7 +24,7 @@ interface Props {
 
 /** The input for one field of a fault, generated from its declaration. */
 export function FaultField({ field, value, nodes, newcomer, pace, problem, change }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const id = useId()
   const label = labelOf(words.faultFields, field.name)
   const hint = words.faultFields[field.name]?.hint ?? ''

@@ -11,7 +11,7 @@ import { type Action, readAction } from '../../core/scenario.ts'
 import { FAULTS } from '../../faults/registry.ts'
 import { actionInWords } from '../../locales/label.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { inRounds } from '../settings/rounds-field.tsx'
 import type { DraftValue } from '../settings/settings-draft.ts'
 import { askedOf, type FaultDraft, fieldsOf } from './fault-draft.ts'
@@ -39,7 +39,7 @@ interface Props {
 /** A fault's form, generated from its declaration: description, expected effect, fields and start round. */
 export function FaultForm(props: Props) {
   const { moment, fault, fields, first, firstTick, submitLabel, perform } = props
-  const words = useLaterWords()
+  const words = useWords()
   const { form } = words.acting
   const id = useId()
   const { ticksPerRound } = moment.pace

@@ -5,7 +5,7 @@ import { type KeyboardEvent, useState } from 'react'
 import { actionInWords } from '../../locales/label.ts'
 import { LaterIcon, type LaterIconName } from '../../ui/later-icon.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { faultIcon } from '../../views/fault-icon.ts'
 import type { Choice } from './choices.ts'
 import { draftFor, fieldsOf, isOpen } from './fault-draft.ts'
@@ -31,7 +31,7 @@ interface Props {
 
 /** Lists the applicable faults. A click injects one, and the button next to it opens its form. */
 export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const [hovered, setHovered] = useState<Choice | null>(null)
   const move = (event: KeyboardEvent<HTMLElement>): void => {
     const direction = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
@@ -94,7 +94,7 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
 }
 
 /** Describes the action that a click would inject. */
-function describeChoice(choice: Choice, moment: Moment, words: ReturnType<typeof useLaterWords>): string {
+function describeChoice(choice: Choice, moment: Moment, words: ReturnType<typeof useWords>): string {
   const { fault } = choice
   const fields = fieldsOf(fault, draftFor(choice, moment))
   return actionInWords(words.faultWords, { at: 0, kind: fault.kind, ...fields }, moment.pace)

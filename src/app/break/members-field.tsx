@@ -2,7 +2,7 @@ import './members-field.css'
 import { useId } from 'react'
 import { parseMembers, writeMembers } from '../../core/members.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 
 interface MembersFieldProps {
   readonly label: string
@@ -21,7 +21,7 @@ export const MOST_LISTED = 256
 
 /** Checkboxes for a set of members. A letter or a check mark shows the selection, so colour is not the only cue. */
 export function MembersField({ label, hint, nodes, value, sides, problem, change }: MembersFieldProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { form } = words.acting
   const id = useId()
   const selected = new Set(parseMembers(value, nodes) ?? [])

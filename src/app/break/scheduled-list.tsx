@@ -2,7 +2,7 @@ import './fault-list.css'
 import type { Action } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { faultIcon } from '../../views/fault-icon.ts'
 import { spanInWords } from '../../views/timeline/span-words.ts'
 import { usePlan, useRun } from '../../views/use-run.ts'
@@ -16,7 +16,7 @@ interface ScheduledListProps {
 
 /** Lists the scheduled actions. It is the text alternative to the timeline's lanes. */
 export function ScheduledList({ run, edit, back }: ScheduledListProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { menu, storm } = words.acting
   const scenario = useRun(run, (state) => state.scenario)
   const spans = usePlan(run).spans

@@ -5,7 +5,7 @@ import { type FormEvent, useId, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { paceOf } from '../../views/moment.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
 import { meantBy, problemWith, SEED } from '../settings/settings-draft.ts'
@@ -22,7 +22,7 @@ let lastOptions: { readonly intensity: Intensity; readonly seed: string } = { in
 
 /** Asks for the intensity and the seed of a batch of random faults. */
 export function StormForm({ run, back, close }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { storm, menu } = words.acting
   const id = useId()
   const [options, setOptions] = useState(lastOptions)

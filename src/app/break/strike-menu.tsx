@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { Action } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { messagesUnderWay } from '../../views/panel/in-flight.ts'
 import { MessageContent } from '../../views/panel/message-content.tsx'
 import { ActionEditor } from './action-editor.tsx'
@@ -41,7 +41,7 @@ let lastTarget: Struck = { kind: 'cluster' }
 
 /** Lists the faults for a target and shows the selected fault's form. */
 export function StrikeMenu({ run, pointed, cut, close }: Props) {
-  const { acting } = useLaterWords()
+  const { acting } = useWords()
   const [context] = useState(() => momentOf(run))
   const [picked, setPicked] = useState(() => initialTarget(run))
   const [shown, setShown] = useState<Page>({ page: 'faults' })

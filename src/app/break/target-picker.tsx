@@ -6,7 +6,7 @@ import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { dueAt } from '../../trace/questions/flight.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { messagesUnderWay } from '../../views/panel/in-flight.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
 import type { Struck } from './choices.ts'
@@ -25,7 +25,7 @@ const KINDS = ['node', 'link', 'message', 'cluster'] as const
 export function TargetPicker({ run, moment, struck, choose }: Props) {
   // The in-flight messages change while the run plays.
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const { pick } = words.acting
   const id = useId()
   const { kind } = struck

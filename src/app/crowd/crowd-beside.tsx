@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useState } from 'react'
 import type { Column } from '../../run/crowd/crowd.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CrowdMatrix } from './matrix/crowd-matrix.tsx'
 import { tellingOf } from './telling.ts'
 
@@ -15,7 +15,7 @@ const PARTS = ['curve', 'blocks'] as const
 
 /** Switches between the curve and the belief matrix. A rumour has no beliefs, so it gets only the curve. */
 export function CrowdBeside({ protocol, now, children }: CurveOrMatrixProps) {
-  const { crowd: words } = useLaterWords()
+  const { crowd: words } = useWords()
   const id = useId()
   const [part, setPart] = useState<(typeof PARTS)[number]>('curve')
   if (tellingOf(protocol) === 'rumour') return children

@@ -1,6 +1,6 @@
 /** The chart of an update's spread and of suspicions in a large cluster. */
 import type { Scenario } from '../../core/scenario.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { Chart, type Field, fieldOf } from '../../views/spread/chart.tsx'
 import { Expected } from '../../views/spread/curve-chart.tsx'
 import { knownManner } from '../../views/spread/premise.ts'
@@ -18,7 +18,7 @@ const MOST_CORNERS = 250
 
 /** Plots how many nodes have the member's update and how many suspect it, next to the theory. */
 export function CrowdChart({ account, scenario, width }: Props) {
-  const { crowd, spread, format } = useLaterWords()
+  const { crowd, spread, format } = useWords()
   const { points, theory, telling, patience, healing } = account
   const having = account.condition === 'up' ? crowd.having : crowd.havingLast
   const last = Math.max(

@@ -5,7 +5,7 @@ import { actionInWords, choiceOf, labelOf, protocolName } from '../../locales/la
 import { MOST_SHARDS, shardsFor, unsharded } from '../../run/crowd/shards.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import {
   beginMany,
@@ -33,7 +33,7 @@ const SHARDS = Array.from({ length: MOST_SHARDS }, (_, fewer) => fewer + 1)
 
 /** The form that starts a large cluster: protocol, size, timeout and workers, with a memory estimate. */
 export function CrowdForm({ run, present, wanted }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const onPage = useRun(run, (state) => state.scenario)
   const [protocol, setProtocol] = useState<string | null>(null)
   const [exchange, setExchange] = useState<string | null>(null)

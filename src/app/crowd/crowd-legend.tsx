@@ -2,7 +2,7 @@
 import { memo } from 'react'
 import { BELIEFS, LIVE, UNKNOWN } from '../../core/belief.ts'
 import { STILL, useMedia } from '../../ui/use-media.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { DOWN, lookShapes, NEWS, OLDER } from './field/field.ts'
 import { SmallPicture } from './small-picture.tsx'
 import { beliefsIn, tellingOf } from './telling.ts'
@@ -18,7 +18,7 @@ interface Props {
 
 /** Returns a function that gives a belief's legend text. */
 export function useSquareWords(): (belief: number) => string {
-  const { crowd, beliefs } = useLaterWords()
+  const { crowd, beliefs } = useWords()
   return (belief) => {
     const name = BELIEFS[belief] ?? 'unknown'
     return crowd.squares[name] ?? beliefs[name]
@@ -40,7 +40,7 @@ export function Signs({ signs }: { readonly signs: readonly (readonly [number, s
 
 /** The grid's legend. It is memoised so that it is not repainted every round. */
 export const CrowdLegend = memo(({ protocol, member, newsRound, looks }: Props) => {
-  const { crowd } = useLaterWords()
+  const { crowd } = useWords()
   const inWords = useSquareWords()
   const telling = tellingOf(protocol)
   const doubts = [

@@ -3,7 +3,7 @@ import { BELIEFS } from '../../core/belief.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { type Column, type CrowdState, crowd } from '../../run/crowd/crowd.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { callsOf } from './counts.ts'
 import { lensScene } from './lens-scene.ts'
 import { NodeInput } from './node-input.tsx'
@@ -16,7 +16,7 @@ interface Props {
 
 /** A close-up of one node in the style of the graph: whom it sent to, whom it received from, and its member list. */
 export function CrowdLens({ state, now }: Props) {
-  const { crowd: words, beliefs, format } = useLaterWords()
+  const { crowd: words, beliefs, format } = useWords()
   const { close, scenario } = state
   const { called, missed, callers } = callsOf(now, close ?? -1)
   const listed = (nodes: readonly number[]): string =>

@@ -6,7 +6,7 @@ import type { Run } from '../../run/run.ts'
 import { coverPage } from '../../ui/painters.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CrowdUndo } from './acts/crowd-undo.tsx'
 import { crowdInAddress, openCrowd } from './crowd-address.ts'
 import { CrowdForm } from './crowd-form.tsx'
@@ -23,7 +23,7 @@ interface Props {
 
 /** Runs thousands of nodes and shows what they all believe about one member. */
 export function CrowdPanel({ run }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const isPhone = useMedia(NARROW)
   const state = useStore(crowd, ({ state }) => state)
   const now = state && shownOf(state)

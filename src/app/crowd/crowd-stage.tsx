@@ -2,7 +2,7 @@ import '../share/share-panel.css'
 import { useMemo, useState } from 'react'
 import type { Column, CrowdState } from '../../run/crowd/crowd.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CopyLine } from '../share/copy-line.tsx'
 import { accountOf, MOST_NAMED } from './account/account.ts'
 import { CrowdAccount } from './account/crowd-account.tsx'
@@ -28,7 +28,7 @@ const NOBODY: readonly number[] = []
 
 /** Lays out the grid, the controls and the curve. */
 export function CrowdStage({ state, now }: Props) {
-  const { crowd: words, recording } = useLaterWords()
+  const { crowd: words, recording } = useWords()
   const [aside, width] = useWidth<HTMLDivElement>()
   const { scenario, columns, perSecond } = state
   const { nodes, protocol } = scenario

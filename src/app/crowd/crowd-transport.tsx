@@ -1,6 +1,6 @@
 import { type Column, type CrowdState, crowd } from '../../run/crowd/crowd.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords, useWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CrowdUndo } from './acts/crowd-undo.tsx'
 
 interface Props {
@@ -12,7 +12,7 @@ const SPEEDS = [1, 4, 8] as const
 
 /** Plays and steps the large cluster, and rewinds to any round already shown. */
 export function CrowdTransport({ state, now: { round } }: Props) {
-  const { crowd: words } = useLaterWords()
+  const { crowd: words } = useWords()
   const { transport } = useWords()
   const { columns, shown, playing, perSecond, awaited, slowRound, past } = state
   const last = columns.length - 1

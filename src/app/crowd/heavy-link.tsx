@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { crowd } from '../../run/crowd/crowd.ts'
 import type { SharedCrowd } from '../../run/crowd/link.ts'
 import { sameScenario } from '../../run/same.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { openCrowd } from './crowd-address.ts'
 import { usualShards } from './many.ts'
 import { megabytesOf } from './memory.ts'
@@ -20,7 +20,7 @@ export function isHeavyLink(shared: SharedCrowd): boolean {
 
 /** Shows a linked cluster's memory estimate and a button to open it. Renders nothing if it is already open. */
 export function HeavyLink({ shared }: { readonly shared: SharedCrowd }) {
-  const { crowd: words } = useLaterWords()
+  const { crowd: words } = useWords()
   const { scenario } = shared.view
   const [isOpen, setOpen] = useState(() => {
     const { state } = crowd.get()

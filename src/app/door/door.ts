@@ -1,7 +1,7 @@
 /** Implements `window.playground`, the API that scripts, lessons, embedding pages and tests call. */
 import { readWhole } from '../../core/parameter.ts'
 import { bad, good, type Result } from '../../core/problem.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { FURTHEST_TICK, type Shared } from '../../run/share/link.ts'
 import { pageAddress } from '../page-address.ts'
@@ -17,7 +17,7 @@ declare global {
 export type { Playground }
 
 /** Creates the API for a run. `fetchWords` loads the messages in the page's current language. */
-export function createDoor(run: Run, fetchWords: () => Promise<LaterMessages>): Playground {
+export function createDoor(run: Run, fetchWords: () => Promise<Messages>): Playground {
   const unwrap = async <T>(result: Result<T>): Promise<T> => {
     if (result.ok) return result.value
     const { problems } = await fetchWords()

@@ -1,10 +1,10 @@
 /** A stub of `window.playground` that exists from the start and loads the implementation on the first call. */
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import type { Playground } from './door.ts'
 
 /** Same interface as `createApi`, without adding it to the opening page. */
-export function openDoor(run: Run, fetchWords: () => Promise<LaterMessages>): Playground {
+export function openDoor(run: Run, fetchWords: () => Promise<Messages>): Playground {
   const door = async (): Promise<Playground> => (await import('./door.ts')).createDoor(run, fetchWords)
   return {
     load: async (scenario) => (await door()).load(scenario),

@@ -2,7 +2,7 @@
  * The embedding protocol. The host posts `PING` until it receives `PONG` with a port. Over that port it calls
  * the methods of `window.playground` and receives events. Only the parent window and the opener are accepted.
  */
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import type { Playground } from '../door/door.ts'
 import { newestDone } from '../lessons/done.ts'
@@ -14,7 +14,7 @@ import { watchRun } from './watch-run.ts'
 const MOST_PORTS = 8
 
 /** Starts listening for a host page. */
-export function listenToHost(run: Run, door: Playground, fetchWords: () => Promise<LaterMessages>): void {
+export function listenToHost(run: Run, door: Playground, fetchWords: () => Promise<Messages>): void {
   const ports: MessagePort[] = []
   const emit = (message: object): void => {
     for (const port of ports) port.postMessage(message)

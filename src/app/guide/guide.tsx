@@ -3,7 +3,7 @@ import './guide.css'
 import { useEffect } from 'react'
 import type { Run } from '../../run/run.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
 import { usePlayer } from '../../views/use-run.ts'
 import { stepOf } from './next-step.ts'
@@ -16,7 +16,7 @@ interface Props {
 /** Shows a new user the next step, and sets a data attribute so that CSS highlights its control. */
 export function Guide({ run, close }: Props) {
   useRefresh(run)
-  const { guide, dismiss } = useLaterWords()
+  const { guide, dismiss } = useWords()
   const playing = usePlayer(run, (state) => state.playing)
   const now = stepOf(run)
   const step = now?.step

@@ -51,7 +51,7 @@ export function Header({
         {words.dialogs.measure}
       </button>
       <button type="button" className="learn" onClick={openCrowd}>
-        {words.dialogs.crowd}
+        {words.dialogs.crowdButton}
       </button>
       <button type="button" className="share" title={words.header.shareTitle} onClick={openShare}>
         <Icon name="share" />

@@ -1,14 +1,14 @@
 /** The help dialog's content. */
 import '../../ui/kbd.css'
 import './help-text.css'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { Explained } from '../../ui/explained.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 
-type KeyMeaning = keyof LaterMessages['help']['does']
+type KeyMeaning = keyof Messages['help']['does']
 
 /** Lists the shortcuts. Named keys such as Space come from the messages. */
-function keysOf({ keyNames }: LaterMessages['help']): readonly (readonly [readonly string[], KeyMeaning])[] {
+function keysOf({ keyNames }: Messages['help']): readonly (readonly [readonly string[], KeyMeaning])[] {
   return [
     [[keyNames.space], 'play'],
     [['→', '←'], 'step'],
@@ -35,7 +35,7 @@ function keysOf({ keyNames }: LaterMessages['help']): readonly (readonly [readon
 
 /** The help dialog: an introduction, the glossary and the keyboard shortcuts. */
 export function HelpText() {
-  const { help, glossary } = useLaterWords()
+  const { help, glossary } = useWords()
   return (
     <div className="help">
       {help.text.map((paragraph) => (

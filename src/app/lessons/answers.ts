@@ -1,7 +1,7 @@
 /** Formats a student's answers as plain text to hand in. */
 import type { Answer, Lesson, Question } from '../../lessons/lesson.ts'
 import { type LessonWords, type QuestionWords, say } from '../../lessons/lesson-text.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { SessionState } from './session/stage.ts'
 
@@ -10,7 +10,7 @@ export function answersInWords(
   { questions }: Lesson,
   texts: LessonWords,
   { guesses, outcomes }: Pick<SessionState, 'guesses' | 'outcomes'>,
-  messages: LaterMessages,
+  messages: Messages,
 ): string {
   const parts = questions.map((question, i) => {
     const text = texts.questions[i] as QuestionWords
@@ -29,7 +29,7 @@ function formatGuess(
   { form }: Question,
   guess: Answer,
   { choices = [], events = [] }: QuestionWords,
-  { lessons, format }: LaterMessages,
+  { lessons, format }: Messages,
 ): string {
   const [first = 0] = guess
   switch (form.kind) {

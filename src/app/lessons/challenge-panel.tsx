@@ -5,7 +5,7 @@ import type { Challenge } from '../../lessons/challenge.ts'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import { say } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { linkOf } from '../door/door.ts'
 import { ShareLink } from '../share/share-link.tsx'
 import { ChosenNode } from './chosen-node.tsx'
@@ -38,7 +38,7 @@ interface OpenProps {
 }
 
 function OpenChallenge({ run, challenge, close }: OpenProps) {
-  const messages = useLaterWords()
+  const messages = useWords()
   const { lessons, challengeWords } = messages
   const { challenges: words } = lessons
   const text = challengeWords[challenge.name]

@@ -4,7 +4,7 @@ import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonWords } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useLooks } from '../../views/use-run.ts'
 import { answersInWords } from './answers.ts'
 import { ChosenNode } from './chosen-node.tsx'
@@ -20,7 +20,7 @@ interface Props {
 }
 
 export function LessonCard({ run, lesson, texts, session, finish }: Props) {
-  const messages = useLaterWords()
+  const messages = useWords()
   const { lessons } = messages
   const state = useStore(session, (now) => now)
   const { question, beat, isAway } = state
@@ -104,7 +104,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
 
 /** Copies the student's answers to the clipboard. */
 function CopyButton({ text }: { readonly text: string }) {
-  const { lessons } = useLaterWords()
+  const { lessons } = useWords()
   const [copied, setCopied] = useState(false)
   const copy = async (): Promise<void> => {
     try {

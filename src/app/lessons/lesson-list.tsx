@@ -2,7 +2,7 @@
 import './lesson-list.css'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CHALLENGE, doneLessons } from './done.ts'
 import { Entry } from './entry.tsx'
 import { QuestionMaker } from './own/question-maker.tsx'
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function LessonList({ run, start }: Props) {
-  const { lessons, lessonTitles, challengeWords, ownText } = useLaterWords()
+  const { lessons, lessonTitles, challengeWords, ownText } = useWords()
   const done = doneLessons()
   const completionMark = (name: string): string | null => (done.has(name) ? `✓ ${lessons.done}` : null)
   return (

@@ -5,7 +5,7 @@ import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonTexts, LessonWords } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CHALLENGE, noteDone, TASK } from './done.ts'
 import { backHome } from './home.ts'
 import { LessonCard } from './lesson-card.tsx'
@@ -37,7 +37,7 @@ interface OpenLesson {
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
 export function LessonPanel({ run, name, learn }: Props) {
-  const { lessons, lessonTitles } = useLaterWords()
+  const { lessons, lessonTitles } = useWords()
   const [isDone, setDone] = useState(false)
   const close = (): void => learn(null)
   if (name.startsWith(TASK)) return <TaskPanel run={run} name={name.slice(TASK.length)} learn={learn} />
@@ -69,7 +69,7 @@ interface ActiveLessonProps extends Omit<Props, 'learn'> {
 
 /** Loads a lesson and runs its session while mounted. */
 function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
-  const messages = useLaterWords()
+  const messages = useWords()
   const { lessons, later: sentences, language } = messages
   const [open, setOpen] = useState<OpenLesson | null>(null)
   const [failed, setFailed] = useState(false)

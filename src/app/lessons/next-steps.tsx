@@ -1,7 +1,7 @@
 /** Suggests the next unfinished lesson and challenge. */
 import './next-steps.css'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CHALLENGE, doneLessons, newestDone } from './done.ts'
 import { LESSONS } from './registry.ts'
 
@@ -10,7 +10,7 @@ interface Props {
 }
 
 export function NextSteps({ learn }: Props) {
-  const { lessons, lessonTitles, challengeWords } = useLaterWords()
+  const { lessons, lessonTitles, challengeWords } = useWords()
   const done = doneLessons()
   const last = LESSONS.findIndex(({ name }) => name === newestDone.get().name)
   const remaining = LESSONS.filter(({ name }) => !done.has(name))

@@ -2,7 +2,7 @@
 import { type Answer, isWhole, type Question } from '../../lessons/lesson.ts'
 import { type QuestionWords, say } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
 import { AnyGuess } from './guess/any-guess.tsx'
 import { Tally } from './guess/tally.tsx'
@@ -21,7 +21,7 @@ interface Props {
 /** The question stays in place while the content below it changes with the phase. */
 export function QuestionCard({ run, question, texts, session, state }: Props) {
   useRefresh(run)
-  const messages = useLaterWords()
+  const messages = useWords()
   const { lessons } = messages
   const { beat, inClass, isAway } = state
   const guess = state.guesses[state.question] ?? null
@@ -100,7 +100,7 @@ interface PhaseButtonsProps {
 
 /** The buttons that lead to the next phase. They are always in the same position. */
 function PhaseButtons({ session, state: { beat, inClass }, hasGuess, hasWhy }: PhaseButtonsProps) {
-  const { lessons } = useLaterWords()
+  const { lessons } = useWords()
   if (beat === 'run')
     return (
       <div className="lesson-foot">

@@ -1,7 +1,7 @@
 /** The list of debugging tasks. */
 import './lesson-list.css'
 import { TASKS } from '../../lessons/tasks.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { doneLessons, TASK } from './done.ts'
 import { Entry } from './entry.tsx'
 
@@ -20,7 +20,7 @@ export function TaskList({ start }: Props) {
 
 /** The introduction and one row per task. */
 export function TaskEntries({ start }: Props) {
-  const { lessons, ownText, taskWords } = useLaterWords()
+  const { lessons, ownText, taskWords } = useWords()
   const done = doneLessons()
   return (
     <>

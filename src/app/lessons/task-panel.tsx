@@ -5,7 +5,7 @@ import { teachingTextOf } from '../../code/texts/registry.ts'
 import { TASKS, TASKS_OF, type Task, withMistake } from '../../lessons/tasks.ts'
 import type { Run } from '../../run/run.ts'
 import { ROOMY } from '../../ui/use-media.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import { CannotRun } from '../text/cannot-run.tsx'
 import { useTrying } from '../text/use-trying.ts'
@@ -41,7 +41,7 @@ interface OpenProps extends Omit<Props, 'name'> {
 const TEST_OPTIONS = { runs: 100, hasTrueClocks: true }
 
 function OpenTask({ run, task, learn }: OpenProps) {
-  const { lessons, ownText, taskWords } = useLaterWords()
+  const { lessons, ownText, taskWords } = useWords()
   const taskText = taskWords[task.name]
   const title = taskText?.title ?? ''
   const experiment = useMemo(() => taskExperiment(task), [task])
@@ -96,7 +96,7 @@ function OpenTask({ run, task, learn }: OpenProps) {
 
 /** Links to the next unsolved task, wrapping around to the first. */
 function NextTask({ after, learn }: { readonly after: Task; readonly learn: Props['learn'] }) {
-  const { ownText, taskWords } = useLaterWords()
+  const { ownText, taskWords } = useWords()
   const done = doneLessons()
   const index = TASKS.indexOf(after)
   const next = [...TASKS.slice(index + 1), ...TASKS.slice(0, index)].find(

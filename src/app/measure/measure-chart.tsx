@@ -2,7 +2,7 @@ import './measure-chart.css'
 import { useState } from 'react'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import type { Row } from '../../lab/sweep/table.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { fieldOf } from '../../views/spread/chart.tsx'
 import { type ChartScale, evenScale, placesOf, powerScale } from './places.ts'
 import { SeriesSign, seriesClass } from './series.tsx'
@@ -54,7 +54,7 @@ function scaleOf(values: readonly number[]): ChartScale {
 
 /** Plots each series' central value and the band that holds 90 % of the runs. */
 export function MeasureChart({ plan, rows, dots, expected, width, label, addressOf }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const unit = rows[0]?.unit ?? 'count'
   const tops = rows.flatMap((row) => [row.p95 ?? 0, middleOf(row) ?? 0])
   const values = [...tops, ...dots.map(({ value }) => value)].filter((value) => value > 0)
@@ -153,7 +153,7 @@ interface DotLinkProps {
  * hover.
  */
 function DotLink({ series, x, y, findAddress }: DotLinkProps) {
-  const { measure } = useLaterWords()
+  const { measure } = useWords()
   const [address, setAddress] = useState<string>()
   const point = (): void => setAddress(findAddress())
   return (

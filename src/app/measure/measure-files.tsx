@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react'
 import { asCsv, asJson, rowsOf } from '../../lab/sweep/table.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CopyLine } from '../share/copy-line.tsx'
 import { download } from '../share/download.ts'
 import { chartPicture } from './chart-picture.ts'
@@ -9,7 +9,7 @@ import { planAddress } from './plan-link.ts'
 
 /** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
 export function MeasureFiles({ progress }: { readonly progress: MeasurementProgress }) {
-  const { measure, recording } = useLaterWords()
+  const { measure, recording } = useWords()
   const { plan, found, text } = progress
   const savePicture = ({ currentTarget }: MouseEvent): void => {
     const results = currentTarget.closest('.measure-results')

@@ -2,7 +2,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import {
   axesOf,
   firstDraft,
@@ -27,7 +27,7 @@ const TRIALS = [20, 100, 400, 1000]
 
 /** The form for a sweep: the measure, the axes and the number of trials. */
 export function MeasureForm({ cluster, start }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { measure } = words
   const axes = axesOf(cluster)
   const measures = measuresOf(cluster)
@@ -144,7 +144,7 @@ export function Choice({ label, value, children, change }: ChoiceProps) {
 }
 
 function Values({ typed, change }: { readonly typed: string; change(typed: string): void }) {
-  const { measure } = useLaterWords()
+  const { measure } = useWords()
   const id = useId()
   return (
     <div>

@@ -1,5 +1,5 @@
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import type { Theory } from './expected.ts'
 import type { Growth } from './growth.ts'
 import { SeriesSign, seriesClass } from './series.tsx'
@@ -15,7 +15,7 @@ interface SweepLegendProps {
 
 /** The chart's legend. */
 export function MeasureLegend({ plan, theory, growth }: SweepLegendProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { lines } = plan
   const [grows] = growth.filter((one) => one !== null)
   const dotted = theory

@@ -2,7 +2,7 @@ import './measure-panel.css'
 import { useEffect, useMemo, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import type { MeasureWish } from '../../views/measure-wish.ts'
 import { useRun } from '../../views/use-run.ts'
 import { asksOther, inputs, recallInputs } from './inputs.ts'
@@ -22,7 +22,7 @@ interface Props {
 
 /** Measures detection time, false positives and cost over many runs. */
 export function MeasurePanel({ run, wish }: Props) {
-  const { measure, timeout } = useLaterWords()
+  const { measure, timeout } = useWords()
   const scenario = useRun(run, (state) => state.scenario)
   // Use the scenario that was on the page when the dialog opened.
   const [cluster] = useState({ scenario, registry: run.registry })

@@ -1,4 +1,4 @@
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
 
 interface Props {
@@ -7,7 +7,7 @@ interface Props {
 
 /** Shows the progress and the time left, with buttons to pause, cancel and clear. */
 export function MeasureProgress({ progress: { plan, done, state, leftMs } }: Props) {
-  const { measure } = useLaterWords()
+  const { measure } = useWords()
   const all = runsOf(plan)
   const clear = (
     <button type="button" className="quiet" onClick={measurement.clear}>

@@ -5,7 +5,7 @@ import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import { rowsOf } from '../../lab/sweep/table.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { dotsOf } from './dots.ts'
 import { expectedOf } from './expected.ts'
 import { grown, growthOf } from './growth.ts'
@@ -30,7 +30,7 @@ const MOST_DOTS = 3000
 
 /** Shows the results so far. */
 export function MeasureResults({ progress, registry }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { measure } = words
   const { plan, found, state } = progress
   const outcomes = Object.keys(plan.measure.outcomes)

@@ -3,7 +3,7 @@ import type { ParameterValue } from '../../core/parameter.ts'
 import { LONGEST_ROUNDS } from '../../lab/sweep/measure.ts'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import type { Row } from '../../lab/sweep/table.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import type { Dot } from './measure-chart.tsx'
 import { axisInWords, placeInWords } from './value-words.ts'
 
@@ -16,7 +16,7 @@ interface SweepTableProps {
 
 /** The chart as a table, with links to each cell's median and highest run. */
 export function MeasureTable({ plan, rows, dots, addressOf }: SweepTableProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { measure, format } = words
   const figureOf = (row: Row, value: number | null): string =>
     value === null

@@ -1,6 +1,6 @@
 import type { Run } from '../../run/run.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useLooks } from '../../views/use-run.ts'
 import { toggleFollow } from '../later-commands.ts'
 
@@ -12,7 +12,7 @@ interface Props {
 
 /** Follows the node's next update from the moment it is created. */
 export function FollowNext({ run, node, up }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const followed = useLooks(run, (looks) => looks.followed?.member === node)
   return (
     <button

@@ -4,7 +4,7 @@ import type { Truth } from '../../core/truth.ts'
 import { wordOf } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { middleOf, usePointing } from '../../views/pointing.ts'
 import { choicesFor } from '../break/choices.ts'
 import { draftFor } from '../break/fault-draft.ts'
@@ -25,7 +25,7 @@ const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
 
 /** The fault buttons for a node. */
 export function NodeActions({ run, node }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const point = usePointing()
   const moment = momentOf(run)
   const offered = OFFERED[moment.truths[node] ?? 'down']

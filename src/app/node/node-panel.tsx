@@ -5,7 +5,7 @@ import { workerName } from '../../core/shards.ts'
 import { nodeAddress, nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { stateInWords } from '../../views/node-state.ts'
 import { HealthLine } from '../../views/panel/health-line.tsx'
 import { Holders } from '../../views/panel/holders.tsx'
@@ -26,7 +26,7 @@ interface Props {
 /** Shows a node's state, actions and member list. */
 export function NodePanel({ run, node }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const pair = useLooks(run, (looks) => looks.pair)
   const { frame } = run
   const up = frame.up[node] === 1

@@ -1,6 +1,6 @@
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useLooks } from '../../views/use-run.ts'
 
 interface Props {
@@ -10,7 +10,7 @@ interface Props {
 
 /** Shows the whole cluster as this node believes it to be. */
 export function ObserverButton({ run, node }: Props) {
-  const words = useLaterWords().observer
+  const words = useWords().observer
   const sees = useLooks(run, (looks) => looks.observer === node)
   return (
     <button

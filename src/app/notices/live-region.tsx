@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import type { NewsItem } from '../../trace/questions/news-lines.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useNewsFeed } from '../../views/news/news-feed.ts'
 
 interface Props {
@@ -32,7 +32,7 @@ const RANKS: Readonly<Record<NewsItem['kind'], number>> = {
 
 /** Announces events to screen readers, a few at a time. */
 export function LiveRegion({ run }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { items: news, lines, say } = useNewsFeed(run)
   const [text, setText] = useState('')
   const items = useRef(0)

@@ -1,12 +1,12 @@
 import { useState } from 'react'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useStore } from '../../ui/use-store.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { newVersion } from '../surroundings/offline.ts'
 
 /** Offers to load a newer version of the page. It stays until dismissed. */
 export function NewVersion() {
-  const words = useLaterWords()
+  const words = useWords()
   const isThere = useStore(newVersion, (version) => version.isThere)
   const [isRead, setRead] = useState(false)
   if (!isThere || isRead) return null

@@ -4,7 +4,7 @@ import { unpackComplaint } from '../../core/complaint.ts'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
 import { Notice } from '../../ui/notice.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import { OwnText } from './own-text.tsx'
 
@@ -16,7 +16,7 @@ interface Props {
 
 /** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
 export function Notices({ run }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const problem = useRun(run, (state) => state.problem)
   const failed = useRun(run, (state) => state.status === 'failed')
   const crashes = useRun(run, (state) => state.crashes)

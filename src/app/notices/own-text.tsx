@@ -2,12 +2,12 @@ import { useState } from 'react'
 import { showView } from '../../run/look-commands.ts'
 import type { Run } from '../../run/run.ts'
 import { Notice } from '../../ui/notice.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useLooks, useRun } from '../../views/use-run.ts'
 
 /** Points out that the run uses a custom script, until the user has viewed it. */
 export function OwnText({ run }: { readonly run: Run }) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const text = useRun(run, ({ scenario }) => scenario.code?.text)
   const isShown = useLooks(run, ({ view, beside }) => view === 'code' || beside === 'code')
   const [seen, setSeen] = useState<string | undefined>()

@@ -1,6 +1,6 @@
 import type { Problem } from '../../core/problem.ts'
 import { Notice } from '../../ui/notice.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 
 interface Props {
   readonly problem: Problem
@@ -9,6 +9,6 @@ interface Props {
 
 /** Shows an error and how to fix it. */
 export function ProblemNotice({ problem, dismiss }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   return <Notice text={words.problems[problem.code](problem.values)} label={words.dismiss} act={dismiss} />
 }

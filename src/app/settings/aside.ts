@@ -4,7 +4,7 @@ import { parametersOf, ROUND_MS } from '../../core/cluster-parameters.ts'
 import { gossipMistake, SMALLEST_MISTAKE } from '../../core/mistake.ts'
 import { isReadBy, type Parameter, type Params, valueIn } from '../../core/parameter.ts'
 import { workersFor } from '../../core/shards.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { patienceAmong, retransmitLimit } from '../../protocols/swim/limits.ts'
 import { SWIM_PARAMETERS, type SwimSettings } from '../../protocols/swim/settings.ts'
@@ -19,7 +19,7 @@ export function asideOf(
   draft: SettingsDraft,
   values: Params,
   mostNodes: number,
-  words: LaterMessages,
+  words: Messages,
 ): string | undefined {
   const value = values[parameter.name]
   const swimHint = SWIM_HINTS[parameter.name]
@@ -42,7 +42,7 @@ export function asideOf(
 export function workersOf(
   { nodes }: SettingsDraft,
   mostNodes: number,
-  { settings }: LaterMessages,
+  { settings }: Messages,
 ): string | undefined {
   if (problemWith(nodesUpTo(mostNodes), nodes) !== null) return undefined
   const workers = workersFor(Number(nodes))
@@ -53,7 +53,7 @@ export function workersOf(
 export function noteOn(
   { name }: Parameter,
   { protocol, own }: SettingsDraft,
-  { settings, format }: LaterMessages,
+  { settings, format }: Messages,
 ): string | undefined {
   const isDefault = own.roundMs === undefined && own.probeTimeoutMs === undefined
   const isReal = protocol === 'swim' && own.dialect !== undefined && own.dialect !== 'paper'
@@ -62,29 +62,28 @@ export function noteOn(
 }
 
 /** The effect of SWIM's multipliers at a given cluster size. */
-const SWIM_HINTS: Readonly<
-  Record<string, (nodes: number, values: SwimSettings, words: LaterMessages) => string>
-> = {
-  suspicionMult(nodes, values, { settings, format }) {
-    const { leastMs, mostMs, confirmations } = patienceAmong(nodes, values)
-    const { suspicionMult, roundMs } = values
-    const factor = Math.round((100 * leastMs) / (suspicionMult * roundMs)) / 100
-    const product = [format.number(suspicionMult), format.number(factor), format.duration(roundMs)].join(
-      ' × ',
-    )
-    const most = confirmations > 0 && mostMs > leastMs ? format.roughly(mostMs) : null
-    return settings.suspected(nodes, product, format.roughly(leastMs), most)
-  },
-  retransmitMult: (nodes, values, { settings }) =>
-    settings.retransmitted(nodes, retransmitLimit(values.retransmitMult, nodes, values)),
-}
+const SWIM_HINTS: Readonly<Record<string, (nodes: number, values: SwimSettings, words: Messages) => string>> =
+  {
+    suspicionMult(nodes, values, { settings, format }) {
+      const { leastMs, mostMs, confirmations } = patienceAmong(nodes, values)
+      const { suspicionMult, roundMs } = values
+      const factor = Math.round((100 * leastMs) / (suspicionMult * roundMs)) / 100
+      const product = [format.number(suspicionMult), format.number(factor), format.duration(roundMs)].join(
+        ' × ',
+      )
+      const most = confirmations > 0 && mostMs > leastMs ? format.roughly(mostMs) : null
+      return settings.suspected(nodes, product, format.roughly(leastMs), most)
+    },
+    retransmitMult: (nodes, values, { settings }) =>
+      settings.retransmitted(nodes, retransmitLimit(values.retransmitMult, nodes, values)),
+  }
 
 /** Describes the probability of a false positive, if the protocol has a formula for it. */
 function falsePositiveHint(
   draft: SettingsDraft,
   values: Params,
   mostNodes: number,
-  { mistake }: LaterMessages,
+  { mistake }: Messages,
 ): string | undefined {
   const protocol = DECLARATIONS.find(({ name }) => name === draft.protocol)
   if (!protocol?.mistake || !isReadBy(values, parametersOf(protocol))) return undefined

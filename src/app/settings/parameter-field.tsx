@@ -5,7 +5,7 @@ import type { Problem } from '../../core/problem.ts'
 import type { ParameterWords } from '../../locales/declared-words.ts'
 import { choiceOf, labelOf, wordOf } from '../../locales/label.ts'
 import { Explained } from '../../ui/explained.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import type { DraftValue } from './settings-draft.ts'
 
 interface Props {
@@ -30,7 +30,7 @@ interface Props {
 /** The input for one parameter, generated from its declaration. */
 export function ParameterField(props: Props) {
   const { parameter, named, real, value, unit, fractional, aside, note, problem, change } = props
-  const words = useLaterWords()
+  const words = useWords()
   const names = named ?? words.parameters
   const id = useId()
   const label = (

@@ -5,7 +5,7 @@ import type { ProtocolWords } from '../../locales/declared-words.ts'
 import { protocolName, wordOf } from '../../locales/label.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { Explained } from '../../ui/explained.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 
 interface ProtocolChoiceProps {
   readonly protocol: string
@@ -16,7 +16,7 @@ interface ProtocolChoiceProps {
 
 /** Selects a protocol and shows its description and presets. */
 export function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const about: ProtocolWords | undefined = words.protocols[protocol]
   const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
   return (

@@ -2,7 +2,7 @@ import { type ComponentProps, useState } from 'react'
 import type { Pace } from '../../core/clock.ts'
 import type { NumberParameter } from '../../core/parameter.ts'
 import type { Problem } from '../../core/problem.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { formatRounds, parseRounds } from '../../views/rounds-input.ts'
 import { ParameterField } from './parameter-field.tsx'
 import { numberIn } from './settings-draft.ts'
@@ -15,7 +15,7 @@ interface RoundsFieldProps
 
 /** A duration that is typed in rounds, with seconds beside it. `value`, `problem` and `change` are in ticks. */
 export function RoundsField({ parameter, pace, value, problem, change, ...rest }: RoundsFieldProps) {
-  const { format, time } = useLaterWords()
+  const { format, time } = useWords()
   const { ticksPerRound, roundMs } = pace
   const ticks = numberIn(value)
   const [typed, setTyped] = useState<string | null>(null)

@@ -1,5 +1,5 @@
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { ParameterField } from './parameter-field.tsx'
 import { problemWith, SEED } from './settings-draft.ts'
 
@@ -12,7 +12,7 @@ const SEEDS = 100_000
 
 /** The seed input, with a button that picks a random seed. */
 export function SeedField({ seed, change }: SeedFieldProps) {
-  const { settings } = useLaterWords()
+  const { settings } = useWords()
   return (
     <div className="with-button">
       <ParameterField

@@ -3,7 +3,7 @@ import { OWN } from '../../core/own-protocol.ts'
 import { type Parameter, valueIn } from '../../core/parameter.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { ownCode } from '../../views/code/editor/own-code.ts'
 import { isTickDuration } from '../../views/rounds-input.ts'
 import { asideOf, noteOn, workersOf } from './aside.ts'
@@ -36,7 +36,7 @@ const SHARED = new Set<string>(CLUSTER_PARAMETERS.map(({ name }) => name))
 
 /** The draft's fields. Advanced network and clock settings are collapsed. */
 export function SettingsFields({ draft, maximumNodes, change }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const values = valuesOf(draft)
   const nodes = nodesUpTo(maximumNodes)
   const fieldOf = (parameter: Parameter) => {

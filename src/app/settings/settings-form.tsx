@@ -3,7 +3,7 @@ import type { FormEvent } from 'react'
 import { actionInWords } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { replan } from './settings-draft.ts'
 import { SettingsFields } from './settings-fields.tsx'
 import { useDraft } from './use-draft.ts'
@@ -18,7 +18,7 @@ const MOST_NAMED = 6
 
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
 export function SettingsForm({ run, close }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { draft, scenario, isOther, refused, isStarting, change, apply, compare } = useDraft(run, close)
   const { go } = replan(draft, scenario)
   const submit = (event: FormEvent): void => {

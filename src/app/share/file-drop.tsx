@@ -3,7 +3,7 @@ import './file-drop.css'
 import { useEffect, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 
 const FileOpener = later(async () => (await import('./file-opener.tsx')).FileOpener)
 
@@ -22,7 +22,7 @@ interface Props {
 
 /** Accepts a saved run or a lesson dropped anywhere on the page. */
 export function FileDrop({ run, learn }: Props) {
-  const { dropHere } = useLaterWords()
+  const { dropHere } = useWords()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<File | null>(window.droppedEarly ?? null)
   useEffect(() => {

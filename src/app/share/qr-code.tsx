@@ -1,7 +1,7 @@
 import './qr-code.css'
 import { generate } from 'lean-qr'
 import { useMemo, useState } from 'react'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 
 interface QrCodeProps {
   readonly text: string
@@ -14,7 +14,7 @@ const QUIET = 4
 
 /** Draws text as a QR code in one path. A click toggles full screen. */
 export function QrCode({ text }: QrCodeProps) {
-  const { share } = useLaterWords().recording
+  const { share } = useWords().recording
   const [large, setLarge] = useState(false)
   const code = useMemo(() => (text.length > MOST_CHARACTERS ? null : drawCode(text)), [text])
   if (code === null) return <p className="hint">{share.codeTooLong}</p>

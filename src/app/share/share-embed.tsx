@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { heightFor } from '../embed/height.ts'
 import { CopyLine } from './copy-line.tsx'
 
@@ -14,7 +14,7 @@ const SCALE = 1 / 8
 
 /** Shows the iframe code that embeds this run, with a preview of its size. */
 export function ShareEmbed({ link }: ShareEmbedProps) {
-  const { embed, title } = useLaterWords()
+  const { embed, title } = useWords()
   const [width, setWidth] = useState(DEFAULT_WIDTH)
   const [height, setHeight] = useState(heightFor(DEFAULT_WIDTH))
   const [panel, setPanel] = useState(false)

@@ -6,7 +6,7 @@ import { EXPORTS } from '../../run/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../run/exports/shiviz.ts'
 import type { Run } from '../../run/run.ts'
 import { saveFile } from '../../run/share/saving.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { download, fileName } from './download.ts'
 import { openAnyFile } from './open-any-file.ts'
 import { paintPicture, pictureSvg } from './picture-export.ts'
@@ -20,7 +20,7 @@ interface Props {
 
 /** Saves and opens run files, and exports the trace for other tools. */
 export function ShareFiles({ run, learn, close }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { share } = words.recording
   const input = useRef<HTMLInputElement>(null)
   const nameOf = (extension: string): string => {

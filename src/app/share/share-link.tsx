@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Problem } from '../../core/problem.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CopyLine } from './copy-line.tsx'
 import { QrCode } from './qr-code.tsx'
 
@@ -10,7 +10,7 @@ interface NoLinkProps {
 
 /** Explains why the run has no link. */
 export function NoLink({ problem }: NoLinkProps) {
-  const { recording, problems } = useLaterWords()
+  const { recording, problems } = useWords()
   return (
     <section>
       <h3>{recording.share.link}</h3>
@@ -30,7 +30,7 @@ const LOCAL_URL = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
 
 /** Shows the link to the current moment, as text and as a QR code. */
 export function ShareLink({ link, options }: Props) {
-  const { share } = useLaterWords().recording
+  const { share } = useWords().recording
   return (
     <section>
       <h3>{share.link}</h3>

@@ -1,5 +1,5 @@
 import { LANGUAGE_NAMES } from '../../locales/language.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 
 /** The options that a link can carry in addition to the run. */
 export interface LinkWish {
@@ -20,7 +20,7 @@ interface ShareOptionsProps {
 
 /** The inputs for a link's options. */
 export function ShareOptions({ wish, change }: ShareOptionsProps) {
-  const { language, recording } = useLaterWords()
+  const { language, recording } = useWords()
   const { options } = recording.share
   const box = (name: 'fromStart' | 'inLanguage' | 'present', label: string) => (
     <label>

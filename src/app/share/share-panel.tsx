@@ -1,7 +1,7 @@
 import './share-panel.css'
 import { useState } from 'react'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { linkOf } from '../door/door.ts'
 import { ShareEmbed } from './share-embed.tsx'
 import { ShareFiles } from './share-files.tsx'
@@ -17,7 +17,7 @@ interface Props {
 
 /** The share dialog: link, embed code, files and exports. */
 export function SharePanel({ run, learn, close }: Props) {
-  const { language } = useLaterWords()
+  const { language } = useWords()
   const [options, setOptions] = useState(NO_WISH)
   const looks = run.looks.get()
   const link = linkOf(run, {

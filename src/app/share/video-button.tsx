@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { download, fileName } from './download.ts'
 import { useVideo, videoType } from './use-video.ts'
 
@@ -12,7 +12,7 @@ interface Props {
 
 /** Starts recording the view. A second press saves the video. */
 export function VideoButton({ run, onRecording }: Props) {
-  const { share } = useLaterWords().recording
+  const { share } = useWords().recording
   const { recording, toggle } = useVideo(run, (video) => {
     const { scenario } = run.store.get()
     const { cursorTick } = run.player.store.get()

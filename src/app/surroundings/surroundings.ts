@@ -1,4 +1,4 @@
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { listenToHost } from '../embed/host.ts'
 import { keepAddress } from './address.ts'
@@ -11,7 +11,7 @@ export interface Surroundings {
   /** Wraps the URL of one of the page's own scripts for Trusted Types. */
   trusted(url: string): unknown
   /** Loads the messages in the page's current language. */
-  fetchWords(): Promise<LaterMessages>
+  fetchWords(): Promise<Messages>
 }
 
 /** Starts reloading on new versions, print handling, URL sync, session restore, embedding and offline caching. */

@@ -1,6 +1,6 @@
 import { clockAt, roundOf } from '../../core/clock.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { eventInWords } from '../../views/compare/parting-words.ts'
 import { paceOf } from '../../views/moment.ts'
 import type { ExampleLaw } from './use-example.ts'
@@ -12,7 +12,7 @@ interface CounterexampleNoteProps {
 
 /** Explains the counterexample that is on the page. */
 export function ShownRun({ run, broken: { tick, parting } }: CounterexampleNoteProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { ownText, transport } = words
   const when = (at: number): string =>
     transport.positionOf(roundOf(at, paceOf(run)), clockAt(at, paceOf(run)))

@@ -2,7 +2,7 @@
 import './text-panel.css'
 import { OWN } from '../../core/own-protocol.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { CannotRun } from './cannot-run.tsx'
 import { useTrying } from './use-trying.ts'
 import { Verdicts } from './verdicts.tsx'
@@ -13,7 +13,7 @@ const TEST_OPTIONS = { runs: 50, hasTrueClocks: false }
 
 /** Tests the nodes' script against the invariants, and links each violation to a run that shows it. */
 export function TextPanel({ run }: { readonly run: Run }) {
-  const { ownText } = useLaterWords()
+  const { ownText } = useWords()
   const { verdict, complaint, example, isLost, start } = useTrying(run, TEST_OPTIONS)
   const removeScript = (): void => {
     const { code: _, ...scenario } = run.store.get().scenario

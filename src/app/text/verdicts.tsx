@@ -1,7 +1,7 @@
 import type { TextVerdict } from '../../lab/page/trying-text.ts'
 import { wordOf } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { ShownRun } from './shown-run.tsx'
 import type { Example } from './use-example.ts'
 
@@ -13,7 +13,7 @@ interface Props {
 
 /** Lists the violated invariants, each with a button that opens a counterexample. */
 export function Verdicts({ run, verdict: { runs, broken, isOver }, example }: Props) {
-  const { ownText } = useLaterWords()
+  const { ownText } = useWords()
   return (
     <>
       <p className="note" aria-live="polite">

@@ -1,8 +1,8 @@
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 
 /** Returns from a counterexample to the user's own run. */
 export function WayBack({ leave }: { leave(): Promise<void> }) {
-  const { ownText } = useLaterWords()
+  const { ownText } = useWords()
   return (
     <button type="button" className="prime" onClick={() => void leave()}>
       {ownText.back}

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { BranchTree } from '../../views/panel/branch-tree.tsx'
 import { useRun } from '../../views/use-run.ts'
 
@@ -13,7 +13,7 @@ interface Props {
 
 /** Shows the current branch and opens the branch tree. */
 export function BranchesButton({ run }: Props) {
-  const { branches } = useLaterWords().recording
+  const { branches } = useWords().recording
   const branch = useRun(run, (state) => state.branch)
   const count = useRun(run, (state) => state.branches.length)
   const [open, setOpen] = useState(false)

@@ -6,7 +6,7 @@ import { CLICKER_STEPS } from '../../run/look-values.ts'
 import type { WantedNews } from '../../run/player/player-state.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { useLaterWords, useWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useLooks, usePlayer, useRun } from '../../views/use-run.ts'
 import { togglePresenting } from '../commands.ts'
 import { clearPlan } from '../later-commands.ts'
@@ -26,7 +26,7 @@ const NEWS: readonly WantedNews[] = ['any', 'first-noticed', 'all-noticed', 'fal
 
 /** The menu's entries: play backward, step by message, run until an event, present, and record a video. */
 export function MoreWays({ run, open, onRecording }: Props) {
-  const { more } = useLaterWords().recording
+  const { more } = useWords().recording
   const { dialogs } = useWords()
   const isNarrow = useMedia(NARROW)
   // Presentation mode has no header.

@@ -1,10 +1,10 @@
 import type { Pace } from '../../core/clock.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { actionInWords } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import type { UndoStep } from '../../run/undo.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { paceOf } from '../../views/moment.ts'
 import { useRun } from '../../views/use-run.ts'
 
@@ -14,7 +14,7 @@ interface Props {
 
 /** Takes back what was done last. */
 export function UndoButton({ run }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const last = useRun(run, (state) => state.history.at(-1))
   if (last === undefined) return null
   const name = undoInWords(last, paceOf(run), words)
@@ -31,7 +31,7 @@ export function UndoButton({ run }: Props) {
   )
 }
 
-function undoInWords({ change }: UndoStep, pace: Pace, { acting, faultWords }: LaterMessages): string {
+function undoInWords({ change }: UndoStep, pace: Pace, { acting, faultWords }: Messages): string {
   if (change === null) return acting.undoBranch
   const what = actionInWords(faultWords, change.action, pace)
   if (change.kind === 'edit') return acting.undoEdit(what)

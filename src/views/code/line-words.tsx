@@ -1,5 +1,5 @@
 import type { Params } from '../../core/parameter.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { meaningsIn } from './meanings.ts'
 
 interface Props {
@@ -9,7 +9,7 @@ interface Props {
 
 /** Lists the meanings of a line's tokens, for keyboard and touch users. */
 export function LineWords({ line, params }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const meanings = meaningsIn(line, params, words)
   return (
     <details className="code-line-words">

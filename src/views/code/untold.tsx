@@ -1,7 +1,7 @@
 import { teachingTextOf } from '../../code/texts/registry.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { labelOf, protocolName } from '../../locales/label.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { leftOut } from './text-to-read.ts'
 
 interface NoListingProps {
@@ -11,7 +11,7 @@ interface NoListingProps {
 
 /** Explains why there is no listing, and offers to write a script. */
 export function Untold({ scenario, edit }: NoListingProps) {
-  const { codeView, format, parameters, protocolNames } = useLaterWords()
+  const { codeView, format, parameters, protocolNames } = useWords()
   const teaching = teachingTextOf(scenario.protocol)
   return (
     <div className="code-untold">

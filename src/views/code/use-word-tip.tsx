@@ -1,9 +1,9 @@
 import '../../ui/explained.css'
 import { type PointerEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import type { Params } from '../../core/parameter.ts'
-import type { Meaning } from '../../locales/declared/code-names.ts'
+import type { Meaning } from '../../locales/declared-words.ts'
 import { showTip } from '../../ui/tip.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { meaningOf } from './meanings.ts'
 
 interface HoveredToken {
@@ -24,7 +24,7 @@ interface TokenTooltip {
 
 /** Shows the meaning of the hovered token. `LineGlossary` offers the same to keyboard users. */
 export function useWordTip(params: Params): TokenTooltip {
-  const words = useLaterWords()
+  const words = useWords()
   const [hovered, setHovered] = useState<HoveredToken | null>(null)
   const box = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {

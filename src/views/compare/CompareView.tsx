@@ -1,7 +1,7 @@
 import './compare.css'
 import { useState } from 'react'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRun } from '../use-run.ts'
 import { differenceInWords } from './change-words.ts'
 import { Controls } from './controls.tsx'
@@ -19,7 +19,7 @@ interface Props {
 
 /** Shows the run next to its twin. */
 export function CompareView({ run }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { comparison, twin, problem } = useTwin(run)
   const isTooLarge = useRun(run, (state) => state.scenario.nodes > MOST_NODES)
   const [isChoosing, setChoosing] = useState(false)

@@ -3,7 +3,7 @@ import { parametersOf } from '../../core/cluster-parameters.ts'
 import { number, type Parameter, type ParameterValue, valueIn } from '../../core/parameter.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { formatRounds, isTickDuration, parseRounds } from '../rounds-input.ts'
 import { useRun } from '../use-run.ts'
 import { compareWith } from './begin.ts'
@@ -21,7 +21,7 @@ const NODES = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: 
 
 /** The form that selects the one setting to change in the twin. */
 export function ChangeForm({ run, close }: ChangeFormProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { compare } = words
   const scenario = useRun(run, (state) => state.scenario)
   const parameters = [

@@ -2,7 +2,7 @@
 import type { Variation } from '../../core/change.ts'
 import { parametersOf } from '../../core/cluster-parameters.ts'
 import { LOSS } from '../../core/steady-loss.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { actionInWords } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import type { Difference } from '../../run/twin/difference.ts'
@@ -14,7 +14,7 @@ import { nameInWords, unitOf, valueInWords } from './value-words.ts'
 const MOST_NAMED = 2
 
 /** Describes one change, with its unit. */
-export function changeInWords({ name, value }: Variation, run: Run, words: LaterMessages): string {
+export function changeInWords({ name, value }: Variation, run: Run, words: Messages): string {
   const parameter = [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name)
   if (isTickDuration(parameter) && typeof value === 'number') {
     const { ticksPerRound, roundMs } = paceOf(run)
@@ -28,7 +28,7 @@ export function changeInWords({ name, value }: Variation, run: Run, words: Later
 }
 
 /** Describes all differences, for the twin's heading. */
-export function differenceInWords(difference: Difference, run: Run, words: LaterMessages): string {
+export function differenceInWords(difference: Difference, run: Run, words: Messages): string {
   const { compare, faultWords } = words
   const { changes, without, also } = difference
   const { actions, params } = run.store.get().scenario

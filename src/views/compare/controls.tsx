@@ -1,7 +1,7 @@
 import '../../ui/form.css'
 import type { Run } from '../../run/run.ts'
 import type { Comparison } from '../../run/twin/comparison.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { PICTURES, pictureInWords, pictureOf } from './pictures.ts'
 
 interface CompareControlsProps {
@@ -14,7 +14,7 @@ interface CompareControlsProps {
 
 /** The toolbar: which view to compare, and whether actions apply to both runs. */
 export function Controls({ run, comparison, isChoosing, choose }: CompareControlsProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { compare } = words
   const { name: shown } = pictureOf(comparison.picture)
   const change = (part: Partial<Comparison>): void => run.looks.set({ twin: { ...comparison, ...part } })

@@ -1,7 +1,7 @@
 import '../../ui/table.css'
 import type { Run } from '../../run/run.ts'
 import type { Comparison } from '../../run/twin/comparison.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { measureWish } from '../measure-wish.ts'
 import { paceOf } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
@@ -39,7 +39,7 @@ const NOT_YET = Object.fromEntries(METRICS.map((name) => [name, null])) as Reado
 export function Difference({ run, twin, comparison }: Props) {
   useRefresh(run)
   useRefresh(twin)
-  const { compare, format, time } = useLaterWords()
+  const { compare, format, time } = useWords()
   const here = figuresOf(run)
   // Metrics taken at different times are not comparable.
   const there = areTogether(run, twin) ? figuresOf(twin) : NOT_YET

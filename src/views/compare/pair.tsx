@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { BesideContext } from '../beside.ts'
 import { type Common, CommonContext, createCommon } from '../common.ts'
 import { PointingContext, usePointing } from '../pointing.ts'
@@ -19,7 +19,7 @@ interface Props {
 
 /** Shows both runs side by side or, on narrow screens, stacked with a slider. */
 export function Pair({ run, twin, picture, heading }: Props) {
-  const { compare } = useLaterWords()
+  const { compare } = useWords()
   const wide = useMedia(WIDE)
   const [share, setShare] = useState(50)
   const [here, there] = useMemo(() => createCommon(run), [run])
@@ -66,7 +66,7 @@ interface ComparedProps {
 function Compared({ picture: { Component }, run, other, common }: ComparedProps) {
   // The other run may reach the cursor later.
   useRefresh(other)
-  const { compare } = useLaterWords()
+  const { compare } = useWords()
   const beside = useMemo(() => besideOf(run, other, compare.sign), [run, other, compare])
   return (
     <BesideContext value={beside}>

@@ -1,6 +1,6 @@
 /** Finds and describes the point where a run and its twin diverge. */
 import { BELIEFS } from '../../core/belief.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { msPerTick } from '../../run/twin/difference.ts'
@@ -35,7 +35,7 @@ export function partingNow(run: Run, twin: Run): Parting | null {
 }
 
 /** Describes when the runs diverge and by which event. */
-export function partingInWords(run: Run, twin: Run, divergence: Parting, words: LaterMessages): string {
+export function partingInWords(run: Run, twin: Run, divergence: Parting, words: Messages): string {
   const { compare } = words
   const { tick, first, second } = divergence
   const timeBase = paceOf(run)
@@ -53,7 +53,7 @@ export function partingInWords(run: Run, twin: Run, divergence: Parting, words: 
  * Describes the tied detection that an event belongs to. Null if there is none, or if the other run detects
  * the failure at the same tick.
  */
-function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: LaterMessages): string | null {
+function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: Messages): string | null {
   if (event?.kind !== 'judge') return null
   const detectionIn = ({ trace, news }: Run) =>
     withTies(trace, news)
@@ -65,11 +65,7 @@ function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: LaterM
     : null
 }
 
-function describeFirstDifference(
-  here: PlainEvent | null,
-  there: PlainEvent | null,
-  words: LaterMessages,
-): string {
+function describeFirstDifference(here: PlainEvent | null, there: PlainEvent | null, words: Messages): string {
   const { compare } = words
   if (here === null) return there === null ? '' : compare.onlyThere(eventInWords(there, words))
   if (there === null) return compare.onlyHere(eventInWords(here, words))
@@ -89,7 +85,7 @@ function describeFirstDifference(
 /** Describes an event in a few words. */
 export function eventInWords(
   { kind, node, other, detail }: PlainEvent,
-  { compare, views }: LaterMessages,
+  { compare, views }: Messages,
 ): string {
   return kind === 'judge'
     ? views.believes[BELIEFS[detail] ?? 'unknown'](node, other)
@@ -97,7 +93,7 @@ export function eventInWords(
 }
 
 /** Describes what the runs share: events before the divergence, and deliveries after it. */
-export function likenessInWords(run: Run, twin: Run, divergence: Parting, words: LaterMessages): string {
+export function likenessInWords(run: Run, twin: Run, divergence: Parting, words: Messages): string {
   const { compare, format } = words
   const position = Math.min(run.frame.tick, twin.frame.tick)
   const share = sharedDeliveries(run.trace, twin.trace, divergence.tick, position)
@@ -112,7 +108,7 @@ export function likenessInWords(run: Run, twin: Run, divergence: Parting, words:
 }
 
 /** Names the members about which beliefs differ at the cursor, matching the badges in both views. */
-export function beliefsInWords(run: Run, twin: Run, { compare }: LaterMessages): string {
+export function beliefsInWords(run: Run, twin: Run, { compare }: Messages): string {
   const counts = Array.from(run.frame.up.keys(), (node) => differencesAbout(run.frame, twin.frame, node))
   const nodes = counts.flatMap((count, node) => (count > 0 ? [nodeName(node)] : []))
   const all = counts.reduce((sum, count) => sum + count, 0)

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { otherMarks } from '../timeline/other-marks.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun } from '../use-run.ts'
@@ -22,7 +22,7 @@ interface DivergenceSummaryProps {
 export function Parting({ run, twin }: DivergenceSummaryProps) {
   useRefresh(run)
   useRefresh(twin)
-  const words = useLaterWords()
+  const words = useWords()
   const { compare, transport, news } = words
   const failed = useRun(twin, (state) => state.status === 'failed')
   const divergence = partingNow(run, twin)

@@ -1,6 +1,6 @@
 /** The views that a comparison can show side by side. */
 import type { ComponentType } from 'react'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { later } from '../../ui/later.tsx'
 import { GraphView } from '../graph/GraphView.tsx'
@@ -34,6 +34,6 @@ export function pictureOf(name: string): ComparedPicture {
   return PICTURES.find((picture) => picture.name === name) ?? (PICTURES[0] as ComparedPicture)
 }
 
-export function pictureInWords(name: string, { views }: LaterMessages): string {
+export function pictureInWords(name: string, { views }: Messages): string {
   return views.names[name] ?? views.events.heading
 }

@@ -2,7 +2,7 @@ import type { Scenario } from '../../core/scenario.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import type { Run } from '../../run/run.ts'
 import type { Difference } from '../../run/twin/difference.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRun } from '../use-run.ts'
 import { compareWith } from './begin.ts'
 import { ChangeForm } from './change-form.tsx'
@@ -18,7 +18,7 @@ const NOTHING: Difference = { changes: [], without: [], also: [] }
 
 /** Offers common differences as buttons, and a form for the rest. */
 export function Start({ run, close }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const scenario = useRun(run, (state) => state.scenario)
   return (
     <div className="compare-start">

@@ -1,6 +1,6 @@
 /** Labels for the settings that can vary between runs, and for their values. */
 import type { Parameter, ParameterValue } from '../../core/parameter.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { choiceOf, labelOf, wordOf } from '../../locales/label.ts'
 import { PRESET } from '../../run/twin/difference.ts'
 
@@ -10,22 +10,17 @@ export { PRESET }
 export const PROTOCOL = 'protocol'
 
 /** Returns a parameter's unit label, or an empty string. */
-export function unitOf(parameter: Parameter | undefined, words: LaterMessages): string {
+export function unitOf(parameter: Parameter | undefined, words: Messages): string {
   return parameter?.kind === 'number' ? wordOf(words.units, parameter.unit) : ''
 }
 
-export function nameInWords(name: string, words: LaterMessages): string {
+export function nameInWords(name: string, words: Messages): string {
   if (name === PRESET) return words.settings.presets
   return name === PROTOCOL ? words.settings.protocol : labelOf(words.parameters, name)
 }
 
 /** Formats a setting's value. `protocol` is needed to name a preset. */
-export function valueInWords(
-  name: string,
-  value: ParameterValue,
-  protocol: string,
-  words: LaterMessages,
-): string {
+export function valueInWords(name: string, value: ParameterValue, protocol: string, words: Messages): string {
   if (typeof value === 'number') return words.format.number(value)
   if (typeof value === 'boolean') return value ? words.settings.on : words.settings.off
   if (name === PRESET) return wordOf(words.protocols[protocol]?.presets ?? {}, value)

@@ -3,7 +3,7 @@ import type { Followed } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { spreadOf } from '../../trace/questions/infection.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useLooks } from '../use-run.ts'
 import { causeInWords, followedInWords, spreadInWords } from './followed-words.ts'
@@ -16,7 +16,7 @@ interface Props {
 /** The banner that names the followed update and says how far it has spread. */
 export function FollowCaption({ run, followed }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const selected = useLooks(run, (looks) => looks.selected)
   const spread = spreadOf(run.trace, followed.member, followed.stamp, run.frame.tick)
   return (

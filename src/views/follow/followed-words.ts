@@ -1,5 +1,5 @@
 /** Describes the followed update and how far it has spread. */
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Followed } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
@@ -13,7 +13,7 @@ export function followedInWords(
   run: Run,
   { member, stamp, next }: Followed,
   spread: Spread,
-  words: LaterMessages,
+  words: Messages,
 ): string {
   const made = next ? spread.first?.stamp : stamp
   return made === undefined
@@ -22,7 +22,7 @@ export function followedInWords(
 }
 
 /** Says how many running nodes have the update and, once all do, how many rounds that took. */
-export function spreadInWords(run: Run, spread: Spread, { followed }: LaterMessages): string {
+export function spreadInWords(run: Run, spread: Spread, { followed }: Messages): string {
   const { frame, trace } = run
   const holders = spread.infections.filter((infection) => infection !== null)
   if (holders.length === 0)
@@ -36,7 +36,7 @@ export function reachInWords(
   up: number,
   tick: number,
   ticksPerRound: number,
-  { followed }: Pick<LaterMessages, 'followed'>,
+  { followed }: Pick<Messages, 'followed'>,
 ): string {
   const holders = infections.filter((infection) => infection !== null)
   if (first === null) return followed.some(holders.length, up)
@@ -49,7 +49,7 @@ export function reachInWords(
 export function causeInWords(
   { infections, first }: Spread,
   node: number,
-  { followed }: LaterMessages,
+  { followed }: Messages,
 ): string | null {
   const infection = infections[node]
   if (!infection) return first === null ? null : followed.notYet(nodeName(node))

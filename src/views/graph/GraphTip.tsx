@@ -1,11 +1,11 @@
 /** The graph's tooltip for nodes, rings and messages. */
 import { type RefObject, useEffect, useState } from 'react'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { opinionsOf } from '../../trace/questions/notice.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { beliefsShown, nameOf } from '../beliefs-shown.ts'
 import { cellInWords } from '../cell-words.ts'
 import { stateInWords } from '../node-state.ts'
@@ -30,7 +30,7 @@ const MESSAGE_PX = 12
 /** Describes the body, ring or message under the pointer or keyboard focus. */
 export function GraphTip({ run, stage, picture }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const [spot, setSpot] = useState<Spot | null>(null)
   useEffect(() => {
     const over = new AbortController()
@@ -61,7 +61,7 @@ interface Said {
   readonly place: TipPlace
 }
 
-function sayAt(run: Run, spot: Spot, picture: Picture, words: LaterMessages): Said | null {
+function sayAt(run: Run, spot: Spot, picture: Picture, words: Messages): Said | null {
   if ('node' in spot) {
     const { place } = nodeAt(picture, spot.node) ?? {}
     const text = `${bodyInWords(run, spot.node, words)} · ${ringInWords(run, spot.node, words)}`
@@ -95,14 +95,14 @@ function nodeAt({ input }: Picture, node: number) {
 }
 
 /** Describes a node's actual state or, in an observer's view, the observer's belief about it. */
-function bodyInWords(run: Run, node: number, words: LaterMessages): string {
+function bodyInWords(run: Run, node: number, words: Messages): string {
   const { observer } = run.looks.get()
   if (observer !== null && observer !== node) return cellInWords(run, { observer, subject: node }, words)
   return words.tips.body(nodeName(node), stateInWords(run, node, words))
 }
 
 /** Summarises the other nodes' beliefs about a node. */
-function ringInWords(run: Run, node: number, words: LaterMessages): string {
+function ringInWords(run: Run, node: number, words: Messages): string {
   const opinions = opinionsOf(run.frame, node)
   const held = beliefsShown(run.protocol).filter((belief) => (opinions[belief] as number) > 0)
   return words.tips.ring(

@@ -2,7 +2,7 @@
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Pair } from '../../run/look-values.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import type { Spot } from './geometry.ts'
 
 interface Props {
@@ -33,7 +33,7 @@ const MOVES: Readonly<Record<string, (spot: Spot, last: number, all: boolean) =>
  * cells.
  */
 export function MatrixGrid({ nodes, spot, pair, text, asked, move, ask, focus, point }: Props) {
-  const { matrix } = useLaterWords()
+  const { matrix } = useWords()
   const id = `cell-${pair.observer}-${pair.subject}`
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.metaKey) return

@@ -5,7 +5,7 @@ import { askAbout } from '../../run/look-commands.ts'
 import type { Pair } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { BesideContext } from '../beside.ts'
 import { beliefInWords, cellInWords } from '../cell-words.ts'
 import { useChoiceStore } from '../common.ts'
@@ -30,7 +30,7 @@ export function MatrixView({ run }: { readonly run: Run }) {
 
 function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number }) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const asked = useLooks(run, (looks) => looks.pair)
   const choices = useChoiceStore()
   const sort = useStore(choices, (all) => all.sort)

@@ -1,6 +1,6 @@
 import '../../ui/form.css'
 import { useId } from 'react'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { SORTS, type Sort } from './order.ts'
 
 interface SortControlProps {
@@ -10,7 +10,7 @@ interface SortControlProps {
 
 /** Selects the order of rows and columns. */
 export function SortControl({ sort, change }: SortControlProps) {
-  const { matrix } = useLaterWords()
+  const { matrix } = useWords()
   const name = useId()
   return (
     <div className="matrix-sort" role="radiogroup" aria-label={matrix.sort}>

@@ -4,7 +4,7 @@ import { actionInWords } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { faultNewsOf, merged } from '../../trace/questions/fault-news.ts'
 import { isPassing, linesOf, type NewsItem, type NewsLine } from '../../trace/questions/news-lines.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { paceOf } from '../moment.ts'
 import { usePlan } from '../use-run.ts'
 import { cutOffIn } from './cut-off.ts'
@@ -25,7 +25,7 @@ export interface NewsFeed {
  * show the faults.
  */
 export function useNewsFeed(run: Run): NewsFeed {
-  const words = useLaterWords()
+  const words = useWords()
   const { news, horizonTick } = useSeenNews(run)
   const { spans } = usePlan(run)
   const faults = useMemo(() => faultNewsOf(spans), [spans])

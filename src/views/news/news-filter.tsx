@@ -1,6 +1,6 @@
 import './news-filter.css'
 import { nodeName } from '../../locales/node-name.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { NEWS_GROUPS, type NewsGroup, type NewsWish } from './news-kinds.ts'
 
 interface EventFilterBarProps {
@@ -11,7 +11,7 @@ interface EventFilterBarProps {
 
 /** Filters the log by event category and by node. */
 export function NewsFilter({ nodes, wish: filter, change }: EventFilterBarProps) {
-  const { newsList } = useLaterWords()
+  const { newsList } = useWords()
   const toggle = (group: NewsGroup): void => {
     const groups = new Set(filter.groups)
     if (!groups.delete(group)) groups.add(group)

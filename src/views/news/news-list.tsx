@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import type { NewsItem } from '../../trace/questions/news-lines.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { type NewsFeed, useNewsFeed } from './news-feed.ts'
 import { NewsFilter } from './news-filter.tsx'
 import { excerptOf, NEWS_GROUPS, type NewsWish } from './news-kinds.ts'
@@ -20,7 +20,7 @@ const EVERYTHING: NewsWish = { groups: new Set(NEWS_GROUPS), node: null }
 
 /** The event list under its heading. Renders nothing until the cursor has passed an event. */
 export function NewsSection({ run }: Props) {
-  const { events } = useLaterWords().views
+  const { events } = useWords().views
   const feed = useNewsFeed(run)
   if (!hasEvents(feed, run)) return null
   return (
@@ -33,7 +33,7 @@ export function NewsSection({ run }: Props) {
 
 /** The event list alone, for a view that would otherwise be blank. */
 export function NewsList({ run }: Props) {
-  const { newsList } = useLaterWords()
+  const { newsList } = useWords()
   const feed = useNewsFeed(run)
   return hasEvents(feed, run) ? <EventList run={run} feed={feed} /> : <p className="note">{newsList.none}</p>
 }
@@ -44,7 +44,7 @@ function hasEvents({ items: [first] }: NewsFeed, { frame }: Run): boolean {
 
 /** The events up to the cursor, newest first. Each one links to its moment. */
 function EventList({ run, feed: { items, lines, say } }: Props & { readonly feed: NewsFeed }) {
-  const { newsList } = useLaterWords()
+  const { newsList } = useWords()
   const [filter, setFilter] = useState(EVERYTHING)
   const [pages, setPages] = useState(1)
   const { latest, older, ahead, next } = excerptOf(items, run.frame.tick, filter, pages * PAGE_SIZE, lines)

@@ -3,7 +3,7 @@ import { clockAt, roundOf } from '../../core/clock.ts'
 import type { Run } from '../../run/run.ts'
 import type { NewsItem, NewsLine } from '../../trace/questions/news-lines.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { paceOf } from '../moment.ts'
 import { iconOf } from './news-kinds.ts'
 
@@ -19,7 +19,7 @@ const MOST_ITEMS = 100
 
 /** One log line. A click seeks to its event or, if the line groups several, expands it. */
 export function NewsRow({ run, line, say, goTo }: EventRowProps) {
-  const { format, newsList, news, transport } = useLaterWords()
+  const { format, newsList, news, transport } = useWords()
   const [open, setOpen] = useState(false)
   const [item] = line
   const timeBase = paceOf(run)

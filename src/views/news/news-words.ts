@@ -1,11 +1,11 @@
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Judged, News, Tied } from '../../trace/questions/news.ts'
 import type { PassingNews } from '../../trace/questions/news-lines.ts'
 import { nameOf } from '../beliefs-shown.ts'
 import { endOf } from '../moment.ts'
 
 /** Describes an event as a sentence, without the full stop. */
-export function newsInWords(item: News, { happened, views }: LaterMessages): string {
+export function newsInWords(item: News, { happened, views }: Messages): string {
   switch (item.kind) {
     case 'down':
       return happened[endOf(item.reason)](item.node)
@@ -34,7 +34,7 @@ export function newsInWords(item: News, { happened, views }: LaterMessages): str
 
 function describeFirstDetection(
   { node, observer, to, tied }: Judged & Tied,
-  happened: LaterMessages['happened'],
+  happened: Messages['happened'],
 ): string {
   return tied ? happened.tie(tied.length, node, nameOf(to)) : happened.isFirst[nameOf(to)](observer, node)
 }
@@ -46,7 +46,7 @@ function describeFirstDetection(
 export function passingInWords(
   items: readonly [PassingNews, ...PassingNews[]],
   isCut: boolean,
-  { happened, views }: Pick<LaterMessages, 'happened' | 'views'>,
+  { happened, views }: Pick<Messages, 'happened' | 'views'>,
 ): string {
   const [{ kind, node, observer, to }] = items
   const { again, doubted, falseAlarm, cutOff } = happened

@@ -1,11 +1,11 @@
 /** The tree of a session's branches. */
 import './branch-tree.css'
 import { roundOf } from '../../core/clock.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { actionInWords } from '../../locales/label.ts'
 import type { Branch } from '../../run/branches.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { compareWithScenario } from '../compare/begin.ts'
 import { usePlayer, useRun } from '../use-run.ts'
 
@@ -14,7 +14,7 @@ interface Props {
 }
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
-export function branchName(branch: Branch, words: LaterMessages): string {
+export function branchName(branch: Branch, words: Messages): string {
   const { branches } = words.recording
   if (branch.name) return branch.name
   if (branch.cause === null) return branches.name(branch.id + 1)
@@ -52,7 +52,7 @@ function Branches({
 }
 
 function BranchRow({ run, branch }: Props & { readonly branch: Branch }) {
-  const words = useLaterWords()
+  const words = useWords()
   const current = useRun(run, (state) => state.branch)
   const { branches } = words.recording
   const { ticksPerRound, roundMs } = branch.scenario.params

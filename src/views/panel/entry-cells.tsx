@@ -1,6 +1,6 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
 import { LIVE } from '../../core/belief.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { nameOf } from '../beliefs-shown.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 import type { Headings, Row } from '../lists/rows.ts'
@@ -34,7 +34,7 @@ interface CellsProps {
 }
 
 export function EntryCells({ row, headings, isSelf, isFocus, remark }: CellsProps) {
-  const { format } = useLaterWords()
+  const { format } = useWords()
   const { belief, value, detail, state, left, leftMs } = row
   const hasBar = belief === LIVE && left !== null
   return (

@@ -6,7 +6,7 @@ import type { Run } from '../../run/run.ts'
 import { isRunning } from '../../trace/frame.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { listsOf } from '../lists/rows.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { EntryCells, EntryHeadings } from './entry-cells.tsx'
@@ -19,7 +19,7 @@ interface Props {
 /** What each of the other nodes holds for a member, and how long is left until that times out. */
 export function Holders({ run, member }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const { holders } = words.node
   const { frame, protocol, plan } = run
   const lists = listsOf(run, words)

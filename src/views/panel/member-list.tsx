@@ -3,7 +3,7 @@ import './member-list.css'
 import { ABSENT } from '../../core/belief.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { listsOf } from '../lists/rows.ts'
 import { stampInWords } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
@@ -19,7 +19,7 @@ interface Props {
 /** A node's whole member list. A member's name follows the stamp that the node holds for it. */
 export function MemberList({ run, observer }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const followed = useLooks(run, (looks) => looks.followed?.member)
   const { frame, protocol } = run
   const lists = listsOf(run, words)

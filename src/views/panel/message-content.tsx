@@ -4,7 +4,7 @@ import { clockAt } from '../../core/clock.ts'
 import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { recentFlights } from '../graph/scene-reader.ts'
 import { messageRows } from '../lists/message.ts'
 import { listsOf } from '../lists/rows.ts'
@@ -21,7 +21,7 @@ interface Props {
 /** What an in-flight message carries, beside what its receiver holds now. */
 export function MessageContent({ run, from, seq }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const { protocol, frame } = run
   const flight = recentFlights(run).find((one) => one.from === from && one.seq === seq)
   if (flight === undefined) return null

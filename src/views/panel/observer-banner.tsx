@@ -3,7 +3,7 @@ import type { Run } from '../../run/run.ts'
 import { isMistaken } from '../../trace/questions/notice.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
@@ -17,7 +17,7 @@ interface Props {
  */
 export function ObserverBanner({ run, observer }: Props) {
   useRefresh(run)
-  const words = useLaterWords().observer
+  const words = useWords().observer
   const { frame } = run
   let mistaken = 0
   for (let subject = 0; subject < frame.nodes; subject++)

@@ -9,7 +9,7 @@ import type { Pair } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { type Hop, pathIn } from '../../trace/questions/path.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { cellInWords } from '../cell-words.ts'
 import { paceOf } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
@@ -22,7 +22,7 @@ interface Props {
 /** Shows what an observer believes about a member, and the chain of messages that brought the stamp. */
 export function PairAnswer({ run, pair }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const { answer } = words
   const { observer, subject } = pair
   const { frame, trace } = run
@@ -69,7 +69,7 @@ interface HopProps {
 
 /** One message of the chain. A click seeks to its delivery. */
 function HopRow({ run, hop, timeOf }: HopProps) {
-  const { answer } = useLaterWords()
+  const { answer } = useWords()
   const sent = hop.sentTick < 0 ? null : timeOf(hop.sentTick)
   const read = timeOf(hop.deliveredTick)
   return (

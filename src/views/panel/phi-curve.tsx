@@ -3,7 +3,7 @@ import './phi-curve.css'
 import type { PhiRules } from '../../core/phi-parameters.ts'
 import type { Run } from '../../run/run.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun } from '../use-run.ts'
 import { phiDuring, phiInBrief, phiRules, silencesIn } from './phi.ts'
@@ -31,7 +31,7 @@ export function PhiPanel({ run, node }: Props) {
 /** Draws one curve per observer over the recent rounds. */
 function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const [ref, width] = useWidth<HTMLDivElement>()
   const { frame, trace } = run
   const fromTick = Math.max(0, frame.tick - ROUNDS * trace.ticksPerRound)

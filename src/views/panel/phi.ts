@@ -5,7 +5,7 @@ import { isReadBy, type Params } from '../../core/parameter.ts'
 import { phiOf, weighed } from '../../core/phi.ts'
 import { PHI_PARAMETERS, type PhiRules } from '../../core/phi-parameters.ts'
 import type { Declaration } from '../../core/protocol.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Frame } from '../../trace/frame.ts'
 import { type SilentSpan, silencesOf } from '../../trace/questions/heard.ts'
 import type { RoundSpan, Trace } from '../../trace/trace.ts'
@@ -29,7 +29,7 @@ export function phiIn(frame: Frame, pair: number, rules: PhiRules, clock: Observ
 }
 
 /** Formats φ with one decimal place. */
-export function phiInBrief(phi: number | null, { format, members }: LaterMessages): string {
+export function phiInBrief(phi: number | null, { format, members }: Messages): string {
   if (phi === null) return members.none
   return phi === Number.POSITIVE_INFINITY ? '∞' : format.tenths(phi)
 }

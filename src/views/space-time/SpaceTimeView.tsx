@@ -5,7 +5,7 @@ import { useStage } from '../../draw/use-stage.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { usePainter } from '../../ui/visible.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { BesideContext } from '../beside.ts'
 import { useLead } from '../common.ts'
 import { paceOf } from '../moment.ts'
@@ -26,7 +26,7 @@ interface Props {
  * selected step.
  */
 export function SpaceTimeView({ run }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const branch = useRun(run, (state) => state.branch)
   const stage = useRef<HTMLDivElement>(null)

@@ -3,7 +3,7 @@ import { UNKNOWN } from '../../core/belief.ts'
 import type { Run } from '../../run/run.ts'
 import { stepOf } from '../../trace/questions/lane-walk.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { nameOf } from '../beliefs-shown.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { BELIEF_SIGNS } from './marks.ts'
@@ -20,7 +20,7 @@ interface Props {
 /** Describes the selected step, or shows the legend if none is selected. */
 export function StepCaption({ run, stepChoices, picture }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const { spaceTime } = words
   const { chosen } = stepChoices.choices
   const step = chosen && stepOf(run.trace, chosen)
@@ -46,7 +46,7 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
 }
 
 function SymbolLegend({ run }: { readonly run: Run }) {
-  const words = useLaterWords()
+  const words = useWords()
   const { legend } = words.spaceTime
   const { params } = run.store.get().scenario
   const beliefs = run.protocol.beliefs.filter((belief) => belief !== UNKNOWN)

@@ -2,7 +2,7 @@ import '../../ui/table.css'
 import type { RefObject } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { horizonOf } from '../news/seen-news.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useLooks } from '../use-run.ts'
@@ -23,7 +23,7 @@ const MOST_ROWS = 120
 /** The diagram's table alternative: the visible steps of the selected node, or of all nodes, oldest first. */
 export function StepTable({ run, stepChoices, picture }: StepTableProps) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const { table } = words.spaceTime
   const selected = useLooks(run, (looks) => looks.selected)
   const pane = picture.current?.pane(stepChoices.choices)

@@ -1,6 +1,6 @@
 /** Describes a step, for the caption and the table. */
 import { clockAt, roundOf } from '../../core/clock.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { kindName as nameOfKind } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
@@ -13,13 +13,13 @@ import { endOf, paceOf } from '../moment.ts'
 const MOST_NAMED = 4
 
 /** Formats a step's round and time. */
-export function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, words: LaterMessages): string {
+export function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, words: Messages): string {
   const timeBase = paceOf(run)
   return words.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))
 }
 
 /** Describes what a step did, without a final full stop. */
-export function stepInWords(run: Run, step: NodeStep, words: LaterMessages): string {
+export function stepInWords(run: Run, step: NodeStep, words: Messages): string {
   const { spaceTime } = words
   const judged = step.judged.map(({ subject, to }) => words.views.believes[nameOf(to)](step.node, subject))
   const parts = [
@@ -31,7 +31,7 @@ export function stepInWords(run: Run, step: NodeStep, words: LaterMessages): str
   return spaceTime.joined(parts.filter((part) => part !== null))
 }
 
-function describeTrigger(run: Run, step: NodeStep, words: LaterMessages): string {
+function describeTrigger(run: Run, step: NodeStep, words: Messages): string {
   const name = nodeName(step.node)
   const { spaceTime } = words
   switch (step.kind) {
@@ -51,7 +51,7 @@ function describeTrigger(run: Run, step: NodeStep, words: LaterMessages): string
   }
 }
 
-function describeSends(run: Run, sent: readonly Posted[], words: LaterMessages): string[] {
+function describeSends(run: Run, sent: readonly Posted[], words: Messages): string[] {
   const byKind = new Map<string, string[]>()
   for (const posted of sent) {
     const kind = kindName(run, posted, words)
@@ -62,7 +62,7 @@ function describeSends(run: Run, sent: readonly Posted[], words: LaterMessages):
   )
 }
 
-function kindName(run: Run, { kind }: Posted, { messageKinds }: LaterMessages): string {
+function kindName(run: Run, { kind }: Posted, { messageKinds }: Messages): string {
   return nameOfKind(messageKinds, run.protocol.messageKinds[kind])
 }
 

@@ -1,5 +1,5 @@
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { ZOOM_STEP } from './pane.ts'
 import type { StepChoices } from './use-choices.ts'
 
@@ -11,7 +11,7 @@ interface ToolbarProps {
 
 /** Buttons for everything that gestures can do. */
 export function Tools({ stepChoices, asTable, setAsTable }: ToolbarProps) {
-  const { spaceTime } = useLaterWords()
+  const { spaceTime } = useWords()
   const { choices, zoom, turn, move, showAllLanes, bounds } = stepChoices
   const buttons = [
     { name: spaceTime.earlier, icon: 'back', press: () => turn(-0.5) },

@@ -1,7 +1,7 @@
 import { area, curveStepAfter, line } from 'd3'
 import type { RoundFigures } from '../../trace/questions/history.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useExtent } from '../common.ts'
 import { Chart, fieldOf } from './chart.tsx'
 
@@ -16,7 +16,7 @@ const BELIEVED_HEIGHT_PX = 180
 
 /** Charts how many members are believed live against how many are up. */
 export function BelievedSection({ rounds, nodes, roundMs, width }: BelievedSectionProps) {
-  const { spread, format, time } = useLaterWords()
+  const { spread, format, time } = useWords()
   const most = useExtent('nodes', nodes)
   const last = rounds.at(-1)
   if (last === undefined) return null

@@ -1,7 +1,7 @@
 /** The chart of a stamp's dissemination, with the theoretical band. */
 import { area, line } from 'd3'
 import type { SpreadTheory } from '../../core/theory.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useExtent } from '../common.ts'
 import { Chart, fieldOf, rounded } from './chart.tsx'
 import { type Curve, roundsTo } from './curve.ts'
@@ -23,7 +23,7 @@ const LEAST_ROUNDS = 4
 
 /** Plots how many nodes have the stamp per round, against the theory where it applies. */
 export function CurveChart({ curve, nodes, theory, label, roundMs, width }: Props) {
-  const { spread, format, time } = useLaterWords()
+  const { spread, format, time } = useWords()
   const expectedEnd = theory ? theory.band.to + PADDING_ROUNDS : 0
   const full = roundsTo(curve, nodes)
   const needed = Math.max(LEAST_ROUNDS, expectedEnd, (full ?? Math.ceil(curve.now.rounds)) + PADDING_ROUNDS)
@@ -74,7 +74,7 @@ interface TheoryBandProps {
 
 /** Draws the 5–95 % band, the mean, and the range of rounds in which nine runs in ten finish. */
 export function Expected({ theory, last, x, y }: TheoryBandProps) {
-  const { spread, format } = useLaterWords()
+  const { spread, format } = useWords()
   const rounds = Array.from({ length: last + 1 }, (_, round) => round)
   const at = (values: readonly number[], round: number): number => values[round] ?? theory.nodes
   const band = area<number>(

@@ -2,7 +2,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { countUp } from '../../trace/frame.ts'
 import { spreadOf } from '../../trace/questions/infection.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { nextOf } from '../follow/followed.ts'
 import { followedInWords } from '../follow/followed-words.ts'
 import { useLooks, useRun } from '../use-run.ts'
@@ -19,7 +19,7 @@ interface Props {
 
 /** Shows how the followed stamp spreads, or offers to follow one. */
 export function CurveSection({ run, width }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { spread } = words
   const scenario = useRun(run, (state) => state.scenario)
   const followed = useLooks(run, (looks) => looks.followed)

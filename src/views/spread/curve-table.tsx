@@ -3,7 +3,7 @@ import type { SpreadTheory } from '../../core/theory.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { paceOf } from '../moment.ts'
 import type { Curve } from './curve.ts'
 
@@ -18,7 +18,7 @@ const MOST_ROWS = 60
 
 /** The chart's table alternative, by round and by node. */
 export function CurveTable({ run, curve, theory }: CurveTableProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { spread, format } = words
   const { table } = spread
   const timeBase = paceOf(run)

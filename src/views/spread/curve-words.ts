@@ -1,5 +1,5 @@
 /** Describes the followed stamp's spread, compared with theory. */
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { reachInWords } from '../follow/followed-words.ts'
 import { type Curve, roundsTo } from './curve.ts'
@@ -12,7 +12,7 @@ export function curveInWords(
   tick: number,
   ticksPerRound: number,
   { theory }: Premise,
-  words: LaterMessages,
+  words: Messages,
 ): string {
   const { spread, format } = words
   if (theory === null) return reachInWords(curve, up, tick, ticksPerRound, words)
@@ -28,7 +28,7 @@ export function curveInWords(
 }
 
 /** Describes the model behind the expected curve, or why none applies. */
-export function premiseInWords({ theory, lack }: Premise, { spread }: LaterMessages): string {
+export function premiseInWords({ theory, lack }: Premise, { spread }: Messages): string {
   if (theory) return spread.source(theory.nodes, spread.manners[theory.exchange], theory.fanout)
   return lack === null ? '' : spread.lacks[lack]
 }

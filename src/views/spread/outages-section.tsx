@@ -1,10 +1,10 @@
 /** The spread view's failure detection section: how long each observer took to detect each outage. */
 import { clockAt, type Pace, roundOf } from '../../core/clock.ts'
-import type { Delays } from '../../locales/en-spacetime.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Delays } from '../../locales/declared-words.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Outage } from '../../trace/questions/outages.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useExtent } from '../common.ts'
 import { Chart, type Field, fieldOf } from './chart.tsx'
 
@@ -25,7 +25,7 @@ const FRAME_PX = 48
 
 /** Charts, for each outage, when each observer detected it. */
 export function OutagesSection({ outages, pace, tick, width, suspects }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { spread, format, time, transport } = words
   const shown = outages.slice(-MOST_OUTAGES)
   const describe = (outage: Outage): string =>
@@ -89,7 +89,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
 }
 
 /** Describes how many running nodes detected the outage, and when. */
-export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words: LaterMessages): string {
+export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words: Messages): string {
   const { node, endTick, noticed, notice } = outage
   const { observers, strangers } = notice
   const over = { isOver: endTick !== null, strangers }
@@ -105,7 +105,7 @@ export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words
 }
 
 /** Describes how many declared the node dead, and when. Null if none has. */
-function describeDeclaration(outage: Outage, pace: Pace, words: LaterMessages): string | null {
+function describeDeclaration(outage: Outage, pace: Pace, words: Messages): string | null {
   const delays = delaysOf(outage, outage.givenUp, pace, words)
   return delays && words.spread.declared(outage.givenUp.size, delays)
 }
@@ -115,7 +115,7 @@ function delaysOf(
   outage: Outage,
   times: ReadonlyMap<number, number>,
   pace: Pace,
-  words: LaterMessages,
+  words: Messages,
 ): Delays | null {
   const ticks = [...times.values()]
   const [first] = ticks
@@ -129,7 +129,7 @@ function delaysOf(
   }
 }
 
-function delayTo(outage: Outage, tick: number, pace: Pace, { time }: LaterMessages): string {
+function delayTo(outage: Outage, tick: number, pace: Pace, { time }: Messages): string {
   return time.duration((tick - outage.tick) / pace.ticksPerRound, pace.roundMs)
 }
 
@@ -147,7 +147,7 @@ const LOW_PX = 7
  * line and declarations below.
  */
 function Strip({ outage, row, field, pace, suspects }: StripProps) {
-  const { spread, time } = useLaterWords()
+  const { spread, time } = useWords()
   const y = field.top + ROW_PX * (row + 0.5)
   const strokes = (
     times: ReadonlyMap<number, number>,

@@ -1,5 +1,5 @@
 import type { RoundFigures } from '../../trace/questions/history.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useExtent } from '../common.ts'
 import { Chart, fieldOf } from './chart.tsx'
 
@@ -13,7 +13,7 @@ const HEIGHT_PX = 130
 
 /** Charts the messages and bytes sent per node and round. */
 export function RatesSection({ rounds, roundMs, width }: Props) {
-  const { spread, format } = useLaterWords()
+  const { spread, format } = useWords()
   const last = rounds.at(-1)
   if (last === undefined) return null
   const perNode = (value: number, { up }: RoundFigures): number => (up === 0 ? 0 : value / up)
@@ -83,7 +83,7 @@ interface BarsProps {
 }
 
 function Bars({ name, rounds, roundMs, width, label, amountOf, titleOf }: BarsProps) {
-  const { spread, format, time } = useLaterWords()
+  const { spread, format, time } = useWords()
   const from = rounds[0]?.round ?? 0
   const to = from + Math.max(rounds.length, 10)
   const max = useExtent(name, Math.max(1, ...rounds.map(amountOf)))

@@ -4,7 +4,7 @@ import { ABSENT } from '../../core/belief.ts'
 import type { Run } from '../../run/run.ts'
 import { type Frame, isRunning } from '../../trace/frame.ts'
 import { opinionsOf } from '../../trace/questions/notice.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { beliefsShown, nameOf } from '../beliefs-shown.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 import { stateInWords } from '../node-state.ts'
@@ -20,7 +20,7 @@ interface Props {
 /** Lists every node with its actual state and how many observers hold each belief about it. */
 export function TableView({ run }: Props) {
   useRefresh(run)
-  const words = useLaterWords()
+  const words = useWords()
   const selected = useLooks(run, (looks) => looks.selected)
   const { frame, protocol } = run
   const columns = beliefsShown(protocol)

@@ -2,7 +2,7 @@ import { memo } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { nameOf } from '../beliefs-shown.ts'
 import { middleOf, usePointing } from '../pointing.ts'
 
@@ -29,7 +29,7 @@ interface TableRowProps {
 /** One node's row. */
 export const TableRow = memo(function TableRow(props: TableRowProps) {
   const { run, node, up, truth, columns, hasAges, leastMs, mostMs, selected } = props
-  const words = useLaterWords()
+  const words = useWords()
   const openMenu = usePointing()
   const { number, seconds } = words.format
   const counts = props.opinions.split(',').map(Number)

@@ -4,7 +4,7 @@ import type { Pace } from '../../core/clock.ts'
 import type { Span } from '../../core/span.ts'
 import { actionInWords } from '../../locales/label.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { faultIcon } from '../fault-icon.ts'
 import { middleOf } from '../pointing.ts'
 import type { PlacedBar } from './lane-layout.ts'
@@ -36,7 +36,7 @@ const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 
 /** A bar that can be moved, resized, opened and removed. */
 export function LaneBar(props: Props) {
   const { span, bar, isMoving, isCurrent, pace, hint, reschedule } = props
-  const words = useLaterWords()
+  const words = useWords()
   const hold = (grip: Grip): Hold => ({ key: bar.key, span, grip })
   const canResize = lasts(span)
   const onKeyDown = (event: KeyboardEvent): void => {

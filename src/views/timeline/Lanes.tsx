@@ -2,7 +2,7 @@ import './lanes.css'
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { paceOf } from '../moment.ts'
 import { usePointing } from '../pointing.ts'
 import { usePlan } from '../use-run.ts'
@@ -21,7 +21,7 @@ interface Props {
 
 /** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
 export function Lanes({ run, spanRounds, width }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)
   const { spans, scenario } = usePlan(run)

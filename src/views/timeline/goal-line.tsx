@@ -1,6 +1,6 @@
 import './goal-line.css'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { useLooks } from '../use-run.ts'
 
 interface GoalLineProps {
@@ -11,7 +11,7 @@ interface GoalLineProps {
 
 /** Marks the tick at which a challenge's goal is reached, or will be if nothing changes. */
 export function GoalLine({ run, spanRounds, width }: GoalLineProps) {
-  const { goal, goalAt } = useLaterWords().lessons
+  const { goal, goalAt } = useWords().lessons
   const tick = useLooks(run, (looks) => looks.goal)
   if (tick === null) return null
   const round = tick / run.trace.ticksPerRound

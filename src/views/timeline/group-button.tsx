@@ -1,7 +1,7 @@
 import type { Pace } from '../../core/clock.ts'
 import type { Span } from '../../core/span.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import type { PlacedGroup } from './lane-layout.ts'
 
 interface GroupProps {
@@ -13,7 +13,7 @@ interface GroupProps {
 
 /** A button that stands for several overlapping actions. */
 export function GroupButton({ group, spans, pace, open }: GroupProps) {
-  const { format, acting, time } = useLaterWords()
+  const { format, acting, time } = useWords()
   const { ticksPerRound, roundMs } = pace
   const from = Math.min(...spans.map((span) => span.from)) / ticksPerRound
   const until = Math.max(...spans.map((span) => span.from)) / ticksPerRound

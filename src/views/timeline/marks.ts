@@ -1,7 +1,7 @@
 /** Turns a run's events into ranked timeline marks. */
 import { DEAD, STALE, SUSPECT } from '../../core/belief.ts'
 import { LEFT } from '../../core/event.ts'
-import type { LaterMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { News } from '../../trace/questions/news.ts'
 import { linesOf, type NewsItem } from '../../trace/questions/news-lines.ts'
 import type { LaterIconName } from '../../ui/later-icon.tsx'
@@ -24,7 +24,7 @@ export interface TimelineMark {
 export const FALSE_ALARM_RANK = 4
 
 /** Returns a mark per log line. Retracted false positives get none. */
-export function marksOfNews(news: readonly News[], words: LaterMessages): TimelineMark[] {
+export function marksOfNews(news: readonly News[], words: Messages): TimelineMark[] {
   return linesOf(news).flatMap(([first, ...more], i) => {
     const content = more.length === 0 ? eventMark(first, words) : falsePositivesMark([first, ...more], words)
     return content === null ? [] : [{ ...content, key: `${i} ${first.kind}`, tick: first.tick }]
@@ -34,7 +34,7 @@ export function marksOfNews(news: readonly News[], words: LaterMessages): Timeli
 type MarkContent = Omit<TimelineMark, 'key' | 'tick'>
 
 /** The mark for a line that groups several false positives. */
-function falsePositivesMark(items: readonly NewsItem[], { transport }: LaterMessages): MarkContent | null {
+function falsePositivesMark(items: readonly NewsItem[], { transport }: Messages): MarkContent | null {
   const nodes = new Set(items.flatMap((item) => (item.kind === 'false-alarm' ? [item.node] : [])))
   const [node] = nodes
   if (node === undefined) return null
@@ -42,7 +42,7 @@ function falsePositivesMark(items: readonly NewsItem[], { transport }: LaterMess
   return { look: 'stale', icon: 'alarm', text, rank: FALSE_ALARM_RANK }
 }
 
-function eventMark(item: NewsItem, { ends, happened, transport, views }: LaterMessages): MarkContent | null {
+function eventMark(item: NewsItem, { ends, happened, transport, views }: Messages): MarkContent | null {
   switch (item.kind) {
     case 'down': {
       const text = transport.ended(item.node, ends[endOf(item.reason)])

@@ -8,7 +8,7 @@ import type { News } from '../../trace/questions/news.ts'
 import { LaterIcon } from '../../ui/later-icon.tsx'
 import { NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { paceOf } from '../moment.ts'
 import { useSeenNews } from '../news/seen-news.ts'
 import { usePlan } from '../use-run.ts'
@@ -40,7 +40,7 @@ function isAction({ kind }: News): boolean {
 
 /** Renders the event marks above the timeline. */
 export function TimelineMarks({ run, spanRounds, width }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { scenario } = usePlan(run)
   const hasLanes = !useMedia(NO_LANES)
   const { news } = useSeenNews(run)
@@ -92,7 +92,7 @@ interface PlacedProps {
 
 /** Clicking a mark moves the cursor to just after its event. */
 const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
-  const { news, transport } = useLaterWords()
+  const { news, transport } = useWords()
   const timeBase = paceOf(run)
   return (
     <div className="marks">

@@ -3,7 +3,7 @@ import { type Span, spansOf } from '../../core/span.ts'
 import { labelWidth } from '../../draw/label-width.ts'
 import { actionInWords } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
-import { useLaterWords } from '../../ui/words.ts'
+import { useWords } from '../../ui/words.ts'
 import { usePlan } from '../use-run.ts'
 import type { LaneKeys } from './lane-keys.ts'
 import { type LaneItem, type PlacedBar, type PlacedGroup, placeLanes } from './lane-layout.ts'
@@ -37,7 +37,7 @@ export function useLanes(
   { width, pxPerTick, all }: LaneOptions,
   nextOf: Reschedule['nextOf'],
 ): DrawnLanes {
-  const words = useLaterWords()
+  const words = useWords()
   const { spans, faults, scenario } = usePlan(run)
   const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
 

@@ -28,7 +28,7 @@ export async function benchCrowdPage(url: string): Promise<CrowdPageFigures> {
     const first = await open()
     await openPage(first, url)
     await first.waitForTimeout(OPENING_MS)
-    await first.getByRole('button', { name: 'Crowd' }).click()
+    await first.getByRole('button', { name: 'Scale' }).click()
     await first.locator('.crowd-form [name=nodes]').selectOption(String(NODES))
     const startMs = await first.evaluate(timeStart)
     const { intervals } = await first.evaluate(watchFrames, PLAYED_MS)

@@ -6,7 +6,7 @@ import { readScenario, type Scenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { TEXT_LAWS, type TextVerdict, tryText } from '../../../src/lab/storm/own-text.ts'
 import { TASKS, TASKS_OF, withMistake } from '../../../src/lessons/tasks.ts'
-import { TASK_WORDS } from '../../../src/locales/declared/tasks.ts'
+import { enTasks } from '../../../src/locales/en/code-tasks.ts'
 import { enLater } from '../../../src/locales/en-later.ts'
 import { IS_FULL, PATIENCE_MS, share } from '../../support/cases.ts'
 
@@ -106,7 +106,7 @@ describe('checking a script against the invariants', () => {
       const text = withMistake(TIMESTAMPS, task)
       expect(compile(text, findProtocol({ protocol: TASKS_OF }, LOCAL_REGISTRY)).ok).toBe(true)
       expect(firstBreach(text)).not.toBeNull()
-      expect(TASK_WORDS).toHaveProperty(name)
+      expect(enTasks).toHaveProperty(name)
       expect(text, 'no gap says where something is missing').not.toMatch(/\{\n\s*\n|\n\s*\n\s+\S/)
     },
     PATIENCE_MS,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { enLater } from '../../../src/locales/en-later.ts'
-import type { LaterMessages } from '../../../src/locales/index.ts'
+import type { Messages } from '../../../src/locales/index.ts'
 import { zhLater } from '../../../src/locales/zh-later.ts'
 import type { Run } from '../../../src/run/run.ts'
 import { withTies } from '../../../src/trace/questions/news-fold.ts'
@@ -18,7 +18,7 @@ async function runWithKill(tick: number, protocol = 'timestamps'): Promise<Run> 
   return run
 }
 
-const sentences = (run: Run, words: LaterMessages) =>
+const sentences = (run: Run, words: Messages) =>
   textsOf(<NewsSection run={run} />, words, /<span class="what">(.*?)<\/span>/g)
 
 test('there is no section, and no filter, until the cursor has passed an event', async () => {

@@ -2,7 +2,7 @@
 import { actionInWords } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Column, CrowdState } from '../../../run/crowd/crowd.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { patienceOf } from '../patience.ts'
 import { type CrowdSummary, MOST_NAMED } from './account.ts'
 
@@ -14,7 +14,7 @@ interface Props {
 
 /** Describes the focus member's state, the reasons for it, and what happens next. */
 export function CrowdAccount({ state: { scenario }, now, account }: Props) {
-  const { crowd: words, faultWords, format } = useLaterWords()
+  const { crowd: words, faultWords, format } = useWords()
   const { telling, condition, faults, counts, division, ending } = account
   const { params, nodes } = scenario
   const headline = (): string => {

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { type Column, type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Icon } from '../../../ui/icon.tsx'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import type { MemberCondition } from '../account/condition.ts'
 import { NodeInput } from '../node-input.tsx'
 import { tellingOf } from '../telling.ts'
@@ -21,7 +21,7 @@ interface Props {
 
 /** The focus member's input, the common actions, and the button that opens all faults. */
 export function CrowdActs({ state, now, condition, isCut, isTroubled }: Props) {
-  const { crowd: words, breaking } = useLaterWords()
+  const { crowd: words, breaking } = useWords()
   const [isBreaking, setBreaking] = useState(false)
   const { scenario, member } = state
   const { nodes } = scenario

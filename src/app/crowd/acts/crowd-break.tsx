@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { Result } from '../../../core/problem.ts'
 import { type Column, type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { type Choice, choicesFor, type Struck } from '../../break/choices.ts'
 import { draftFor, type FaultDraft, fieldsOf, remember } from '../../break/fault-draft.ts'
 import { FaultForm } from '../../break/fault-form.tsx'
@@ -19,7 +19,7 @@ interface Props {
 
 /** The fault menu for a large cluster. It offers every fault except those on single messages. */
 export function CrowdBreak({ state, now, close }: Props) {
-  const { acting, crowd: words } = useLaterWords()
+  const { acting, crowd: words } = useWords()
   const [context] = useState(() => momentIn(state, now))
   const [target, setTarget] = useState<Struck>({ kind: 'node', node: state.close ?? state.member })
   const [selected, setSelected] = useState<Choice | null>(null)

@@ -1,6 +1,6 @@
 import '../../break/target-picker.css'
 import { useId } from 'react'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import type { Struck } from '../../break/choices.ts'
 import { NodeInput } from '../node-input.tsx'
 
@@ -14,7 +14,7 @@ const KINDS = ['node', 'link', 'cluster'] as const
 
 /** Picks a fault's target by node number, since there are too many nodes to list. */
 export function CrowdTarget({ nodes, struck, choose }: CrowdTargetPickerProps) {
-  const { pick } = useLaterWords().acting
+  const { pick } = useWords().acting
   const id = useId()
   const { kind } = struck
   const node = kind === 'node' ? struck.node : 0

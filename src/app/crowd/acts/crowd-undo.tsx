@@ -2,7 +2,7 @@ import { actionInWords } from '../../../locales/label.ts'
 import { type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
 import { leftOver, sameScenario } from '../../../run/same.ts'
 import { LaterIcon } from '../../../ui/later-icon.tsx'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 
 interface CrowdUndoProps {
   readonly state: CrowdState
@@ -10,7 +10,7 @@ interface CrowdUndoProps {
 
 /** Undo and redo for a large cluster. */
 export function CrowdUndo({ state }: CrowdUndoProps) {
-  const { crowd: words } = useLaterWords()
+  const { crowd: words } = useWords()
   return (
     <>
       <UndoButton state={state} />
@@ -25,7 +25,7 @@ export function CrowdUndo({ state }: CrowdUndoProps) {
 
 /** Shows a text label when undoing returns to another run. */
 function UndoButton({ state: { scenario, history } }: CrowdUndoProps) {
-  const { acting, crowd: words, faultWords } = useLaterWords()
+  const { acting, crowd: words, faultWords } = useWords()
   const last = history.at(-1)
   if (last === undefined) return null
   const before = last.view.scenario

@@ -2,7 +2,7 @@ import './crowd-matrix.css'
 import { useEffect, useMemo, useState } from 'react'
 import { BELIEFS, LIVE, UNKNOWN } from '../../../core/belief.ts'
 import { type Column, crowd, sideOf } from '../../../run/crowd/crowd.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { Signs, useSquareWords } from '../crowd-legend.tsx'
 import { NodeInput } from '../node-input.tsx'
 import { beliefsIn } from '../telling.ts'
@@ -16,7 +16,7 @@ interface Props {
 
 /** Shows all pairs aggregated into blocks, and one block pair by pair. */
 export function CrowdMatrix({ protocol, now }: Props) {
-  const { crowd: words, beliefs, format } = useLaterWords()
+  const { crowd: words, beliefs, format } = useWords()
   const inWords = useSquareWords()
   const [{ observer, member }, setPair] = useState({ observer: 0, member: now.member })
   const nodes = now.up.length

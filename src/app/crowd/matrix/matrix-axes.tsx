@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 
 /** The first and last node along an axis. */
 export type Ends = readonly [number, number]
@@ -16,7 +16,7 @@ interface MatrixAxesProps {
 
 /** Labels the observer and member axes. They are hidden from screen readers, since the picture's label covers them. */
 export function MatrixAxes({ rows, columns, width, children }: MatrixAxesProps) {
-  const { blocks } = useLaterWords().crowd
+  const { blocks } = useWords().crowd
   const axis = ([first, last]: Ends, what: string) => (
     <>
       <span>{nodeName(first)}</span>

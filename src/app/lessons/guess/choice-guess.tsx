@@ -3,14 +3,14 @@ import './guess.css'
 import { useId } from 'react'
 import type { ChoiceForm } from '../../../lessons/lesson.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
 import { Tally } from './tally.tsx'
 
 /** Each wrong choice is a common misconception, and gets its own feedback. */
 export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
   const { texts, guess, truth, isOver, others, showsOthers, change } = props
-  const { lessons, format } = useLaterWords()
+  const { lessons, format } = useWords()
   const name = useId()
   const selected = guess?.[0]
   const choices = texts.choices ?? []

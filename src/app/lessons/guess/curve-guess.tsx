@@ -2,7 +2,7 @@
 import './guess.css'
 import type { Answer, CurveForm } from '../../../lessons/lesson.ts'
 import { useWidth } from '../../../ui/use-width.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { Chart, type Field, fieldOf, letterScale } from '../../../views/spread/chart.tsx'
 import { flatCurve } from './draw-curve.ts'
 import type { GuessProps } from './guess.ts'
@@ -13,7 +13,7 @@ const HEIGHT_PX = 250
 const HEIGHT_OVER_PX = 200
 
 export function CurveGuess({ form, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
-  const { lessons, format } = useLaterWords()
+  const { lessons, format } = useWords()
   const { curve: words } = lessons
   const [ref, width] = useWidth<HTMLDivElement>()
   const { rounds, nodes } = form

@@ -4,7 +4,7 @@ import { useEffect } from 'react'
 import type { NodesForm } from '../../../lessons/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../run/run.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { useLooks, useRun } from '../../../views/use-run.ts'
 import type { GuessProps } from './guess.ts'
 import { Tally } from './tally.tsx'
@@ -24,7 +24,7 @@ export function NodesGuess({
   showsOthers,
   change,
 }: GuessProps<NodesForm> & { readonly run: Run }) {
-  const { lessons, format } = useLaterWords()
+  const { lessons, format } = useWords()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const selected = useLooks(run, (looks) => looks.selected)
   const guessed = guess?.[0]

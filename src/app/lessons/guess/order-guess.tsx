@@ -1,14 +1,14 @@
 /** The guess input for an ordering question. */
 import './guess.css'
 import type { Answer, OrderForm } from '../../../lessons/lesson.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
 import { Tally } from './tally.tsx'
 
 /** The student clicks the events in the expected order. Afterwards they are listed in the actual order. */
 export function OrderGuess(props: GuessProps<OrderForm>) {
   const { texts, guess, truth, others, showsOthers, change } = props
-  const { lessons, format } = useLaterWords()
+  const { lessons, format } = useWords()
   const { order: words } = lessons
   const events = texts.events ?? []
   const rankIn = (answer: Answer | null, event: number): number => (answer?.indexOf(event) ?? -1) + 1

@@ -2,7 +2,7 @@
 import './question-maker.css'
 import { useId, useState } from 'react'
 import type { Run } from '../../../run/run.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { download } from '../../share/download.ts'
 import { ShareLink } from '../../share/share-link.tsx'
 import { ANSWER_KINDS, type DraftQuestion, lessonOf, NEW_QUESTION } from './draft-question.ts'
@@ -16,7 +16,7 @@ interface Props {
 
 /** Edits a question that is answered at the cursor, and produces a link and a file to share. */
 export function QuestionMaker({ run }: Props) {
-  const { make } = useLaterWords().lessons
+  const { make } = useWords().lessons
   const id = useId()
   const [draft, setDraft] = useState(NEW_QUESTION)
   const [link, setLink] = useState<string | null>(null)

@@ -1,4 +1,4 @@
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { axisInWords } from '../value-words.ts'
 import { type Advice, USUAL_RUNS } from './advice.ts'
 import type { TimeoutQuestion } from './question.ts'
@@ -19,7 +19,7 @@ interface TimeoutAdviceProps {
 
 /** States the recommendation and its uncertainty, and offers the runs that would narrow it. */
 export function TimeoutAdvice({ said, question, trials, isDone, show, measureMore }: TimeoutAdviceProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { advice } = words.timeout
   const measuredFor = question && <p className="note">{advice.measuredFor(question)}</p>
   if (said === null)

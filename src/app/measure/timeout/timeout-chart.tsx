@@ -1,5 +1,5 @@
 /** The chart of detection time against false positives. */
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { fieldOf } from '../../../views/spread/chart.tsx'
 import { logSteps, powerScale } from '../places.ts'
 import { SeriesSign, seriesClass } from '../series.tsx'
@@ -19,7 +19,7 @@ const MARGIN_FACTOR = 1.25
 
 /** Plots detection time against false positives. Each setting is a marker, and each system's default is labelled. */
 export function TimeoutChart({ settings, chosen, width, choose }: Props) {
-  const { timeout, format } = useLaterWords()
+  const { timeout, format } = useWords()
   const seconds = settings.map(({ noticedMs }) => noticedMs / 1000)
   const [from, to] = [Math.min(...seconds) / MARGIN_FACTOR, Math.max(...seconds) * MARGIN_FACTOR]
   const rates = powerScale([1, ...settings.flatMap(({ falseDeaths, high }) => [falseDeaths, high])])

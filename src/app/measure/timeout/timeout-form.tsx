@@ -2,7 +2,7 @@
 import { useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../../lab/sweep/plan.ts'
 import { useStore } from '../../../ui/use-store.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import type { PageCluster } from '../draft.ts'
 import { inputs } from '../inputs.ts'
 import { planOf, type TimeoutQuestion } from './question.ts'
@@ -35,7 +35,7 @@ const DEFAULTS: TimeoutQuestion = {
 
 /** Asks for the cluster's size, loss, latency and longest process pause. */
 export function TimeoutForm({ cluster, start }: Props) {
-  const { measure, timeout } = useLaterWords()
+  const { measure, timeout } = useWords()
   const question = useStore(inputs, (typed) => typed.question) ?? DEFAULTS
   const [isInvalid, setInvalid] = useState(false)
   const change = (part: Partial<TimeoutQuestion>): void => {

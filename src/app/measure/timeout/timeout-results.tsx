@@ -2,7 +2,7 @@ import './timeout.css'
 import { useMemo, useRef, useState } from 'react'
 import type { Registry } from '../../../core/scenario.ts'
 import { useWidth } from '../../../ui/use-width.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { askedBy, questionOf } from '../inputs.ts'
 import { MeasureFiles } from '../measure-files.tsx'
 import { MeasureProgress } from '../measure-progress.tsx'
@@ -22,7 +22,7 @@ interface Props {
 
 /** Shows detection time against false positives, and the configuration for the selected setting. */
 export function TimeoutResults({ progress, registry }: Props) {
-  const { timeout } = useLaterWords()
+  const { timeout } = useWords()
   const { plan, found, state } = progress
   const [pauses, setPauses] = useState(1)
   const [pick, setPick] = useState<{ readonly cell: number; readonly asked: string } | null>(null)

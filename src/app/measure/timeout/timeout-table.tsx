@@ -1,5 +1,5 @@
 import '../../../ui/table.css'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { axisInWords } from '../value-words.ts'
 import { SYSTEMS } from './systems.ts'
 import type { Weighed } from './weighed.ts'
@@ -12,7 +12,7 @@ interface TimeoutTableProps {
 
 /** The chart as a table, in which a setting can also be selected. */
 export function TimeoutTable({ settings, chosen, choose }: TimeoutTableProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { timeout, measure, format } = words
   const { table } = timeout
   const short = (value: number): string => format.number(Number(value.toPrecision(2)))

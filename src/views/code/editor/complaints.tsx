@@ -1,5 +1,5 @@
 import type { Complaint } from '../../../core/complaint.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { WithCode } from '../with-code.tsx'
 
 interface DiagnosticListProps {
@@ -9,7 +9,7 @@ interface DiagnosticListProps {
 
 /** Lists a script's diagnostics. Clicking one jumps to its line. */
 export function Complaints({ complaints, goTo }: DiagnosticListProps) {
-  const { code, codeView } = useLaterWords()
+  const { code, codeView } = useWords()
   return (
     <div className="code-complaints" aria-live="polite">
       {complaints.length === 0 && <p>{codeView.canRun}</p>}

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import { MOST_SETTINGS } from '../../../core/own-protocol.ts'
 import type { Problem } from '../../../core/problem.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { NEW_SETTING, type Typed, type TypedSetting } from './declaring.ts'
 
 interface Props {
@@ -14,7 +14,7 @@ const NUMBERS = ['default', 'minimum', 'maximum'] as const
 
 /** Edits a custom protocol's declaration: its stamp kind, message kinds and parameters. */
 export function DeclarationForm({ typed, problem, change }: Props) {
-  const { codeView, problems } = useLaterWords()
+  const { codeView, problems } = useWords()
   const { declaring } = codeView
   const id = useId()
   const { settings } = typed

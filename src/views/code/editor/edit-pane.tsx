@@ -6,7 +6,7 @@ import { OWN } from '../../../core/own-protocol.ts'
 import { keepDraft, readDraft, settleDraft } from '../../../run/drafts.ts'
 import { keepOwnCode } from '../../../run/own-code.ts'
 import type { Run } from '../../../run/run.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { useRun } from '../../use-run.ts'
 import { LineWords } from '../line-words.tsx'
 import { TasksButton } from '../tasks-button.tsx'
@@ -36,7 +36,7 @@ interface Props {
 
 /** Edits, checks and runs the protocol's script. The draft persists when the user leaves the view. */
 export function EditPane({ run, began, line, moveTo, close }: Props) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const params = useRun(run, ({ scenario }) => scenario.params)
   const declaring = useDeclaring(run)
   const { protocol, declares } = declaring

@@ -1,7 +1,7 @@
 import type { RefObject } from 'react'
 import { OWN } from '../../../core/own-protocol.ts'
 import type { Run } from '../../../run/run.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { BLANK } from './blank.ts'
 import { ownCode } from './own-code.ts'
 import { write } from './text-editor.tsx'
@@ -22,7 +22,7 @@ interface ScriptPresetsProps {
  * Buttons that replace the source with the original, the saved draft or a blank script. Each can be undone.
  */
 export function OtherTexts({ run, field, text, original, kept, isOwn }: ScriptPresetsProps) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const others = [
     { label: codeView.takeBack, other: original },
     { label: codeView.bringBack, other: kept ?? original },

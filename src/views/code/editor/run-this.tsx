@@ -7,7 +7,7 @@ import { type Params, readValue } from '../../../core/parameter.ts'
 import { leanScenario, type Registry, type Scenario } from '../../../core/scenario.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../run/run.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { useLooks } from '../../use-run.ts'
 
 /** Returns the scenario's parameter values that are still valid under the new declaration. */
@@ -32,7 +32,7 @@ interface Props {
 
 /** Reruns the scenario with the script on all nodes or on the selected one, as a new branch. */
 export function RunThis({ run, code, isWrong, done }: Props) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const id = useId()
   const selected = useLooks(run, (looks) => looks.selected)
   const [isForOne, setForOne] = useState(false)

@@ -3,7 +3,7 @@ import { clockAt, roundOf } from '../../../core/clock.ts'
 import type { Run } from '../../../run/run.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { paceOf } from '../../moment.ts'
 import { callInWords } from './call-words.ts'
 import type { NearCalls } from './use-call.ts'
@@ -20,7 +20,7 @@ interface Props {
 
 /** Shows the current call, with buttons for the previous and next one. */
 export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, toLines, children }: Props) {
-  const words = useLaterWords()
+  const words = useWords()
   const { codeView, transport } = words
   const call = current && (shown ?? current)
   const begin = (): void => {

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type MouseEvent, type RefObject, useId, useMemo, useState } from 'react'
 import type { LineStep } from '../../../code/recording.ts'
 import type { Params } from '../../../core/parameter.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { CodeLine } from '../code-line.tsx'
 import { useInSight } from '../use-in-sight.ts'
 import { useWordTip } from '../use-word-tip.tsx'
@@ -27,7 +27,7 @@ interface Props {
 
 /** Renders the script function by function, highlighting the current line. */
 export function CodeText({ text, params, steps, walk, rule, original, place }: Props) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const keys = useId()
   const { pointing, tip } = useWordTip(params)
   const blocks = useMemo(() => blocksOf(text), [text])
@@ -100,7 +100,7 @@ interface LinesProps {
 }
 
 function Lines({ block: { lines }, isFolded, step, ran }: LinesProps) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const [isOpen, setOpen] = useState(false)
   const isExpanded = !isFolded || isOpen || lines.some(({ number }) => number === step?.line)
   return (

@@ -1,6 +1,6 @@
 import type { Named } from '../../../code/recording.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { valueInWords } from './value-words.ts'
 import type { Assigned } from './walk.ts'
 
@@ -17,7 +17,7 @@ const MEMBER_NAMES = new Set(['id', 'member', 'node', 'from'])
 
 /** Shows a node's per-member arrays side by side, one row per member. */
 export function MemberTable({ tables, changes, pointers }: PerMemberTableProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const members = Math.max(0, ...tables.map(({ value }) => (value as Float64Array).length))
   if (members === 0) return null
   const pointed = pointers.filter(({ name, value }) => MEMBER_NAMES.has(name) && typeof value === 'number')

@@ -1,11 +1,11 @@
 import './original.css'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { Tokens } from '../token-spans.tsx'
 import type { OriginalPart } from './original.ts'
 
 /** A function of the original Go program, with each bug explained below its line. */
 export function OriginalText({ part: { beside, lines, mistakes } }: { readonly part: OriginalPart }) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   return (
     <ol className="code-original">
       {beside === '' && <li className="note">{codeView.originalNote}</li>}

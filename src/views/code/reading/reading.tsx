@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
 import { teachingTextOf } from '../../../code/texts/registry.ts'
 import type { Run } from '../../../run/run.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { useRun } from '../../use-run.ts'
 import { LineWords } from '../line-words.tsx'
 import { TasksButton } from '../tasks-button.tsx'
@@ -27,7 +27,7 @@ interface Props {
 
 /** Steps through the nodes' handler calls line by line. */
 export function Reading({ run, text, hasDraft, edit }: Props) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const calls = useCall(run)
   const following = useFollowed(run, text, calls.call)
   const { shown } = following

@@ -1,5 +1,5 @@
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import type { Walk } from './use-walk.ts'
 
 interface StepBarProps {
@@ -9,7 +9,7 @@ interface StepBarProps {
 
 /** Shows the position within the call, with controls to step between lines. */
 export function StepBar({ walk, steps }: StepBarProps) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const positionLabel = codeView.stepOf(walk.at + 1, steps)
   return (
     <div className="code-steps">

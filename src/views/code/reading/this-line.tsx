@@ -2,7 +2,7 @@ import type { FollowedInvocation } from '../../../code/follow.ts'
 import type { LineStep } from '../../../code/recording.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { WithCode } from '../with-code.tsx'
 import { callInWords } from './call-words.ts'
 import { valueInWords } from './value-words.ts'
@@ -18,7 +18,7 @@ interface StepSummaryProps {
 
 /** Describes the effects of the current line, in a live region. */
 export function ThisLine({ text, followed, at, next }: StepSummaryProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const { codeView } = words
   const { steps, complaint, isWhole } = followed
   const step = steps[at] as LineStep

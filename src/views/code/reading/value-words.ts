@@ -2,7 +2,7 @@
 
 import type { Value } from '../../../code/value.ts'
 import { ABSENT, BELIEFS } from '../../../core/belief.ts'
-import type { LaterMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 
 /** Longer arrays are truncated. */
 const MOST_ENTRIES = 8
@@ -11,7 +11,7 @@ const MOST_ENTRIES = 8
 const BELIEFS_NAME = /^beliefs\b/
 
 /** Formats a value compactly. `path` is the variable or element that holds it. */
-export function valueInWords(value: Value | undefined, path: string, words: LaterMessages): string {
+export function valueInWords(value: Value | undefined, path: string, words: Messages): string {
   const { number } = words.format
   if (value === undefined) return words.codeView.gone
   if (typeof value === 'number') {

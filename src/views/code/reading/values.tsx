@@ -1,6 +1,6 @@
 import type { FollowedInvocation } from '../../../code/follow.ts'
 import type { LineStep, Named } from '../../../code/recording.ts'
-import { useLaterWords } from '../../../ui/words.ts'
+import { useWords } from '../../../ui/words.ts'
 import { MemberTable } from './member-table.tsx'
 import { valueInWords } from './value-words.ts'
 import { type Assigned, outcomeOf } from './walk.ts'
@@ -13,7 +13,7 @@ interface Props {
 
 /** Shows all variables after the current line has run, and marks those that it changed. */
 export function Values({ followed, at, node }: Props) {
-  const { codeView } = useLaterWords()
+  const { codeView } = useWords()
   const { steps } = followed
   const step = steps[at] as LineStep
   const { named, kept: changes } = outcomeOf(followed, at)
@@ -38,7 +38,7 @@ interface VariableListProps {
 }
 
 function VariableList({ heading, names, changes }: VariableListProps) {
-  const words = useLaterWords()
+  const words = useWords()
   const single = names.filter(({ value }) => !(value instanceof Float64Array))
   if (single.length === 0) return null
   return (

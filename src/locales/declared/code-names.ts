@@ -1,1 +1,0 @@
-export type { Meaning } from '../declared-words.ts'

@@ -1,1 +1,0 @@
-export type { TermWords } from '../declared-words.ts'

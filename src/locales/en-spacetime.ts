@@ -1,1 +1,0 @@
-export type { Delays } from './declared-words.ts'
