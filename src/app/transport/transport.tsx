@@ -64,7 +64,8 @@ export function Transport({ run, open }: Props) {
             disabled={isHeld}
             onClick={() => void run.player.nextRound()}
           >
-            {transport.step}
+            <Icon name="step" />
+            <span>{transport.step}</span>
           </button>
           <button
             type="button"
@@ -73,7 +74,8 @@ export function Transport({ run, open }: Props) {
             disabled={isHeld}
             onClick={() => void run.player.stepMessage(1)}
           >
-            {transport.nextMessage}
+            <Icon name="message" />
+            <span>{transport.nextMessage}</span>
           </button>
           {isPresenting && <KillButton run={run} />}
           <MoreMenu run={run} open={open} />
