@@ -19,13 +19,15 @@ export const runCli = async (args) => {
 }
 
 /**
- * `npm run` moves to the project root, so go back to the caller's folder. Stay if an argument names a file that exists
- * only relative to the root, as scripts written for earlier releases do.
+ * `npm run` moves to the project root, so go back to the caller's folder. Stay if the input files exist only
+ * relative to the root, as they do in scripts written for earlier releases.
  * @param {readonly string[]} args
  */
 const returnToCaller = (args) => {
   const { INIT_CWD: caller, npm_lifecycle_event: script = '' } = process.env
   if (caller === undefined || !['lab', 'live'].includes(script)) return
-  const isOnlyInRoot = args.some((arg) => existsSync(arg) && !existsSync(resolve(caller, arg)))
+  // The first argument is the subcommand, and an output file says nothing about where the input is.
+  const inputs = args.filter((_, i) => i > 0 && args[i - 1] !== '--out')
+  const isOnlyInRoot = inputs.some(existsSync) && !inputs.some((arg) => existsSync(resolve(caller, arg)))
   if (!isOnlyInRoot) process.chdir(caller)
 }

@@ -42,10 +42,13 @@ const STYLE = `
 `
 
 /** This script is served next to the page. A bundled copy does not know where that is, and needs the `src` attribute. */
-const scriptUrl = (document.currentScript as HTMLScriptElement | null)?.src ?? ''
+const scriptUrl = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src ?? ''
 const defaultPage = /\/element\.js([?#]|$)/.test(scriptUrl) ? new URL('.', scriptUrl).href : null
 
-class PlaygroundElement extends HTMLElement {
+/** Server-side rendering imports this module where there is no DOM. It then defines nothing. */
+const BaseElement = globalThis.HTMLElement ?? Object
+
+class PlaygroundElement extends BaseElement {
   static observedAttributes = ['scenario', 'src', ...PARAMETERS]
 
   static {
@@ -158,4 +161,4 @@ class PlaygroundElement extends HTMLElement {
   }
 }
 
-if (!customElements.get(TAG)) customElements.define(TAG, PlaygroundElement)
+if (globalThis.customElements && !customElements.get(TAG)) customElements.define(TAG, PlaygroundElement)

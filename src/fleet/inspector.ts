@@ -76,7 +76,10 @@ function entriesOf(
 ): MessageEntry[] {
   const { nodes, code } = scenario
   try {
-    const entries = protocol?.entries?.(body, kind) ?? stampEntries(body as ArrayLike<number>, nodes)
+    const list = body as ArrayLike<number>
+    // Only an array with an element for every node can be taken for a script's member list.
+    const isList = code === undefined || list.length === nodes
+    const entries = protocol?.entries?.(body, kind) ?? (isList ? stampEntries(list, nodes) : [])
     return entries.filter(
       ({ member, stamp }) =>
         Number.isInteger(member) && member >= 0 && member < nodes && typeof stamp === 'number',

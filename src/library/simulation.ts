@@ -38,7 +38,8 @@ export interface SimulationFrame extends PlainFrame {
  * @throws if the scenario is not valid.
  */
 export function simulate(scenario: ScenarioInput, options: { readonly rounds?: number } = {}): RunReport {
-  if (typeof options !== 'object') throw new Error('The options must be an object such as { rounds: 100 }.')
+  if (typeof options !== 'object' || options === null)
+    throw new Error('The options must be an object such as { rounds: 100 }.')
   const rounds = orThrow(readWhole('rounds', options.rounds ?? DEFAULT_ROUNDS, 1, MAX_ROUNDS))
   const registry = currentRegistry()
   return runScenario(orThrow(readScenario(scenario, registry)), rounds, { registry })

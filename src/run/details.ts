@@ -15,6 +15,8 @@ import type { Trace } from '../trace/trace.ts'
 /** Reads never wait: what is missing is requested, and `version` changes when it arrives. */
 export interface Details {
   readonly version: number
+  /** How many rounds the cache holds. A reader that needs more at once would fetch forever. */
+  readonly capacity: number
   /** What a message carries at a position; null while that is being fetched. */
   contentOf(flight: Flight, position: number): readonly MessageEntry[] | null
   /** An observer's latest suspicion timer for a member; null if it has none, or while that is being fetched. */
@@ -43,6 +45,7 @@ export function createDetails(
 ): Details {
   const rounds = new Map<number, IndexedRound>()
   const unpacked = new WeakMap<MessageVersion, readonly MessageEntry[]>()
+  const capacity = Math.min(MAX_ROUNDS, Math.floor(MAX_PAIRS / (nodes * nodes)))
   let version = 0
   let cuts = 0
   let fetching: Promise<void> | null = null
@@ -60,7 +63,7 @@ export function createDetails(
         messages: groupBy(messages, ({ from, seq }) => messageKey(nodes, from, seq)),
         timers: groupBy(timers, ({ observer, member }) => observer * nodes + member),
       })
-      dropFirst(rounds, Math.min(MAX_ROUNDS, MAX_PAIRS / (nodes * nodes)))
+      dropFirst(rounds, capacity)
     })
     return null
   }
@@ -86,6 +89,7 @@ export function createDetails(
     get version() {
       return version
     },
+    capacity,
     contentOf,
     timerOf(observer, member, position) {
       const versions = roundOf(lastRoundBefore(position))?.timers.get(observer * nodes + member)

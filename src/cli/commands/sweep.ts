@@ -86,16 +86,17 @@ function parseShard(text: string): Options['shard'] {
   throw new CliError(`--shard must be a part and a total such as 2/8, counted from 1, not "${text}".`)
 }
 
-/** The results that an earlier sweep of this plan saved under the current rules. */
+/** The results that earlier sweeps of this plan saved under the current rules, each block once. */
 function savedResults(plan: SweepPlan, paths: readonly string[]): Found[] {
+  const blocks = new Map<string, Found>()
   for (const path of paths.filter((one) => existsSync(one))) {
     const results = loadResults(path)
     if (results.plan.key !== plan.key)
       throw new CliError(`${path} holds the results of another plan. Delete it, or choose another --out.`)
-    const found = results.found.filter(({ rules }) => rules === RULES)
-    if (found.length > 0) return found
+    for (const found of results.found)
+      if (found.rules === RULES) blocks.set(`${found.cell}/${found.block}`, found)
   }
-  return []
+  return [...blocks.values()]
 }
 
 /** Turns a failed write into a sentence. */

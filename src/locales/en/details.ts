@@ -48,6 +48,7 @@ export const enNode = ({ number, plural }: Format) => ({
     held: (receiver: string): string => `${receiver} holds`,
     isNew: '▲ new',
     empty: 'It carries no entries.',
+    opaque: 'A script sent it, and its content is not a member list.',
     actions: 'Actions',
   },
   members: {

@@ -50,6 +50,7 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
       missed: (node: number): string => `${nodeName(node)} receives nothing`,
       down: (node: number): string => `${nodeName(node)} is down`,
       empty: 'no entries',
+      opaque: 'not shown',
     },
     narration: {
       phases: { pick: 'Pick', send: 'Send', merge: 'Merge', reply: 'Reply' },
@@ -61,6 +62,8 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
         `${count(messages, 'message arrives', 'messages arrive')}, and ${entries(updated)} ${are(updated)} updated.`,
       merged: (from: number, to: number, newer: number): string =>
         `${nodeName(to)} merges the list from ${nodeName(from)}: ${entries(newer)} ${are(newer)} newer.`,
+      ignored: (from: number, to: number, kind: string, newer: number, ignored: number): string =>
+        `${nodeName(to)} receives ${nodeName(from)}’s ${kind}: ${entries(newer)} ${are(newer)} newer, but it ignores ${ignored === newer ? plural(newer, 'it', 'them') : number(ignored)}.`,
       received: (from: number, to: number, kind: string, updated: number): string =>
         `${nodeName(to)} receives ${nodeName(from)}’s ${kind}: ${entries(updated)} ${are(updated)} updated.`,
       updated: (from: number, to: number, kind: string, member: number, old: string, now: string): string =>
@@ -71,6 +74,11 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
         `${number(informed)} of ${count(nodes, 'node', 'nodes')} ${plural(informed, 'has', 'have')} heard the rumour.`,
       spread: (node: number, stamp: string, holders: number, others: number): string =>
         `${nodeName(node)}’s latest ${stamp} has reached ${number(holders)} of ${count(others, 'other node', 'other nodes')}.`,
+      outdone: (node: number, stamp: string, holders: number, others: number): string =>
+        `${number(holders)} of ${count(others, 'other node', 'other nodes')} ${plural(holders, 'holds', 'hold')} a higher value than ${nodeName(node)}’s own ${stamp}.`,
+      notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
+      left: (node: number, believers: number, others: number): string =>
+        `${nodeName(node)} has left, and is listed as alive by ${number(believers)} of ${count(others, 'node', 'nodes')}.`,
       listed: (node: number, believers: number, others: number): string =>
         `${nodeName(node)} is listed as alive by ${number(believers)} of ${count(others, 'other node', 'other nodes')}.`,
       falsePositive: (node: number, noticed: number, others: number): string =>

@@ -42,6 +42,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     held: (receiver) => `${receiver} 现有`,
     isNew: '▲ 新',
     empty: '该消息不含条目。',
+    opaque: '该消息由脚本发送，内容不是成员列表。',
     actions: '操作',
   },
   members: {

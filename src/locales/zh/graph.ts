@@ -33,6 +33,7 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       missed: (node) => `${nodeName(node)} 未收到`,
       down: (node) => `${nodeName(node)} 已停止`,
       empty: '不含条目',
+      opaque: '无法显示',
     },
     narration: {
       phases: { pick: '选择', send: '发送', merge: '合并', reply: '应答' },
@@ -42,6 +43,8 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       replying: (replies) => `${number(replies)} 条应答正在返回。`,
       merging: (messages, count) => `${number(messages)} 条消息到达，${updated(count)}。`,
       merged: (from, to, newer) => `${nodeName(to)} 合并来自 ${nodeName(from)} 的列表：${updated(newer)}。`,
+      ignored: (from, to, kind, newer, ignored) =>
+        `${nodeName(to)} 收到 ${nodeName(from)} 的“${kind}”：${number(newer)} 个条目较新，其中 ${number(ignored)} 个被忽略。`,
       received: (from, to, kind, count) =>
         `${nodeName(to)} 收到 ${nodeName(from)} 的“${kind}”：${updated(count)}。`,
       updated: (from, to, kind, member, old, now) =>
@@ -51,6 +54,11 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       informed: (informed, nodes) => `${number(nodes)} 个节点中，${number(informed)} 个已收到谣言。`,
       spread: (node, stamp, holders, others) =>
         `${nodeName(node)} 的最新${stamp} 已传到其余 ${number(others)} 个节点中的 ${number(holders)} 个。`,
+      outdone: (node, stamp, holders, others) =>
+        `其余 ${number(others)} 个节点中，${number(holders)} 个持有的值高于 ${nodeName(node)} 自己的${stamp}。`,
+      notJoined: (node) => `${nodeName(node)} 尚未加入。`,
+      left: (node, believers, others) =>
+        `${nodeName(node)} 已离开；${number(others)} 个节点中，${number(believers)} 个认为它存活。`,
       listed: (node, believers, others) =>
         `其余 ${number(others)} 个节点中，${number(believers)} 个认为 ${nodeName(node)} 存活。`,
       falsePositive: (node, noticed, others) =>

@@ -38,6 +38,8 @@ export interface Cursor {
   put(playback: Playback): void
   /** Cancels a seek in progress. */
   breakOff(): void
+  /** If a round is being animated slowly, stops at the next whole tick. */
+  stopSlowRound(): void
   /** Returns a function that is true until the next cancellation. */
   wanted(): () => boolean
   /** Moves to the start of another recording, which has been shown up to `seenTick`. */
@@ -71,9 +73,15 @@ export function createCursor(first: Recording, onError: (problem: Problem) => vo
     seen = seenTick
   }
 
+  /** A slow round is seen as it is drawn, so that an action in the middle of it changes no past. */
+  const see = (cursorTick: number): void => {
+    const isSlow = store.get().lastMove === 'slow-round'
+    seen = Math.max(seen, isSlow ? Math.min(cursorTick, Math.ceil(shown)) : cursorTick)
+  }
+
   const put = ({ cursorTick, shownTick, playing, backward }: Playback): void => {
     shown = isInMemory(shownTick) ? shownTick : cursorTick
-    seen = Math.max(seen, cursorTick)
+    see(cursorTick)
     recording.trace.seek(frame, shown)
     // Stop in the same update as the arrival, so that a watcher that lifts the limit still finds playback
     // paused.
@@ -93,7 +101,7 @@ export function createCursor(first: Recording, onError: (problem: Problem) => vo
     if (!same) onError({ code: 'other-digest', values: {} })
     else if (isWanted() && playing) put({ cursorTick, shownTick: cursorTick, playing, backward })
     else if (isWanted()) store.set({ cursorTick, lastMove })
-    seen = Math.max(seen, store.get().cursorTick)
+    see(store.get().cursorTick)
   }
 
   return {
@@ -136,6 +144,11 @@ export function createCursor(first: Recording, onError: (problem: Problem) => vo
     put,
     breakOff() {
       generation++
+    },
+    stopSlowRound() {
+      const { lastMove, cursorTick } = store.get()
+      if (lastMove === 'slow-round' && shown < cursorTick)
+        store.set({ cursorTick: Math.max(Math.ceil(shown), cursorTick - recording.trace.ticksPerRound) })
     },
     wanted,
     open(next, seenTick) {

@@ -28,7 +28,7 @@ export interface Player {
   play(backward?: boolean): void
   /** Plays once `work` succeeds, unless the player has received another command since. */
   playAfter(work: Promise<{ readonly ok: boolean }>): Promise<void>
-  /** Pauses and cancels any seek in progress. */
+  /** Pauses playback or a slow round, and cancels any seek in progress. */
   pause(): void
   setSpeed(roundsPerSecond: number): void
   /** Limits the cursor to a tick. Null, or opening another run, lifts the limit. */
@@ -86,6 +86,7 @@ export function createPlayer(cursor: Cursor, enqueue: InTurn, onError: (problem:
     nextRound: () => step(1, 'slow-round'),
     stepMessage: (messages) =>
       startSeek(async (isWanted) => {
+        cursor.stopSlowRound()
         const { nextMessage } = await import('../later-commands.ts')
         for (let left = Math.abs(messages); left > 0 && isWanted(); left--)
           await cursor.moveTo(await nextMessage(cursor, Math.sign(messages)), isWanted, 'message')
@@ -113,6 +114,7 @@ export function createPlayer(cursor: Cursor, enqueue: InTurn, onError: (problem:
     pause() {
       requests++
       cursor.breakOff()
+      cursor.stopSlowRound()
       store.set({ playing: false })
     },
     setSpeed: (roundsPerSecond) => store.set({ roundsPerSecond }),

@@ -1,5 +1,13 @@
 import './graph.css'
-import { type KeyboardEvent, useContext, useEffect, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  useCallback,
+  useContext,
+  useEffect,
+  useRef,
+  useState,
+} from 'react'
 import { contains } from '../../draw/box.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
@@ -48,12 +56,20 @@ export function GraphView({ run }: { readonly run: Run }) {
   const zoomBy = (factor: number): void => control?.by(factor, picture.current?.input.places[focusOf(run)])
   const visible = useVisible()
   useEffect(() => (visible ? onZoomRequest(zoomBy) : undefined))
-  // Pan to the focused node if it is off screen.
-  useEffect(() => {
-    const input = picture.current?.input
-    const place = input?.places[reached]
-    if (input && place && !contains({ x: 0, y: 0, ...input.area }, place)) control?.centreOn(place)
-  }, [reached, picture, control])
+  const reach = useCallback(
+    (node: number): void => {
+      setReached(node)
+      const input = picture.current?.input
+      const place = input?.places[node]
+      if (input && place && !contains({ x: 0, y: 0, ...input.area }, place)) control?.centreOn(place)
+    },
+    [picture, control],
+  )
+  const zoomOut = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    // This button is about to go away, so its neighbour takes the focus.
+    currentTarget.parentElement?.querySelector<HTMLElement>(':scope > :last-child')?.focus()
+    control?.reset()
+  }
   const walk = (event: KeyboardEvent): void => {
     const plain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey
     if (!plain || !event.key.startsWith('Arrow')) return
@@ -92,7 +108,7 @@ export function GraphView({ run }: { readonly run: Run }) {
             label={labelOf(run, node, words)}
             selected={selected === node}
             isStop={stop === node}
-            reach={setReached}
+            reach={reach}
             picture={picture}
           />
         ))}
@@ -102,9 +118,7 @@ export function GraphView({ run }: { readonly run: Run }) {
       <div className="graph-foot">
         <Caption run={run} />
         <div className="zoom">
-          {isZoomed && (
-            <RoundButton icon="zoomOut" label={words.graph.zoomOut} onClick={() => control?.reset()} />
-          )}
+          {isZoomed && <RoundButton icon="zoomOut" label={words.graph.zoomOut} onClick={zoomOut} />}
           <RoundButton icon="zoomIn" label={words.graph.zoomIn} onClick={() => zoomBy(ZOOM_STEP)} />
         </div>
       </div>

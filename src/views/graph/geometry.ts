@@ -32,7 +32,10 @@ export function formatsOf(lists: Lists, area: Size, textScale: number): Formats 
     table,
     sizes: {
       // A list of one row says all that matters in a word.
-      table: lists.members.length === 1 ? null : { width: TABLE_INSET.x + width + MARGIN, height: TABLE_INSET.y + height + MARGIN },
+      table:
+        lists.members.length === 1
+          ? null
+          : { width: TABLE_INSET.x + width + MARGIN, height: TABLE_INSET.y + height + MARGIN },
       strip: strip && { width: strip.width + MARGIN, height: STRIP_TOP + strip.height + MARGIN },
       ring: RING_SIZE,
     },

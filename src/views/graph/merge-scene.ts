@@ -121,7 +121,8 @@ export function mergeScene(input: SceneInput, merge: Merge): MergeScene {
       anchor: 'middle',
       maxWidth: messageWidth - 8,
     })
-    if (merge.rows?.length === 0) note(pen, words.merge.empty, messageWidth, 'line')
+    if (merge.rows?.length === 0)
+      note(pen, merge.isScripted ? words.merge.opaque : words.merge.empty, messageWidth, 'line')
     for (const [line, member] of members.entries()) {
       const row = rows.findLast((one) => one.member === member)
       // The trace has the last word: a receiver may refuse an entry that is newer than its own.

@@ -1,5 +1,6 @@
 /** The graph's caption: a merge, the phase of a round that is being stepped, or how the focus member stands. */
 import { ABSENT, LIVE } from '../../core/belief.ts'
+import { LEFT, NOT_YET } from '../../core/event.ts'
 import { detectsFailures } from '../../core/protocol.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
@@ -32,7 +33,13 @@ function mergeInWords(merge: Merge, { narration }: Messages): string {
   const { flight, kind, isLost, rows, merged, changes, changed } = merge
   const { from, to } = flight
   if (isLost) return narration.lost(from, to, merged.frame.up[to] !== 1)
-  if (merged.drains && rows !== null && rows.length > 0) return narration.merged(from, to, changed.length)
+  if (merged.drains && rows !== null && rows.length > 0) {
+    // A receiver may ignore a newer entry: one in a pull request, or one that is too old or too far ahead.
+    const newer = rows.filter(({ isNew }) => isNew).map(({ member }) => member)
+    const ignored = newer.filter((member) => !changed.includes(member)).length
+    if (ignored > 0) return narration.ignored(from, to, kind, newer.length, ignored)
+    if (newer.length === changed.length) return narration.merged(from, to, changed.length)
+  }
   const [member] = changed
   const old = member === undefined ? null : changes(to, member)
   if (changed.length !== 1 || old === null) return narration.received(from, to, kind, changed.length)
@@ -95,6 +102,8 @@ function focusInWords(run: Run, words: Messages): string {
   const lists = listsOf(run, words)
   const others = running.filter((node) => node !== focus)
   const { truth, believers, noticed, observers } = noticeOf(frame, focus)
+  if (truth === 'down' && frame.reason[focus] === NOT_YET) return narration.notJoined(focus)
+  if (truth === 'down' && frame.reason[focus] === LEFT) return narration.left(focus, believers, observers)
   if (truth !== 'up') {
     const waits = others.flatMap((node) =>
       frame.beliefs[node * frame.nodes + focus] === LIVE ? (lists.row(node, focus).leftMs ?? []) : [],
@@ -112,6 +121,10 @@ function focusInWords(run: Run, words: Messages): string {
   const own = frame.stamps[focus * frame.nodes + focus] as number
   if (noticed > 0) return narration.falsePositive(focus, noticed, observers)
   if (protocol.stamp === 'incarnation' || own === ABSENT) return narration.listed(focus, believers, observers)
-  const holders = others.filter((node) => (frame.stamps[node * frame.nodes + focus] as number) >= own).length
-  return narration.spread(focus, words.stamps[protocol.stamp].of(own), holders, observers)
+  const held = others.map((node) => frame.stamps[node * frame.nodes + focus] as number)
+  const stamp = words.stamps[protocol.stamp].of(own)
+  // After a restart, a clock jump or a flipped bit.
+  const higher = held.filter((value) => value > own).length
+  if (higher > 0) return narration.outdone(focus, stamp, higher, observers)
+  return narration.spread(focus, stamp, held.filter((value) => value === own).length, observers)
 }

@@ -11,8 +11,8 @@ import { addHops } from './follow-scene.ts'
 import { RING_REACH } from './geometry.ts'
 import { addRing, LABEL_RADIUS, label, partsOf } from './node-parts.ts'
 import { addArrow, addPause, addPlus } from './node-signs.ts'
-import { addSigns } from './sign-scene.ts'
 import type { SceneInput } from './scene-input.ts'
+import { addSigns } from './sign-scene.ts'
 
 /** Adds a node's ring, body and signs. */
 export function addNode(shapes: Shape[], input: SceneInput, node: number): void {

@@ -1,5 +1,5 @@
 /** Paints the graph on its canvas and its text layer, and repaints only what has changed. React makes the elements. */
-import type { Box } from '../../draw/box.ts'
+import { type Box, clamp } from '../../draw/box.ts'
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import { createGround } from '../../draw/ground.ts'
 import { readPalette } from '../../draw/palette.ts'
@@ -127,11 +127,14 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
       const { shownTick, trace, details } = run
       // Until React has made the picture for another number of nodes, this one stays as it is.
       if (trace.nodes !== input.frame.nodes) return false
-      const { cursorTick, lastMove, playing } = run.player.store.get()
+      const { cursorTick, lastMove, playing, backward } = run.player.store.get()
       const round = Math.floor(shownTick / trace.ticksPerRound)
       const moved = stage.step(viewport, words.words)
       while (moved && !glides && stage.step(viewport, words.words));
-      if (input.level !== 'ring') details.prefetch(Math.min(round + 1, trace.rounds))
+      // The round on screen comes first, since one round is fetched at a time.
+      if (input.level !== 'ring')
+        for (const wanted of [round, round + (playing && backward ? -1 : 1)])
+          details.prefetch(clamp(wanted, 0, trace.rounds))
 
       const looks = run.looks.get()
       const stepped = [playing ? null : cursorTick, lastMove]

@@ -162,11 +162,15 @@ function cardsOf(
   const { nodes } = run.frame
   const sentAt = new Map<number, number>()
   for (const { sentTick } of flights) sentAt.set(sentTick, (sentAt.get(sentTick) ?? 0) + 1)
+  // The cache also has to hold the rounds at both ends, and the one that is prefetched.
+  const maxAgeTicks = (run.details.capacity - 3) * run.trace.ticksPerRound
   const cards = new Map<Flight, Card | null>()
   const cardOf = (flight: Flight): Card | null => {
     const { from, to, kind, sentTick, bornTick } = flight
     if ((sentAt.get(sentTick) as number) > MAX_CARDS_PER_NODE * nodes) return null
-    const entries = run.details.contentOf(flight, Math.max(run.shownTick, bornTick + 1)) ?? []
+    if (run.shownTick - sentTick > maxAgeTicks) return null
+    const entries = run.details.contentOf(flight, Math.max(run.shownTick, bornTick + 1))
+    if (entries === null) return null
     const rows = messageRows(lists, to, entries)
     const fill = inkOf(flight) === 'removed' ? 'soft' : inkOf(flight)
     const isList = lists.drains && entries.length > 0 && entries.every(({ belief }) => belief === UNKNOWN)

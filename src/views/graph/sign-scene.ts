@@ -1,5 +1,5 @@
 /** The small signs with which a node says what is wrong with it: in a line above its table, or else at its shoulder. */
-import { type Box } from '../../draw/box.ts'
+import type { Box } from '../../draw/box.ts'
 import { textWidth } from '../../draw/pen.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
@@ -7,7 +7,10 @@ import { LABEL_RADIUS } from './node-parts.ts'
 import { addClock, addHourglass } from './node-signs.ts'
 import type { SceneInput } from './scene-input.ts'
 
-export type SignInput = Pick<SceneInput, 'places' | 'radius' | 'level' | 'scale' | 'area' | 'frame' | 'signsOf' | 'truthOf'>
+export type SignInput = Pick<
+  SceneInput,
+  'places' | 'radius' | 'level' | 'scale' | 'area' | 'frame' | 'signsOf' | 'truthOf'
+>
 
 interface PlacedSign {
   readonly box: Box
@@ -25,7 +28,12 @@ export function placeSigns(input: SignInput, node: number): PlacedSign[] {
   const size = TEXT_SIZE * Math.max(0.9, scale)
   const height = size * 1.2
   const frozen = isLine && frame.frozen[node] === 1 ? input.truthOf(node) : null
-  const signs = [[frozen, null], [clock, addClock], [slow, addHourglass], [different, null]] as const
+  const signs = [
+    [frozen, null],
+    [clock, addClock],
+    [slow, addHourglass],
+    [different, null],
+  ] as const
   const placed: PlacedSign[] = []
   let along = 0
   for (const [text, icon] of signs) {
@@ -34,7 +42,10 @@ export function placeSigns(input: SignInput, node: number): PlacedSign[] {
     const right = place.x + radius * (isLine ? 1.9 : 1.5)
     const at = isLine
       ? { x: right + along, y: place.y - height - 2 }
-      : { x: right + width > area.width ? 2 * place.x - right - width : right, y: place.y - radius * 1.5 + along }
+      : {
+          x: right + width > area.width ? 2 * place.x - right - width : right,
+          y: place.y - radius * 1.5 + along,
+        }
     placed.push({ text, icon, box: { ...at, width, height } })
     along += isLine ? width + 6 : height
   }
@@ -46,6 +57,7 @@ export function addSigns(shapes: Shape[], input: SignInput, node: number): void 
     const { x, y, height } = box
     icon?.(shapes, x + height / 2, y + height / 2, height * 0.42)
     const label = { x: x + (icon ? height + 2 : 0), y: y + height * 0.8, size: height / 1.2 }
-    if (input.radius >= LABEL_RADIUS) shapes.push({ shape: 'label', ...label, text, weight: 600, ink: 'ink', anchor: 'start' })
+    if (input.radius >= LABEL_RADIUS)
+      shapes.push({ shape: 'label', ...label, text, weight: 600, ink: 'ink', anchor: 'start' })
   }
 }

@@ -32,8 +32,7 @@ export function drawStrip(pen: Pen, input: TableInput, observer: number, size: S
   const row = lists.row(observer, focus)
   const old = changes(observer, focus)
   const y = size.height - LINE_HEIGHT / 2
-  const entry =
-    old && old.brief !== row.brief && row.brief === row.value ? `${old.brief} → ${row.brief}` : row.brief
+  const entry = old && old.brief !== row.brief ? `${old.brief} → ${row.brief}` : row.brief
   if (old) pen.rect({ x: 3, y: y - 8, width: size.width - 6, height: 16 }, { fill: 'changed', radius: 4 })
   pen.text(lists.members.length > 1 ? `${nodeName(focus)}: ${entry}` : entry, size.width / 2, y, {
     size: 13,

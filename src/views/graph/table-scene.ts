@@ -143,7 +143,8 @@ function drawRow(
   if (old)
     pen.rect(
       { x: 3, y: y - ROW_HEIGHT / 2 + 1, width: size.width - 6, height: ROW_HEIGHT - 2 },
-      { fill: 'changed', radius: 4 },
+      // A change of state has no arrow in a narrow column, so it is outlined.
+      { fill: 'changed', radius: 4, ...(old.state === row.state ? {} : { ink: 'ink' }) },
     )
   pen.text(nodeName(row.member), PADDING, y, {
     size: TEXT_SIZE,

@@ -24,7 +24,12 @@ const SLACK_PX = 8
  * opens theirs.
  */
 export function usePointer(run: Run, picture: RefObject<Picture | null>): PointerHandlers {
-  const point = usePointing()
+  const openMenu = usePointing()
+  const point: typeof openMenu = (pointed) => {
+    // The message must still be in flight when a fault is chosen for it.
+    if (pointed.target.kind === 'message') run.player.pause()
+    openMenu(pointed)
+  }
   const touch = useRef<{ readonly x: number; readonly y: number; readonly timer: number } | null>(null)
 
   const targetOf = ({ target, currentTarget, clientX, clientY }: Spot, by: 'mouse' | 'touch'): Target => {

@@ -62,7 +62,11 @@ export function attachZoom(
 
 /** Dragging a node moves it and dragging over text selects it. Until it is zoomed, one finger swipes between views. */
 function isZoomGesture(event: Event, k: number): boolean {
-  if (event instanceof WheelEvent) return Math.abs(event.deltaY) > Math.abs(event.deltaX)
+  if (event instanceof WheelEvent) {
+    // In a frame, the wheel scrolls the host page. A pinch on a trackpad arrives with Ctrl.
+    const scrollsHost = window.parent !== window && k === 1 && !event.ctrlKey
+    return !scrollsHost && Math.abs(event.deltaY) > Math.abs(event.deltaX)
+  }
   const isOn = (selector: string): boolean =>
     event.target instanceof Element && event.target.closest(selector) !== null
   if (event instanceof MouseEvent) return k > 1 && event.button === 0 && !isOn('button, text, .cut-layer')

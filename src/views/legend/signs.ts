@@ -58,10 +58,18 @@ export const SIGNS = {
     pen.strokes([-8, 0, 2, 0], 'live', 7)
   }),
   focus: drawn((pen) => pen.triangle(CENTRE, { x: 0, y: 1 }, 10, 'follow')),
-  changed: drawn((pen) => pen.rect({ x: -7.5, y: -5.5, width: 15, height: 11 }, { fill: 'changed', ink: 'bodyEdge', radius: 3 })),
+  changed: drawn((pen) =>
+    pen.rect({ x: -7.5, y: -5.5, width: 15, height: 11 }, { fill: 'changed', ink: 'bodyEdge', radius: 3 }),
+  ),
   card,
-  newRow: all(card, drawn((pen) => pen.triangle(CENTRE, { x: 0, y: -1 }, 7, 'paper'))),
-  newBar: all(card, drawn((pen) => pen.strokes([0, 5, 0, -5], 'paper', 3))),
+  newRow: all(
+    card,
+    drawn((pen) => pen.triangle(CENTRE, { x: 0, y: -1 }, 7, 'paper')),
+  ),
+  newBar: all(
+    card,
+    drawn((pen) => pen.strokes([0, 5, 0, -5], 'paper', 3)),
+  ),
   stream: drawn((pen) => pen.strokes([-8, -2, 8, -2, -8, 2, 8, 2], 'soft', 1.5)),
 } satisfies Record<string, Sign>
 
@@ -88,12 +96,24 @@ export function beliefSign(belief: number): Sign {
 }
 
 export function hopsSign(hops: string): Sign {
-  const number = drawn((pen) => pen.text(hops, 0, 0, { size: 11, ink: 'paper', bold: true, anchor: 'middle' }))
+  const number = drawn((pen) =>
+    pen.text(hops, 0, 0, { size: 11, ink: 'paper', bold: true, anchor: 'middle' }),
+  )
   return all(circle(7, 'follow', 'follow', 1), number)
 }
 
 export function envelopeSign({ shape: look, letter }: MessageKind, lettered: boolean): Sign {
   return (centre, scale) => [
-    { shape: 'envelope', ...centre, dx: 1, dy: 0, size: 7 * scale, tail: 0, look, letter: lettered ? letter : null, ink: 'ink' },
+    {
+      shape: 'envelope',
+      ...centre,
+      dx: 1,
+      dy: 0,
+      size: 7 * scale,
+      tail: 0,
+      look,
+      letter: lettered ? letter : null,
+      ink: 'ink',
+    },
   ]
 }

@@ -1,4 +1,5 @@
 /** One message with its sender and receiver, as a step by message shows them. */
+import { textOf } from '../../core/code.ts'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
@@ -19,6 +20,8 @@ export interface Merge {
   readonly sent: Lists | null
   /** Null while the content is being fetched. */
   readonly rows: readonly MessageRow[] | null
+  /** Whether a script sent it, in which case it may carry more than its rows. */
+  readonly isScripted: boolean
   /** The lists after the step. */
   readonly merged: Lists
   /** What the step changed. */
@@ -56,6 +59,7 @@ export function mergeOf(run: Run, words: Messages): Merge | null {
   return {
     flight,
     isLost,
+    isScripted: textOf(run.plan.scenario, from) !== undefined,
     merged,
     changes,
     kind: kindName(words.messageKinds, protocol.messageKinds[flight.kind]),

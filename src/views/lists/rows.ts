@@ -219,7 +219,12 @@ function rumourColumns({ run, frame, words }: Source): Columns {
     cells(observer) {
       const note = (name: string): number => noteOf(run.protocol, frame, name, observer, observer) ?? 0
       const state = lists.phases[note('phase')] ?? ''
-      return { belief: PHASE_BELIEFS[note('phase')] ?? UNKNOWN, detail: String(note('told')), state, brief: state }
+      return {
+        belief: PHASE_BELIEFS[note('phase')] ?? UNKNOWN,
+        detail: String(note('told')),
+        state,
+        brief: state,
+      }
     },
   }
 }

@@ -1,3 +1,4 @@
+import { textOf } from '../../core/code.ts'
 import '../../ui/table.css'
 import './message-content.css'
 import { clockAt } from '../../core/clock.ts'
@@ -29,6 +30,7 @@ export function MessageContent({ run, from, seq }: Props) {
   const lists = listsOf(run, words)
   const entries = run.details.contentOf(flight, frame.tick)
   const rows = entries && messageRows(lists, flight.to, entries)
+  const isScripted = textOf(run.plan.scenario, from) !== undefined
   const receiver = nodeName(flight.to)
   const kind = kindName(words.messageKinds, protocol.messageKinds[flight.kind])
   const agoMs = clockAt(frame.tick, paceOf(run)) - clockAt(flight.sentTick, paceOf(run))
@@ -40,7 +42,7 @@ export function MessageContent({ run, from, seq }: Props) {
     <section className="message-content">
       <p>{message.sent(kind, words.format.seconds(agoMs), flight.bytes)}</p>
       {rows === null && <p className="note">{words.later.loading}</p>}
-      {rows?.length === 0 && <p className="note">{message.empty}</p>}
+      {rows?.length === 0 && <p className="note">{isScripted ? message.opaque : message.empty}</p>}
       {rows !== null && rows.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
         <div className="entries" tabIndex={0}>

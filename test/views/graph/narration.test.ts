@@ -6,7 +6,7 @@ import { openRun } from '../../../src/run/open.ts'
 import { captionOf } from '../../../src/views/graph/narration.ts'
 import { messagesUnderWay } from '../../../src/views/panel/in-flight.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
-import { drawAt } from '../../support/open-run.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
 
 async function opening(nodes = 12) {
   const run = openRun('', {
@@ -50,6 +50,29 @@ describe('a round of the opening run', () => {
     await run.player.nextRound()
     run.player.draw(20, true)
     expect(Math.floor(run.shownTick)).toBe(10)
+  })
+
+  test('can be paused with messages in flight, and a fault there starts no new branch', async () => {
+    const run = await opening()
+    await drawAt(run, 80)
+    await run.player.nextRound()
+    while (run.shownTick < 81.5) run.player.draw(20, true)
+    run.player.pause()
+    run.player.draw(1000, true)
+    expect(run.shownTick).toBe(82)
+    expect(messagesUnderWay(run)).toHaveLength(12)
+    await run.act({ kind: 'kill', node: 3 })
+    expect(run.store.get().scenario.actions).toEqual([{ at: 82, kind: 'kill', node: 3 }])
+    expect(run.store.get().branches).toHaveLength(1)
+  })
+
+  test('goes on with its next message when that is asked for midway', async () => {
+    const run = await opening()
+    await drawAt(run, 80)
+    await run.player.nextRound()
+    run.player.draw(20, true)
+    await run.player.stepMessage(1)
+    expect(Math.floor(run.player.store.get().cursorTick)).toBe(84)
   })
 })
 
@@ -99,4 +122,34 @@ test('after a kill the caption counts down, and then says who has detected it', 
   )
   await drawAt(run, 160)
   expect(captionOf(run, en).text).toBe('n3 is down. 11 of 11 nodes have detected it.')
+})
+
+test('a pull request with newer entries is not called a merge', async () => {
+  const run = openLocalRun({ nodes: 5, params: { exchange: 'pull' } })
+  await drawAt(run, 80)
+  const captions = []
+  for (let i = 0; i < 10; i++) {
+    await run.player.stepMessage(1)
+    await drawGraph(run)
+    captions.push(captionOf(run, en).text)
+  }
+  expect(captions).toContainEqual(expect.stringMatching(/request: .* newer, but it ignores (it|them)\.$/))
+})
+
+test('a counter that starts again after a restart has not spread', async () => {
+  const run = openLocalRun({ protocol: 'heartbeats', nodes: 6 })
+  await run.act({ at: 200, kind: 'kill', node: 3 })
+  await run.act({ at: 210, kind: 'restart', node: 3 })
+  await drawAt(run, 220)
+  expect(captionOf(run, en).text).toMatch(/^5 of 5 other nodes hold a higher value than n3’s own/)
+})
+
+test('a node that has left, or has yet to join, is not called down', async () => {
+  const run = await opening(5)
+  await run.act({ at: 80, kind: 'leave', node: 3 })
+  await drawAt(run, 90)
+  expect(captionOf(run, en).text).toMatch(/^n3 has left/)
+  await run.act({ at: 200, kind: 'join', node: 5 })
+  await drawAt(run, 90)
+  expect(captionOf(run, en).text).toBe('n5 has not joined yet.')
 })

@@ -127,12 +127,29 @@ function checkRing({ input, ground }, node, now) {
   expect(labels.map(({ text }) => text)).toEqual([now(input.focus).brief])
 }
 
-/** Each entry on a card is one that its message carries, and has a triangle if it is bold. */
+/** A card shows its message's entries, and marks those that are newer than the receiver's. */
 function checkCards({ input, front }, run) {
   for (const [i, { flight }] of input.messages.cards.entries()) {
     const { shapes } = front.groups[i]
     const entries = run.details.contentOf(flight, run.shownTick)
     const labels = labelsOf(shapes).slice(1)
+    const { nodes, stamps } = run.frame
+    const isList = entries.every(({ belief }) => belief === UNKNOWN)
+    const newer = entries.filter(
+      ({ member, stamp }) => member !== flight.to && stamp > stamps[flight.to * nodes + member],
+    )
+    if (labelsOf(shapes).length === 0) {
+      const bars = (ink) => shapes.find((one) => one.shape === 'strokes' && one.ink === ink)?.points ?? []
+      expect(bars('paper').length / 4).toBe(newer.length)
+      expect(bars('line').length / 4).toBe(entries.length - newer.length)
+      continue
+    }
+    const maxLines = input.level === 'table' ? 8 : 4
+    const rows = Math.floor(labels.length / 2)
+    expect(rows).toBe(entries.length <= maxLines ? entries.length : maxLines - 1)
+    const bold = labels.filter(({ text, weight }) => weight > 400 && /^n\d+$/.test(text))
+    if (isList && rows === entries.length)
+      expect(bold.map(({ text }) => text)).toEqual(newer.map(({ member }) => `n${member}`))
     for (let at = 0; at + 1 < labels.length; at += 2) {
       const said = entries
         .filter(({ member }) => `n${member}` === labels[at].text)
