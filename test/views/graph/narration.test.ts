@@ -6,7 +6,7 @@ import { openRun } from '../../../src/run/open.ts'
 import { captionOf } from '../../../src/views/graph/narration.ts'
 import { messagesUnderWay } from '../../../src/views/panel/in-flight.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
-import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { drawAt } from '../../support/open-run.ts'
 
 async function opening(nodes = 12) {
   const run = openRun('', {
@@ -58,7 +58,7 @@ describe('a round of the opening run', () => {
     await run.player.nextRound()
     while (run.shownTick < 81.5) run.player.draw(20, true)
     run.player.pause()
-    run.player.draw(1000, true)
+    for (let frame = 0; frame < 100; frame++) run.player.draw(20, true)
     expect(run.shownTick).toBe(82)
     expect(messagesUnderWay(run)).toHaveLength(12)
     await run.act({ kind: 'kill', node: 3 })
@@ -125,7 +125,8 @@ test('after a kill the caption counts down, and then says who has detected it', 
 })
 
 test('a pull request with newer entries is not called a merge', async () => {
-  const run = openLocalRun({ nodes: 5, params: { exchange: 'pull' } })
+  const run = await opening()
+  await run.load({ nodes: 5, params: { exchange: 'pull' } })
   await drawAt(run, 80)
   const captions = []
   for (let i = 0; i < 10; i++) {
@@ -137,7 +138,8 @@ test('a pull request with newer entries is not called a merge', async () => {
 })
 
 test('a counter that starts again after a restart has not spread', async () => {
-  const run = openLocalRun({ protocol: 'heartbeats', nodes: 6 })
+  const run = await opening()
+  await run.load({ protocol: 'heartbeats', nodes: 6 })
   await run.act({ at: 200, kind: 'kill', node: 3 })
   await run.act({ at: 210, kind: 'restart', node: 3 })
   await drawAt(run, 220)
@@ -149,7 +151,8 @@ test('a node that has left, or has yet to join, is not called down', async () =>
   await run.act({ at: 80, kind: 'leave', node: 3 })
   await drawAt(run, 90)
   expect(captionOf(run, en).text).toMatch(/^n3 has left/)
-  await run.act({ at: 200, kind: 'join', node: 5 })
+  await run.load({ nodes: 6, actions: [{ at: 200, kind: 'join', node: 5, through: 0 }] })
+  run.looks.set({ focus: 5 })
   await drawAt(run, 90)
   expect(captionOf(run, en).text).toBe('n5 has not joined yet.')
 })
