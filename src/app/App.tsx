@@ -38,7 +38,7 @@ export function App({ run }: Props) {
   }
   const [cut, setCut] = useState<Pick<Cutting, 'sideA'> | null>(null)
   const cutting = useMemo(
-    () => cut && { ...cut, divide: (sideA: Cutting['sideA']) => setCut({ sideA }) },
+    () => cut && { ...cut, setSideA: (sideA: Cutting['sideA']) => setCut({ sideA }) },
     [cut],
   )
   const endCut = useCallback(() => setCut(null), [])

@@ -15,7 +15,7 @@ export function togglePlay(run: Run): void {
 
 /** Kills a node that is up, or restarts one that is down. */
 export function killOrRestart(run: Run, node: number): void {
-  void run.strike({ kind: run.frame.up[node] === 1 ? 'kill' : 'restart', node })
+  void run.inject({ kind: run.frame.up[node] === 1 ? 'kill' : 'restart', node })
 }
 
 /** Restarts the scenario with a new node count and no faults. */

@@ -19,7 +19,7 @@ export function clearPlan(run: Run): void {
 /** Handles a presenter's clicker: steps by round or by event, whichever is selected. */
 export function click(run: Run, direction: 1 | -1): void {
   if (run.looks.get().clicker === 'round') void (direction > 0 ? run.player.nextRound() : run.player.step(-1))
-  else void (direction > 0 ? run.player.runToNews() : run.player.backToNews())
+  else void (direction > 0 ? run.player.runToEvent() : run.player.backToEvent())
 }
 
 /** Selects the next faster or slower speed. */

@@ -57,7 +57,7 @@ function launch(program: string, name: string): ShardWorker {
   const thread = new Worker(program, { name, workerData: there, transferList: [there as never] })
   const worker: ShardWorker = {
     onmessage: null,
-    whenThrown: (hear) => thread.on('error', ({ message }) => hear(message)),
+    onFatalError: (hear) => thread.on('error', ({ message }) => hear(message)),
     postMessage: here.postMessage.bind(here),
     terminate: () => void thread.terminate(),
   }

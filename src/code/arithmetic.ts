@@ -21,7 +21,7 @@ export const ARITHMETIC: Readonly<Record<string, Builtin>> = {
 
 function numeric(compute: (args: readonly number[]) => number, max = 1): Builtin {
   return {
-    takes: [1, max],
+    arity: [1, max],
     run: (args, _, at) => sound(compute(args.map((value) => numberIn(value, at))), at),
   }
 }

@@ -57,18 +57,18 @@ export function build(
 function createContext(
   text: string,
   declaration: Declaration,
-  follower: LineListener | null,
+  listener: LineListener | null,
 ): { readonly context: Context; readonly routines: Map<string, Routine> } {
   const routines = new Map<string, Routine>()
-  const given = namesGiven(declaration)
+  const predefined = namesGiven(declaration)
   const isTaken = (name: string): boolean =>
-    given.has(name) || routines.has(name) || Object.hasOwn(BUILTINS, name)
+    predefined.has(name) || routines.has(name) || Object.hasOwn(BUILTINS, name)
   const context: Context = {
     text,
     routines,
-    given,
+    predefined,
     isTaken,
-    follower,
+    listener,
     routine: '',
     machine: createMachine(declaration.messageKinds.map(({ name }) => name)),
     scope: outerScope(isTaken),
@@ -91,7 +91,7 @@ function declareFunction(node: FunctionDeclaration, context: Context, routines: 
   const max = Object.hasOwn(HOOKS, name) ? HOOKS[name as keyof typeof HOOKS] : params.length
   if (params.length > max) fail(id, 'arguments', { name, count: params.length, least: 0, most: max })
   const levels = depthOf(node)
-  routines.set(name, { name, takes: params.length, levels, body: () => 0 })
+  routines.set(name, { name, arity: params.length, levels, body: () => 0 })
 }
 
 /** Compiles a top-level statement. Only variable declarations are allowed. */

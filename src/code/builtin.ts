@@ -5,6 +5,6 @@ import type { Value } from './value.ts'
 /** A built-in function of the teaching language. */
 export interface Builtin {
   /** The minimum and maximum number of arguments. */
-  readonly takes: readonly [number, number]
+  readonly arity: readonly [number, number]
   run(given: readonly Value[], machine: Machine, at: Stretch): Value
 }

@@ -25,43 +25,43 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   ...ARITHMETIC,
   ...LISTS,
   /** The node's wall clock in ms, which can be set or wrong. */
-  now: { takes: [0, 0], run: (_, { env }) => env.clockMs },
+  now: { arity: [0, 0], run: (_, { env }) => env.clockMs },
   /** The node's monotonic clock in ms. */
-  elapsed: { takes: [0, 0], run: (_, { env }) => env.monotonicMs },
+  elapsed: { arity: [0, 0], run: (_, { env }) => env.monotonicMs },
   /** The current tick, which no clock fault affects. */
-  tick: { takes: [0, 0], run: (_, { env }) => env.tick },
+  tick: { arity: [0, 0], run: (_, { env }) => env.tick },
   /** The tick at which the monotonic clock will have advanced by the given ms, at its current rate. */
-  after: { takes: [1, 1], run: ([ms = null], { env }, at) => tickIn(wholeIn(ms, 0, MAX_DELAY_MS, at), env) },
+  after: { arity: [1, 1], run: ([ms = null], { env }, at) => tickIn(wholeIn(ms, 0, MAX_DELAY_MS, at), env) },
   /** The node's current round number. Nodes may start their rounds at different ticks. */
-  round: { takes: [0, 0], run: (_, { env }) => Math.floor(env.nextRoundTick / env.params.ticksPerRound) },
+  round: { arity: [0, 0], run: (_, { env }) => Math.floor(env.nextRoundTick / env.params.ticksPerRound) },
   /** Starts a round immediately. */
   beginRound: {
-    takes: [0, 0],
+    arity: [0, 0],
     run(_, machine) {
       machine.isRoundDue = true
       return null
     },
   },
   /** A generation number above all earlier ones, even if the clock was set back. */
-  newGeneration: { takes: [0, 0], run: (_, { env }) => env.generation() },
+  newGeneration: { arity: [0, 0], run: (_, { env }) => env.generation() },
   copy: {
-    takes: [1, 1],
+    arity: [1, 1],
     run: ([value = null], machine, at) => copyValue(value, at, (entries) => make(machine, entries, at)),
   },
 
   /** `send(to, kind, body, bytes?, transport?)` */
-  send: { takes: [3, 5], run: send },
+  send: { arity: [3, 5], run: send },
 
   /** A uniform integer below a bound. Each purpose has an independent stream. */
   random: {
-    takes: [1, 2],
+    arity: [1, 2],
     run([sides = null, purpose = 'dice'], machine, at) {
       return diceFor(machine, textIn(purpose, at)).below(wholeIn(sides, 1, MAX_RANDOM_BOUND, at))
     },
   },
   /** `count` distinct random entries of a list, or all of them if there are fewer. */
   pick: {
-    takes: [2, 3],
+    arity: [2, 3],
     run([list = null, count = null, purpose = 'dice'], machine, at) {
       const from = listIn(list, at)
       make(machine, from.length, at)

@@ -22,7 +22,7 @@ export function compileCall(node: CallExpression, context: Context): Evaluate {
   const args = node.arguments.map((argument) => context.expression(argument, context))
   const routine = context.routines.get(name)
   if (routine !== undefined) {
-    checkCount(node, name, args.length, routine.takes, routine.takes)
+    checkCount(node, name, args.length, routine.arity, routine.arity)
     return callRoutine(node, routine, args, context)
   }
   const builtin = Object.hasOwn(BUILTINS, name) ? BUILTINS[name] : undefined
@@ -32,7 +32,7 @@ export function compileCall(node: CallExpression, context: Context): Evaluate {
     const meant = calledHere(name) ?? similarName(name, names) ?? ''
     return fail(callee, 'unknown-function', { name, meant })
   }
-  checkCount(node, name, args.length, ...builtin.takes)
+  checkCount(node, name, args.length, ...builtin.arity)
   const { machine } = context
   return (locals) => builtin.run(valuesOf(args, locals), machine, node)
 }
@@ -46,12 +46,12 @@ export function enter(
 ): Value {
   spend(machine, CALL_STEPS, at)
   descend(machine, routine.levels, at)
-  machine.answer = null
+  machine.returnValue = null
   routine.body([...values])
   machine.levels -= routine.levels
-  const { answer } = machine
-  machine.answer = null
-  return answer
+  const { returnValue } = machine
+  machine.returnValue = null
+  return returnValue
 }
 
 function callRoutine(
@@ -60,12 +60,12 @@ function callRoutine(
   args: readonly Evaluate[],
   context: Context,
 ): Evaluate {
-  const { follower, scope, machine, routine: caller } = context
-  if (follower === null) return (locals) => enter(routine, valuesOf(args, locals), context, node)
+  const { listener, scope, machine, routine: caller } = context
+  if (listener === null) return (locals) => enter(routine, valuesOf(args, locals), context, node)
   const names = scope.visible()
   return (locals) => {
     const answer = enter(routine, valuesOf(args, locals), context, node)
-    follower.step({ at: node, machine, routine: caller, names, locals, answer })
+    listener.step({ at: node, machine, routine: caller, names, locals, answer })
     return answer
   }
 }
@@ -78,7 +78,7 @@ function callMethod(node: CallExpression, callee: MemberExpression, context: Con
       name,
       meant: calledHere(name) ?? similarName(name, Object.keys(METHODS)) ?? '',
     })
-  checkCount(node, name, node.arguments.length, ...method.takes)
+  checkCount(node, name, node.arguments.length, ...method.arity)
   const owner = context.expression(callee.object, context)
   const args = node.arguments.map((argument) => context.expression(argument, context))
   const { machine } = context

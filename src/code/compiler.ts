@@ -21,7 +21,7 @@ export const RETURN = 3
 export interface Routine {
   readonly name: string
   /** The number of parameters. */
-  readonly takes: number
+  readonly arity: number
   /** Its syntax depth, which estimates its use of the JavaScript stack. */
   readonly levels: number
   /** Set after all functions are declared, since any may call any other. */
@@ -52,10 +52,10 @@ export interface Context {
   readonly machine: Machine
   readonly routines: ReadonlyMap<string, Routine>
   /** Predefined names: `self`, the parameters and the belief constants. */
-  readonly given: ReadonlyMap<string, (machine: Machine) => Value>
+  readonly predefined: ReadonlyMap<string, (machine: Machine) => Value>
   /** Whether a name is reserved by a function, builtin or predefined name. */
   isTaken(name: string): boolean
-  readonly follower: LineListener | null
+  readonly listener: LineListener | null
   readonly scope: Scope
   /** The enclosing function; empty at the top level. */
   readonly routine: string

@@ -32,10 +32,11 @@ export function followCall(
 ): FollowedInvocation {
   const recording = createRecording(text)
   const compiled = compile(text, base, recording)
-  if (!compiled.ok) return { steps: [], kept: [], isWhole: true, complaint: compiled.complaints[0] ?? null }
+  if (!compiled.ok)
+    return { steps: [], globals: [], isWhole: true, complaint: compiled.complaints[0] ?? null }
   recording.begin(compiled.program.names, state?.globals ?? [])
   const diagnostic = catchDiagnostic(() =>
-    invoke(codeProtocol(compiled.program, base), call, state, { ...env, dice: recording.diceOf(env) }),
+    invoke(codeProtocol(compiled.program, base), call, state, { ...env, dice: recording.recordingRng(env) }),
   )
   return { ...recording.end(), complaint: diagnostic }
 }

@@ -10,7 +10,7 @@ export interface KeptNames {
   /** Returns a timer's value, or Infinity if it is not set. */
   time(globals: readonly Value[], name: string): number
   /** Whether a timer has expired. It fires once and must then be set again. */
-  rings(globals: Value[], name: string, hasExpired: (time: number) => boolean): boolean
+  fires(globals: Value[], name: string, hasExpired: (time: number) => boolean): boolean
   /** @throws if the member list is invalid. */
   members(globals: readonly Value[], env: Env): Members
 }
@@ -28,9 +28,9 @@ export function createKept(program: Program, { beliefs, notes = [] }: Declaratio
     isValid: (entry: number) => boolean,
   ): Table => {
     const table = globals[slotOf(name)] ?? null
-    if (!isTable(table) || table.length !== nodes) return program.refuse(name, 'not-per-member')
+    if (!isTable(table) || table.length !== nodes) return program.failAtGlobal(name, 'not-per-member')
     const wrong = table.find((entry) => !isValid(entry))
-    if (wrong !== undefined) program.refuse(name, 'not-to-be-shown', { value: wrong })
+    if (wrong !== undefined) program.failAtGlobal(name, 'not-to-be-shown', { value: wrong })
     return table
   }
   /** A note is either one number about the node itself or one per member. */
@@ -38,7 +38,7 @@ export function createKept(program: Program, { beliefs, notes = [] }: Declaratio
     const note = globals[slotOf(name)] ?? null
     if (typeof note !== 'number')
       return note === null ? new Int32Array(nodes) : Int32Array.from(tableOf(globals, name, nodes, isInt32))
-    if (!isInt32(note)) program.refuse(name, 'not-to-be-shown', { value: note })
+    if (!isInt32(note)) program.failAtGlobal(name, 'not-to-be-shown', { value: note })
     const values = new Int32Array(nodes)
     values[self] = note
     return values
@@ -50,9 +50,9 @@ export function createKept(program: Program, { beliefs, notes = [] }: Declaratio
       const time = globals[slotOf(name)] ?? Number.POSITIVE_INFINITY
       return typeof time === 'number'
         ? time
-        : program.refuse(name, 'wrong-kind', { found: kindOf(time), wanted: 'number' })
+        : program.failAtGlobal(name, 'wrong-kind', { found: kindOf(time), wanted: 'number' })
     },
-    rings(globals, name, hasExpired) {
+    fires(globals, name, hasExpired) {
       const slot = slotOf(name)
       if (slot < 0 || !hasExpired(this.time(globals, name))) return false
       globals[slot] = Number.POSITIVE_INFINITY

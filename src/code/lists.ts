@@ -12,7 +12,7 @@ const HALVINGS = 15
 export const LISTS: Readonly<Record<string, Builtin>> = {
   /** The integers from 0 to `count − 1`. */
   range: {
-    takes: [1, 1],
+    arity: [1, 1],
     run([count = null], machine, at) {
       const length = wholeIn(count, 0, Number.MAX_SAFE_INTEGER, at)
       make(machine, length, at)
@@ -23,7 +23,7 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
   },
   /** A table with the same number for each member. */
   perMember: {
-    takes: [1, 1],
+    arity: [1, 1],
     run([value = null], machine, at) {
       make(machine, machine.env.nodes, at)
       return new Float64Array(machine.env.nodes).fill(numberIn(value, at))
@@ -31,7 +31,7 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
   },
   /** Concatenates two tables. */
   join: {
-    takes: [2, 2],
+    arity: [2, 2],
     run([one = null, other = null], machine, at) {
       const [first, second] = [tableIn(one, at), tableIn(other, at)]
       make(machine, first.length + second.length, at)
@@ -41,10 +41,10 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
       return joined
     },
   },
-  mean: { takes: [1, 1], run: ([list = null], machine, at) => meanOf(list, machine, at) },
+  mean: { arity: [1, 1], run: ([list = null], machine, at) => meanOf(list, machine, at) },
   /** The standard deviation. */
   deviation: {
-    takes: [1, 1],
+    arity: [1, 1],
     run([list = null], machine, at) {
       const mean = meanOf(list, machine, at)
       const square = meanOf(list, machine, at, (one) => one * one)
@@ -54,7 +54,7 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
   },
   /** The indexes at which a list holds a value; for a per-member table, the members. */
   having: {
-    takes: [2, 2],
+    arity: [2, 2],
     run([list = null, value = null], machine, at) {
       const entries = isTable(list) ? list : listIn(list, at)
       make(machine, entries.length, at)
@@ -65,7 +65,7 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
   },
   /** Sorts records by a numeric field, stably. */
   sorted: {
-    takes: [2, 2],
+    arity: [2, 2],
     run([list = null, field = null], machine, at) {
       const from = listIn(list, at)
       const name = textIn(field, at)

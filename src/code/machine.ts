@@ -22,7 +22,7 @@ export interface Machine {
   /** The current stack depth, in syntax levels. */
   levels: number
   /** The return value of the last function to finish. */
-  answer: Value
+  returnValue: Value
 }
 
 /** Creates a machine. `resetMachine` prepares it for each call. */
@@ -35,7 +35,7 @@ export function createMachine(kinds: readonly string[]): Machine {
     isRoundDue: false,
     fuel: 0,
     levels: 0,
-    answer: null,
+    returnValue: null,
     // Replaced before anything runs.
     env: {} as Env,
   }
@@ -49,7 +49,7 @@ export function begin(machine: Machine, globals: Value[], env: Env): void {
     isRoundDue: false,
     fuel: fuelFor(env.nodes),
     levels: 0,
-    answer: null,
+    returnValue: null,
     outgoing: [],
   })
   machine.streams.clear()

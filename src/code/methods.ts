@@ -7,22 +7,22 @@ import type { Value } from './value.ts'
 
 interface Method {
   /** The minimum and maximum number of arguments. */
-  readonly takes: readonly [number, number]
+  readonly arity: readonly [number, number]
   run(list: Value[], args: readonly Value[], machine: Machine, at: Stretch): Value
 }
 
 export const METHODS: Readonly<Record<string, Method>> = {
   push: {
-    takes: [1, 1],
+    arity: [1, 1],
     run(list, [value = null], machine, at) {
       if (list.length >= LONGEST_LIST) fail(at, 'too-large', { what: 'list', maximum: LONGEST_LIST })
       make(machine, 0, at)
       return list.push(value)
     },
   },
-  pop: { takes: [0, 0], run: (list, _, __, at) => taken(list, list.pop(), at) },
+  pop: { arity: [0, 0], run: (list, _, __, at) => taken(list, list.pop(), at) },
   shift: {
-    takes: [0, 0],
+    arity: [0, 0],
     run(list, _, machine, at) {
       spend(machine, list.length, at)
       return taken(list, list.shift(), at)
@@ -30,7 +30,7 @@ export const METHODS: Readonly<Record<string, Method>> = {
   },
   /** Like JavaScript's, but inserts at most one value. */
   splice: {
-    takes: [2, 3],
+    arity: [2, 3],
     run(list, [from = null, count = null, ...others], machine, at) {
       const place = wholeIn(from, 0, list.length, at)
       const taken = wholeIn(count, 0, LONGEST_LIST, at)
@@ -40,7 +40,7 @@ export const METHODS: Readonly<Record<string, Method>> = {
     },
   },
   concat: {
-    takes: [1, 1],
+    arity: [1, 1],
     run(list, [other = null], machine, at) {
       const more = listIn(other, at)
       make(machine, list.length + more.length, at)
@@ -48,14 +48,14 @@ export const METHODS: Readonly<Record<string, Method>> = {
     },
   },
   includes: {
-    takes: [1, 1],
+    arity: [1, 1],
     run(list, [value = null], machine, at) {
       spend(machine, list.length, at)
       return list.includes(value)
     },
   },
   indexOf: {
-    takes: [1, 1],
+    arity: [1, 1],
     run(list, [value = null], machine, at) {
       spend(machine, list.length, at)
       return list.indexOf(value)

@@ -6,7 +6,7 @@ import { fail } from './failure.ts'
 import { similarName } from './similar.ts'
 import type { Value } from './value.ts'
 
-export function readName(node: Identifier, { scope, given, machine, routines }: Context): Evaluate {
+export function readName(node: Identifier, { scope, predefined, machine, routines }: Context): Evaluate {
   const { name } = node
   const binding = scope.find(name)
   if (binding !== undefined) {
@@ -15,11 +15,11 @@ export function readName(node: Identifier, { scope, given, machine, routines }: 
     if (isGlobal) return () => machine.globals[slot] ?? null
     return (locals) => locals[slot] as Value
   }
-  const read = given.get(name)
+  const read = predefined.get(name)
   if (read !== undefined) return () => read(machine)
   if (routines.has(name)) return fail(node, 'not-in-language')
   return fail(node, 'unknown-name', {
     name,
-    meant: calledHere(name) ?? similarName(name, [...scope.names(), ...given.keys()]) ?? '',
+    meant: calledHere(name) ?? similarName(name, [...scope.names(), ...predefined.keys()]) ?? '',
   })
 }

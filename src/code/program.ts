@@ -18,9 +18,9 @@ export interface Program {
   readonly names: readonly string[]
   has(hook: Hook): boolean
   /** Returns a hook's number of parameters, or 0 if it is not defined. */
-  takes(hook: Hook): number
+  arity(hook: Hook): number
   /** Ends the program with an error at the declaration of a global. */
-  refuse(name: string, code: ComplaintCode, values?: Complaint['values']): never
+  failAtGlobal(name: string, code: ComplaintCode, values?: Complaint['values']): never
   /** Initialises the globals. If the program fails, throws an error that `unpackDiagnostic` can decode. */
   begin(env: Env): CallOutcome
   /** Calls a hook if it is defined, mutating `globals`. Throws like `begin`. */
@@ -69,8 +69,8 @@ export function compile(
     text,
     names: built.globals.map(({ name }) => name),
     has: (hook) => routines.has(hook),
-    takes: (hook) => routines.get(hook)?.takes ?? 0,
-    refuse(name, code, values) {
+    arity: (hook) => routines.get(hook)?.arity ?? 0,
+    failAtGlobal(name, code, values) {
       const at = built.globals.find((binding) => binding.name === name)?.at ?? WHOLE
       return end(new Failure(at, code, { name, ...values }))
     },
@@ -87,7 +87,7 @@ export function compile(
         const given = values.map((value) =>
           copyValue(value, WHOLE, (entries) => make(machine, entries, WHOLE)),
         )
-        if (routine) enter(routine, given.slice(0, routine.takes), context, WHOLE)
+        if (routine) enter(routine, given.slice(0, routine.arity), context, WHOLE)
       }),
   }
   return { ok: true, program }

@@ -31,8 +31,8 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
     onTick(state, env) {
       const begins = env.tick >= state.roundTick
       if (begins) state.roundTick = NEVER
-      const alarmed = special.rings(state.globals, SHOWN.alarm, (ms) => env.clockMs > ms)
-      const timed = special.rings(state.globals, SHOWN.timer, (ms) => env.monotonicMs > ms)
+      const alarmed = special.fires(state.globals, SHOWN.alarm, (ms) => env.clockMs > ms)
+      const timed = special.fires(state.globals, SHOWN.timer, (ms) => env.monotonicMs > ms)
       const outgoing = [
         // A wake-up that the node did not request means that its clock was set, so it rechecks its alarm.
         ...(alarmed || !(timed || begins) ? call('onAlarm', [], state, env) : []),
@@ -40,7 +40,7 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
         ...(begins ? call('onRound', [], state, env) : []),
       ]
       // Checked last, because the round may have handled the work and moved `wake`.
-      const isDue = special.rings(state.globals, SHOWN.wake, (tick) => env.tick >= tick)
+      const isDue = special.fires(state.globals, SHOWN.wake, (tick) => env.tick >= tick)
       if (isDue || !(alarmed || timed || begins)) outgoing.push(...call('onWake', [], state, env))
       // A node wakes at most once per tick.
       state.roundTick = state.roundTick <= env.tick ? env.tick + 1 : state.roundTick
@@ -55,7 +55,7 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
 
     ...(has('resume') && {
       resume(memory: CodeState, env: Env) {
-        if (program.takes('resume') > 0) {
+        if (program.arity('resume') > 0) {
           const last = program.names.map((name, slot) => [name, memory.globals[slot]])
           return open('resume', [Object.fromEntries(last)], begin(env), env)
         }

@@ -19,7 +19,7 @@ export interface LineStep extends Stretch {
   readonly caller: number
   /** The local and global variables before the line runs. */
   readonly locals: readonly Named[]
-  readonly kept: readonly Named[]
+  readonly globals: readonly Named[]
   /** The return value, if the line is continuing after a call. */
   readonly answer?: Value
   /** The line's changes to the globals. */
@@ -44,7 +44,7 @@ export interface Throw {
 export interface Recorded {
   readonly steps: readonly LineStep[]
   /** The globals at the end. */
-  readonly kept: readonly Named[]
+  readonly globals: readonly Named[]
   /** False if the call was very long and only its first steps were recorded. */
   readonly isWhole: boolean
 }
@@ -53,7 +53,7 @@ export interface LineRecorder extends LineListener {
   /** Starts recording from these globals. */
   begin(names: readonly string[], globals: readonly Value[]): void
   /** Wraps the node's RNG so that its draws are recorded. */
-  diceOf(env: Env): Env['dice']
+  recordingRng(env: Env): Env['dice']
   end(): Recorded
 }
 
@@ -91,7 +91,7 @@ export function createRecording(text: string): LineRecorder {
     dice = []
     open = null
   }
-  const named = (): LineStep['kept'] =>
+  const named = (): LineStep['globals'] =>
     names.flatMap((name, slot) => {
       const value = kept[slot]
       return value === undefined ? [] : [{ name, value }]
@@ -124,7 +124,7 @@ export function createRecording(text: string): LineRecorder {
         routine,
         caller,
         locals: localsOf(moment),
-        kept: named(),
+        globals: named(),
         ...(answer !== undefined && { answer: refresh(undefined, answer) as Value }),
         changes: [],
         dice: [],
@@ -132,7 +132,7 @@ export function createRecording(text: string): LineRecorder {
       }
       open = { moment, step, outgoing: machine.outgoing, sent: machine.outgoing.length }
     },
-    diceOf: (env) => (purpose) => {
+    recordingRng: (env) => (purpose) => {
       const { below, next } = env.dice(purpose)
       const note = (sides: number, result: number): number => {
         dice.push({ purpose, sides, result })
@@ -142,7 +142,7 @@ export function createRecording(text: string): LineRecorder {
     },
     end() {
       close()
-      return { steps, kept: named(), isWhole: steps.length < MOST_STEPS }
+      return { steps, globals: named(), isWhole: steps.length < MOST_STEPS }
     },
   }
 }

@@ -89,7 +89,7 @@ function compileReturn(node: ReturnStatement, context: Context): Act {
   const { machine } = context
   const value: Evaluate = node.argument ? context.expression(node.argument, context) : () => null
   return line(node, context, () => (locals) => {
-    machine.answer = value(locals)
+    machine.returnValue = value(locals)
     return RETURN
   })
 }
@@ -191,14 +191,14 @@ function line(node: AnyNode, context: Context, compile: () => Act): Act {
 
 /** Returns the fuel charge and listener call that precede a line, or each test of a loop. */
 function head(parts: readonly AnyNode[], context: Context): (locals: Locals) => void {
-  const { machine, follower, routine, scope } = context
+  const { machine, listener, routine, scope } = context
   const steps = parts.reduce((sum, part) => sum + countNodes(part), 0)
   const at = { start: parts[0]?.start ?? 0, end: parts.at(-1)?.end ?? 0 }
-  if (follower === null) return () => spend(machine, steps, at)
+  if (listener === null) return () => spend(machine, steps, at)
   const names = scope.visible()
   return (locals) => {
     spend(machine, steps, at)
-    follower.step({ at, machine, routine, names, locals })
+    listener.step({ at, machine, routine, names, locals })
   }
 }
 

@@ -20,8 +20,8 @@ export interface ClockTurn {
 }
 
 /** Returns the process and message events, in action order. */
-export function incidentsOf({ spans }: Plan): readonly Incident[] {
-  return spans.flatMap(({ action, fault }): readonly Incident[] => {
+export function incidentsOf({ activeFaults }: Plan): readonly Incident[] {
+  return activeFaults.flatMap(({ action, fault }): readonly Incident[] => {
     const { at, kind } = action
     if (fault.question === 'life') return [{ at, kind, change: fault.change(action), touch: null }]
     if (fault.question === 'flight') return [{ at, kind, change: null, touch: fault.touch(action) }]
@@ -30,13 +30,13 @@ export function incidentsOf({ spans }: Plan): readonly Incident[] {
 }
 
 /** Returns the clock changes, in tick order. */
-export function clockTurnsOf({ spans }: Plan): readonly ClockTurn[] {
-  return spans.flatMap(changesOf).sort((a, b) => a.at - b.at)
+export function clockTurnsOf({ activeFaults }: Plan): readonly ClockTurn[] {
+  return activeFaults.flatMap(changesOf).sort((a, b) => a.at - b.at)
 }
 
 /** Returns the tick at which a node that is frozen at `tick` resumes by itself, or NEVER. */
-export function thawTick({ spans }: Plan, node: number, tick: number): number {
-  const last = spans.findLast((span) => span.from < tick && isFreezeOf(span, node))
+export function thawTick({ activeFaults }: Plan, node: number, tick: number): number {
+  const last = activeFaults.findLast((span) => span.from < tick && isFreezeOf(span, node))
   return last ? endOf(last.action, last.fault) : NEVER
 }
 

@@ -6,8 +6,8 @@ import type { Span } from './span.ts'
 /** In ticks. */
 export interface LatencyBounds {
   /** At least 1, since no message arrives in the tick in which it was sent. */
-  readonly least: number
-  readonly most: number
+  readonly min: number
+  readonly max: number
 }
 
 /**
@@ -36,5 +36,5 @@ export function latencyBounds({ params }: Scenario, spans: readonly Span[]): Lat
       min = Math.min(min, fault.least(action))
       max = Math.max(max, fault.most(action, baseMax))
     }
-  return { least: Math.max(1, min), most: max }
+  return { min: Math.max(1, min), max }
 }

@@ -17,7 +17,7 @@ export interface NodeClock {
    */
   latest(tick: number): number
   /** Returns the first tick after `tick` at which a clock fault starts or ends, or NEVER. */
-  nextTurn(tick: number): number
+  nextChange(tick: number): number
 }
 
 /** Creates a node's wall clock from the scenario's faults. */
@@ -31,7 +31,7 @@ export function createNodeClock(spans: readonly Span[], node: number, pace: Pace
       at: (tick) => clockAt(tick, pace),
       tickAfter: (ms) => firstTickAfter(ms, pace),
       latest: (tick) => clockAt(tick, pace),
-      nextTurn: () => NEVER,
+      nextChange: () => NEVER,
     }
   const changes = [...new Set(clockFaults.flatMap(({ from, until }) => [from, until]))].sort((a, b) => a - b)
 
@@ -69,6 +69,6 @@ export function createNodeClock(spans: readonly Span[], node: number, pace: Pace
       }
       return high
     },
-    nextTurn: (tick) => changes.find((change) => change > tick) ?? NEVER,
+    nextChange: (tick) => changes.find((change) => change > tick) ?? NEVER,
   }
 }

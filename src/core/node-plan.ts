@@ -8,7 +8,7 @@ import type { Stride } from './stride.ts'
 export interface NodePlan {
   readonly clock: NodeClock
   readonly monotonic: MonotonicClock
-  readonly stride: Stride | null
+  readonly slowdown: Stride | null
   readonly network: Network
   /** The node's initial contacts: the first few other nodes that are present from the start. */
   readonly seeds: readonly number[]
@@ -18,12 +18,12 @@ export interface NodePlan {
 
 /** Returns the node's part of the schedule. */
 export function nodePlanOf(schedule: Plan, node: number): NodePlan {
-  const { scenario, spans, absent } = schedule
+  const { scenario, activeFaults, absent } = schedule
   return {
     clock: schedule.clockOf(node),
     monotonic: schedule.monotonicOf(node),
-    stride: schedule.strideOf(node),
-    network: createNetwork(scenario, spans),
+    slowdown: schedule.slowdownOf(node),
+    network: createNetwork(scenario, activeFaults),
     seeds: seedsOf(schedule, node),
     absent,
   }

@@ -16,9 +16,9 @@ export interface Plan {
   readonly scenario: Scenario
   /** The fault registry. */
   readonly faults: readonly Fault[]
-  readonly pace: Pace
+  readonly timeBase: Pace
   /** Every action with its start and end, in action order. */
-  readonly spans: readonly Span[]
+  readonly activeFaults: readonly Span[]
   /** The nodes that are absent at the start. */
   readonly absent: ReadonlySet<number>
   /** Latency bounds, not counting actions on single messages. */
@@ -30,7 +30,7 @@ export interface Plan {
   /** Returns the node's monotonic clock. */
   monotonicOf(node: number): MonotonicClock
   /** Returns the node's slowdown, or null if it is never slow. */
-  strideOf(node: number): Stride | null
+  slowdownOf(node: number): Stride | null
 }
 
 const MOST_FLIGHT_ROUNDS = 256
@@ -49,42 +49,42 @@ export function planOf(scenario: Scenario, faults: readonly Fault[]): Plan {
 
 function createSchedule(scenario: Scenario, faults: readonly Fault[]): Plan {
   const { params, actions } = scenario
-  const pace: Pace = params
-  const spans = spansOf(actions, faults)
+  const timeBase: Pace = params
+  const activeFaults = spansOf(actions, faults)
   const absent = absentNodes(actions, faults)
-  const latency = latencyBounds(scenario, spans)
+  const latency = latencyBounds(scenario, activeFaults)
   const clocks: NodeClock[] = []
   const monotonics: MonotonicClock[] = []
   // Nodes without clock faults share one clock object, which is faster to read than thousands.
   const faultyNodes = new Set(
-    spans.map(({ fault, action }) => (fault.question === 'clock' ? fault.node(action) : NOBODY)),
+    activeFaults.map(({ fault, action }) => (fault.question === 'clock' ? fault.node(action) : NOBODY)),
   )
   const clockOwner = (node: number): number => (faultyNodes.has(node) ? node : NOBODY)
   const clockOf = (node: number): NodeClock => {
     const slot = clockOwner(node) + 1
-    clocks[slot] ??= createNodeClock(spans, node, pace)
+    clocks[slot] ??= createNodeClock(activeFaults, node, timeBase)
     return clocks[slot]
   }
   const monotonicOf = (node: number): MonotonicClock => {
     const slot = clockOwner(node) + 1
-    monotonics[slot] ??= createMonotonicClock(spans, node, pace)
+    monotonics[slot] ??= createMonotonicClock(activeFaults, node, timeBase)
     return monotonics[slot]
   }
-  const strideOf = (node: number): Stride | null => createStride(spans, node)
+  const slowdownOf = (node: number): Stride | null => createStride(activeFaults, node)
   return {
     scenario,
     faults,
-    pace,
-    spans,
+    timeBase,
+    activeFaults,
     absent,
     latency,
     flightRounds: Math.min(
       MOST_FLIGHT_ROUNDS,
-      1 + Math.ceil((latency.most + ticksAdded(spans)) / pace.ticksPerRound),
+      1 + Math.ceil((latency.max + ticksAdded(activeFaults)) / timeBase.ticksPerRound),
     ),
     clockOf,
     monotonicOf,
-    strideOf,
+    slowdownOf,
   }
 }
 

@@ -176,9 +176,9 @@ export interface Env<Settings = ScenarioParams> {
   /** The member that the process claims to be. */
   readonly self: number
   /** The node that the process runs on. Differs from `self` only in a name conflict. */
-  readonly place: number
+  readonly nodeIndex: number
   /** The node whose address the process advertises, normally its own. */
-  readonly postedAt: number
+  readonly advertisedNode: number
   /** How many member indexes there are; lists have this length. */
   readonly nodes: number
   /** The node's initial contacts. */

@@ -83,7 +83,7 @@ export interface ActionContext {
   /** The default for `at`. */
   readonly now?: number
   /** The maximum cluster size, if the action may add a node. */
-  readonly mostNodes?: number
+  readonly maxNodes?: number
 }
 
 /** Validates one action. Its target is required; other fields have defaults. */
@@ -177,11 +177,11 @@ function isTargetField(field: Parameter): boolean {
 function boundField(
   field: Parameter,
   { newcomer }: Fault,
-  { nodes, mostNodes = 0 }: ActionContext,
+  { nodes, maxNodes = 0 }: ActionContext,
 ): Parameter {
   if (field.kind === 'members') return { ...field, nodes }
   if (field.kind !== 'number' || field.unit !== 'member') return field
-  const isNew = field.name === newcomer && nodes < mostNodes
+  const isNew = field.name === newcomer && nodes < maxNodes
   return { ...field, minimum: 0, maximum: isNew ? nodes : nodes - 1 }
 }
 

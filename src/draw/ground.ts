@@ -10,7 +10,7 @@ export interface Ground {
   /** In device pixels. */
   resize(width: number, height: number): void
   /** Forces the next `paint` to redraw, even if the scene is the same. */
-  forget(): void
+  invalidate(): void
   /** Returns the canvas, repainted only if the scene has changed. */
   paint(scene: Scene, palette: Palette, scale: number): HTMLCanvasElement
 }
@@ -25,7 +25,7 @@ export function createGround(): Ground {
       canvas.height = height
       painted = null
     },
-    forget() {
+    invalidate() {
       painted = null
     },
     paint(scene, palette, scale) {

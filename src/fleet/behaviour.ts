@@ -16,7 +16,7 @@ import type { FleetRegistry } from './registry.ts'
 export function behaviourOf(
   scenario: Scenario,
   node: number,
-  registry: Pick<FleetRegistry, 'protocols' | 'tell'>,
+  registry: Pick<FleetRegistry, 'protocols' | 'compile'>,
   // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own opaque state.
 ): Protocol<any> {
   const text = textOf(scenario, node)
@@ -24,8 +24,8 @@ export function behaviourOf(
     const protocol = findProtocol(scenario, registry)
     return scenario.code ? amongTexts(protocol) : protocol
   }
-  if (registry.tell === undefined) throw new Error('nobody here knows the language of the text')
-  return registry.tell(text, declarationIn(scenario, registry))
+  if (registry.compile === undefined) throw new Error('nobody here knows the language of the text')
+  return registry.compile(text, declarationIn(scenario, registry))
 }
 
 /** Whether handling a message can send one. Always true with a script, whose behaviour is unknown. */

@@ -100,7 +100,7 @@ function flippedAt(
   { faults }: FleetRegistry,
 ): Message[] {
   const flipped: Message[] = []
-  for (const { fault, action } of planOf(scenario, faults).spans) {
+  for (const { fault, action } of planOf(scenario, faults).activeFaults) {
     const touch = fault.question === 'flight' && action.at === tick ? fault.touch(action) : null
     if (touch?.does !== 'flip') continue
     const inFlight = [...fleet.hosts.flatMap((host) => host?.snapshot().inbox ?? []), ...flipped]

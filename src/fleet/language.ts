@@ -9,5 +9,5 @@ import type { FleetRegistry } from './registry.ts'
 export async function withLanguage(scenario: Scenario, registry: FleetRegistry): Promise<FleetRegistry> {
   if (!scenario.code) return registry
   const { tell } = await import('../code/told.ts')
-  return { ...registry, tell }
+  return { ...registry, compile: tell }
 }

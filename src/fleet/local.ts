@@ -66,7 +66,7 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
       const message = String(error)
       if (unpackComplaint(message) === null) throw error
       crashes.push({ nodes: [node], tick: conductor.now, message, recurs: true })
-      conductor.lose([node])
+      conductor.markCrashed([node])
       shard.end(node)
       memories[node] = memory
       return null

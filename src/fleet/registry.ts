@@ -12,7 +12,7 @@ export interface FleetRegistry extends Registry {
    * Compiles a script into a protocol, on top of the protocol that it implements or modifies. Without it,
    * scripts cannot run.
    */
-  readonly tell?: typeof tell
+  readonly compile?: typeof tell
 }
 
 /** The registry for the traced engine on one thread. */
@@ -20,7 +20,7 @@ export const LOCAL_REGISTRY: FleetRegistry = {
   protocols: PROTOCOLS,
   faults: FAULTS,
   maximumNodes: 4096,
-  tell,
+  compile: tell,
 }
 
 /** The registry for large clusters, with as many nodes as a trace event can address. */

@@ -39,7 +39,7 @@ export function createWorkerFleet(scenario: Scenario, listener: FleetListener, s
       post(make(call))
     })
   const end = (): void => {
-    watchdog.rest()
+    watchdog.stop()
     removeEventListener('pagehide', end)
     worker.terminate()
   }

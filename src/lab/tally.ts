@@ -12,9 +12,9 @@ export interface Tally {
   /** How often an observer declared a listed member dead or removed it. */
   readonly deaths: number
   /** How often a member became suspected by at least one node: the alarms that an operator sees. */
-  readonly doubted: number
+  readonly suspected: number
   /** How often a member became dead or removed for at least one node. */
-  readonly buried: number
+  readonly declaredDead: number
 }
 
 export interface Counter {
@@ -31,8 +31,8 @@ const ZERO_TALLY: Tally = {
   receivedBytes: 0,
   alarms: 0,
   deaths: 0,
-  doubted: 0,
-  buried: 0,
+  suspected: 0,
+  declaredDead: 0,
 }
 
 /**
@@ -54,8 +54,9 @@ export function createCounter(nodes: number, since: number): Counter {
         previous[subject] = to
         if (from === LIVE && isDoubt(to)) tally.alarms++
         if (from !== UNKNOWN && !isGivenUp(from) && isGivenUp(to)) tally.deaths++
-        if (isDoubt(from) !== isDoubt(to)) tally.doubted += adjustCount(suspecters, subject, isDoubt(to))
-        if (isGivenUp(from) !== isGivenUp(to)) tally.buried += adjustCount(declarers, subject, isGivenUp(to))
+        if (isDoubt(from) !== isDoubt(to)) tally.suspected += adjustCount(suspecters, subject, isDoubt(to))
+        if (isGivenUp(from) !== isGivenUp(to))
+          tally.declaredDead += adjustCount(declarers, subject, isGivenUp(to))
       }
     }
     return {

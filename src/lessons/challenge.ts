@@ -12,7 +12,7 @@ export interface Challenge extends Experiment {
   /** Returns the goal's tick, or null while the run is not heading towards it. */
   goal(played: Played): Goal | null
   /** Parameters of a control run, in which the same actions must not reach the goal. */
-  readonly rival?: Readonly<Record<string, boolean | number | string>>
+  readonly controlParams?: Readonly<Record<string, boolean | number | string>>
   /** Progress figures, for the placeholders in the challenge's text. */
   figures?(played: Played): Figures
 }

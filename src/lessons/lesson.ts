@@ -42,18 +42,18 @@ export interface Question extends Experiment {
   /** Returns the actual answer as of `tick`, encoded for the question's form. */
   answer(played: Played, tick: number): Answer
   /** Whether a partial answer can be shown while the run is still playing. */
-  readonly grows?: boolean
+  readonly showsPartialAnswer?: boolean
   /** Returns the values for the placeholders in the text. */
   figures(played: Played, tick: number): Figures
   /** Returns the node to select when the answer is revealed. */
-  marks?(played: Played, tick: number): number | null
+  markedNode?(played: Played, tick: number): number | null
   /** What the lesson claims about any run. Tests check it against a hundred seeds. */
   readonly claim: Claim
 }
 
 export interface Claim {
   /** The minimum number of seeds, out of a hundred, for which the claim holds. */
-  readonly ofHundred: number
+  readonly minPercent: number
   holds(answer: Answer, figures: Figures): boolean
 }
 

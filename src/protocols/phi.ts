@@ -95,7 +95,7 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
 
   resume(memory, env) {
     // The downtime does not count as anyone's silence.
-    const awayMs = env.monotonicMs - memory.lookedMs
+    const awayMs = env.monotonicMs - memory.checkedMs
     for (const arrivals of memory.arrivals) if (arrivals.lastMs !== null) arrivals.lastMs += awayMs
     for (const times of [memory.goneMs, memory.removedMs])
       times.forEach((ms, member) => {
@@ -106,7 +106,7 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
     beliefs[env.self] = LIVE
     stamps[env.self] = Math.max(env.generation(), stamps[env.self] as number)
     const roundTick = env.nextRoundTick
-    Object.assign(memory, { lookedMs: env.monotonicMs, stoppedMs: Number.NEGATIVE_INFINITY, roundTick })
+    Object.assign(memory, { checkedMs: env.monotonicMs, pausedMs: Number.NEGATIVE_INFINITY, roundTick })
     scheduleWake(memory)
     return memory
   },

@@ -87,7 +87,7 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
       outgoing.push(...pingSomebody(state, env))
     }
     outgoing.push(...lookAfterLinks(state, env))
-    Object.assign(state, { isBehind: false, lookedMs: env.clockMs })
+    Object.assign(state, { isBehind: false, cronMs: env.clockMs })
     scheduleWake(state, env.tick + lookTicks(env))
     return outgoing
   },
@@ -168,9 +168,9 @@ function processGossipEntry(
   return hearReport(state, member, by, fails, env)
 }
 
-function isLate({ lookedMs }: RedisState, env: RedisEnv): boolean {
+function isLate({ cronMs }: RedisState, env: RedisEnv): boolean {
   const { roundMs, ticksPerRound } = env.params
-  return env.clockMs - lookedMs > (2 * lookTicks(env) * roundMs) / ticksPerRound
+  return env.clockMs - cronMs > (2 * lookTicks(env) * roundMs) / ticksPerRound
 }
 
 function scheduleWake(state: RedisState, tick: number): void {

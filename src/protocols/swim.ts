@@ -236,8 +236,9 @@ function handleMessage(
 }
 
 /** Drops messages to oneself, which occur when two members share an address. Such a ping gets no ack. */
-function toOthers(outgoing: readonly Outgoing[], { place }: Env): readonly Outgoing[] {
-  for (const { to } of outgoing) if (to === place) return outgoing.filter((other) => other.to !== place)
+function toOthers(outgoing: readonly Outgoing[], { nodeIndex }: Env): readonly Outgoing[] {
+  for (const { to } of outgoing)
+    if (to === nodeIndex) return outgoing.filter((other) => other.to !== nodeIndex)
   return outgoing
 }
 
@@ -286,7 +287,7 @@ function scheduleWake(state: SwimState, settings: SwimSettings, env: Env): void 
   if (probe !== null) first = Math.min(first, probe.timeoutTick, probe.endTick)
   for (const { nackTick } of relays) first = Math.min(first, nackTick)
   if (settings.pushPullMs > 0) first = Math.min(first, state.pushPullTick)
-  if (settings.gossipIntervalMs > 0 && queue.news.length > 0) {
+  if (settings.gossipIntervalMs > 0 && queue.updates.length > 0) {
     // The ticker was not advanced while the queue was empty.
     state.gossipTick = strikeFrom(state.gossipTick, ticksOf(settings.gossipIntervalMs, env), env.tick)
     first = Math.min(first, state.gossipTick)

@@ -21,7 +21,7 @@ export interface Acting {
   undo(): Promise<void>
 }
 
-export function createActing({ registry, store, looks, recorder, screen, refuse }: RunParts): Acting {
+export function createActing({ registry, store, looks, recorder, switcher, reportError }: RunParts): Acting {
   const { cursor } = recorder
   /**
    * Switches to another scenario. If the old one was already viewed past the change, it is kept as a branch.
@@ -31,7 +31,7 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
     const tick = firstDifference(scenario, next, registry.faults)
     if (tick === null) return
     const { seenTick, shownTick } = cursor
-    let branches = screen.savedBranches()
+    let branches = switcher.savedBranches()
     let now = { ...(branches[branch] as Branch), scenario: next }
     let seen = seenTick
     if (tick < seenTick) {
@@ -56,13 +56,13 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
     async perform(edits) {
       const { scenario, branches } = store.get()
       const edited = withEdits(scenario, edits, cursor.nowTick, registry)
-      if (!edited.ok) return refuse(edited)
+      if (!edited.ok) return reportError(edited)
       const capacity = roomFor(branches)
-      if (!capacity.ok) return refuse(capacity)
+      if (!capacity.ok) return reportError(capacity)
       const { added, scenario: after } = edited.value
       const change = changeOf(edits, added)
       if (change) {
-        screen.remember(change)
+        switcher.pushUndo(change)
         const comparison = comparisonIn(looks.get().twin)
         if (comparison)
           looks.set({ twin: afterRevision(comparison, { before: scenario, after, edits, added }, registry) })
@@ -72,7 +72,7 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
       return good(added)
     },
     compare(twin) {
-      screen.remember(null)
+      switcher.pushUndo(null)
       looks.set({ twin })
     },
     async undo() {
@@ -86,11 +86,11 @@ export function createActing({ registry, store, looks, recorder, screen, refuse 
         return
       }
       if (step.branch !== branch || step.change === null) {
-        await screen.choose(step.branch)
+        await switcher.switchTo(step.branch)
         store.set({ history: withoutLast(history, branch, branch) })
         return
       }
-      if (!refuse(roomFor(branches)).ok) return
+      if (!reportError(roomFor(branches)).ok) return
       const { kind, action } = step.change
       await switchScenario(step.scenario, { action, kind: kind === 'act' ? 'removal' : 'edit' })
       store.set({ history: withoutLast(history, branch, store.get().branch) })

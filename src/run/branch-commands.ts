@@ -12,7 +12,7 @@ export interface BranchCommands {
   /** Returns to the branch that the last reset or load replaced. */
   restore(): Promise<void>
   /** Switches to a branch, at the position where it was left. */
-  choose(branch: number): Promise<void>
+  switchBranch(branch: number): Promise<void>
   /**
    * Keeps only the first `branches` branches and `steps` undo steps. The current branch must be among them.
    */
@@ -23,33 +23,33 @@ export interface BranchCommands {
 
 /** Creates the commands. Loading and switching cancel any long seek in progress. */
 export function createBranchCommands(parts: RunParts): BranchCommands {
-  const { registry, store, recorder, screen, refuse } = parts
+  const { registry, store, recorder, switcher, reportError } = parts
   const enqueue = <T>(work: () => Promise<T>): Promise<T> => {
-    recorder.cursor.breakOff()
-    return parts.inTurn(work)
+    recorder.cursor.cancelSeek()
+    return parts.enqueue(work)
   }
   return {
     load(raw) {
-      const read = refuse(readScenario(raw, registry))
+      const read = reportError(readScenario(raw, registry))
       if (!read.ok) return Promise.resolve(read)
-      return enqueue(async () => refuse(await screen.openScenario(read.value)))
+      return enqueue(async () => reportError(await switcher.openScenario(read.value)))
     },
     reset: () =>
       enqueue(async () => {
         const { status, scenario } = store.get()
-        if (status === 'failed') refuse(await screen.openScenario(scenario))
+        if (status === 'failed') reportError(await switcher.openScenario(scenario))
         else await recorder.cursor.moveTo(0)
       }),
     restore: () =>
       enqueue(async () => {
         const { previous } = store.get()
-        if (previous !== null) await screen.choose(previous)
+        if (previous !== null) await switcher.switchTo(previous)
       }),
-    choose: (branch) =>
+    switchBranch: (branch) =>
       enqueue(async () => {
         if (branch === store.get().branch) return
-        screen.remember(null)
-        await screen.choose(branch)
+        switcher.pushUndo(null)
+        await switcher.switchTo(branch)
       }),
     forget(count, steps) {
       const { branches, history } = store.get()

@@ -41,14 +41,14 @@ export function createRun({ registry, startFleet, scenario, ...options }: RunOpt
   const looks = createLooks(options.looks)
   const enqueue = createTurns()
   const showError = (problem: Problem): void => store.set({ problem })
-  const refuse = <T>(result: Result<T>): Result<T> => {
+  const reportError = <T>(result: Result<T>): Result<T> => {
     if (!result.ok) showError(result.problem)
     return result
   }
   const recorder = createRecorder({ store, looks, registry, startFleet, budgetBytes })
   const { cursor } = recorder
-  const screen = createScreen({ store, looks, recorder, faults: registry.faults })
-  const parts = { registry, store, looks, recorder, screen, inTurn: enqueue, refuse }
+  const switcher = createScreen({ store, looks, recorder, faults: registry.faults })
+  const parts = { registry, store, looks, recorder, switcher, enqueue, reportError }
   const { openShared, ...sharing } = createShareCommands(parts)
   void enqueue(async () => {
     await after
@@ -74,8 +74,8 @@ export function createRun({ registry, startFleet, scenario, ...options }: RunOpt
     get details() {
       return cursor.recording.details
     },
-    get news() {
-      return cursor.recording.news
+    get events() {
+      return cursor.recording.events
     },
     get frame() {
       return cursor.frame
@@ -86,7 +86,7 @@ export function createRun({ registry, startFleet, scenario, ...options }: RunOpt
     get plan() {
       return planOf(store.get().scenario, registry.faults)
     },
-    refuse,
+    reportError,
     dismiss: () => store.set({ problem: null }),
     digest: cursor.digest,
     frameAtCursor: cursor.frameAtCursor,

@@ -41,7 +41,7 @@ export function withEdits(
   for (const edit of edits) {
     if (edit.old !== null && !scenario.actions.includes(edit.old)) return bad('no-such-action')
     if (edit.old !== null && edit.next === null) continue
-    const read = readAction(edit.next, { faults, nodes: next.nodes, now, mostNodes: maximumNodes })
+    const read = readAction(edit.next, { faults, nodes: next.nodes, now, maxNodes: maximumNodes })
     if (!read.ok) return read
     const action = edit.old === null ? keepInitialMember(read.value, next, faults) : read.value
     added.push(action)

@@ -13,9 +13,9 @@ export interface RunParts {
   readonly store: Store<RunState>
   readonly looks: LooksStore
   readonly recorder: Recorder
-  readonly screen: Screen
+  readonly switcher: Screen
   /** Queues a command that changes the run. */
-  readonly inTurn: InTurn
+  readonly enqueue: InTurn
   /** Shows the result's error, if any, and returns the result. */
-  refuse<T>(result: Result<T>): Result<T>
+  reportError<T>(result: Result<T>): Result<T>
 }

@@ -46,7 +46,7 @@ export function createRecorder({ store, looks, ...options }: RecorderOptions): R
           store.set({ status: 'failed' })
         },
       },
-      grown() {
+      onChange() {
         if (!isShown()) return
         cursor.store.set({ settledRounds: recording.trace.rounds })
         store.set({ status: 'ready' })
@@ -63,7 +63,7 @@ export function createRecorder({ store, looks, ...options }: RecorderOptions): R
     await larger.settle(Math.max(1, round))
     cursor.recording.dispose()
     looks.fit(scenario.nodes)
-    cursor.goOnIn(larger, seenTick)
+    cursor.continueIn(larger, seenTick)
     store.set({ scenario, problem: null })
     early.forEach(recordCrash)
   }

@@ -15,19 +15,19 @@ export interface Recording {
   /** Message contents and timers. */
   readonly details: Details
   /** The events so far. */
-  readonly news: readonly News[]
+  readonly events: readonly News[]
   /**
    * Settles the rounds before `round` in batches, notifying after each. Stops early if `wanted` returns
    * false.
    */
   settle(round: number, wanted?: () => boolean): Promise<void>
   /** Like `settle`, at background priority. */
-  settleCalmly(round: number): Promise<void>
+  settleInBackground(round: number): Promise<void>
   /**
    * Ensures that the rounds from just before `round` to `last` are in memory. Resolves to whether the
    * replayed digests match.
    */
-  bringBack(round: number, wanted?: () => boolean, last?: number): Promise<boolean>
+  ensureInMemory(round: number, wanted?: () => boolean, last?: number): Promise<boolean>
   /** Switches to a scenario that differs from `tick` on, and recomputes the rounds before `round`. */
   fork(scenario: Scenario, tick: number, round: number): Promise<void>
   dispose(): void
@@ -44,14 +44,14 @@ export interface RecordingOptions {
   readonly startFleet: StartFleet
   readonly listener: FleetListener
   /** Called whenever the trace has changed. */
-  grown(): void
+  onChange(): void
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes: number | undefined
 }
 
 /** Starts an engine with an empty trace. */
 export function createRecording(options: RecordingOptions): Recording {
-  const { scenario, registry, listener, grown: onChange } = options
+  const { scenario, registry, listener, onChange } = options
   const protocol = declarationIn(scenario, registry)
   let plan = planOf(scenario, registry.faults)
   const trace = createTrace({
@@ -115,13 +115,13 @@ export function createRecording(options: RecordingOptions): Recording {
   return {
     trace,
     details,
-    get news() {
+    get events() {
       return readEvents()
     },
     settle: (round, wanted) => settle(round, wanted),
-    settleCalmly: (round) => settle(round, undefined, true),
+    settleInBackground: (round) => settle(round, undefined, true),
     // A message on screen may have been sent this many rounds earlier.
-    bringBack: (round, wanted, last = round) =>
+    ensureInMemory: (round, wanted, last = round) =>
       replay({ from: round - 1 - plan.flightRounds, to: last + 1 }, wanted),
     async fork(next, tick, round) {
       plan = planOf(next, registry.faults)

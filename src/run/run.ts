@@ -35,7 +35,7 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   /** Message contents and timers. A load replaces them. */
   readonly details: Details
   /** The events of all settled rounds, which may extend past the cursor. */
-  readonly news: readonly News[]
+  readonly events: readonly News[]
   /** The frame at the drawn position. It is mutated in place, so do not retain it. */
   readonly frame: Frame
   /** The drawn position, which may be fractional. */
@@ -43,7 +43,7 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   /** The scenario's schedule. A new object whenever the scenario changes. */
   readonly plan: Plan
   /** Shows the result's error, if any, and returns the result. */
-  refuse<T>(result: Result<T>): Result<T>
+  reportError<T>(result: Result<T>): Result<T>
   /** Clears the error being shown. */
   dismiss(): void
   /** The digest of the trace from the start to the cursor. */

@@ -9,7 +9,7 @@ export interface ScheduleCommands {
   /** Schedules an action, at the current tick unless it has its own. */
   act(raw: unknown): Promise<Result<Action>>
   /** Injects a fault now. A paused run advances by one tick so that the effect is visible. */
-  strike(raw: unknown): Promise<Result<Action>>
+  inject(raw: unknown): Promise<Result<Action>>
   /**
    * Replaces a scheduled action, or removes it with null. The old future, if already shown, is kept as a
    * branch.
@@ -29,7 +29,7 @@ export interface ScheduleCommands {
 export const NO_ACTION: Action = { at: -1, kind: '' }
 
 export function createScheduleCommands(parts: RunParts): ScheduleCommands {
-  const { store, recorder, inTurn } = parts
+  const { store, recorder, enqueue } = parts
   const { cursor } = recorder
   const loadEditor = async (): Promise<Acting> => (await import('./later-commands.ts')).createActing(parts)
   const act = async (raw: unknown): Promise<Result<Action>> => {
@@ -41,9 +41,9 @@ export function createScheduleCommands(parts: RunParts): ScheduleCommands {
     return done.ok ? good(store.get().scenario) : done
   }
   return {
-    act: (raw) => inTurn(() => act(raw)),
-    strike: (raw) =>
-      inTurn(async () => {
+    act: (raw) => enqueue(() => act(raw)),
+    inject: (raw) =>
+      enqueue(async () => {
         const result = await act(raw)
         const { playing, cursorTick } = cursor.store.get()
         if (result.ok && !playing && cursorTick <= result.value.at) await cursor.moveTo(result.value.at + 1)
@@ -52,14 +52,14 @@ export function createScheduleCommands(parts: RunParts): ScheduleCommands {
     edit(index, raw) {
       // Resolve the index now: queued commands may insert actions before it.
       const old = store.get().scenario.actions[index] ?? NO_ACTION
-      return inTurn(() => revise([{ old, next: raw }]))
+      return enqueue(() => revise([{ old, next: raw }]))
     },
-    revise: (edits) => inTurn(() => revise(edits)),
-    reviseBy: (editsOf) => inTurn(() => revise(editsOf(store.get().scenario))),
-    compare: (twin) => inTurn(async () => (await loadEditor()).compare(twin)),
+    revise: (edits) => enqueue(() => revise(edits)),
+    reviseBy: (editsOf) => enqueue(() => revise(editsOf(store.get().scenario))),
+    compare: (twin) => enqueue(async () => (await loadEditor()).compare(twin)),
     undo() {
-      cursor.breakOff()
-      return inTurn(async () => (await loadEditor()).undo())
+      cursor.cancelSeek()
+      return enqueue(async () => (await loadEditor()).undo())
     },
   }
 }

@@ -21,9 +21,9 @@ export interface Screen {
   /** Returns the branches, with the current one brought up to date. */
   savedBranches(): readonly Branch[]
   /** Pushes an undo step before a change. Pass null before switching branches. */
-  remember(change: ScheduleChange | null): void
+  pushUndo(change: ScheduleChange | null): void
   /** Switches to a branch, at the position where it was left. */
-  choose(branch: number): Promise<void>
+  switchTo(branch: number): Promise<void>
   /** Opens a validated scenario at its start. */
   openScenario(scenario: Scenario): Promise<Result<Scenario>>
   /**
@@ -57,20 +57,20 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     const branches = savedBranches()
     return store.get().history.length === 0 && isUntouched(branches) ? [] : branches
   }
-  const remember = (change: ScheduleChange | null): void => {
+  const pushUndo = (change: ScheduleChange | null): void => {
     const now = { ...store.get(), ...cursor.store.get(), ...looks.get() }
     store.set({ history: withStep(now, change) })
   }
   /** Opens a branch alongside the kept ones and records which one it replaced. */
   const openBeside = (kept: readonly Branch[], branch: Branch, branches: readonly Branch[]): void => {
-    if (kept.length > 0) remember(null)
+    if (kept.length > 0) pushUndo(null)
     open(branch, branches, kept.length > 0 ? store.get().branch : null)
   }
 
   return {
     savedBranches,
-    remember,
-    async choose(id) {
+    pushUndo,
+    async switchTo(id) {
       const { divergence } = await import('./divergence.ts')
       const branches = savedBranches()
       const selected = branches[id]

@@ -24,7 +24,7 @@ export interface FoldRules<State> {
   /** Folds a round's events into the state. */
   round(state: State, words: Uint32Array, round: number): void
   /** Undoes the rounds from `round` on. The frame at that round's start is available. */
-  back(state: State, round: number): void
+  rewind(state: State, round: number): void
 }
 
 export interface Fold<State> extends Derived {
@@ -66,7 +66,7 @@ export function createFold<State>(trace: Trace, rules: FoldRules<State>): Fold<S
     cut(round) {
       if (current === null || round >= read) return
       if (round < current.round) current = null
-      else rules.back(current.state, round)
+      else rules.rewind(current.state, round)
       read = round
     },
   })

@@ -14,7 +14,7 @@ export interface Rounds {
    * Evicts the oldest rounds until the events plus `otherBytes` fit the budget. Returns the first remaining
    * round.
    */
-  letGo(otherBytes: number): number
+  evict(otherBytes: number): number
   cut(round: number): void
   /** Null if the round is unsettled or evicted. */
   wordsOf(round: number): Uint32Array | null
@@ -80,7 +80,7 @@ export function createRounds(budgetBytes: number, onEvict: (round: number) => vo
       words.push(more)
       bytes += more.byteLength
     },
-    letGo(otherBytes) {
+    evict(otherBytes) {
       // The latest round always stays, however small the budget.
       while (bytes + replayedBytes + otherBytes > budgetBytes && firstKept < words.length - 1) {
         onEvict(firstKept)

@@ -117,7 +117,7 @@ export function createTrace(options: TraceOptions): Trace {
       foldTo(tail, rounds.count * ticksPerRound)
       keyframes.offer(tail, rounds.count)
       emit('append', chunk.round)
-      keyframes.thin(rounds.letGo(keyframes.bytes))
+      keyframes.thin(rounds.evict(keyframes.bytes))
     },
     cut(round) {
       if (round >= rounds.count) return

@@ -13,7 +13,7 @@ interface Message {
 export interface Beside {
   readonly run: Run
   /** Returns the badge for a node about which beliefs differ in the other run, or null. */
-  signOf(node: number): string | null
+  badgeOf(node: number): string | null
   /** Whether the other run did not send this message. */
   lacks(message: Message): boolean
 }

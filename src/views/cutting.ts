@@ -4,7 +4,7 @@ import { createContext, useContext } from 'react'
 export interface Cutting {
   /** The nodes on side A, or null until a line has been drawn. */
   readonly sideA: ReadonlySet<number> | null
-  divide(sideA: ReadonlySet<number> | null): void
+  setSideA(sideA: ReadonlySet<number> | null): void
 }
 
 /** Null unless the user is drawing a partition. */

@@ -54,7 +54,7 @@ export function signsOf(run: Run, node: number, { graph }: Messages): Signs {
 export function strideOf(run: Run, node: number): number {
   const { tick } = run.frame
   let every = 1
-  for (const { fault, action, from, until } of run.plan.spans)
+  for (const { fault, action, from, until } of run.plan.activeFaults)
     if (fault.question === 'pace' && fault.node(action) === node && from <= tick && tick < until)
       every = Math.max(every, fault.every(action))
   return every

@@ -17,7 +17,7 @@ export interface View {
   /** Whether the view scrolls. Otherwise it fills its container. */
   readonly scrolls: boolean
   /** Whether the view stays mounted while hidden, to keep positions that the user has set. */
-  readonly stays: boolean
+  readonly keepMounted: boolean
 }
 
 const Matrix = later(async () => (await import('./matrix/MatrixView.tsx')).MatrixView)
@@ -29,13 +29,19 @@ const Table = later(async () => (await import('./table/TableView.tsx')).TableVie
 
 /** All views. Every one but the first is loaded lazily. */
 export const VIEWS: readonly View[] = [
-  { name: 'graph', legend: 'all', Component: GraphView, scrolls: false, stays: true },
-  { name: 'matrix', legend: 'beliefs', Component: Matrix, scrolls: false, stays: true },
-  { name: 'space-time', legend: null, Component: SpaceTime, scrolls: false, stays: false },
-  { name: 'spread', legend: null, Component: Spread, scrolls: true, stays: false },
-  { name: 'compare', legend: ({ twin }) => twin && 'all', Component: Compare, scrolls: true, stays: false },
-  { name: 'code', legend: null, Component: Code, scrolls: false, stays: false },
-  { name: 'table', legend: null, Component: Table, scrolls: true, stays: false },
+  { name: 'graph', legend: 'all', Component: GraphView, scrolls: false, keepMounted: true },
+  { name: 'matrix', legend: 'beliefs', Component: Matrix, scrolls: false, keepMounted: true },
+  { name: 'space-time', legend: null, Component: SpaceTime, scrolls: false, keepMounted: false },
+  { name: 'spread', legend: null, Component: Spread, scrolls: true, keepMounted: false },
+  {
+    name: 'compare',
+    legend: ({ twin }) => twin && 'all',
+    Component: Compare,
+    scrolls: true,
+    keepMounted: false,
+  },
+  { name: 'code', legend: null, Component: Code, scrolls: false, keepMounted: false },
+  { name: 'table', legend: null, Component: Table, scrolls: true, keepMounted: false },
 ]
 
 export const FIRST_VIEW = VIEWS[0] as View

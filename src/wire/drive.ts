@@ -7,7 +7,7 @@ import type { Heard } from './translate-in.ts'
 
 export interface Drive {
   /** Queues a message for the node to handle as soon as possible. */
-  hear(from: number, incoming: Heard): void
+  receive(from: number, incoming: Heard): void
   /** Makes the node announce that it is leaving, and stops it. */
   leave(): void
 }
@@ -19,9 +19,9 @@ export interface DriveOptions {
   readonly through?: number | undefined
   deliver(message: Message): void
   /** Called after each tick that ran. */
-  look(): void
+  afterTick(): void
   /** Called when the tick counter runs out, after 24 days at one tick per millisecond. */
-  over(): void
+  onTicksExhausted(): void
 }
 
 /**
@@ -29,7 +29,7 @@ export interface DriveOptions {
  * are not replayed: the host resumes as after a pause, overdue timers first, like a process that was stopped
  * and continued.
  */
-export function drive({ host, clock, through, deliver, look, over }: DriveOptions): Drive {
+export function drive({ host, clock, through, deliver, afterTick, onTicksExhausted }: DriveOptions): Drive {
   /** The first tick that has not run yet. */
   let opened = 0
   let seq = 0
@@ -38,13 +38,13 @@ export function drive({ host, clock, through, deliver, look, over }: DriveOption
   const runTick = (): void => {
     const tick = now()
     if (tick >= NEVER - 1) {
-      over()
+      onTicksExhausted()
       return
     }
     const { messages, wakeTick } = host.open({ from: tick, until: tick + 1 }, { thawed: true })
     opened = tick + 1
     for (const message of messages) deliver(message)
-    look()
+    afterTick()
     scheduleTick(wakeTick)
   }
   const scheduleTick = (tick: number): void => clock.wakeAt(Math.max(tick, opened), runTick)
@@ -52,7 +52,7 @@ export function drive({ host, clock, through, deliver, look, over }: DriveOption
   host.start({ tick: opened, firstSeq: 0, ...(through === undefined ? {} : { through }) }, null)
   scheduleTick(opened)
   return {
-    hear(from, incoming) {
+    receive(from, incoming) {
       if (hasLeft) return
       host.receive({ from, to: SELF, seq: seq++, ...incoming, bytes: 0, sentTick: opened, dueTick: opened })
       scheduleTick(opened)

@@ -27,10 +27,10 @@ export async function greet(at: Address): Promise<SocketResult<Greeting>> {
   const reply = await call(at, writePushPull({ join: false, members: [], user: NOTHING }))
   if (!reply.ok) return reply
   const address = writeAddress(at)
-  const { speech, localHost } = reply.value
-  if (speech.kind === 'error') return trouble({ what: 'complaint', address, text: speech.text })
-  if (speech.kind !== 'push-pull') return trouble({ what: 'not-understood', address, why: 'malformed' })
-  const { members, user } = speech
+  const { message, localHost } = reply.value
+  if (message.kind === 'error') return trouble({ what: 'complaint', address, text: message.text })
+  if (message.kind !== 'push-pull') return trouble({ what: 'not-understood', address, why: 'malformed' })
+  const { members, user } = message
   const alive = members.filter(({ state }) => state === 'alive')
   // The reply does not name its sender. If no member has the dialled address, any live one will do.
   const contact = alive.find((member) => writeAddress(member.address) === address) ?? alive[0]

@@ -48,8 +48,8 @@ export async function join(
 
   let node: RealNode | null = null
   const sockets = await openSockets(bind.value, {
-    datagram: (bytes, from) => node?.ears.datagram(bytes, from),
-    speech: (speech, from, reply) => node?.ears.speech(speech, from, reply) ?? false,
+    datagram: (bytes, from) => node?.handlers.datagram(bytes, from),
+    stream: (speech, from, reply) => node?.handlers.stream(speech, from, reply) ?? false,
   })
   if (!sockets.ok) return sockets
   const { port } = sockets.value.address
@@ -62,16 +62,16 @@ export async function join(
   }
 
   const directory = createBook(name, address, greeting.value.profile)
-  const through = directory.enter(contact.name)
-  directory.note(through, contact.address, contact.profile)
+  const through = directory.add(contact.name)
+  directory.record(through, contact.address, contact.profile)
   emit({ event: 'joined', name, address: writeAddress(address), through: contact.name })
   node = startNode({
     scenario: scenarioOf(options.profile, name),
-    book: directory,
+    directory,
     sockets: sockets.value,
     through,
     user,
-    tell: emit,
+    emit,
   })
   return fine(node)
 }

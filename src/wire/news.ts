@@ -43,7 +43,7 @@ export function watch(members: () => Members, directory: Book, emit: (news: Agen
       const [was, belief] = [beliefName(reported, member), beliefName(beliefs, member)]
       reported[member] = beliefs[member] as number
       const stamp = stamps[member] as number
-      const address = directory.whereIs(member)
+      const address = directory.addressOf(member)
       emit({
         event: 'belief',
         member: directory.nameOf(member),
@@ -53,7 +53,7 @@ export function watch(members: () => Members, directory: Book, emit: (news: Agen
         incarnation: Number.isFinite(stamp) ? stamp : null,
       })
     }
-    if (directory.turnedAway > 0 && !isFull) {
+    if (directory.rejected > 0 && !isFull) {
       isFull = true
       emit({ event: 'full', members: MEMBERS })
     }

@@ -25,20 +25,20 @@ import { heardIn, heardList } from './translate-in.ts'
 import { destinationOf, membersOf, partsOf, wantsChecksum } from './translate-out.ts'
 
 export interface RealNode {
-  readonly ears: Ears
+  readonly handlers: Ears
   /** Leaves the cluster and closes the sockets. */
   leave(): Promise<void>
 }
 
 export interface RealNodeOptions {
   readonly scenario: Scenario
-  readonly book: Book
+  readonly directory: Book
   readonly sockets: Sockets
   /** The member to join through. Without one, the node waits for others to join it. */
   readonly through?: number
   /** The remote application's state from the first push/pull. */
   readonly user: Uint8Array
-  tell(news: AgentNews): void
+  emit(news: AgentNews): void
 }
 
 /** The time that Serf gets to receive the leave intent before the node leaves. */
@@ -47,7 +47,7 @@ const INTENT_MS = 250
 const NOTHING = new Uint8Array(0)
 
 /** Starts a node. It joins immediately if `through` is given. */
-export function startNode({ scenario, book, sockets, through, user, tell }: RealNodeOptions): RealNode {
+export function startNode({ scenario, directory, sockets, through, user, emit }: RealNodeOptions): RealNode {
   const { roundMs, ticksPerRound } = scenario.params
   const host = createHost({ scenario, faults: [], protocol: swim, node: SELF, records: false })
   const guests = createGuests()
@@ -57,10 +57,10 @@ export function startNode({ scenario, book, sockets, through, user, tell }: Real
     for (const datagram of writeDatagrams(parts.map(writePart), checked)) sockets.send(to, datagram)
   }
   const encodeList = ({ body }: Message, join: boolean): Uint8Array =>
-    writePushPull({ join, members: membersOf((body as SwimBody).updates, book), user: NOTHING })
+    writePushPull({ join, members: membersOf((body as SwimBody).updates, directory), user: NOTHING })
   const receiveList = (from: number, kind: number, { members, user: added }: PushPull): void => {
     serfTime = Math.max(serfTime, timeIn(added))
-    driver.hear(from, heardList(kind, members, book))
+    driver.receive(from, heardList(kind, members, directory))
   }
   /** Member lists go over TCP, as do fallback pings after UDP gets no ack. */
   const deliver = (message: Message): void => {
@@ -69,65 +69,65 @@ export function startNode({ scenario, book, sockets, through, user, tell }: Real
       guests.at(to)?.reply?.(encodeList(message, false))
       return
     }
-    const destination = destinationOf(message, book, guests)
+    const destination = destinationOf(message, directory, guests)
     if (destination === undefined) return
     if (kind === PUSH_PULL) void exchange(destination, message)
     else if (transport === 'stream') void pingByStream(destination, message)
-    else send(destination, partsOf(message, book, guests), wantsChecksum(message, book))
+    else send(destination, partsOf(message, directory, guests), wantsChecksum(message, directory))
   }
   /** A failed push/pull is not retried here; the protocol schedules the next one. */
   const exchange = async (destination: Address, message: Message): Promise<void> => {
     const isJoin = (message.body as SwimBody).address === ANYWHERE
     const reply = await call(destination, encodeList(message, isJoin))
-    if (reply.ok && reply.value.speech.kind === 'push-pull')
-      receiveList(message.to, PUSH_PULL_REPLY, reply.value.speech)
+    if (reply.ok && reply.value.message.kind === 'push-pull')
+      receiveList(message.to, PUSH_PULL_REPLY, reply.value.message)
   }
 
   const pingByStream = async (destination: Address, message: Message): Promise<void> => {
-    const [ping] = partsOf(message, book, guests)
+    const [ping] = partsOf(message, directory, guests)
     const reply = ping && (await call(destination, writePart(ping)))
-    if (!reply?.ok || reply.value.speech.kind !== 'ack') return
-    for (const incoming of heardIn([reply.value.speech], book, guests))
-      driver.hear(message.to, { ...incoming, transport: 'stream' })
+    if (!reply?.ok || reply.value.message.kind !== 'ack') return
+    for (const incoming of heardIn([reply.value.message], directory, guests))
+      driver.receive(message.to, { ...incoming, transport: 'stream' })
   }
 
   const clock = createClock({ roundMs, ticksPerRound })
-  const look = watch(() => host.members(), book, tell)
-  const over = (): void => tell({ event: 'over' })
-  const driver = drive({ host, clock, through, deliver, look, over })
+  const afterTick = watch(() => host.members(), directory, emit)
+  const onTicksExhausted = (): void => emit({ event: 'over' })
+  const driver = drive({ host, clock, through, deliver, afterTick, onTicksExhausted })
 
   const sendLeaveIntent = async (): Promise<void> => {
-    const intent = leaveIntent(book.nameOf(SELF), serfTime + 1)
+    const intent = leaveIntent(directory.nameOf(SELF), serfTime + 1)
     host.members().beliefs.forEach((belief, member) => {
-      const address = book.whereIs(member)
+      const address = directory.addressOf(member)
       if (belief === LIVE && member !== SELF && address !== undefined) send(address, [intent], false)
     })
     await new Promise<void>((done) => after(INTENT_MS, done))
   }
 
   return {
-    ears: {
+    handlers: {
       datagram(bytes, from) {
         const parts = readDatagram(bytes)
         if (!parts.ok) return
-        const member = book.memberAt(from)
+        const member = directory.memberAt(from)
         if (member === SELF) return
-        const sender = member === NOBODY ? guests.seat({ name: '', address: from, reply: null }) : member
-        for (const incoming of heardIn(parts.value, book, guests)) driver.hear(sender, incoming)
+        const sender = member === NOBODY ? guests.assign({ name: '', address: from, reply: null }) : member
+        for (const incoming of heardIn(parts.value, directory, guests)) driver.receive(sender, incoming)
       },
-      speech(speech, from, reply) {
+      stream(speech, from, reply) {
         if (speech.kind === 'push-pull') {
-          receiveList(guests.seat({ name: '', address: from, reply }), PUSH_PULL, speech)
+          receiveList(guests.assign({ name: '', address: from, reply }), PUSH_PULL, speech)
           return true
         }
         // As in memberlist, a TCP ping is acked directly, without going through the protocol.
-        const isForUs = speech.kind === 'ping' && ['', book.nameOf(SELF)].includes(speech.node)
+        const isForUs = speech.kind === 'ping' && ['', directory.nameOf(SELF)].includes(speech.node)
         if (isForUs) reply(writePart({ kind: 'ack', seq: speech.seq }))
         return isForUs
       },
     },
     async leave() {
-      if (isSerf(book.saidBy(SELF))) await sendLeaveIntent()
+      if (isSerf(directory.profileOf(SELF))) await sendLeaveIntent()
       driver.leave()
       await sockets.close()
     },

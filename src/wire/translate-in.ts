@@ -53,7 +53,7 @@ function incomingProbe(part: Part, directory: Book, guests: Guests): Heard | nul
     case 'indirect-ping': {
       const { seq, node, target, nack } = part
       const member = directory.find(node)
-      const index = member === NOBODY ? guests.seat({ name: node, address: target, reply: null }) : member
+      const index = member === NOBODY ? guests.assign({ name: node, address: target, reply: null }) : member
       return { kind: PING_REQ, body: { ...EMPTY_BODY, ping: seq, target: index, nack } }
     }
     case 'ack':
@@ -73,7 +73,7 @@ function partToUpdate(part: Part, directory: Book): Update | null {
     case 'dead': {
       // memberlist ignores accusations against unknown members.
       const member = directory.find(part.node)
-      const from = member === NOBODY ? NOBODY : directory.enter(part.from)
+      const from = member === NOBODY ? NOBODY : directory.add(part.from)
       return from === NOBODY ? null : accusationOf(part.kind, member, part.incarnation, from)
     }
     default:
@@ -102,7 +102,7 @@ function aliveIn(
   // memberlist rejects a member with an invalid version range.
   if (minVersion !== undefined && maxVersion !== undefined && (minVersion === 0 || minVersion > maxVersion))
     return null
-  const member = directory.enter(name)
-  const noted = member === NOBODY ? null : directory.note(member, address, profile)
+  const member = directory.add(name)
+  const noted = member === NOBODY ? null : directory.record(member, address, profile)
   return noted === null ? null : aliveOf(member, incarnation, noted.address, noted.profile)
 }

@@ -28,12 +28,12 @@ export function destinationOf({ to, body }: Outgoing, directory: Book, guests: G
   const { address } = body as SwimBody
   // Prefer the address in the protocol's own list. Number 0 is the local address, never a peer's.
   const listed = address > 0 ? directory.addressAt(address) : undefined
-  return guests.at(to)?.address ?? listed ?? directory.whereIs(to)
+  return guests.at(to)?.address ?? listed ?? directory.addressOf(to)
 }
 
 /** Whether the receiver supports checksums. */
 export function wantsChecksum({ to }: Outgoing, directory: Book): boolean {
-  const maxVersion = directory.saidBy(to)?.versions[1] ?? 0
+  const maxVersion = directory.profileOf(to)?.versions[1] ?? 0
   return maxVersion >= CHECKSUM_VERSION
 }
 
@@ -50,7 +50,7 @@ function outgoingProbe(
     case PING:
       return { kind: 'ping', seq, node: nameOf(to), source: sourceOf(directory) }
     case PING_REQ: {
-      const target = directory.whereIs(body.target)
+      const target = directory.addressOf(body.target)
       if (target === undefined) return null
       const asked = { node: nameOf(body.target), target, nack: body.nack }
       return { kind: 'indirect-ping', seq, ...asked, source: sourceOf(directory) }
@@ -82,15 +82,15 @@ function updateToPart(
 function updateToEntry({ word, member, incarnation, from, ...said }: Update, directory: Book): Member | null {
   if (word === 'left' || word === 'whose') return null
   const isAlive = word === 'alive'
-  const address = isAlive ? directory.addressAt(said.address) : directory.whereIs(member)
-  const profile = isAlive ? directory.profileAt(said.meta) : directory.saidBy(member)
+  const address = isAlive ? directory.addressAt(said.address) : directory.addressOf(member)
+  const profile = isAlive ? directory.profileAt(said.meta) : directory.profileOf(member)
   if (address === undefined || profile === undefined) return null
   const state = word === 'dead' && from === member ? 'left' : word
   return { name: directory.nameOf(member), address, profile, incarnation: toUint32(incarnation), state }
 }
 
 function sourceOf(directory: Book): Source | null {
-  const address = directory.whereIs(SELF)
+  const address = directory.addressOf(SELF)
   return address === undefined ? null : { ...address, name: directory.nameOf(SELF) }
 }
 

@@ -80,16 +80,16 @@ describe('a replayed call', () => {
       for (let number = 0; calls < share(1000); number++)
         for (const { followed, watched } of followStorm(told, number)) {
           calls++
-          const { steps, kept, isWhole, complaint } = followed
+          const { steps, globals, isWhole, complaint } = followed
           expect({ isWhole, complaint }).toEqual({ isWhole: true, complaint: null })
-          const lines = steps.map(({ line, locals, kept, answer }) => ({
+          const lines = steps.map(({ line, locals, globals, answer }) => ({
             line,
             locals: recordOf(locals),
-            kept: recordOf(kept),
+            kept: recordOf(globals),
             ...(answer !== undefined && { answer }),
           }))
           expect(lines).toEqual(watched.lines)
-          expect(recordOf(kept)).toEqual(watched.kept)
+          expect(recordOf(globals)).toEqual(watched.kept)
           expect(steps.flatMap(({ sent }) => sent.map(({ to, kind, body }) => ({ to, kind, body })))).toEqual(
             watched.sent,
           )

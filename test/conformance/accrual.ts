@@ -85,8 +85,8 @@ function begin({ dialect, component, initial, event }: Vector): Case {
   for (const key of ['heartbeats', 'arrivals'])
     for (const at of numbersIn(fields, key)) arrive(arrivals, at * unitMs, spoken)
   for (const interval of numbersIn(fields, 'intervals')) addInterval(arrivals, interval * unitMs, spoken)
-  const lookedMs = time(arrivals.lastMs ?? 0, 'lastInterpret', 'lastCheck')
-  const pause = { lookedMs, stoppedMs: time(Number.NEGATIVE_INFINITY, 'lastPause') }
+  const checkedMs = time(arrivals.lastMs ?? 0, 'lastInterpret', 'lastCheck')
+  const pause = { checkedMs, pausedMs: time(Number.NEGATIVE_INFINITY, 'lastPause') }
   const dead = deadIn(fields, unitMs)
   const nowMs = time(arrivals.lastMs ?? 0, 'now', 'clock')
   fields.end()
@@ -158,7 +158,7 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
       // Cassandra's detector looks at these times, and at no others, unless it is said for how long it had not.
       const times = fields.has('at') ? numbersIn(fields, 'at').map((at) => at * unitMs) : [one.nowMs]
       const pausedMs = timeIn(fields, unitMs, -1, ['pausedFor', 'localPause', 'pause'])
-      if (pausedMs >= 0) one.pause.lookedMs = (times[0] as number) - pausedMs
+      if (pausedMs >= 0) one.pause.checkedMs = (times[0] as number) - pausedMs
       const found = times.map((ms) => {
         const isCalm = mayAccuse(one.pause, ms, one.longestPauseMs)
         return isCalm && isGone(phiAt(arrivals, ms, spoken), spoken)

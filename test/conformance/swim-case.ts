@@ -230,7 +230,7 @@ function wordOf({ statuses }: PlainState, index: number): string {
 /** The queue holds exactly these, in whatever order. */
 function compareQueue({ names, member }: SwimCase, wanted: unknown): void {
   if (!Array.isArray(wanted)) throw new Error('queued is no list')
-  const left = member.state.queue.news
+  const left = member.state.queue.updates
   for (const item of wanted) {
     const fields = readFields(item, 'a queued message')
     const type = fields.string('type')

@@ -44,8 +44,8 @@ export function conformSuspicion({ dialect, initial, event, expected }: Vector):
   } else {
     const patience = {
       confirmations: fields.number('k'),
-      leastMs: milliseconds(fields.number('min')),
-      mostMs: milliseconds(fields.number('max')),
+      minMs: milliseconds(fields.number('min')),
+      maxMs: milliseconds(fields.number('max')),
     }
     const elapsedMs = milliseconds(fields.number('elapsed', 0))
     if (type === 'remaining-time') {
@@ -103,13 +103,13 @@ export function conformFormula({ dialect, initial, event, expected }: Vector): v
   switch (asked.string('type')) {
     case 'suspicion-timeout': {
       const patience = nodes.map((n) => patienceAmong(n, settings))
-      const least = patience.map(({ leastMs }) => leastMs / 1000)
+      const least = patience.map(({ minMs }) => minMs / 1000)
       compareNumbers(wanted, 'timeout', least)
       compareNumbers(wanted, 'min', least)
       compareNumbers(
         wanted,
         'max',
-        patience.map(({ mostMs }) => mostMs / 1000),
+        patience.map(({ maxMs }) => maxMs / 1000),
       )
       compareNumbers(
         wanted,
@@ -182,7 +182,7 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
     case 'enqueue-names':
       for (const name of asked.names('names')) enqueue(queue, subjectOf(name), name, 0)
       // The vectors list what goes last first.
-      compareList(wanted, 'order', queue.news)
+      compareList(wanted, 'order', queue.updates)
       break
     case 'drain': {
       const times = asked.number('times', 1)
@@ -204,13 +204,14 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
       break
     }
     case 'order':
-      compareList(wanted, 'sendOrder', queue.news.toReversed())
+      compareList(wanted, 'sendOrder', queue.updates.toReversed())
       break
     default:
       throw new Error(`no event is called ${event.type}`)
   }
   if (wanted.has('transmitLimit')) claim(wanted.number('transmitLimit') === limit, `the limit is ${limit}`)
-  if (wanted.has('left')) claim(wanted.number('left') === queue.news.length, `${queue.news.length} are left`)
+  if (wanted.has('left'))
+    claim(wanted.number('left') === queue.updates.length, `${queue.updates.length} are left`)
   for (const one of [fields, asked, wanted]) one.end()
 }
 

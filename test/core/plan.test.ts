@@ -21,8 +21,8 @@ describe('the schedule of a scenario', () => {
   test('bounds the time in flight, including all delays', () => {
     const slow = { at: 0, kind: 'latency', minTicks: 1, maxTicks: 40 }
     const held = { at: 5, kind: 'delay', from: 1, seq: 0, ticks: 20 }
-    expect(planned([]).latency).toEqual({ least: 3, most: 8 })
-    expect(planned([slow]).latency).toEqual({ least: 1, most: 40 })
+    expect(planned([]).latency).toEqual({ min: 3, max: 8 })
+    expect(planned([slow]).latency).toEqual({ min: 1, max: 40 })
     expect([[], [slow], [slow, held]].map((actions) => planned(actions).flightRounds)).toEqual([2, 5, 7])
     expect(
       planned([{ ...held, ticks: 1000 }], { params: { ...latency, ticksPerRound: 2 } }).flightRounds,
@@ -36,10 +36,10 @@ describe('the schedule of a scenario', () => {
       const scenario = scenarioOf({ nodes: 6, params: { fanout: 3 }, actions: [{ at: 0, kind, ...members }] })
       const times: number[] = []
       hear(play(scenario, 40), { send: (tick, _from, _seq, _to, dueTick) => times.push(dueTick - tick) })
-      const { least, most } = planOf(scenario, FAULTS).latency
-      expect(Math.min(...times)).toBeGreaterThanOrEqual(least)
-      expect(Math.max(...times)).toBeLessThanOrEqual(most)
-      expect(Math.max(...times), 'and some take nearly as long').toBeGreaterThan(most - 4)
+      const { min, max } = planOf(scenario, FAULTS).latency
+      expect(Math.min(...times)).toBeGreaterThanOrEqual(min)
+      expect(Math.max(...times)).toBeLessThanOrEqual(max)
+      expect(Math.max(...times), 'and some take nearly as long').toBeGreaterThan(max - 4)
     },
   )
 

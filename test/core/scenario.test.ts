@@ -243,9 +243,9 @@ describe('reading actions', () => {
   })
 
   test('lets only the next node join, and only if there is room', () => {
-    const read = (node: number, mostNodes?: number) => {
+    const read = (node: number, maxNodes?: number) => {
       const join = { at: 5, kind: 'join', node, through: 0 }
-      const context = { faults: WORKER_REGISTRY.faults, nodes: 12, ...(mostNodes && { mostNodes }) }
+      const context = { faults: WORKER_REGISTRY.faults, nodes: 12, ...(maxNodes && { maxNodes }) }
       return readAction(join, context).ok
     }
     expect([read(11), read(12), read(12, 12), read(12, 13), read(13, 20)]).toEqual([
@@ -256,7 +256,7 @@ describe('reading actions', () => {
       false,
     ])
     const through = { at: 5, kind: 'join', node: 3, through: 12 }
-    expect(readAction(through, { faults: WORKER_REGISTRY.faults, nodes: 12, mostNodes: 20 }).ok).toBe(false)
+    expect(readAction(through, { faults: WORKER_REGISTRY.faults, nodes: 12, maxNodes: 20 }).ok).toBe(false)
     const scenario = scenarioOf({ nodes: 12 })
     const nodesAfter = (action: { readonly kind: string; readonly node?: number }) =>
       withAction(scenario, { at: 5, ...action } as Action).nodes

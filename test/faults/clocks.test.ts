@@ -152,7 +152,7 @@ describe('the tick after a reading', () => {
           })),
         )
         const tick = clock.tickAfter(ms, now)
-        const turn = Math.min(clock.nextTurn(now), now + 2000)
+        const turn = Math.min(clock.nextChange(now), now + 2000)
         let first = NEVER
         for (let at = now; at < turn && first === NEVER; at++) if (clock.at(at) > ms) first = at
         if (first === NEVER) expect(tick).toBeGreaterThanOrEqual(turn)

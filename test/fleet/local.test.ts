@@ -13,11 +13,14 @@ function failing(scene: Scene, tick: number, message: string, members = '') {
   const { scenario, registry, protocol } = stage(scene)
   const list = protocol.members
   protocol.members = (state, env) => {
-    if (env.place === 0 && env.tick === tick) throw new Error(message)
+    if (env.nodeIndex === 0 && env.tick === tick) throw new Error(message)
     return list(state, env)
   }
   const tell = vi.fn(() => protocol as never)
-  const options = { scenario: { ...scenario, code: { text: '', members } }, registry: { ...registry, tell } }
+  const options = {
+    scenario: { ...scenario, code: { text: '', members } },
+    registry: { ...registry, compile: tell },
+  }
   return { ...options, tell, plain: scenario, fleet: createLocalFleet(options) }
 }
 
@@ -67,9 +70,9 @@ describe('with scripted nodes', () => {
     const { scenario, plain } = failing({}, 0, OWN)
     const { registry } = stage({})
     expect([scenario, plain].map((one) => answersIn(one, registry))).toEqual([true, false])
-    expect(() => createLocalFleet({ scenario, registry: { ...registry, tell: undefined } }).run(1)).toThrow(
-      'knows the language',
-    )
+    expect(() =>
+      createLocalFleet({ scenario, registry: { ...registry, compile: undefined } }).run(1),
+    ).toThrow('knows the language')
   })
 })
 

@@ -117,9 +117,9 @@ function spaceTimeOf(sight: Sight): string {
   const chosen = { round, order: lanesOf(trace, round).steps.length >> 1 }
   const horizonTick = cursorTick + 10
   const common = { plane, names, textScale: 1, selected: sight.member }
-  const spells = spellsOf(trace, sight.member, sight.stamp, trace.rounds * trace.ticksPerRound)
+  const infectionIntervals = spellsOf(trace, sight.member, sight.stamp, trace.rounds * trace.ticksPerRound)
   const pictures = [null, coneOf(trace, chosen, { from: 0, to: rounds })].map((cone) => {
-    const below = groundScene({ ...common, content, spells, chosen: cone && chosen, cone })
+    const below = groundScene({ ...common, content, infectionIntervals, chosen: cone && chosen, cone })
     const above = topScene({
       ...common,
       marks: marksOf(content),
@@ -145,8 +145,15 @@ function spreadOf(sight: Sight): string {
   const curve = curveOf(trace, { member, stamp }, cursorTick)
   const parts: string[] = []
   if (curve) {
-    const { spans } = planOf(scenario, LOCAL_REGISTRY.faults)
-    const premise = premiseOf({ scenario, spans, trace, news, madeTick: curve.first.tick, tick: cursorTick })
+    const { activeFaults } = planOf(scenario, LOCAL_REGISTRY.faults)
+    const premise = premiseOf({
+      scenario,
+      spans: activeFaults,
+      trace,
+      news,
+      madeTick: curve.first.tick,
+      tick: cursorTick,
+    })
     const nodes = scenario.nodes
     const label = curveInWords(curve, nodes, cursorTick, trace.ticksPerRound, premise, enLater)
     parts.push(`<p>${premiseInWords(premise, enLater)}</p>`)

@@ -90,7 +90,7 @@ function matrixOf(run: Run): string {
   const geometry = geometryOf(nodes, { ...size, scale: 1, textScale: 1, coarse: nodes > 12 })
   const names = Array.from({ length: nodes }, (_, node) => nodeName(node))
   const cell = { observer: 1, subject: 2 }
-  const wish = { sort: 'side', names, looked: cell, around: cell, focused: true, beside: null } as const
+  const wish = { sort: 'side', names, active: cell, lensCentre: cell, focused: true, otherRun: null } as const
   return sceneSvg(matrixScene(readMatrix(run, wish, geometry)), palette, size)
 }
 

@@ -156,7 +156,7 @@ test('the events match their golden file', () => {
   const told = opened.map(({ name, scenario, trace }) => {
     const plan = planOf(scenario, LOCAL_REGISTRY.faults)
     const news = createRunNews(trace, findProtocol(scenario, LOCAL_REGISTRY))(plan)
-    return `${name}:\n${written(linesOf(merged(faultNewsOf(plan.spans), news)))}\n`
+    return `${name}:\n${written(linesOf(merged(faultNewsOf(plan.activeFaults), news)))}\n`
   })
   expectKept('question-news', told.join('\n'))
 })

@@ -20,11 +20,11 @@ for (const { name, load } of LESSONS)
   describe(`the lesson "${name}"`, async () => {
     const [{ questions }] = await load()
     for (const [at, question] of [...questions.entries()]) {
-      const { ofHundred } = question.claim
+      const { minPercent } = question.claim
       const scenario = scenarioOf(question.scenario)
 
       measured(
-        `claims of question ${at + 1} what holds in ${ofHundred} of 100 seeds`,
+        `claims of question ${at + 1} what holds in ${minPercent} of 100 seeds`,
         {
           timeout: PATIENCE_MS,
         },
@@ -32,7 +32,7 @@ for (const { name, load } of LESSONS)
           const seeds = Array.from({ length: SEEDS }, (_, seed) => seed)
           const against = seeds.filter((seed) => !holds(question, { ...scenario, seed }))
           expect(against.length, `not with the seeds ${against}`).toBeLessThanOrEqual(
-            Math.ceil((SEEDS * (100 - ofHundred)) / 100),
+            Math.ceil((SEEDS * (100 - minPercent)) / 100),
           )
         },
       )

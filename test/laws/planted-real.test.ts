@@ -274,7 +274,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
   'a namesake is one more member': {
     law: 'unique',
     scenario: { ...swim({}, [{ at: 200, kind: 'conflict', node: 4, other: 1 }]), nodes: 5 },
-    bug: inWorld((env) => ({ self: env.place })),
+    bug: inWorld((env) => ({ self: env.nodeIndex })),
   },
   'who bears two names is listed as both': {
     law: 'unique',

@@ -62,7 +62,7 @@ const inTruth = (lie: Partial<typeof truth>): Lie => ({
 
 const LIES: Readonly<Record<string, Lie>> = {
   'one more has noticed than have': inTruth({
-    noticed: (notice) => truth.noticed({ ...notice, noticed: notice.noticed + 1 }),
+    noticed: (notice) => truth.noticed({ ...notice, detected: notice.detected + 1 }),
   }),
   'the whole is all nodes, and not those who could notice': inTruth({
     noticed: (notice) => truth.noticed({ ...notice, observers: 6 }),
@@ -82,22 +82,22 @@ const LIES: Readonly<Record<string, Lie>> = {
   ),
   'nobody is ever cut off': {
     run: ({ plan }) => ({
-      plan: { ...plan, spans: plan.spans.filter(({ fault }) => fault.question !== 'passage') },
+      plan: { ...plan, activeFaults: plan.activeFaults.filter(({ fault }) => fault.question !== 'passage') },
     }),
   },
   'the first to notice is told as all': {
-    run: ({ news }) => ({
-      news: news.map((item) =>
+    run: ({ events }) => ({
+      events: events.map((item) =>
         item.kind === 'first-noticed' ? { ...item, kind: 'all-noticed', wrongly: false } : item,
       ),
     }),
   },
   'false alarms are hushed up': {
-    run: ({ news }) => ({ news: news.filter(({ kind }) => kind !== 'false-alarm') }),
+    run: ({ events }) => ({ events: events.filter(({ kind }) => kind !== 'false-alarm') }),
   },
   'a death is told a tick late': {
-    run: ({ news }) => ({
-      news: news.map((item) => (item.kind === 'down' ? { ...item, tick: item.tick + 1 } : item)),
+    run: ({ events }) => ({
+      events: events.map((item) => (item.kind === 'down' ? { ...item, tick: item.tick + 1 } : item)),
     }),
   },
   'the last to notice is told as the first': {

@@ -120,7 +120,7 @@ function reached(challenge: Challenge, { actions, params }: Try, rounds: number)
     return goal?.isReached ? goal.tick : null
   }
   const found = tick()
-  return found !== null && challenge.rival && tick(challenge.rival) !== null ? null : found
+  return found !== null && challenge.controlParams && tick(challenge.controlParams) !== null ? null : found
 }
 
 test('every challenge has test attempts', () => {

@@ -214,7 +214,7 @@ describe('a process restarted with memory', () => {
     const one = again('pekko')
     resume(one)
     expect(one.state.stamps[0]).toBe(one.env.clockMs)
-    expect(one.state).toMatchObject({ roundTick: one.env.clockMs + 1000, lookedMs: one.env.clockMs })
+    expect(one.state).toMatchObject({ roundTick: one.env.clockMs + 1000, checkedMs: one.env.clockMs })
     one.state.stamps[0] = 10 * one.env.clockMs
     const before = one.state.stamps[0]
     resume(one)

@@ -205,14 +205,14 @@ test('a node more than two cron runs late reads its messages first and runs the 
   for (const clockMs of [200, 400]) {
     one.at(clockMs, NEVER)
     one.tick()
-    expect(one.state).toMatchObject({ lookedMs: clockMs, wakeTick: clockMs + 1, sendTick: clockMs + 1 })
+    expect(one.state).toMatchObject({ cronMs: clockMs, wakeTick: clockMs + 1, sendTick: clockMs + 1 })
   }
   one.at(601, NEVER)
   expect(one.tick()).toEqual([])
-  expect(one.state).toMatchObject({ isBehind: true, lookedMs: 400, wakeTick: 602, sendTick: 602 })
+  expect(one.state).toMatchObject({ isBehind: true, cronMs: 400, wakeTick: 602, sendTick: 602 })
   one.at(602, NEVER)
   expect(one.tick()).toHaveLength(2)
-  expect(one.state).toMatchObject({ isBehind: false, lookedMs: 602 })
+  expect(one.state).toMatchObject({ isBehind: false, cronMs: 602 })
 })
 
 test('a paused node reads its backlog before it flags anyone PFAIL', () => {

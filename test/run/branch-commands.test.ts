@@ -17,7 +17,7 @@ describe('a restored branch', () => {
     const saved = savedText(run)
     for (const leave of [() => run.load(before), () => run.load({ nodes: 3 }), () => openFile(run, saved)]) {
       await leave()
-      if (run.player.store.get().cursorTick !== 200) await run.choose(0)
+      if (run.player.store.get().cursorTick !== 200) await run.switchBranch(0)
       const { branch, branches } = run.store.get()
       const { cursorTick } = run.player.store.get()
       expect(cursorTick).toBe(200)
@@ -72,12 +72,12 @@ describe('loading', () => {
     await run.player.step(5)
     run.player.play()
     run.player.setSpeed(4)
-    run.player.want('agreed')
+    run.player.setEventFilter('agreed')
     run.looks.set({ view: 'matrix', beside: 'graph', muted: ['live'], selected: 2, observer: 1 })
     await run.load({ nodes: 4 })
     expect(stateOf(run)).toMatchObject({
       roundsPerSecond: 4,
-      wantedNews: 'agreed',
+      eventFilter: 'agreed',
       cursorTick: 0,
       settledRounds: 1,
       playing: false,
@@ -177,7 +177,7 @@ test('later branches can be discarded with the undo steps that led to them', asy
   await run.load({ nodes: 4 })
   await run.player.step(1)
   await run.load({ nodes: 5 })
-  await run.choose(0)
+  await run.switchBranch(0)
   expect(run.store.get().history).toHaveLength(4)
   run.forget(1, 4)
   expect(run.store.get()).toMatchObject({ branch: 0, previous: null })

@@ -67,7 +67,7 @@ describe('an edit of a scheduled action', () => {
       // Up to the earlier of the two nothing has changed.
       await run.player.seek(Math.min(at, to))
       const common = run.digest()
-      await run.choose(0)
+      await run.switchBranch(0)
       expect(run.digest()).toBe(before)
       await run.player.seek(Math.min(at, to))
       expect(run.digest()).toBe(common)
@@ -157,7 +157,7 @@ describe('undo', () => {
     const run = open(scenarioOf({ nodes: 6 }))
     await run.player.seek(100)
     const before = run.digest()
-    await run.strike({ kind: 'kill', node: 1 })
+    await run.inject({ kind: 'kill', node: 1 })
     await run.player.seek(200)
     const killed = run.digest()
     await run.undo()
@@ -166,7 +166,7 @@ describe('undo', () => {
     expect(run.digest()).toBe(before)
     await run.player.seek(200)
     expect(run.digest()).toBe(digestFromStart(run))
-    await run.choose(0)
+    await run.switchBranch(0)
     expect(run.player.store.get().cursorTick).toBe(200)
     expect(run.digest()).toBe(killed)
   })
@@ -203,13 +203,13 @@ describe('undo', () => {
     }
     for (const step of [
       () => run.act({ at: 120, kind: 'kill', node: 1 }),
-      () => run.strike({ kind: 'kill', node: 2 }),
+      () => run.inject({ kind: 'kill', node: 2 }),
       () => run.edit(0, null),
       () => run.act({ at: 20, kind: 'kill', node: 3 }),
       () => run.load({ nodes: 4 }),
       () => run.act({ at: 60, kind: 'kill', node: 0 }),
       () => run.edit(0, { at: 30, kind: 'kill', node: 0 }),
-      () => run.choose(1),
+      () => run.switchBranch(1),
     ]) {
       await run.player.step(10)
       moments.push(note())
@@ -283,7 +283,7 @@ describe('invariant', () => {
             expect(run.digest()).toBe(digestFromStart(run))
           }
           for (const { id } of run.store.get().branches) {
-            await run.choose(id)
+            await run.switchBranch(id)
             await run.player.seek(400)
             expect(run.digest()).toBe(digestFromStart(run))
           }

@@ -10,8 +10,8 @@ describe('an event', () => {
     const [{ run: roomy }, { run: tight }] = [openSmallRun(killed), openSmallRun(killed, 5_000)]
     for (const run of [roomy, tight]) await run.player.seek(2000)
     expect(tight.trace.missing({ from: 3, to: 4 })).not.toBeNull()
-    expect(tight.news).toEqual(roomy.news)
-    expect(roomy.news.map(({ kind }) => kind)).toContain('down')
+    expect(tight.events).toEqual(roomy.events)
+    expect(roomy.events.map(({ kind }) => kind)).toContain('down')
   })
 })
 
@@ -24,7 +24,7 @@ describe('the events after a fork', () => {
           ...fleet,
           fork(...where) {
             // The page draws on meanwhile.
-            void run.news
+            void run.events
             return fleet.fork(...where)
           },
         }
@@ -35,7 +35,7 @@ describe('the events after a fork', () => {
     const { rounds } = run.trace
     await run.act({ kind: 'kill', node: 2, at: 100 })
     expect(run.trace.rounds).toBe(rounds)
-    expect(run.news).toContainEqual(expect.objectContaining({ kind: 'down', node: 2 }))
+    expect(run.events).toContainEqual(expect.objectContaining({ kind: 'down', node: 2 }))
   })
 })
 
@@ -44,7 +44,7 @@ test('cut events are gone before any round replaces them', async () => {
   await run.act({ kind: 'partition', members: '0,1', at: 5, forTicks: 10 })
   await run.act({ kind: 'kill', node: 2, at: 100 })
   await run.player.seek(200)
-  const isDown = () => run.news.some(({ kind }) => kind === 'down')
+  const isDown = () => run.events.some(({ kind }) => kind === 'down')
   expect(isDown()).toBe(true)
   run.trace.cut(5)
   expect(isDown()).toBe(false)

@@ -35,8 +35,8 @@ export function alone<State extends NodeState, Parameters extends readonly Param
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
   const envAt = (tick: number, nextRoundTick: number): Env<SettingsOf<Parameters>> => ({
     self,
-    place: self,
-    postedAt: self,
+    nodeIndex: self,
+    advertisedNode: self,
     nodes,
     seeds,
     absent: new Set(),

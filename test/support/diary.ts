@@ -38,11 +38,11 @@ export function stage(scene: Scene) {
   const calls: (Env & { readonly does: string })[] = []
   const timers = [[...wakes, ...says], sends]
   const note = (does: string, env: Env): readonly Outgoing[] => {
-    if (env.place === 0) calls.push({ ...env, does })
+    if (env.nodeIndex === 0) calls.push({ ...env, does })
     return []
   }
-  const planFrom = (first: number, { place }: Env): NodeState => {
-    const wakeTick = Math.min(NEVER, ...(timers[place] ?? []).filter((tick) => tick >= first))
+  const planFrom = (first: number, { nodeIndex }: Env): NodeState => {
+    const wakeTick = Math.min(NEVER, ...(timers[nodeIndex] ?? []).filter((tick) => tick >= first))
     return { wakeTick, sendTick: wakeTick }
   }
   const protocol: Protocol<Diarist> = {
@@ -53,12 +53,12 @@ export function stage(scene: Scene) {
       return { ...planFrom(env.tick, env), woke: 0 }
     },
     onTick(state, env) {
-      const { place, tick } = env
+      const { nodeIndex, tick } = env
       note('wakes', env)
       Object.assign(state, planFrom(tick + 1, env), { woke: state.woke + 1 })
-      if (place === 0 && quits) state.quitTick ??= tick + quits
-      const message = { to: place === 0 ? 2 : 0, kind: 0, body: [0, 0, 0], bytes: 8, transport }
-      return [says, sends][place]?.includes(tick) ? [message] : []
+      if (nodeIndex === 0 && quits) state.quitTick ??= tick + quits
+      const message = { to: nodeIndex === 0 ? 2 : 0, kind: 0, body: [0, 0, 0], bytes: 8, transport }
+      return [says, sends][nodeIndex]?.includes(tick) ? [message] : []
     },
     onMessage: (_, { seq }, env) => note(`reads #${seq}`, env),
     elapse: (_, env) => note('rests', env),
@@ -77,7 +77,7 @@ export function stage(scene: Scene) {
       actions,
       params: { latencyMinTicks: 2, latencyMaxTicks: 2, ...params },
     }),
-    registry: { ...LOCAL_REGISTRY, protocols: [protocol], tell: () => protocol as never },
+    registry: { ...LOCAL_REGISTRY, protocols: [protocol], compile: () => protocol as never },
     protocol,
     calls,
     /** All calls but the start at tick 0, and those in which it did something. */

@@ -13,7 +13,7 @@ export class DummyWorker {
   terminate(): void {
     this.isEnded = true
   }
-  whenThrown(hear: DummyWorker['throws']): void {
+  onFatalError(hear: DummyWorker['throws']): void {
     this.throws = hear
   }
   says(data: unknown, ports: readonly object[] = []): void {

@@ -45,8 +45,8 @@ export function memberOf({ nodes, self = 0, tick = 0, params = {} }: MemberOptio
   }
   const envAt = (now: number): Env<SwimSettings> => ({
     self,
-    place: self,
-    postedAt: self,
+    nodeIndex: self,
+    advertisedNode: self,
     nodes,
     seeds: [],
     absent: new Set(),
@@ -62,7 +62,7 @@ export function memberOf({ nodes, self = 0, tick = 0, params = {} }: MemberOptio
   })
   let env = envAt(tick)
   const state = swim.start(env)
-  for (const column of [state.queue.news, state.queue.subjects, state.queue.turns]) column.length = 0
+  for (const column of [state.queue.updates, state.queue.subjects, state.queue.sortKeys]) column.length = 0
   const settle = (): readonly Outgoing[] => (state.wakeTick <= env.tick ? swim.onTick(state, env) : [])
   return {
     state,

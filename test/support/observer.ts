@@ -30,8 +30,8 @@ export function observer(options: ObserverOptions): Observer {
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
   const envAt = (tick: number): Env<TimestampsSettings> => ({
     self,
-    place: self,
-    postedAt: self,
+    nodeIndex: self,
+    advertisedNode: self,
     nodes,
     seeds,
     absent: new Set(),

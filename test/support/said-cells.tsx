@@ -62,7 +62,14 @@ const cells: Saying = {
     const { nodes } = run.frame
     const styles = new Uint8Array(nodes * nodes)
     const names = Array.from({ length: nodes }, (_, node) => `n${node}`)
-    const wish = { sort: 'id', names, looked: null, around: null, focused: false, beside: null } as const
+    const wish = {
+      sort: 'id',
+      names,
+      active: null,
+      lensCentre: null,
+      focused: false,
+      otherRun: null,
+    } as const
     const room = { width: 600, height: 600, scale: 1, textScale: 1, coarse: false }
     fillStyles(readMatrix(run, wish, geometryOf(nodes, room)), styles)
     return [...styles].map((style) => {
@@ -121,7 +128,7 @@ const legend: Saying = {
   says: (run, words) => textsOf(<Legend run={run} />, words, /<li class="state .*?">(.*?)<\/li>/g),
   should(witness, run, { legend: { states } }) {
     const { plan, frame } = run
-    const inForce = plan.spans.filter(({ from, until }) => from <= frame.tick && frame.tick < until)
+    const inForce = plan.activeFaults.filter(({ from, until }) => from <= frame.tick && frame.tick < until)
     const isUp = (node: number): boolean => witness.truth[node] !== 'down'
     const isGone = (reason: number): boolean =>
       witness.nodes.some((node) => !isUp(node) && witness.reason[node] === reason)

@@ -20,7 +20,7 @@ const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
 
 /** The lines of the news in the order of their first items. */
 export function linesByWitness(witness: Witness, run: Run, words: Messages): readonly Told[] {
-  const faults = faultNewsOf(run.plan.spans)
+  const faults = faultNewsOf(run.plan.activeFaults)
     .filter(({ tick }) => tick < run.frame.tick)
     .map(({ kind, tick, span }) => {
       const what = actionInWords(words.faultWords, span.action, run.store.get().scenario.params)
@@ -59,7 +59,7 @@ export function factsOf(
     return witness.facts.filter(({ what }) => what !== 'agreed')
   const isWhole = (tick: number): boolean =>
     new Set(sidesByWitness(plan, tick, witness.thereAfter(tick)).filter((side) => side >= 0)).size < 2
-  const ends = [...new Set(plan.spans.map(({ until }) => until))].filter(
+  const ends = [...new Set(plan.activeFaults.map(({ until }) => until))].filter(
     (tick) => tick > 0 && tick < frame.tick && isWhole(tick) && !isWhole(tick - 1),
   )
   const late = witness.facts.flatMap((fact) => {

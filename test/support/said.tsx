@@ -112,14 +112,14 @@ function noticesOf(witness: Witness, run: Run, words: Messages): readonly string
   const silent = witness.nodes
     .filter((node) => witness.truth[node] !== 'up' && witness.reason[node] !== 4)
     .map((node) => {
-      const [strangers = 0, live = 0, stale = 0, removed = 0, suspicious = 0, dead = 0] =
+      const [unaware = 0, live = 0, stale = 0, removed = 0, suspicious = 0, dead = 0] =
         witness.opinionsOf(node)
-      const noticed = stale + removed + suspicious + dead
-      const observers = noticed + live + strangers
+      const detected = stale + removed + suspicious + dead
+      const observers = detected + live + unaware
       const isGone = witness.truth[node] === 'down' && witness.reason[node] === 3
       const truthOf = isGone ? 'left' : (witness.truth[node] as 'frozen')
-      const one = { node, truth: truthOf, givenUp: removed + dead } as const
-      return truth.noticed({ ...one, observers, noticed, suspicious, strangers })
+      const one = { node, truth: truthOf, declaredDead: removed + dead } as const
+      return truth.noticed({ ...one, observers, detected, suspicious, unaware })
     })
   const alarms = witness.nodes.flatMap((node) => {
     if (witness.truth[node] !== 'up') return []
@@ -336,7 +336,7 @@ const marks: Saying = {
   name: 'the marks of the time line',
   says: (run, words) =>
     marksOfNews(
-      withTies(run.trace, run.news).filter(({ tick }) => tick < run.frame.tick),
+      withTies(run.trace, run.events).filter(({ tick }) => tick < run.frame.tick),
       words,
     ).map(({ tick, text }) => `${tick}: ${text}`),
   should(witness, run, words) {

@@ -7,7 +7,7 @@ const FACES = 100
 /** Whether a datagram can get from one node to another at a tick. */
 export function canPass(plan: Plan, from: number, to: number, tick: number): boolean {
   const flight = { from, to, seq: 0, kind: 0, sentTick: tick, ticks: 1, seed: plan.scenario.seed }
-  return plan.spans.every((span) => {
+  return plan.activeFaults.every((span) => {
     const { fault, action } = span
     if (fault.question !== 'passage' || tick < span.from || tick >= span.until) return true
     if (action.transport === 'streams') return true

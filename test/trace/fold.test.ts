@@ -27,7 +27,7 @@ const rules = (startOf: (first: number, last: number) => number): FoldRules<Rows
     return { round, late: round > 0, state: { from: round, rows: [] } }
   },
   round: ({ rows }, words) => rows.push(wordOf(words)),
-  back({ from, rows }, round) {
+  rewind({ from, rows }, round) {
     rows.length = round - from
   },
 })

@@ -16,7 +16,7 @@ function fortyRounds(): { readonly rounds: Rounds; readonly left: (readonly [num
   const rounds: Rounds = createRounds(BUDGET, (round) => left.push([round, rounds.wordsOf(round) !== null]))
   for (let round = 0; round < 40; round++) {
     rounds.append(wordsOf(round), digestOf(round))
-    rounds.letGo(0)
+    rounds.evict(0)
   }
   return { rounds, left }
 }
@@ -41,8 +41,8 @@ describe('rounds within a budget', () => {
 
   test('make room for other data, but the last one stays', () => {
     const { rounds } = fortyRounds()
-    expect(rounds.letGo(3 * WEIGHT)).toBe(23)
-    expect(rounds.letGo(1000 * WEIGHT)).toBe(39)
+    expect(rounds.evict(3 * WEIGHT)).toBe(23)
+    expect(rounds.evict(1000 * WEIGHT)).toBe(39)
     expect(heldOf(rounds)).toEqual([39])
     expect(rounds.bytes).toBe(WEIGHT)
   })
@@ -58,7 +58,7 @@ describe('rounds within a budget', () => {
     recall(rounds, 12, 14)
     expect(heldOf(rounds).filter((round) => round < 20)).toEqual([0, 10, 11, 12, 13])
     expect(rounds.bytes).toBe(25 * WEIGHT)
-    expect(rounds.letGo(0), 'they count as any other').toBe(25)
+    expect(rounds.evict(0), 'they count as any other').toBe(25)
   })
 
   test('that are wanted stay, whatever their size', () => {
@@ -125,5 +125,5 @@ test('after a cut among evicted rounds, the oldest new round is evicted first', 
   const { rounds } = fortyRounds()
   rounds.cut(5)
   for (let round = 5; round < 26; round++) rounds.append(wordsOf(round), digestOf(round))
-  expect(rounds.letGo(0)).toBe(6)
+  expect(rounds.evict(0)).toBe(6)
 })

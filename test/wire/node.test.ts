@@ -25,18 +25,18 @@ const profile = { meta: NOTHING, versions: Uint8Array.of(1, 5, 2, 0, 0, 0) }
 async function found(name: string) {
   let node: RealNode | null = null
   const sockets = await openSockets(anyPort, {
-    datagram: (bytes, from) => node?.ears.datagram(bytes, from),
-    speech: (speech, from, reply) => node?.ears.speech(speech, from, reply) ?? false,
+    datagram: (bytes, from) => node?.handlers.datagram(bytes, from),
+    stream: (speech, from, reply) => node?.handlers.stream(speech, from, reply) ?? false,
   })
   if (!sockets.ok) throw new Error(troubleInWords(sockets.trouble))
   const { address } = sockets.value
   const news: AgentNews[] = []
   node = startNode({
     scenario: scenarioOf('lan', name),
-    book: createBook(name, address, profile),
+    directory: createBook(name, address, profile),
     sockets: sockets.value,
     user: NOTHING,
-    tell: (item: AgentNews) => news.push(item),
+    emit: (item: AgentNews) => news.push(item),
   })
   return { node, address, news }
 }
@@ -141,12 +141,12 @@ test(`a node survives ${MUTATIONS} mutated datagrams and lists`, async () => {
   }
   // Nobody can be answered at port 0.
   const ping = writePart({ kind: 'ping', seq: 8, node: 'fuzzed', source: null })
-  node.ears.datagram(ping, { host: '127.9.9.9', port: 0 })
+  node.handlers.datagram(ping, { host: '127.9.9.9', port: 0 })
   for (let i = 0; i < MUTATIONS; i++) {
     const from = { host: '127.9.9.9', port: dice.below(65_536) }
-    node.ears.datagram(mutated(DATAGRAMS[dice.below(DATAGRAMS.length)] as Uint8Array), from)
+    node.handlers.datagram(mutated(DATAGRAMS[dice.below(DATAGRAMS.length)] as Uint8Array), from)
     const said = readStream(mutated(STREAMS[dice.below(STREAMS.length)] as Uint8Array))
-    if (said.ok) node.ears.speech(said.value, from, () => {})
+    if (said.ok) node.handlers.stream(said.value, from, () => {})
     if (i % 200 === 0) await new Promise((done) => setTimeout(done, 1))
   }
   const ack = await converse(address, writePart({ kind: 'ping', seq: 9, node: 'fuzzed', source: null }))

@@ -207,9 +207,9 @@ describe('outgoing translation', () => {
 describe('the member directory', () => {
   test('rejects new names when it is full', () => {
     const { book, hear } = cluster()
-    for (let i = book.find('s2') + 1; i < MEMBERS; i++) expect(book.enter(`m${i}`)).toBe(i)
+    for (let i = book.find('s2') + 1; i < MEMBERS; i++) expect(book.add(`m${i}`)).toBe(i)
     expect(hear(alive('late', 7777))).toEqual([])
-    expect([book.find('late'), book.turnedAway]).toEqual([NOBODY, 1])
+    expect([book.find('late'), book.rejected]).toEqual([NOBODY, 1])
     expect(hear(alive('s1', 7951))).toHaveLength(1)
   })
 
@@ -218,7 +218,7 @@ describe('the member directory', () => {
     let taken = 0
     while (hear(alive('s1', taken, { address: { host: '10.0.0.1', port: taken } })).length > 0) taken++
     expect(taken).toBe(4096 - 3)
-    expect(book.whereIs(s1)).toEqual({ host: '10.0.0.1', port: taken - 1 })
+    expect(book.addressOf(s1)).toEqual({ host: '10.0.0.1', port: taken - 1 })
     expect(hear(alive('s1', 7951))).toHaveLength(1)
   })
 
@@ -230,17 +230,17 @@ describe('the member directory', () => {
       NOBODY,
     ])
     hear(alive('ts1', 9999), alive('s3', 7951))
-    expect(book.whereIs(SELF)).toEqual(at(7960))
+    expect(book.addressOf(SELF)).toEqual(at(7960))
     expect(book.memberAt(at(7951))).toBe(book.find('s3'))
   })
 })
 
 test('guests are assigned round robin, but one at the same address keeps its index', () => {
   const guests = createGuests()
-  const seat = (port: number) => guests.seat({ name: '', address: at(port), reply: null })
+  const seat = (port: number) => guests.assign({ name: '', address: at(port), reply: null })
   const first = seat(1)
   expect([first, seat(2), seat(1)]).toEqual([MEMBERS, MEMBERS + 1, MEMBERS])
-  const caller = () => guests.seat({ name: '', address: at(1), reply: () => {} })
+  const caller = () => guests.assign({ name: '', address: at(1), reply: () => {} })
   expect(caller()).not.toBe(caller())
   for (let port = 10; port < 10 + INDEXES; port++) {
     const index = seat(port)

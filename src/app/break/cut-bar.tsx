@@ -41,7 +41,7 @@ export function CutBar({ run, sideA, again, close }: Props) {
     side.length <= MAX_NAMED ? words.format.list(side.map(nodeName)) : words.nodes(side.length)
   const partition = (): void => {
     close()
-    void run.strike({ kind: 'partition', members: writeMembers(sides[0]) })
+    void run.inject({ kind: 'partition', members: writeMembers(sides[0]) })
   }
   return (
     <section className="cut-bar" aria-label={cutting.label}>

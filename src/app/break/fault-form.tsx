@@ -49,7 +49,7 @@ export function FaultForm(props: Props) {
   const about = words.faultWords[fault.kind]
   const tick = round.trim() === '' ? firstTick : Math.round(Number(round) * ticksPerRound)
   const action = { at: tick ?? 0, kind: fault.kind, ...fieldsOf(fault, draft) }
-  const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, mostNodes: moment.mostNodes })
+  const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, maxNodes: moment.mostNodes })
   const error = read.ok ? rejection : read.problem
   const concerns = (name: string): boolean =>
     error !== null && [error.values.name, error.values.low].includes(name)

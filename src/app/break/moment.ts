@@ -26,7 +26,7 @@ export function momentOf(run: Run): Moment {
   const { frame, shownTick } = run
   const { scenario } = run.store.get()
   const truths = Array.from({ length: scenario.nodes }, (_, node) => truthOf(frame, node))
-  const inForce = run.plan.spans.filter(({ from, until }) => from <= shownTick && shownTick < until)
+  const inForce = run.plan.activeFaults.filter(({ from, until }) => from <= shownTick && shownTick < until)
   return {
     pace: scenario.params,
     nodes: scenario.nodes,

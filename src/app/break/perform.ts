@@ -12,7 +12,7 @@ export async function perform(
   tick: number | null = null,
 ): Promise<Result<Action>> {
   const raw = { ...fieldsOf(choice.fault, draft), kind: choice.fault.kind }
-  const done = await (tick === null ? run.strike(raw) : run.act({ ...raw, at: tick }))
+  const done = await (tick === null ? run.inject(raw) : run.act({ ...raw, at: tick }))
   if (done.ok) remember(choice, draft)
   return done
 }

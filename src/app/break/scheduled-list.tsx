@@ -19,7 +19,7 @@ export function ScheduledList({ run, edit, back }: ScheduledListProps) {
   const words = useWords()
   const { menu, storm } = words.acting
   const scenario = useRun(run, (state) => state.scenario)
-  const spans = usePlan(run).spans
+  const spans = usePlan(run).activeFaults
   const randomFaults = stormIn(scenario)
   return (
     <>

@@ -19,7 +19,7 @@ const MOST_CORNERS = 250
 /** Plots how many nodes have the member's update and how many suspect it, next to the theory. */
 export function CrowdChart({ account, scenario, width }: Props) {
   const { crowd, spread, format } = useWords()
-  const { points, theory, telling, patience, healing } = account
+  const { points, theory, mode, patience, healing } = account
   const having = account.condition === 'up' ? crowd.having : crowd.havingLast
   const last = Math.max(
     LEAST_ROUNDS,
@@ -41,14 +41,12 @@ export function CrowdChart({ account, scenario, width }: Props) {
         {theory && <Expected theory={theory} last={last} x={field.x} y={field.y} />}
         {patience !== null && <Mark field={field} rounds={patience} row={0} name={crowd.patience} />}
         {healing !== null && <Mark field={field} rounds={healing} row={1} name={crowd.healed} />}
-        {telling !== 'beliefs' && <path className="measured" d={pathOf('having')} />}
-        {telling !== 'rumour' && <path className="doubting" d={pathOf('doubts')} />}
+        {mode !== 'beliefs' && <path className="measured" d={pathOf('having')} />}
+        {mode !== 'rumour' && <path className="doubting" d={pathOf('doubts')} />}
       </Chart>
       <figcaption className="crowd-key">
-        {telling !== 'beliefs' && (
-          <span className="having">{telling === 'rumour' ? crowd.hearing : having}</span>
-        )}
-        {telling !== 'rumour' && <span className="doubting">{crowd.doubting}</span>}
+        {mode !== 'beliefs' && <span className="having">{mode === 'rumour' ? crowd.hearing : having}</span>}
+        {mode !== 'rumour' && <span className="doubting">{crowd.doubting}</span>}
         {theory && (
           <>
             <span className="expected">{crowd.expected}</span>

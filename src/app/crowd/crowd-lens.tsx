@@ -30,20 +30,20 @@ export function CrowdLens({ state, now }: Props) {
   return (
     <div className="crowd-lens" data-open={close !== null}>
       <div className="crowd-tools">
-        <NodeInput label={words.close} nodes={scenario.nodes} value={close} choose={crowd.approach} />
+        <NodeInput label={words.close} nodes={scenario.nodes} value={close} choose={crowd.selectNode} />
         {close === null && <span className="hint">{words.closeHint}</span>}
         {close !== null && (
           // The button stays after a press, so that it keeps the focus.
           <button
             type="button"
             aria-disabled={close === state.member}
-            onClick={() => close === state.member || crowd.look(close)}
+            onClick={() => close === state.member || crowd.setFocus(close)}
           >
             {words.beliefsOf(close)}
           </button>
         )}
         {close !== null && (
-          <RoundButton icon="close" label={words.leaveClose} onClick={() => crowd.approach(null)} />
+          <RoundButton icon="close" label={words.leaveClose} onClick={() => crowd.selectNode(null)} />
         )}
       </div>
       {close !== null && now.up[close] === 1 && (
@@ -57,7 +57,7 @@ export function CrowdLens({ state, now }: Props) {
           )}
           <p>
             {now.calls.length > 0 && spoke} {missed.length > 0 && words.missed(listed(missed))}{' '}
-            {list ? words.list(format.list(entries)) : state.shown < state.columns.length - 1 && words.noList}
+            {list ? words.list(format.list(entries)) : state.shown < state.samples.length - 1 && words.noList}
           </p>
         </>
       )}

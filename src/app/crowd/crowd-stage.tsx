@@ -30,11 +30,11 @@ const NOBODY: readonly number[] = []
 export function CrowdStage({ state, now }: Props) {
   const { crowd: words, recording } = useWords()
   const [aside, width] = useWidth<HTMLDivElement>()
-  const { scenario, columns, perSecond } = state
+  const { scenario, samples, perSecond } = state
   const { nodes, protocol } = scenario
   const summary = accountOf(state, now)
-  const { telling, since, division, ending } = summary
-  const stamp = telling === 'beliefs' ? null : summary.stamp
+  const { mode, since, division, detection } = summary
+  const stamp = mode === 'beliefs' ? null : summary.stamp
   const sides = division?.spans.map(({ action }) => action.members).join(' ')
   const isOpen = division?.kind !== 'cut'
   // biome-ignore lint/correctness/useExhaustiveDependencies: the same sides give the same groups.
@@ -42,9 +42,9 @@ export function CrowdStage({ state, now }: Props) {
     const groups = groupsOf(division?.spans ?? [], nodes)
     return groups && { groups, isOpen }
   }, [sides, isOpen, nodes])
-  const first = ending?.first?.nodes ?? NOBODY
+  const first = detection?.first?.nodes ?? NOBODY
   const address = useCrowdAddress(state, now)
-  const before = state.isNext ? (columns[state.shown - 1] ?? null) : null
+  const before = state.isNext ? (samples[state.shown - 1] ?? null) : null
   // While a round's messages are animated, the grid and the text both show the previous round.
   const [landed, setLanded] = useState<number | null>(null)
   const painted = before === null || landed === now.round ? now : before
@@ -62,9 +62,7 @@ export function CrowdStage({ state, now }: Props) {
           close={state.close}
           stamp={stamp}
           label={
-            telling === 'rumour'
-              ? words.haveHeard(summary.counts.having, nodes)
-              : words.field(nodes, now.member)
+            mode === 'rumour' ? words.haveHeard(summary.counts.having, nodes) : words.field(nodes, now.member)
           }
         />
         <CrowdLegend

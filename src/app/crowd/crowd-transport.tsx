@@ -14,8 +14,8 @@ const SPEEDS = [1, 4, 8] as const
 export function CrowdTransport({ state, now: { round } }: Props) {
   const { crowd: words } = useWords()
   const { transport } = useWords()
-  const { columns, shown, playing, perSecond, awaited, slowRound, past } = state
-  const last = columns.length - 1
+  const { samples, shown, playing, perSecond, awaited, slowRound, past } = state
+  const last = samples.length - 1
   return (
     <>
       <div className="crowd-tools">

@@ -23,8 +23,8 @@ const COMMANDS: ReadonlyMap<string, () => void> = new Map([
 const isUppermost = (): boolean => document.querySelector('dialog[open] dialog[open]') === null
 
 const RULES: KeyRules = {
-  isFirst: (event, key, clicked) => isUppermost() && clicked && isFreeAfterClick(event, key),
-  isLeft: (event, key) => isUppermost() && !isKeptByFocus(event, key),
+  takesFirst: (event, key, clicked) => isUppermost() && clicked && isFreeAfterClick(event, key),
+  takesUnhandled: (event, key) => isUppermost() && !isKeptByFocus(event, key),
   commandOf({ ctrlKey, metaKey, shiftKey, repeat }, key) {
     const chord = key === 'z' ? (shiftKey ? crowd.redo : crowd.undo) : undefined
     const command = ctrlKey || metaKey ? chord : COMMANDS.get(key)

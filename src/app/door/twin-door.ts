@@ -17,7 +17,7 @@ export async function twinAfter(run: Run, scenario: unknown): Promise<Result<Pla
     await compareWithScenario(run, read.value)
   }
   const keeper = twinKeeperOf(run)
-  const release = keeper.hold()
+  const release = keeper.retain()
   try {
     return await awaitTwin(run, keeper.store.get)
   } finally {

@@ -12,7 +12,7 @@ export function watchRun(run: Run, door: Playground, emit: (event: object) => vo
   const report = async (): Promise<void> => {
     isScheduled = false
     const { cursorTick } = run.player.store.get()
-    const news = run.news.filter(({ tick }) => reportedTick < tick && tick <= cursorTick)
+    const news = run.events.filter(({ tick }) => reportedTick < tick && tick <= cursorTick)
     reportedTick = cursorTick
     emit({ event: 'state', state: await door.state() })
     if (news.length > 0) emit({ event: 'news', news })

@@ -14,8 +14,8 @@ export function stepOf(run: Run): { readonly step: GuideStep; readonly node: num
   if (run.protocol.stamp !== 'timestamp') return null
   if (first !== undefined) {
     if (others.length > 0 || first.kind !== 'kill') return null
-    const { truth, believers, noticed, node } = noticeOf(frame, Number(first.node))
-    return { step: truth === 'down' && believers === 0 && noticed > 0 ? 'noticed' : 'wait', node }
+    const { truth, believers, detected, node } = noticeOf(frame, Number(first.node))
+    return { step: truth === 'down' && believers === 0 && detected > 0 ? 'noticed' : 'wait', node }
   }
   const node = selected ?? 0
   if (cursorTick === 0 && !playing) return { step: 'step', node }

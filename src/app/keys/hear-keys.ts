@@ -6,15 +6,15 @@ export interface KeyRules {
    * Whether to take a key before the focused element sees it. `clicked` is true if a click moved the focus there,
    * not Tab.
    */
-  isFirst(event: KeyboardEvent, key: string, clicked: boolean): boolean
+  takesFirst(event: KeyboardEvent, key: string, clicked: boolean): boolean
   /** Whether to take a key that nothing else handled. */
-  isLeft(event: KeyboardEvent, key: string): boolean
+  takesUnhandled(event: KeyboardEvent, key: string): boolean
   /** Returns the key's command, or null. */
   commandOf(event: KeyboardEvent, key: string): (() => void) | null
 }
 
 /** Listens for keys on the window. Returns a function that stops listening. */
-export function hearKeys({ isFirst, isLeft, commandOf }: KeyRules): () => void {
+export function hearKeys({ takesFirst, takesUnhandled, commandOf }: KeyRules): () => void {
   let clicked = false
   let taken: string | null = null
   const handle = (event: KeyboardEvent, isTaken: (key: string) => boolean): void => {
@@ -36,11 +36,11 @@ export function hearKeys({ isFirst, isLeft, commandOf }: KeyRules): () => void {
     'keydown',
     (event) => {
       if (event.key === 'Tab') clicked = false
-      handle(event, (key) => isFirst(event, key, clicked))
+      handle(event, (key) => takesFirst(event, key, clicked))
     },
     capturing,
   )
-  window.addEventListener('keydown', (event) => handle(event, (key) => isLeft(event, key)), bubbling)
+  window.addEventListener('keydown', (event) => handle(event, (key) => takesUnhandled(event, key)), bubbling)
   // Some browsers activate a button on keyup even if keydown was prevented.
   window.addEventListener(
     'keyup',

@@ -36,7 +36,7 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   l: (run) => playFaster(run, false),
   '[': (run) => void run.player.stepMessage(-1),
   ']': (run) => void run.player.stepMessage(1),
-  n: (run) => void run.player.runToNews(),
+  n: (run) => void run.player.runToEvent(),
   Home: (run) => void run.player.seek(0),
   End: seekEnd,
   r: (run) => void run.reset(),
@@ -66,8 +66,8 @@ const NO_REPEAT: ReadonlySet<string> = new Set([...' .rjklnvebfpx?', 'Delete', '
 /** Installs the page's shortcuts. Returns a function that removes them. */
 export function listenToKeys(run: Run, listener: KeyboardListener): () => void {
   return hearKeys({
-    isFirst: isForPage,
-    isLeft: isLeftToPage,
+    takesFirst: isForPage,
+    takesUnhandled: isLeftToPage,
     commandOf({ ctrlKey, metaKey, shiftKey, repeat }, key) {
       if (ctrlKey || metaKey) return key === 'z' && !shiftKey ? () => void run.undo() : null
       if (!Object.hasOwn(COMMANDS, key)) return null

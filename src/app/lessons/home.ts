@@ -13,7 +13,7 @@ export function lookAt({ looks }: Run, changes: Partial<Looks>): void {
 export async function putOn(run: Run, scenario: Scenario, name: string): Promise<void> {
   const { branches, branch } = run.store.get()
   const existing = branches.find((one) => one.id !== branch && isSame(one.scenario, scenario))
-  if (existing) return run.choose(existing.id)
+  if (existing) return run.switchBranch(existing.id)
   const loaded = await run.load(scenario)
   if (loaded.ok) run.rename(run.store.get().branch, name)
 }
@@ -53,7 +53,7 @@ export function homeOf(run: Run, name: string, lessons: readonly Scenario[]): ()
       return
     }
     run.rename(saved.id, saved.id === branch ? oldName : null)
-    await run.choose(saved.id)
+    await run.switchBranch(saved.id)
     lookAt(run, looks)
     const added = run.store.get().branches.slice(branches.length)
     if (added.every((one) => isLesson(one.scenario))) run.forget(branches.length, history.length)

@@ -23,7 +23,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
   const messages = useWords()
   const { lessons } = messages
   const state = useStore(session, (now) => now)
-  const { question, beat, isAway } = state
+  const { question, phase, isAway } = state
   const asked = lesson.questions[question]
   const text = texts.questions[question]
   const container = useRef<HTMLDivElement>(null)
@@ -38,11 +38,11 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
       // On a phone the question is below the graph, and the student needs to see the graph now.
       window.scrollTo({ top: 0 })
     }
-  }, [question, beat])
+  }, [question, phase])
   useEffect(() => listenToClicker(session), [session])
   const isPresented = useLooks(run, (looks) => looks.present)
   useEffect(() => {
-    if (isPresented) session.lead(true)
+    if (isPresented) session.setInClass(true)
   }, [session, isPresented])
   const steps = lesson.questions.length
   return (
@@ -59,7 +59,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
       {isAway && (
         <div className="lesson-away" role="status">
           <p>{lessons.away}</p>
-          <button type="button" onClick={session.comeBack}>
+          <button type="button" onClick={session.returnToLesson}>
             {lessons.comeBack}
           </button>
         </div>
@@ -87,7 +87,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
         </>
       )}
       <div className="lesson-ends">
-        {(question > 0 || beat !== 'ask') && (
+        {(question > 0 || phase !== 'ask') && (
           <button type="button" className="quiet" onClick={session.back}>
             {`‹ ${lessons.back}`}
           </button>
@@ -133,7 +133,7 @@ function listenToClicker(session: Session): () => void {
     // Otherwise the panel would scroll.
     event.preventDefault()
     event.stopPropagation()
-    session.lead(true)
+    session.setInClass(true)
     if (event.key === 'PageDown') session.next()
     else session.back()
   }

@@ -84,9 +84,9 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
       if (!isMounted) return
       if (found === null) return close()
       const heading = messages.lessonTitles[name]?.title ?? found.title
-      const nameOf = (question: number): string => lessons.branch(heading, question + 1)
+      const branchName = (question: number): string => lessons.branch(heading, question + 1)
       const at = placeIn(location.search, found.lesson)
-      session = startSession(run, found.lesson, { nameOf, home: lessons.home, at })
+      session = startSession(run, found.lesson, { branchName, studentBranchName: lessons.home, at })
       session.watch(() => session && writePlace(name, session.get()))
       writePlace(name, session.get())
       setOpen({ ...found, session })
@@ -121,7 +121,7 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
  */
 async function findLesson(run: Run, name: string): Promise<Omit<OpenLesson, 'session'> | null> {
   if (name === OWN) {
-    const read = run.refuse(readOwnFragment(location.hash, run.registry))
+    const read = run.reportError(readOwnFragment(location.hash, run.registry))
     return read.ok ? read.value : null
   }
   const entry = LESSONS.find((one) => one.name === name)

@@ -22,7 +22,7 @@ export function outcomeOf(question: Question, played: Played): QuestionOutcome |
       tick,
       answer: question.answer(played, tick),
       figures: question.figures(played, tick),
-      marked: question.marks?.(played, tick) ?? null,
+      marked: question.markedNode?.(played, tick) ?? null,
     }
   if (rounds < question.lastRound) return null
   return { didHappen: false, tick: question.lastRound * ticksPerRound, answer: [], figures: {}, marked: null }

@@ -7,25 +7,25 @@ const POSITION_PARAM = 'at'
 const PHASES: readonly Beat[] = ['ask', 'run', 'stopped', 'reveal', 'why']
 
 /** Parses the position: `at=2-why` is the explanation of question 2. A missing or invalid value means the start. */
-export function placeIn(search: string, { questions }: Lesson): { question: number; beat: Beat } {
+export function placeIn(search: string, { questions }: Lesson): { question: number; phase: Beat } {
   const [number, name] = (new URLSearchParams(search).get(POSITION_PARAM) ?? '').split('-')
   const question = Number(number) - 1
   const isValid = Number.isInteger(question) && question >= 0 && question <= questions.length
-  if (!isValid) return { question: 0, beat: 'ask' }
-  return { question, beat: (question < questions.length && PHASES.find((beat) => beat === name)) || 'ask' }
+  if (!isValid) return { question: 0, phase: 'ask' }
+  return { question, phase: (question < questions.length && PHASES.find((beat) => beat === name)) || 'ask' }
 }
 
 /** Writes the lesson and position to the URL. A null `name` removes them. */
 export function writePlace(
   name: string | null,
-  { question, beat }: Pick<SessionState, 'question' | 'beat'> = { question: 0, beat: 'ask' },
+  { question, phase }: Pick<SessionState, 'question' | 'phase'> = { question: 0, phase: 'ask' },
 ): void {
   const url = new URL(location.href)
   url.searchParams.delete(POSITION_PARAM)
   url.searchParams.delete(LESSON_PARAM)
   if (name !== null) {
     url.searchParams.set(LESSON_PARAM, name)
-    url.searchParams.set(POSITION_PARAM, `${question + 1}-${beat}`)
+    url.searchParams.set(POSITION_PARAM, `${question + 1}-${phase}`)
   }
   if (url.href !== location.href) history.replaceState(null, '', url)
 }

@@ -23,16 +23,16 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
   useRefresh(run)
   const messages = useWords()
   const { lessons } = messages
-  const { beat, inClass, isAway } = state
+  const { phase, inClass, isAway } = state
   const guess = state.guesses[state.question] ?? null
   const result = state.outcomes[state.question] ?? null
   const outcome = result?.didHappen ? result : null
-  const isOver = beat === 'reveal' || beat === 'why'
-  const showsOthers = isOver && question.claim.ofHundred > 0
+  const isOver = phase === 'reveal' || phase === 'why'
+  const showsOthers = isOver && question.claim.minPercent > 0
   const others = useOtherRuns(run, question, showsOthers)
   return (
     <>
-      {beat === 'ask' && <p className="lesson-scene">{texts.scene}</p>}
+      {phase === 'ask' && <p className="lesson-scene">{texts.scene}</p>}
       <h2 className={isOver ? 'past' : undefined}>{texts.question}</h2>
       {isOver && outcome && texts.happened !== '' && (
         <p className="lesson-happened">{say(texts.happened, outcome.figures, messages)}</p>
@@ -40,30 +40,30 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
       {isOver && result?.didHappen === false && (
         <p className="lesson-happened">{lessons.didNotHappen(question.lastRound)}</p>
       )}
-      {beat === 'why' && texts.why !== '' && (
+      {phase === 'why' && texts.why !== '' && (
         <div className="lesson-why">
           <h3>{lessons.because}</h3>
           <p>{texts.why}</p>
           {texts.source !== '' && <p className="note">{lessons.source(texts.source)}</p>}
         </div>
       )}
-      {beat === 'ask' && inClass ? <p className="lesson-hands">{lessons.hands}</p> : null}
+      {phase === 'ask' && inClass ? <p className="lesson-hands">{lessons.hands}</p> : null}
       <AnyGuess
         run={run}
         form={question.form}
         texts={texts}
         guess={guess}
         truth={
-          beat === 'ask' || isAway
+          phase === 'ask' || isAway
             ? null
             : isOver
               ? (outcome?.answer ?? null)
-              : partialAnswer(run, question, beat)
+              : partialAnswer(run, question, phase)
         }
         isOver={isOver}
         others={others}
         showsOthers={showsOthers}
-        change={beat === 'ask' ? session.guess : null}
+        change={phase === 'ask' ? session.guess : null}
       />
       {showsOthers && (
         <p className="note">
@@ -74,7 +74,7 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
       )}
       <PhaseButtons
         // Remount, so that a click meant for one phase's button cannot hit the next phase's.
-        key={beat}
+        key={phase}
         session={session}
         state={state}
         hasGuess={isWhole(question.form, guess)}
@@ -85,8 +85,8 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
 }
 
 /** Returns the partial answer at the displayed frame, or null if the question has none. */
-function partialAnswer(run: Run, question: Question, beat: SessionState['beat']): Answer | null {
-  if (!question.grows || beat === 'stopped') return null
+function partialAnswer(run: Run, question: Question, beat: SessionState['phase']): Answer | null {
+  if (!question.showsPartialAnswer || beat === 'stopped') return null
   return question.answer({ scenario: run.store.get().scenario, trace: run.trace }, Math.floor(run.frame.tick))
 }
 
@@ -99,9 +99,9 @@ interface PhaseButtonsProps {
 }
 
 /** The buttons that lead to the next phase. They are always in the same position. */
-function PhaseButtons({ session, state: { beat, inClass }, hasGuess, hasWhy }: PhaseButtonsProps) {
+function PhaseButtons({ session, state: { phase, inClass }, hasGuess, hasWhy }: PhaseButtonsProps) {
   const { lessons } = useWords()
-  if (beat === 'run')
+  if (phase === 'run')
     return (
       <div className="lesson-foot">
         <p role="status">{lessons.running}</p>
@@ -112,7 +112,7 @@ function PhaseButtons({ session, state: { beat, inClass }, hasGuess, hasWhy }: P
     )
   const advance = (): void => {
     session.next()
-    if (beat === 'reveal' && !hasWhy) session.next()
+    if (phase === 'reveal' && !hasWhy) session.next()
   }
   const labels = {
     ask: inClass && !hasGuess ? lessons.runClass : lessons.run,
@@ -121,17 +121,17 @@ function PhaseButtons({ session, state: { beat, inClass }, hasGuess, hasWhy }: P
     why: lessons.next,
   }
   return (
-    <div className="lesson-foot" data-beat={beat}>
-      {beat === 'stopped' && <p>{lessons.stopped}</p>}
+    <div className="lesson-foot" data-beat={phase}>
+      {phase === 'stopped' && <p>{lessons.stopped}</p>}
       <button
         type="button"
         className="prime"
-        disabled={beat === 'ask' && !hasGuess && !inClass}
+        disabled={phase === 'ask' && !hasGuess && !inClass}
         onClick={advance}
       >
-        {labels[beat]}
+        {labels[phase]}
       </button>
-      {beat === 'ask' && !hasGuess && !inClass && (
+      {phase === 'ask' && !hasGuess && !inClass && (
         <button type="button" className="quiet" onClick={session.next}>
           {lessons.skip}
         </button>

@@ -19,28 +19,28 @@ export interface Session extends Watched<SessionState> {
   /** Returns whether all questions are done. */
   isOver(): boolean
   /** Switches between classroom mode and single-student mode. */
-  lead(inClass: boolean): void
+  setInClass(inClass: boolean): void
   /** Reloads the run and the view state of the current phase. */
-  comeBack(): void
+  returnToLesson(): void
   /** Ends the lesson and restores the student's own run. */
   leave(): Promise<void>
 }
 
 export interface SessionOptions {
   /** Returns the branch name for a question's run. */
-  nameOf(question: number): string
+  branchName(question: number): string
   /** The temporary branch name of the student's own run. */
-  readonly home: string
+  readonly studentBranchName: string
   /** The position to start at. */
-  readonly at?: { readonly question: number; readonly beat: Beat }
+  readonly at?: { readonly question: number; readonly phase: Beat }
 }
 
 /** Starts a lesson on a run. */
 export function startSession(run: Run, lesson: Lesson, options: SessionOptions): Session {
-  const context = setStage(run, lesson, options.at ?? { question: 0, beat: 'ask' })
-  const { store, asked } = context
-  const restore = homeOf(run, options.home, context.scenarios)
-  const nav = createWay(context, options.nameOf)
+  const context = setStage(run, lesson, options.at ?? { question: 0, phase: 'ask' })
+  const { store, currentQuestion } = context
+  const restore = homeOf(run, options.studentBranchName, context.scenarios)
+  const nav = createWay(context, options.branchName)
   const goTo = (change: Partial<SessionState>): void => {
     store.set(change)
     void nav.show()
@@ -56,27 +56,27 @@ export function startSession(run: Run, lesson: Lesson, options: SessionOptions):
       store.set({ guesses: guesses.with(question, answer) })
     },
     next() {
-      const { question, beat } = store.get()
-      if (asked() === null) return
-      if (beat === 'ask') goTo({ beat: 'run' })
-      else if (beat === 'run') void nav.skip()
-      else if (beat === 'stopped') {
-        store.set({ beat: 'reveal' })
+      const { question, phase } = store.get()
+      if (currentQuestion() === null) return
+      if (phase === 'ask') goTo({ phase: 'run' })
+      else if (phase === 'run') void nav.skip()
+      else if (phase === 'stopped') {
+        store.set({ phase: 'reveal' })
         run.looks.set({ selected: store.get().outcomes[question]?.marked ?? null })
-      } else if (beat === 'reveal') store.set({ beat: 'why' })
-      else goTo({ question: question + 1, beat: 'ask' })
+      } else if (phase === 'reveal') store.set({ phase: 'why' })
+      else goTo({ question: question + 1, phase: 'ask' })
     },
     back() {
-      const { question, beat } = store.get()
-      if (beat === 'why') store.set({ beat: 'reveal' })
-      else if (beat !== 'ask') goTo({ beat: 'ask' })
-      else if (question > 0) goTo({ question: question - 1, beat: 'why' })
+      const { question, phase } = store.get()
+      if (phase === 'why') store.set({ phase: 'reveal' })
+      else if (phase !== 'ask') goTo({ phase: 'ask' })
+      else if (question > 0) goTo({ question: question - 1, phase: 'why' })
     },
-    isOver: () => asked() === null,
-    lead: (inClass) => store.set({ inClass }),
-    comeBack: () => void nav.show(),
+    isOver: () => currentQuestion() === null,
+    setInClass: (inClass) => store.set({ inClass }),
+    returnToLesson: () => void nav.show(),
     async leave() {
-      nav.end()
+      nav.cancel()
       stopFollowing()
       run.player.pause()
       run.player.hold(null)

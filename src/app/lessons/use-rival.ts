@@ -13,12 +13,12 @@ const MAX_ATTEMPTS = 4
  * the goal, or null while it is pending. Returns true if the challenge has no control run.
  */
 export function useRival(run: Run, challenge: Challenge, scenario: Scenario, tick: number | null) {
-  const { rival } = challenge
+  const { controlParams } = challenge
   const [withstands, setWithstands] = useState<boolean | null>(null)
   useEffect(() => {
     setWithstands(null)
-    if (!rival || tick === null) return
-    const control = { ...scenario, params: { ...scenario.params, ...rival } }
+    if (!controlParams || tick === null) return
+    const control = { ...scenario, params: { ...scenario.params, ...controlParams } }
     const rounds = Math.ceil(tick / scenario.params.ticksPerRound)
     const onResult = (played: Played): void => setWithstands(challenge.goal(played)?.isReached !== true)
     let cancel = (): void => undefined
@@ -28,6 +28,6 @@ export function useRival(run: Run, challenge: Challenge, scenario: Scenario, tic
     }
     attempt(MAX_ATTEMPTS)
     return () => cancel()
-  }, [run, challenge, rival, scenario, tick])
-  return rival ? withstands : true
+  }, [run, challenge, controlParams, scenario, tick])
+  return controlParams ? withstands : true
 }

@@ -4,8 +4,8 @@ import type { Row } from '../../lab/sweep/table.ts'
 
 /** `first + each · log₂ n`. */
 export interface Growth {
-  readonly first: number
-  readonly each: number
+  readonly intercept: number
+  readonly slope: number
 }
 
 /** Two parameters fit any two points. */
@@ -34,7 +34,7 @@ export function grown(growth: readonly (Growth | null)[], rows: readonly Row[]):
   const count = rows.length / growth.length
   return rows.map(({ across: nodes, mean }, at) => {
     const line = growth[Math.floor(at / count)] ?? null
-    return mean === null ? null : line && line.first + line.each * Math.log2(Number(nodes))
+    return mean === null ? null : line && line.intercept + line.slope * Math.log2(Number(nodes))
   })
 }
 
@@ -44,6 +44,6 @@ function leastSquares(points: readonly { readonly x: number; readonly y: number 
   const x = meanOf(points.map((point) => point.x))
   const y = meanOf(points.map((point) => point.y))
   const covariance = meanOf(points.map((point) => (point.x - x) * (point.y - y)))
-  const each = covariance / meanOf(points.map((point) => (point.x - x) ** 2))
-  return { first: y - each * x, each }
+  const slope = covariance / meanOf(points.map((point) => (point.x - x) ** 2))
+  return { intercept: y - slope * x, slope }
 }

@@ -43,7 +43,7 @@ export function MeasurePanel({ run, wish }: Props) {
   const Results = isTimeout ? TimeoutResults : MeasureResults
   useEffect(() => {
     if (wish) return measureWished(run, wish)
-    measurement.bringBack(run.registry)
+    measurement.restore(run.registry)
     setInvalidLink(!measureLinked(run.registry))
     const { progress: measured } = measurement.get()
     if (measured) recallInputs(measured.plan)

@@ -34,7 +34,7 @@ export function MeasureProgress({ progress: { plan, done, state, leftMs } }: Pro
         {state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)}
         {leftMs !== null && `, ${measure.left(leftMs)}`}
       </span>
-      <button type="button" onClick={isRunning ? measurement.pause : measurement.goOn}>
+      <button type="button" onClick={isRunning ? measurement.pause : measurement.resume}>
         {isRunning ? measure.pause : measure.goOn}
       </button>
       {isRunning ? (

@@ -30,9 +30,9 @@ export interface Measurement extends Watched<{ readonly progress: MeasurementPro
   /** Raises the number of trials per cell, keeping the finished ones. */
   extend(trials: number, registry: Registry): void
   /** Restores the results from before a reload. An unfinished experiment comes back paused. */
-  bringBack(registry: Registry): void
+  restore(registry: Registry): void
   pause(): void
-  goOn(): void
+  resume(): void
   /** Stops and keeps the results. */
   cancel(): void
   /** Discards the results. */
@@ -76,7 +76,7 @@ function createMeasurement(): Measurement {
   }
   const onTrial = ({ cell, trial, outcomes, tookMs }: Tried): void => {
     gathered?.add(cell, trial, outcomes)
-    timeLeft.heard(cell, tookMs)
+    timeLeft.record(cell, tookMs)
     if (!isScheduled) setTimeout(publish, THROTTLE_MS)
     isScheduled = true
   }
@@ -95,7 +95,7 @@ function createMeasurement(): Measurement {
     const state = done === runsOf(plan) ? 'done' : 'paused'
     store.set({ progress: { plan, text, found: gathered.found(), done, state, leftMs: null } })
   }
-  const goOn = (): void => {
+  const resume = (): void => {
     const { progress } = store.get()
     if (progress === null || gathered === null || progress.state === 'done') return
     change({ state: 'running' })
@@ -111,7 +111,7 @@ function createMeasurement(): Measurement {
     watch: store.watch,
     start(text, plan) {
       open(text, plan, [])
-      goOn()
+      resume()
     },
     extend(trials, registry) {
       const { progress } = store.get()
@@ -120,9 +120,9 @@ function createMeasurement(): Measurement {
       const plan = readPlan(raw, registry)
       if (!plan.ok) return
       open(JSON.stringify(raw), plan.value, gathered.found())
-      goOn()
+      resume()
     },
-    bringBack(registry) {
+    restore(registry) {
       const stored = store.get().progress === null ? readMeasured(registry) : null
       if (stored) open(stored.text, stored.plan, stored.found)
     },
@@ -130,7 +130,7 @@ function createMeasurement(): Measurement {
       end()
       change({ state: 'paused', leftMs: null })
     },
-    goOn,
+    resume,
     cancel() {
       end()
       publish()

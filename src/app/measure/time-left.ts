@@ -1,7 +1,7 @@
 /** Estimates the time left. Cells differ in cost, so each is estimated from its own trials. */
 export interface TimeLeft {
   /** Records the duration of one trial. */
-  heard(cell: number, tookMs: number): void
+  record(cell: number, tookMs: number): void
   /** Returns the estimate, given each cell's missing trials; null before the first trial finishes. */
   leftMs(missing: readonly number[], threads: number): number | null
 }
@@ -9,7 +9,7 @@ export interface TimeLeft {
 export function createTimeLeft(): TimeLeft {
   const byCell = new Map<number, { readonly count: number; readonly ms: number }>()
   return {
-    heard(cell, tookMs) {
+    record(cell, tookMs) {
       const { count, ms } = byCell.get(cell) ?? { count: 0, ms: 0 }
       byCell.set(cell, { count: count + 1, ms: ms + tookMs })
     },

@@ -33,7 +33,7 @@ const RANKS: Readonly<Record<NewsItem['kind'], number>> = {
 /** Announces events to screen readers, a few at a time. */
 export function LiveRegion({ run }: Props) {
   const words = useWords()
-  const { items: news, lines, say } = useNewsFeed(run)
+  const { items: news, lines, describe } = useNewsFeed(run)
   const [text, setText] = useState('')
   const items = useRef(0)
   const announcedAtMs = useRef(0)
@@ -50,7 +50,7 @@ export function LiveRegion({ run }: Props) {
       )
       items.current = count
       announcedAtMs.current = performance.now()
-      const sentences = fresh.slice(0, MOST_SENTENCES).map(say)
+      const sentences = fresh.slice(0, MOST_SENTENCES).map(describe)
       if (fresh.length > MOST_SENTENCES) sentences.push(words.news.more(fresh.length - MOST_SENTENCES))
       setText(words.happened.joined(sentences))
     }

@@ -65,14 +65,14 @@ export function noteOn(
 const SWIM_HINTS: Readonly<Record<string, (nodes: number, values: SwimSettings, words: Messages) => string>> =
   {
     suspicionMult(nodes, values, { settings, format }) {
-      const { leastMs, mostMs, confirmations } = patienceAmong(nodes, values)
+      const { minMs, maxMs, confirmations } = patienceAmong(nodes, values)
       const { suspicionMult, roundMs } = values
-      const factor = Math.round((100 * leastMs) / (suspicionMult * roundMs)) / 100
+      const factor = Math.round((100 * minMs) / (suspicionMult * roundMs)) / 100
       const product = [format.number(suspicionMult), format.number(factor), format.duration(roundMs)].join(
         ' × ',
       )
-      const most = confirmations > 0 && mostMs > leastMs ? format.roughly(mostMs) : null
-      return settings.suspected(nodes, product, format.roughly(leastMs), most)
+      const most = confirmations > 0 && maxMs > minMs ? format.roughly(maxMs) : null
+      return settings.suspected(nodes, product, format.roughly(minMs), most)
     },
     retransmitMult: (nodes, values, { settings }) =>
       settings.retransmitted(nodes, retransmitLimit(values.retransmitMult, nodes, values)),

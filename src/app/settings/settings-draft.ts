@@ -121,25 +121,25 @@ export function brokenPremise(draft: SettingsDraft, values: Params): Problem | n
 
 /** A run's actions, split by whether they survive new settings. */
 export interface Replanned {
-  readonly stay: readonly Action[]
+  readonly retained: readonly Action[]
   /** Actions that no longer apply: their node is gone, or they target a message of the old run. */
-  readonly go: readonly Action[]
+  readonly dropped: readonly Action[]
 }
 
 /** Adapts a run's actions to a draft. Each stays in its round, even if the ticks per round change. */
 export function replan(draft: SettingsDraft, { actions, params }: Scenario): Replanned {
   const nodes = numberIn(draft.nodes)
   const scale = valueIn(valuesOf(draft), TICKS_PER_ROUND) / params.ticksPerRound
-  const stay: Action[] = []
-  const go: Action[] = []
+  const retained: Action[] = []
+  const dropped: Action[] = []
   for (const action of actions) {
     const fault = FAULTS.find(({ kind }) => kind === action.kind)
     const moved = fault && fault.strikes !== 'message' ? inTicks(action, fault, scale) : null
     const read = moved && readAction(moved, { faults: FAULTS, nodes })
-    if (read?.ok) stay.push(read.value)
-    else go.push(action)
+    if (read?.ok) retained.push(read.value)
+    else dropped.push(action)
   }
-  return { stay, go }
+  return { retained, dropped }
 }
 
 /** Builds the scenario to load, keeping the scheduled actions that still apply. */
@@ -155,7 +155,7 @@ export function scenarioOf(draft: SettingsDraft, scenario: Scenario): unknown {
     nodes: numberIn(draft.nodes),
     seed: meantBy(SEED, draft.seed),
     params,
-    actions: withLoss(replan(draft, scenario).stay, meantBy(LOSS, draft.loss)),
+    actions: withLoss(replan(draft, scenario).retained, meantBy(LOSS, draft.loss)),
     ...(draft.code && { code: draft.code }),
   }
 }

@@ -20,7 +20,7 @@ const MOST_NAMED = 6
 export function SettingsForm({ run, close }: Props) {
   const words = useWords()
   const { draft, scenario, isOther, refused, isStarting, change, apply, compare } = useDraft(run, close)
-  const { go } = replan(draft, scenario)
+  const { dropped } = replan(draft, scenario)
   const submit = (event: FormEvent): void => {
     event.preventDefault()
     void apply()
@@ -28,12 +28,14 @@ export function SettingsForm({ run, close }: Props) {
   return (
     <form className="settings" onSubmit={submit} noValidate>
       <SettingsFields draft={draft} maximumNodes={run.registry.maximumNodes} change={change} />
-      {go.length > 0 && (
+      {dropped.length > 0 && (
         <p className="warning" role="status">
           <Icon name="warning" />{' '}
           {words.settings.goes(
-            go.slice(0, MOST_NAMED).map((action) => actionInWords(words.faultWords, action, scenario.params)),
-            Math.max(0, go.length - MOST_NAMED),
+            dropped
+              .slice(0, MOST_NAMED)
+              .map((action) => actionInWords(words.faultWords, action, scenario.params)),
+            Math.max(0, dropped.length - MOST_NAMED),
           )}
         </p>
       )}

@@ -18,7 +18,7 @@ export async function openAnyFile(
     return
   }
   const fragment = ownFragment(raw)
-  if (!run.refuse(readOwnFragment(fragment, run.registry)).ok) return
+  if (!run.reportError(readOwnFragment(fragment, run.registry)).ok) return
   // Close any open lesson first.
   flushSync(() => learn(null))
   history.replaceState(null, '', fragment)

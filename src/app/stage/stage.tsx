@@ -58,7 +58,7 @@ interface PaneProps extends Props {
 /** Holds one view. A hidden view is unmounted or idle. */
 function Pane({ run, view, place, chosen, visible }: PaneProps) {
   const { views } = useWords()
-  const { name, Component, scrolls, stays } = view
+  const { name, Component, scrolls, keepMounted } = view
   // A persistent view is not loaded or mounted until it is first shown.
   const [wasSeen, setWasSeen] = useState(visible)
   if (visible && !wasSeen) setWasSeen(true)
@@ -74,7 +74,7 @@ function Pane({ run, view, place, chosen, visible }: PaneProps) {
       tabIndex={scrolls ? 0 : undefined}
     >
       <VisibleContext value={visible}>
-        {(visible || (stays && wasSeen)) && <Component run={run} />}
+        {(visible || (keepMounted && wasSeen)) && <Component run={run} />}
       </VisibleContext>
     </div>
   )

@@ -7,7 +7,7 @@ import type { Returning } from './leaving.ts'
 export const REST_MS = 400
 
 /** Keeps the URL in step with the run, without adding history entries. Returns a function that stops. */
-export function keepAddress(run: Run, { isBack, noteFormer }: Returning): () => void {
+export function keepAddress(run: Run, { isRestored, recordFormerUrl }: Returning): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
     // A lesson has its own URL, and the run to return to afterwards keeps its fragment.
@@ -15,14 +15,14 @@ export function keepAddress(run: Run, { isBack, noteFormer }: Returning): () => 
     // So do an experiment and a large cluster while their dialog is open.
     if (dialogOf(location.hash)) return
     // Until the run is restored, only the URL knows its destination.
-    if (!isBack()) {
+    if (!isRestored()) {
       schedule()
       return
     }
     const fragment = run.fragment()
     // If the run is too long for a link, keep the last URL that a reload can read.
     if (!fragment.ok || location.hash === fragment.value) return
-    noteFormer(location.hash)
+    recordFormerUrl(location.hash)
     history.replaceState(null, '', fragment.value)
   }
   const schedule = (): void => {

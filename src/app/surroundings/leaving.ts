@@ -12,9 +12,9 @@ const MAX_FORMER_URLS = 4
 /** What the URL writer needs from session restore. */
 export interface Returning {
   /** Whether the run has reached the linked or the saved position. */
-  isBack(): boolean
+  isRestored(): boolean
   /** Records a URL that is about to be replaced. */
-  noteFormer(address: string): void
+  recordFormerUrl(address: string): void
 }
 
 /** Restores the saved branches, and saves the session whenever the page is left. */
@@ -50,8 +50,8 @@ export function keepForReturn(run: Run): Returning {
     location.reload()
   })
   return {
-    isBack: () => isBack,
-    noteFormer(address) {
+    isRestored: () => isBack,
+    recordFormerUrl(address) {
       former = [...former, address].slice(-MAX_FORMER_URLS)
     },
   }

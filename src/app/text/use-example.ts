@@ -38,7 +38,7 @@ export function useExample(run: Run): Example {
       run.looks.set({ step: line && { position: line.position, step: line.step } })
     },
     async leave() {
-      if (away) await run.choose(away.home)
+      if (away) await run.switchBranch(away.home)
       setShown(null)
     },
   }

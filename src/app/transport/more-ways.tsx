@@ -33,7 +33,7 @@ export function MoreWays({ run, open, onRecording }: Props) {
   const isPresenting = useLooks(run, (looks) => looks.present)
   const clicker = useLooks(run, (looks) => looks.clicker)
   const planned = useRun(run, (state) => state.scenario.actions.length > 0)
-  const wanted = usePlayer(run, (state) => state.wantedNews)
+  const wanted = usePlayer(run, (state) => state.eventFilter)
   return (
     <>
       {(isNarrow || isPresenting) &&
@@ -53,7 +53,10 @@ export function MoreWays({ run, open, onRecording }: Props) {
       <div className="until">
         <label>
           {more.untilNews}
-          <select value={wanted} onChange={(event) => run.player.want(event.target.value as WantedNews)}>
+          <select
+            value={wanted}
+            onChange={(event) => run.player.setEventFilter(event.target.value as WantedNews)}
+          >
             {NEWS.map((each) => (
               <option key={each} value={each}>
                 {more.conditions[each]}
@@ -61,7 +64,7 @@ export function MoreWays({ run, open, onRecording }: Props) {
             ))}
           </select>
         </label>
-        <button type="button" className="bare" onClick={() => void run.player.runToNews()}>
+        <button type="button" className="bare" onClick={() => void run.player.runToEvent()}>
           {more.go}
           <kbd>N</kbd>
         </button>

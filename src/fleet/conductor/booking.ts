@@ -10,7 +10,7 @@ import { NO_LIFE, type Traffic } from './traffic.ts'
 
 export interface Booking {
   /** Records a node's sent messages and its next wake tick. */
-  book(account: Account): void
+  record(account: Account): void
   /** Resolves the messages that were due in a window: read, dropped or still waiting. */
   closeWindow(window: TickWindow): void
 }
@@ -35,7 +35,7 @@ export function createBooking(
 ): Booking {
   const { nodes } = roster
   return {
-    book({ node, posted, wakeTick, sendTick, quitTick }) {
+    record({ node, posted, wakeTick, sendTick, quitTick }) {
       const sender = nodes[node] as NodeAccount
       for (let i = 0; i < posted.length; i += 2) {
         const posting = posted[i] as number

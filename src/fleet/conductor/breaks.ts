@@ -22,7 +22,7 @@ export interface Breaks {
    * Applies the events due at `now`. Stops early and returns the opening of a node that must leave or run an
    * operator command.
    */
-  seeTo(now: number): Opening | null
+  applyDue(now: number): Opening | null
 }
 
 /** Queues the events from `firstTick` on. */
@@ -45,7 +45,7 @@ export function createBreaks(
       )
       return Math.min(incidents.nextTick, clockChanges.nextTick, pauses.nextEnd(), nextQuit)
     },
-    seeTo(now) {
+    applyDue(now) {
       pauses.endDue(now)
       roster.quitDue(now)
       for (let turn = clockChanges.take(now); turn !== null; turn = clockChanges.take(now))

@@ -32,7 +32,7 @@ export interface Conductor {
   /** The next window before `limit`; null when all ticks before `limit` are settled. */
   plan(limit: number): TickWindow | null
   /** Marks nodes as crashed at the start of the current window, or of the next if none is running. */
-  lose(nodes: readonly number[]): void
+  markCrashed(nodes: readonly number[]): void
   /**
    * Settles a window with the reports of its nodes. A node without a report crashed at the window's start.
    */
@@ -61,7 +61,7 @@ export interface ConductorOptions {
    * Set if the reports' words stay valid after their window, so that the next window can start before they
    * are written.
    */
-  readonly writesLater?: boolean
+  readonly defersWrite?: boolean
   readonly from?: ConductorSnapshot
 }
 
@@ -70,11 +70,11 @@ export function createConductor({
   scenario,
   faults,
   answers,
-  writesLater,
+  defersWrite,
   from,
 }: ConductorOptions): Conductor {
   const plan = planOf(scenario, faults)
-  const { ticksPerRound } = plan.pace
+  const { ticksPerRound } = plan.timeBase
   const writer = createLedger(ticksPerRound, from)
   const traffic = createTraffic(from?.traffic)
   const roster = createRoster(scenario.nodes, writer, traffic, from?.nodes)
@@ -91,12 +91,12 @@ export function createConductor({
 
   const begin = (): void => {
     started = true
-    for (let node = 0; node < nodes.length; node++) if (!plan.absent.has(node)) roster.revive(node, 0)
+    for (let node = 0; node < nodes.length; node++) if (!plan.absent.has(node)) roster.startProcess(node, 0)
   }
   const dropStreams = (): void => {
     hasEnded = false
     nodes.forEach(({ up }, node) => {
-      if (!up) roster.hangUp(node, now)
+      if (!up) roster.dropStreams(node, now)
     })
   }
 
@@ -111,19 +111,19 @@ export function createConductor({
       if (now >= limit) return null
       if (!started) begin()
       if (hasEnded) dropStreams()
-      const commanded = breaks.seeTo(now)
+      const commanded = breaks.applyDue(now)
       // Leaving and operator commands come first in their tick, in a window of length zero.
       if (commanded !== null) return { from: now, until: now, ...orders.takeProcesses(), opens: [commanded] }
       const { active, sends } = lookahead.horizon(now)
       // A script error crashes its node at the window's start, which must not depend on the engine or on
       // `limit`.
       const roundEnd = scenario.code ? (Math.floor(now / ticksPerRound) + 1) * ticksPerRound : NEVER
-      const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + plan.latency.least)
-      const opens = active < until || orders.isSummoning() ? lookahead.busyNodes(until, now) : []
+      const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + plan.latency.min)
+      const opens = active < until || orders.hasPending() ? lookahead.busyNodes(until, now) : []
       return { from: now, until, ...orders.takeProcesses(), opens }
     },
 
-    lose(nodes) {
+    markCrashed(nodes) {
       lost = [...lost, ...nodes]
     },
 
@@ -136,17 +136,17 @@ export function createConductor({
       ])
       lost = []
       for (const account of accounts) {
-        accounting.book(account)
+        accounting.record(account)
         unreported.delete(account.node)
       }
       for (const node of unreported) roster.bringDown(node, CRASHED, start)
-      for (const { node, leaves } of opens) if (leaves && !unreported.has(node)) roster.seeOff(node, start)
+      for (const { node, leaves } of opens) if (leaves && !unreported.has(node)) roster.markDown(node, start)
       hasEnded ||= unreported.size > 0 || opens.some(({ leaves }) => leaves)
-      if (until > start) orders.calm()
+      if (until > start) orders.clear()
       accounting.closeWindow(window)
       now = until
-      writer.enter(accounts, now)
-      if (!writesLater) writer.write()
+      writer.enqueue(accounts, now)
+      if (!defersWrite) writer.write()
     },
 
     write: writer.write,

@@ -23,7 +23,7 @@ export interface Ledger {
    * Queues a window's events and settles all ticks before `until`. The reports must stay valid until they are
    * written.
    */
-  enter(accounts: readonly Account[], until: number): void
+  enqueue(accounts: readonly Account[], until: number): void
   /** Writes the queued windows. Every read does this first. */
   write(): void
   takeChunks(): Chunk[]
@@ -80,7 +80,7 @@ export function createLedger(
     },
     note: (tick, ...words) =>
       ownSegments.push({ tick, node: -1, words: Uint32Array.from(words), start: 0, end: words.length }),
-    enter(accounts, until) {
+    enqueue(accounts, until) {
       queued.push({ noted: ownSegments, accounts, until })
       ownSegments = []
     },

@@ -18,7 +18,7 @@ export interface Lookahead {
 /** `canReply` is true if handling a message can send one. */
 export function createLookahead(plan: Plan, canReply: boolean, roster: Roster, traffic: Traffic): Lookahead {
   const { nodes, orders, pauses } = roster
-  const strides = nodes.map((_, node) => plan.strideOf(node))
+  const strides = nodes.map((_, node) => plan.slowdownOf(node))
 
   const firstActive = (node: number, tick: number, now: number): number => {
     if (pauses.isFrozen(node)) return NEVER
@@ -52,8 +52,7 @@ export function createLookahead(plan: Plan, canReply: boolean, roster: Roster, t
 
     busyNodes(until, now) {
       const busy = nodes.map(
-        ({ up, wakeTick }, node) =>
-          up && (orders.isSummoned(node) || firstActive(node, wakeTick, now) < until),
+        ({ up, wakeTick }, node) => up && (orders.mustOpen(node) || firstActive(node, wakeTick, now) < until),
       )
       traffic.eachBefore(until, ({ to, life }, dueTick) => {
         if (roster.isAlive(to, life) && firstActive(to, dueTick, now) < until) busy[to] = true

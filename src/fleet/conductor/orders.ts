@@ -6,8 +6,8 @@ export interface Orders {
   end(node: number, crash: boolean): boolean
   start(start: Start): void
   /** Whether the node must be opened even if it has no work in the window. */
-  isSummoned(node: number): boolean
-  isSummoning(): boolean
+  mustOpen(node: number): boolean
+  hasPending(): boolean
   /** Whether the node resumes from a pause. */
   isThawed(node: number): boolean
   thaw(node: number): void
@@ -22,7 +22,7 @@ export interface Orders {
   /** Returns the processes to end and to start since the last call. */
   takeProcesses(): { readonly downs: readonly Down[]; readonly starts: readonly Start[] }
   /** Clears the orders once their nodes have been opened. */
-  calm(): void
+  clear(): void
 }
 
 export function createOrders(): Orders {
@@ -43,8 +43,8 @@ export function createOrders(): Orders {
       starts.push(start)
       mustOpen.add(start.node)
     },
-    isSummoned: (node) => mustOpen.size > 0 && mustOpen.has(node),
-    isSummoning: () => mustOpen.size > 0,
+    mustOpen: (node) => mustOpen.size > 0 && mustOpen.has(node),
+    hasPending: () => mustOpen.size > 0,
     isThawed: (node) => thawed.size > 0 && thawed.has(node),
     thaw(node) {
       thawed.add(node)
@@ -76,7 +76,7 @@ export function createOrders(): Orders {
       starts = []
       return taken
     },
-    calm() {
+    clear() {
       mustOpen.clear()
       thawed.clear()
       edits.clear()

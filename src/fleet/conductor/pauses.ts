@@ -10,7 +10,7 @@ export interface Pauses {
   /** Pauses a running node until a tick. For a node that is already paused, this replaces the end. */
   freeze(node: number, until: number, tick: number): void
   /** Resumes a paused node. */
-  goOn(node: number, tick: number): void
+  resume(node: number, tick: number): void
   /** Discards the pause of a node that went down. */
   forget(node: number): void
   /** Recomputes the end of each pause, since the scenario may have changed. */
@@ -30,7 +30,7 @@ export function createPauses(nodes: readonly NodeAccount[], orders: Orders, ledg
     statusOf(node).frozenUntil = 0
     frozen.delete(node)
   }
-  const goOn = (node: number, tick: number): void => {
+  const resume = (node: number, tick: number): void => {
     forget(node)
     ledger.note(tick, headWord(PAUSE, node, GOES_ON))
     orders.thaw(node)
@@ -47,14 +47,14 @@ export function createPauses(nodes: readonly NodeAccount[], orders: Orders, ledg
       frozen.add(node)
       orders.unthaw(node)
     },
-    goOn,
+    resume,
     forget,
     renew(thawTick) {
       for (const node of frozen) statusOf(node).frozenUntil = thawTick(node)
     },
     endDue(tick) {
       if (frozen.size === 0) return
-      for (const node of [...frozen]) if (statusOf(node).frozenUntil <= tick) goOn(node, tick)
+      for (const node of [...frozen]) if (statusOf(node).frozenUntil <= tick) resume(node, tick)
     },
     nextEnd() {
       let next = NEVER

@@ -9,7 +9,7 @@ import type { Roster } from './roster.ts'
  * Applies a process change. Returns an opening if the node must run in order to leave or execute a command.
  */
 export function changeProcess(roster: Roster, change: ProcessChange, tick: number): Opening | null {
-  const { pauses, end, revive } = roster
+  const { pauses, end, startProcess } = roster
   const { node } = change
   const account = roster.nodes[node] as NodeAccount
   const { up } = account
@@ -21,15 +21,15 @@ export function changeProcess(roster: Roster, change: ProcessChange, tick: numbe
       break
     case 'restart':
       if (up) end(node, KILLED, tick)
-      revive(node, tick, change.memory ? { memory: true } : {})
+      startProcess(node, tick, change.memory ? { memory: true } : {})
       break
     case 'pose':
       if (up) end(node, KILLED, tick)
       account.guise = change.as
-      revive(node, tick)
+      startProcess(node, tick)
       break
     case 'join':
-      if (!up) revive(node, tick, { through: change.through })
+      if (!up) startProcess(node, tick, { through: change.through })
       // Pending inbox edits wait for the window in which the node reads.
       else if (!isFrozen) return { node, joins: change.through }
       break
@@ -40,7 +40,7 @@ export function changeProcess(roster: Roster, change: ProcessChange, tick: numbe
       if (up) pauses.freeze(node, freezeEnd(tick, change.forTicks), tick)
       break
     case 'thaw':
-      if (up && isFrozen) pauses.goOn(node, tick)
+      if (up && isFrozen) pauses.resume(node, tick)
       break
     case 'leave':
       // A paused or stopped process cannot announce that it leaves.

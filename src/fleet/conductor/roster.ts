@@ -16,16 +16,16 @@ export interface Roster {
   /** Whether the process that a message was addressed to is still running. */
   isAlive(node: number, life: number): boolean
   /** Starts the node's next process. */
-  revive(node: number, tick: number, how?: Pick<Start, 'memory' | 'through'>): void
+  startProcess(node: number, tick: number, how?: Pick<Start, 'memory' | 'through'>): void
   /** Ends the processes that quit by themselves by `tick`. */
   quitDue(tick: number): void
   bringDown(node: number, reason: number, tick: number): void
   /** Ends a process and drops its in-flight streams. */
   end(node: number, reason: number, tick: number): void
   /** Drops the in-flight streams of a process that has ended. */
-  hangUp(node: number, tick: number): void
+  dropStreams(node: number, tick: number): void
   /** Marks a node as down without writing an event; a node that leaves reports that itself. */
-  seeOff(node: number, tick: number): void
+  markDown(node: number, tick: number): void
   /** Makes a node check its timers at a tick. */
   wake(node: number, tick: number): void
   opening(node: number): Opening
@@ -43,7 +43,7 @@ export function createRoster(
   const pauses = createPauses(nodes, orders, ledger)
   const statusOf = (node: number): NodeAccount => nodes[node] as NodeAccount
 
-  const seeOff = (node: number, tick: number): void => {
+  const markDown = (node: number, tick: number): void => {
     statusOf(node).up = false
     pauses.forget(node)
     orders.forget(node)
@@ -53,13 +53,13 @@ export function createRoster(
   }
   const bringDown = (node: number, reason: number, tick: number): void => {
     ledger.note(tick, headWord(DOWN, node, reason))
-    seeOff(node, tick)
+    markDown(node, tick)
   }
   const isAlive = (node: number, life: number): boolean => {
     const status = statusOf(node)
     return status.up && status.life === life
   }
-  const hangUp = (node: number, tick: number): void => {
+  const dropStreams = (node: number, tick: number): void => {
     for (const { seq, to, life } of traffic.takeStreams(node)) {
       ledger.note(tick, headWord(DROP, to, GONE), node, seq)
       if (isAlive(to, life)) orders.edit(to, { from: node, seq, does: 'drop' })
@@ -70,9 +70,9 @@ export function createRoster(
     // down.
     if (!orders.end(node, reason === CRASHED)) ledger.note(tick, headWord(UP, node, 0))
     bringDown(node, reason, tick)
-    hangUp(node, tick)
+    dropStreams(node, tick)
   }
-  const revive: Roster['revive'] = (node, tick, how = {}) => {
+  const startProcess: Roster['startProcess'] = (node, tick, how = {}) => {
     const status = statusOf(node)
     const { life, nextSeq, guise } = status
     const fresh = { up: true, wakeTick: tick, sendTick: tick, quitTick: NEVER }
@@ -86,7 +86,7 @@ export function createRoster(
     orders,
     pauses,
     isAlive,
-    revive,
+    startProcess,
     quitDue(tick) {
       nodes.forEach(({ up, quitTick }, node) => {
         if (up && quitTick <= tick) end(node, QUIT, tick)
@@ -94,8 +94,8 @@ export function createRoster(
     },
     bringDown,
     end,
-    hangUp,
-    seeOff,
+    dropStreams,
+    markDown,
     wake(node, tick) {
       const status = statusOf(node)
       if (status.up) Object.assign(status, { wakeTick: tick, sendTick: tick })

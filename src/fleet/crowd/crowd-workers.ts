@@ -25,7 +25,7 @@ export interface CrowdWorkers {
    * Computes the theoretical spread curve, or null if the worker is lost. Use separate workers from those
    * that `run`.
    */
-  reckon(nodes: number, manner: Manner): Promise<SpreadTheory | null>
+  computeTheory(nodes: number, manner: Manner): Promise<SpreadTheory | null>
   dispose(): void
 }
 
@@ -83,7 +83,7 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
       const result = await broadcast<Column>(request)
       return Array.isArray(result) ? joinColumns(result) : result
     },
-    async reckon(nodes, manner) {
+    async computeTheory(nodes, manner) {
       const result = await broadcast<SpreadTheory>({ nodes, manner })
       return (Array.isArray(result) && result[0]) || null
     },

@@ -27,7 +27,7 @@ export function followRun(scenario: Scenario, script: string, registry: FleetReg
   return {
     follow(name) {
       let followed: FollowedInvocation | null = null
-      replay.meet(name, (call, state, env) => {
+      replay.visit(name, (call, state, env) => {
         if (!followed?.complaint) followed = followCall(script, base, call, structuredClone(state), env)
       })
       return followed

@@ -29,7 +29,8 @@ export function runFollower(thread: Thread<FollowOrder, FollowedCall | null>): v
   let cached: { readonly name: string; readonly run: FollowedRun } | null = null
   thread.onmessage = ({ data: { scenario, text, call, line } }) => {
     const name = JSON.stringify([scenario, text])
-    if (cached?.name !== name) cached = { name, run: followRun(scenario, text, { ...WORKER_REGISTRY, tell }) }
+    if (cached?.name !== name)
+      cached = { name, run: followRun(scenario, text, { ...WORKER_REGISTRY, compile: tell }) }
     const target = line === undefined ? call : cached.run.find(call, line)
     const followed = target && cached.run.follow(target)
     thread.postMessage(target && followed && { ...followed, call: target }, [])

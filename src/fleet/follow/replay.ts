@@ -28,7 +28,7 @@ export interface Replay {
    * Calls `inspect` just before the call happens; returns false if it never does. The call that crashes a
    * node is only known afterwards, so for `down` every candidate is reported and the last is the right one.
    */
-  meet(name: CallName, inspect: Listener): boolean
+  visit(name: CallName, inspect: Listener): boolean
   /**
    * Returns the first call between `after` and `beforeTick` that satisfies `predicate`. Calls within a tick
    * are visited in execution order, which differs from trace order.
@@ -44,7 +44,7 @@ export interface Replay {
 const CHECKPOINT_ROUNDS = 16
 
 /** Creates a replay at tick 0. The scenario must carry the script. */
-export function createReplay(scenario: Scenario, { tell, ...registry }: FleetRegistry): Replay {
+export function createReplay(scenario: Scenario, { compile, ...registry }: FleetRegistry): Replay {
   const { ticksPerRound } = scenario.params
   const stride = CHECKPOINT_ROUNDS * ticksPerRound
   const checkpoints = createCheckpoints(scenario.nodes)
@@ -52,7 +52,7 @@ export function createReplay(scenario: Scenario, { tell, ...registry }: FleetReg
   const notify: Listener = (call, state, env) => listener?.(call, state, env)
   const observed: FleetRegistry = {
     ...registry,
-    ...(tell && { tell: (text, told) => overhear(tell(text, told), notify) }),
+    ...(compile && { compile: (text, told) => overhear(compile(text, told), notify) }),
   }
   const open = (from?: Checkpoint): LocalFleet =>
     createLocalFleet({ scenario, registry: observed, records: false, from })
@@ -79,7 +79,7 @@ export function createReplay(scenario: Scenario, { tell, ...registry }: FleetReg
   }
 
   return {
-    meet(name, inspect) {
+    visit(name, inspect) {
       seek(name.tick)
       let wasFound = false
       listener = (call, state, env) => {

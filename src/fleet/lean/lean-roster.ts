@@ -18,9 +18,9 @@ export interface LeanRoster {
   /** Ends the nodes that quit by `tick`. */
   endDue(tick: number): void
   /** Kills, pauses or restarts a node. */
-  strike(change: ProcessChange, tick: number): void
+  inject(change: ProcessChange, tick: number): void
   /** Resumes the nodes whose pause is over. */
-  goOnDue(tick: number): void
+  resumeDue(tick: number): void
   read(message: Message, tick: number): void
   /** Runs a node's timers if they are due. */
   wakeDue(node: number, tick: number): void
@@ -59,7 +59,7 @@ export function createLeanRoster(
     const process = processes[node] as LeanProcess
     if (process.state.wakeTick <= tick) host.wake(process, tick)
     nextTicks[node] = process.state.wakeTick
-    quits.hear(process)
+    quits.track(process)
   }
   /** A resumed node runs its timers first and then reads its backlog. */
   const resume = (node: number, tick: number): void => {
@@ -104,13 +104,13 @@ export function createLeanRoster(
     endDue(tick) {
       for (const node of quits.dueAt(tick)) end(node, tick)
     },
-    strike(change, tick) {
+    inject(change, tick) {
       const process = processes[change.node]
       if (process && change.does === 'freeze') pause(process, change.forTicks, tick)
       else if (process) end(change.node, tick)
       if (change.does === 'restart') start(change.node, change.memory, tick)
     },
-    goOnDue(tick) {
+    resumeDue(tick) {
       for (let node = 0; node < held.length; node++)
         if (held[node] && (nextTicks[node] as number) <= tick) resume(node, tick)
     },

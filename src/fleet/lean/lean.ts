@@ -60,7 +60,7 @@ export interface LeanOptions {
  * can fail and need the traced engine.
  */
 export function isLean(scenario: Scenario, { faults }: Pick<FleetRegistry, 'faults'>): boolean {
-  return scenario.code === undefined && planOf(scenario, faults).spans.every(isKnown)
+  return scenario.code === undefined && planOf(scenario, faults).activeFaults.every(isKnown)
 }
 
 /** Whether the fast engine supports one scheduled fault. */
@@ -97,9 +97,9 @@ export function createLeanFleet(options: LeanOptions): LeanShard {
   const settle = (tick: number): void => {
     roster.endDue(tick)
     for (const change of changesAt(incidents, tick))
-      if (isLocal(change.node)) roster.strike(change, tick)
+      if (isLocal(change.node)) roster.inject(change, tick)
       else if (change.does !== 'freeze') queue.hangUp(change.node)
-    roster.goOnDue(tick)
+    roster.resumeDue(tick)
     queue.open(tick)
     // No message arrives in the tick it was sent in, so each node does all its work at once, in memory order.
     for (let node = first; node < end; node++) {

@@ -4,7 +4,7 @@ import type { LeanProcess } from './lean-host.ts'
 /** Tracks the processes that have decided to quit. */
 export interface Quits {
   /** Records the process's quit tick, if it has set one. */
-  hear(process: LeanProcess): void
+  track(process: LeanProcess): void
   forget(node: number): void
   /** The earliest quit tick, or NEVER. */
   nextTick(): number
@@ -14,14 +14,14 @@ export interface Quits {
 export function createQuits(processes: readonly (LeanProcess | null)[]): Quits {
   const ticks = new Map<number, number>()
   let next = NEVER
-  const hear = ({ node, state }: LeanProcess): void => {
+  const track = ({ node, state }: LeanProcess): void => {
     if (state.quitTick === undefined) return
     ticks.set(node, state.quitTick)
     next = Math.min(next, state.quitTick)
   }
-  for (const process of processes) if (process) hear(process)
+  for (const process of processes) if (process) track(process)
   return {
-    hear,
+    track,
     forget(node) {
       if (ticks.delete(node)) next = Math.min(NEVER, ...ticks.values())
     },

@@ -25,7 +25,7 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
   const { ticksPerRound } = scenario.params
   const coordinate = (next: Scenario, from?: ConductorSnapshot): Conductor => {
     const answers = answersIn(next, registry)
-    return createConductor({ scenario: next, faults: registry.faults, answers, writesLater: true, from })
+    return createConductor({ scenario: next, faults: registry.faults, answers, defersWrite: true, from })
   }
   let conductor = coordinate(scenario)
   /** The end of the last window sent to the nodes. */
@@ -44,7 +44,7 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
     const memories = recallMemories(scenario, registry, checkpoints.nearest(tick), until)
     const nodes = lost.flatMap((loss) => loss.nodes)
     for (const node of nodes) mesh.remember(node, memories[node] ?? null)
-    conductor.lose(nodes)
+    conductor.markCrashed(nodes)
     crashes.forEach(crashed)
   }
 

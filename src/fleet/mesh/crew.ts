@@ -15,13 +15,13 @@ import { createShardWorkers, type ShardWorker, type ShardWorkers } from './shard
 
 export interface Crew {
   readonly workers: ShardWorkers
-  readonly answers: Answers
+  readonly responses: Answers
   readonly lifecycle: Lifecycle
   /**
    * Sends a request to each shard, with limited concurrency, and waits until each has responded or is lost.
    */
   ask(shards: Iterable<number>, send: (shard: number) => void): Promise<void>
-  setPace(calmly: boolean): void
+  setBackground(calmly: boolean): void
 }
 
 export interface CrewOptions {
@@ -42,7 +42,7 @@ const RESPONSE_TIMEOUT_MS = 15_000
 const BACKGROUND_CONCURRENCY = 2
 
 export function createCrew({ scenario, shards, launch, placement, remember, crashed }: CrewOptions): Crew {
-  const answers = createAnswers(shards)
+  const responses = createAnswers(shards)
   const losses = createLosses(crashed)
   const nameOf = (shard: number): string => shardName(shard, scenario.nodes, shards)
   let concurrency = Number.POSITIVE_INFINITY
@@ -50,12 +50,12 @@ export function createCrew({ scenario, shards, launch, placement, remember, cras
   const onMessage = (shard: number, event: MessageEvent<FromShard>): void => {
     const { data } = event
     if (data instanceof Uint32Array)
-      answers.report(data).forEach((call, i) => {
+      responses.report(data).forEach((call, i) => {
         // Browsers create `event.ports` on first access, and most reports have none.
         workers.connect(shard, call.shard, event.ports[i] as MessagePort)
       })
     else if (data.type === 'rejected') lifecycle.lose(shard, data.message)
-    else if (data.type === 'snapshots') answers.copy(data.hosts)
+    else if (data.type === 'snapshots') responses.copy(data.hosts)
     else if (data.type === 'memories') for (const [node, memory] of data.memories) remember(node, memory)
     else if (data.type === 'threw') {
       // The other nodes of the shard still have to report.
@@ -73,23 +73,23 @@ export function createCrew({ scenario, shards, launch, placement, remember, cras
     threw: (shard, message) => (message === undefined ? failToStart(shard) : lifecycle.lose(shard, message)),
   })
   const requests = createErrands({
-    patienceMs: RESPONSE_TIMEOUT_MS,
+    timeoutMs: RESPONSE_TIMEOUT_MS,
     isThere: workers.isThere,
-    silent(silent) {
+    onTimeout(silent) {
       const absent = silent.find((shard) => !workers.hasAnswered(shard))
       if (absent !== undefined) failToStart(absent)
       else for (const shard of silent) lifecycle.lose(shard, 'no answer')
     },
-    over: losses.tell,
+    onComplete: losses.flush,
   })
   const ask: Crew['ask'] = (asked, send) => requests.ask([...asked], concurrency, send)
   const lifecycle = createLifecycle({ placement, workers, errands: requests, losses, ask })
   return {
     workers,
-    answers,
+    responses,
     lifecycle,
     ask,
-    setPace(calmly) {
+    setBackground(calmly) {
       concurrency = calmly ? BACKGROUND_CONCURRENCY : Number.POSITIVE_INFINITY
     },
   }

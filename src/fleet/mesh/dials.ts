@@ -8,7 +8,7 @@ import type { ToShard } from '../thread/wire.ts'
 export interface Dials {
   add(from: number, to: number, end: MessagePort): void
   /** Posts a message to a shard, with or after its buffered ports. */
-  tell(shard: number, message: ToShard): void
+  post(shard: number, message: ToShard): void
   /** Delivers all buffered ports. */
   flush(): void
 }
@@ -26,7 +26,7 @@ export function createDials(post: (shard: number, message: ToShard, ends?: Messa
       const { callers = [], ends = [] } = waiting.get(to) ?? {}
       waiting.set(to, { callers: [...callers, from], ends: [...ends, end] })
     },
-    tell(shard, message) {
+    post(shard, message) {
       const dialled = waiting.get(shard)
       if ('type' in message) {
         // A process that ends drains its channels first, and its peers need their ports to acknowledge.

@@ -3,7 +3,7 @@ import { createWatchdog } from '../thread/watchdog.ts'
 
 export interface Errands {
   /** Whether any response is outstanding. */
-  isUnderWay(): boolean
+  isPending(): boolean
   /** Sends to the shards that have a worker, `concurrency` at a time. Calls must not overlap. */
   ask(shards: readonly number[], concurrency: number, send: (shard: number) => void): Promise<void>
   /** Marks a shard as having responded or being lost. */
@@ -23,19 +23,19 @@ interface RequestBatch {
 
 export interface ErrandsOptions {
   /** How long to wait without any response. */
-  readonly patienceMs: number
+  readonly timeoutMs: number
   isThere(shard: number): boolean
   /** Called with the shards that timed out. It must settle them or fail the batch. */
-  silent(shards: readonly number[]): void
+  onTimeout(shards: readonly number[]): void
   /** Called when a batch completes, before its promise resolves. */
-  over(): void
+  onComplete(): void
 }
 
-export function createErrands({ patienceMs: timeoutMs, isThere, silent, over }: ErrandsOptions): Errands {
+export function createErrands({ timeoutMs, isThere, onTimeout, onComplete }: ErrandsOptions): Errands {
   let batch: RequestBatch | null = null
-  const watchdog = createWatchdog(timeoutMs, () => silent([...(batch?.asked ?? [])]))
+  const watchdog = createWatchdog(timeoutMs, () => onTimeout([...(batch?.asked ?? [])]))
   return {
-    isUnderWay: () => batch !== null,
+    isPending: () => batch !== null,
     ask(shards, concurrency, send) {
       const queued = shards.filter(isThere).reverse()
       if (queued.length === 0) return Promise.resolve()
@@ -60,14 +60,14 @@ export function createErrands({ patienceMs: timeoutMs, isThere, silent, over }: 
       watchdog.feed()
       batch.askMore()
       if (batch.asked.size > 0) return
-      watchdog.rest()
+      watchdog.stop()
       const { done } = batch
       batch = null
-      over()
+      onComplete()
       done()
     },
     fail(error) {
-      watchdog.rest()
+      watchdog.stop()
       batch?.fail(error)
       batch = null
     },

@@ -5,12 +5,12 @@ import type { ShardWorker } from './shard-workers.ts'
 export function launcherOf(script: WorkerScript): (name: string) => ShardWorker {
   return (name) => {
     const worker = startWorker(script, name)
-    const whenThrown: ShardWorker['whenThrown'] = (listener) => {
+    const onFatalError: ShardWorker['onFatalError'] = (listener) => {
       worker.onerror = (event) => {
         event.preventDefault()
         listener(event.message)
       }
     }
-    return Object.assign(worker, { whenThrown })
+    return Object.assign(worker, { onFatalError })
   }
 }

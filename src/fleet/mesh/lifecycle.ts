@@ -36,7 +36,7 @@ export function createLifecycle({
     workers.terminate([shard])
     if (nodes.length > 0) losses.add({ nodes, message })
     requests.settle(shard)
-    if (!requests.isUnderWay()) losses.tell()
+    if (!requests.isPending()) losses.flush()
   }
   return {
     lose,
@@ -53,9 +53,9 @@ export function createLifecycle({
         downs.filter(({ node }) => placement.remove(node)),
         ({ node }) => node,
       )
-      const peers = workers.there()
+      const peers = workers.running()
       await ask(ending.keys(), (shard) =>
-        workers.tell(shard, {
+        workers.post(shard, {
           type: 'end',
           peers,
           nodes: (ending.get(shard) ?? []).map(({ node }) => node),
@@ -64,7 +64,7 @@ export function createLifecycle({
       const empty = [...ending.keys()].filter((shard) => placement.nodesIn(shard).size === 0)
       const crashing = empty.filter((shard) => ending.get(shard)?.some(({ crash }) => crash))
       workers.terminate(empty.filter((shard) => !crashing.includes(shard)))
-      await ask(crashing, (shard) => workers.tell(shard, { type: 'crash' }))
+      await ask(crashing, (shard) => workers.post(shard, { type: 'crash' }))
     },
   }
 }

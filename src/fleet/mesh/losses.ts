@@ -7,7 +7,7 @@ export interface NodeLoss {
 /** Buffers losses so that thread timing cannot affect the order in which they are reported. */
 export interface Losses {
   add(loss: NodeLoss): void
-  tell(): void
+  flush(): void
 }
 
 /** On `flush`, `crashed` receives all buffered losses in node order. */
@@ -15,7 +15,7 @@ export function createLosses(crashed: (lost: readonly NodeLoss[]) => void): Loss
   let lost: NodeLoss[] = []
   return {
     add: (loss) => lost.push(loss),
-    tell() {
+    flush() {
       if (lost.length === 0) return
       const all = lost.sort((a, b) => (a.nodes[0] as number) - (b.nodes[0] as number))
       lost = []

@@ -38,7 +38,11 @@ export function createMesh(options: MeshOptions): Mesh {
   const remember = (node: number, memory: NodeState | null): void => {
     memories = memories.with(node, memory)
   }
-  const { workers, answers, lifecycle, ask, setPace } = createCrew({ ...options, placement, remember })
+  const { workers, responses, lifecycle, ask, setBackground } = createCrew({
+    ...options,
+    placement,
+    remember,
+  })
 
   const withMemory = (start: Start) => ({
     start,
@@ -50,7 +54,7 @@ export function createMesh(options: MeshOptions): Mesh {
       const shard = placement.shardOf(node)
       if (!workers.isThere(shard)) {
         workers.spawn(shard, scenario)
-        answers.begin(shard)
+        responses.begin(shard)
       }
       placement.add(node)
     }
@@ -62,11 +66,11 @@ export function createMesh(options: MeshOptions): Mesh {
     remember,
     follow(next) {
       scenario = next
-      workers.tellAll({ type: 'follow', scenario })
+      workers.broadcast({ type: 'follow', scenario })
     },
 
     async settle({ from, until, downs, starts, opens }, calmly) {
-      setPace(calmly)
+      setBackground(calmly)
       if (downs.length > 0) await lifecycle.end(downs)
       ensureWorkers(starts.map(({ node }) => node))
       window++
@@ -74,16 +78,16 @@ export function createMesh(options: MeshOptions): Mesh {
       const opening = placement.sort(opens, ({ node }) => node)
       const workOf = (shard: number): Work => ({
         window,
-        expect: answers.posted(shard),
+        expect: responses.posted(shard),
         from,
         until,
         opens: opening.get(shard) ?? [],
         starts: starting.get(shard)?.map(withMemory) ?? [],
       })
       await ask(new Set([...starting.keys(), ...opening.keys()]), (shard) => {
-        workers.tell(shard, packWork(workOf(shard)))
+        workers.post(shard, packWork(workOf(shard)))
       })
-      const accounts = answers.takeAccounts()
+      const accounts = responses.takeAccounts()
       const leavers = opens.filter(({ leaves }) => leaves)
       if (leavers.length > 0) await lifecycle.end(leavers.map(({ node }) => ({ node, crash: false })))
       return accounts
@@ -91,24 +95,24 @@ export function createMesh(options: MeshOptions): Mesh {
 
     async snapshots() {
       window++
-      await ask(workers.there(), (shard) =>
-        workers.tell(shard, { type: 'snapshot', window, expect: answers.posted(shard) }),
+      await ask(workers.running(), (shard) =>
+        workers.post(shard, { type: 'snapshot', window, expect: responses.posted(shard) }),
       )
-      return answers.takeCopies()
+      return responses.takeCopies()
     },
 
     async restore(checkpoint) {
       window++
       // The user waits for a rewind, so run at full speed.
-      setPace(false)
+      setBackground(false)
       memories = checkpoint.memories
       const hosts = placement.sort(hostsOf(checkpoint), ([node]) => node)
-      workers.terminate(workers.there().filter((shard) => !hosts.has(shard)))
+      workers.terminate(workers.running().filter((shard) => !hosts.has(shard)))
       for (let node = 0; node < first.nodes; node++) placement.remove(node)
       ensureWorkers(hostsOf(checkpoint).keys())
-      for (let shard = 0; shard < shards; shard++) answers.begin(shard)
+      for (let shard = 0; shard < shards; shard++) responses.begin(shard)
       await ask(hosts.keys(), (shard) =>
-        workers.tell(shard, { type: 'restore', window, hosts: new Map(hosts.get(shard)) }),
+        workers.post(shard, { type: 'restore', window, hosts: new Map(hosts.get(shard)) }),
       )
     },
   }

@@ -6,19 +6,19 @@ import { createDials } from './dials.ts'
 /** The part of a browser or Node worker that the coordinator uses. */
 export interface ShardWorker extends Thread<FromShard, ToShard> {
   /** Registers a listener for a fatal exception. No message means that the script failed to load. */
-  whenThrown(listener: (message: string | undefined) => void): void
+  onFatalError(listener: (message: string | undefined) => void): void
   terminate(): void
 }
 
 export interface ShardWorkers {
   isThere(shard: number): boolean
   /** All shards that have a worker. */
-  there(): number[]
+  running(): number[]
   /** Whether the worker has ever responded. If not, it may never have started. */
   hasAnswered(shard: number): boolean
   /** Posts a message to a shard. Does nothing if it has no worker. */
-  tell(shard: number, message: ToShard): void
-  tellAll(message: ToShard): void
+  post(shard: number, message: ToShard): void
+  broadcast(message: ToShard): void
   /** Starts the worker of a shard that has none. */
   spawn(shard: number, scenario: Scenario): void
   /** Terminates workers, and only then notifies the remaining ones. */
@@ -52,15 +52,15 @@ export function createShardWorkers({
   const dials = createDials((shard, message, ends) =>
     ends ? workers[shard]?.postMessage(message, ends) : workers[shard]?.postMessage(message),
   )
-  const { tell } = dials
+  const { post } = dials
 
   return {
     isThere: (shard) => Boolean(workers[shard]),
-    there: () => [...workers.keys()].filter((shard) => workers[shard]),
+    running: () => [...workers.keys()].filter((shard) => workers[shard]),
     hasAnswered: (shard) => answered.has(shard),
-    tell,
-    tellAll(message) {
-      for (let shard = 0; shard < shards; shard++) tell(shard, message)
+    post,
+    broadcast(message) {
+      for (let shard = 0; shard < shards; shard++) post(shard, message)
     },
     spawn(shard, scenario) {
       const worker = launch(shard)
@@ -72,11 +72,11 @@ export function createShardWorkers({
         answered.add(shard)
         onMessage(shard, event)
       }
-      worker.whenThrown((message) => {
+      worker.onFatalError((message) => {
         if (isThere()) onError(shard, message)
       })
-      tell(shard, { type: 'begin', scenario, shards })
-      for (const peer of deadChannels.get(shard) ?? []) tell(peer, { type: 'hangup', peer: shard })
+      post(shard, { type: 'begin', scenario, shards })
+      for (const peer of deadChannels.get(shard) ?? []) post(peer, { type: 'hangup', peer: shard })
       deadChannels.delete(shard)
     },
     terminate(ending) {
@@ -89,7 +89,7 @@ export function createShardWorkers({
         workers[shard] = null
       }
       for (let peer = 0; peer < shards; peer++)
-        for (const shard of ended) tell(peer, { type: 'hangup', peer: shard })
+        for (const shard of ended) post(peer, { type: 'hangup', peer: shard })
     },
     connect(from, to, end) {
       // Without a worker, messages on the channel are lost, which matches the coordinator's count.

@@ -128,7 +128,7 @@ export function createHost(options: HostOptions): Host {
         inbox: inbox.all(),
         nextSeq,
         seeds: env.seeds,
-        guise: { name: env.self, address: env.postedAt },
+        guise: { name: env.self, address: env.advertisedNode },
       }
     },
     restore(snapshot) {

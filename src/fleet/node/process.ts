@@ -75,31 +75,31 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     commandTick = tick
   }
   const nextTick = (): number => {
-    const { stride } = world.plan
+    const { slowdown } = world.plan
     const tick = Math.min(state.wakeTick, inbox.dueTick, clockChangeTick)
-    return stride === null ? tick : stride(tick)
+    return slowdown === null ? tick : slowdown(tick)
   }
   const elapse = (tick: number): void => {
     if (!protocol.elapse) return
-    const { stride } = world.plan
+    const { slowdown } = world.plan
     let last = tick
-    while (stride && last > env.tick && stride(last) !== last) last--
+    while (slowdown && last > env.tick && slowdown(last) !== last) last--
     if (last <= env.tick) return
     setTick(last, last + 1)
     protocol.elapse(state, env)
   }
   const runTick = (tick: number, resumes: boolean): void => {
     if (tick < openTick) throw new Error(`node ${node} is at tick ${openTick} and cannot go back to ${tick}`)
-    const { clock, stride } = world.plan
+    const { clock, slowdown } = world.plan
     const clockChanges = clockChangeTick <= tick
-    if (clockChanges) clockChangeTick = clock.nextTurn(tick)
+    if (clockChanges) clockChangeTick = clock.nextChange(tick)
     if (!resumes) elapse(tick - 1)
     setTick(tick, tick + 1)
     // A resumed node runs its overdue timers before it reads its backlog.
     const first = resumes && (state.wakeTick <= tick || clockChanges)
     if (first) wake(tick)
     else if (resumes) protocol.elapse?.(state, env)
-    readDue(tick, resumes || stride !== null)
+    readDue(tick, resumes || slowdown !== null)
     // A message may have postponed `wakeTick`, but the node still has to act on the operator's command.
     if (state.wakeTick <= tick || ((clockChanges || commandTick === tick) && !first)) wake(tick)
     else protocol.elapse?.(state, env)
@@ -110,7 +110,7 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     elapse,
     begin: () => record?.began(env.tick, protocol.members(state, env)),
     run({ from, until }, { thawed, frozen, leaves, joins, removes, edits }) {
-      clockChangeTick = world.plan.clock.nextTurn(env.tick)
+      clockChangeTick = world.plan.clock.nextChange(env.tick)
       if (edits) editInbox(parts, edits)
       inbox.sort()
       if (leaves) leave(from)

@@ -26,8 +26,8 @@ export function createWorld(scenario: Scenario, node: number, plan: NodePlan): W
   let phase = phaseOf(scenario, node)
   const env = {
     self: node,
-    place: node,
-    postedAt: node,
+    nodeIndex: node,
+    advertisedNode: node,
     nodes,
     seeds: [] as readonly number[],
     absent: plan.absent,
@@ -39,7 +39,7 @@ export function createWorld(scenario: Scenario, node: number, plan: NodePlan): W
     tickAfterClock: (ms: number) => world.plan.clock.tickAfter(ms, env.tick),
     tickAfterMonotonic: (ms: number) => world.plan.monotonic.tickAfter(ms, env.tick),
     generation: () => world.plan.clock.latest(env.tick),
-    dice: (purpose: string) => openDice(seed, env.place, env.tick, purpose),
+    dice: (purpose: string) => openDice(seed, env.nodeIndex, env.tick, purpose),
   }
   const world: World = {
     env,
@@ -56,12 +56,12 @@ export function createWorld(scenario: Scenario, node: number, plan: NodePlan): W
       env.seeds = seeds
     },
     moveTo(next) {
-      env.self = env.place = env.postedAt = next
+      env.self = env.nodeIndex = env.advertisedNode = next
       phase = phaseOf(scenario, next)
     },
-    pose({ name = env.place, address = env.place }) {
+    pose({ name = env.nodeIndex, address = env.nodeIndex }) {
       env.self = name
-      env.postedAt = address
+      env.advertisedNode = address
     },
   }
   return world

@@ -10,7 +10,7 @@ export interface Gate<Block> {
   /**
    * Calls `run` with the new blocks from before `window`, once `expect` such blocks have arrived in total.
    */
-  whenHolding(expect: number, window: number, run: (blocks: readonly Block[]) => void): void
+  whenReceived(expect: number, window: number, run: (blocks: readonly Block[]) => void): void
   /** Resets the count and ignores blocks sent before `window` from now on. */
   reset(window: number): void
 }
@@ -54,7 +54,7 @@ export function createGate<Block>(): Gate<Block> {
       arrived.push({ window, block })
       tryRun()
     },
-    whenHolding(expect, window, run) {
+    whenReceived(expect, window, run) {
       waiting = { expect, window, run }
       tryRun()
     },

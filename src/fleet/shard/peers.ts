@@ -11,7 +11,7 @@ export interface Peers {
   /** Stops posting to a peer whose worker has ended. */
   hangUp(peer: number): void
   /** Calls `done` once these peers have received everything posted to them. */
-  whenHeard(peers: readonly number[], done: () => void): void
+  whenDrained(peers: readonly number[], done: () => void): void
 }
 
 /** `onBlock` is called with each incoming block and the window in which it was sent. */
@@ -50,7 +50,7 @@ export function createPeers(onBlock: (window: number, block: Block) => void): Pe
       ports.delete(peer)
       drain.settle(peer)
     },
-    whenHeard(peers, done) {
+    whenDrained(peers, done) {
       drain.ask(
         peers.filter((peer) => ports.has(peer)),
         (peer) => ports.get(peer)?.postMessage(ALL_CAME.question),

@@ -22,17 +22,17 @@ export function runShard(
   let homeOf: (node: number) => number
   const gate = createGate<Block>()
   const peers = createPeers(gate.arrive)
-  const blockRoom = createRoom<Float64Array>(Float64Array)
-  const parcelRoom = createRoom<Uint32Array>(Uint32Array)
+  const blockPool = createRoom<Float64Array>(Float64Array)
+  const reportPool = createRoom<Uint32Array>(Uint32Array)
 
-  const tell = (message: FromShard, transfer?: Transferable[]): void =>
+  const post = (message: FromShard, transfer?: Transferable[]): void =>
     transfer ? thread.postMessage(message, transfer) : thread.postMessage(message)
   /**
    * Waits for all blocks sent before the order's window, delivers them to the running nodes and then
    * proceeds.
    */
   const afterDelivery = <Order extends Holding>(order: Order, proceed: (order: Order) => void): void =>
-    gate.whenHolding(order.expect, order.window, (blocks) => {
+    gate.whenReceived(order.expect, order.window, (blocks) => {
       for (let i = 0; i < blocks.length; i++) unpackBlock(blocks[i] as Block).forEach(shard.receive)
       proceed(order)
     })
@@ -46,13 +46,13 @@ export function runShard(
         thread.onmessage = handle
         waiting.forEach(handle)
       })
-      .catch((error: unknown) => tell({ type: 'rejected', message: String(error) }))
+      .catch((error: unknown) => post({ type: 'rejected', message: String(error) }))
   }
 
   const accept = (callers: readonly number[], event: MessageEvent): void => {
     for (let i = 0; i < callers.length; i++) peers.accept(callers[i] as number, event.ports[i] as MessagePort)
   }
-  const work = (what: Work): void => workInShard({ shard, peers, blockRoom, parcelRoom, homeOf, tell }, what)
+  const work = (what: Work): void => workInShard({ shard, peers, blockPool, reportPool, homeOf, post }, what)
 
   const handle = (event: MessageEvent<ToShard>): void => {
     const { data } = event
@@ -80,11 +80,11 @@ export function runShard(
         peers.hangUp(data.peer)
         break
       case 'snapshot':
-        afterDelivery(data, () => tell({ type: 'snapshots', hosts: shard.snapshots() }))
+        afterDelivery(data, () => post({ type: 'snapshots', hosts: shard.snapshots() }))
         break
       case 'end': {
         const memories = new Map(data.nodes.map((node) => [node, shard.end(node)]))
-        peers.whenHeard(data.peers, () => tell({ type: 'memories', memories }))
+        peers.whenDrained(data.peers, () => post({ type: 'memories', memories }))
         break
       }
       case 'follow':
@@ -93,7 +93,7 @@ export function runShard(
       case 'restore':
         gate.reset(data.window)
         shard.restore(data.hosts)
-        tell({ type: 'restored' })
+        post({ type: 'restored' })
         break
       case 'crash':
         throw new Error('this worker was made to crash')

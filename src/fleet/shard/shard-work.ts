@@ -12,11 +12,11 @@ import type { Work } from './work-order.ts'
 export interface ShardWorkOptions {
   readonly shard: Shard
   readonly peers: Peers
-  readonly blockRoom: Room<Float64Array>
-  readonly parcelRoom: Room<Uint32Array>
+  readonly blockPool: Room<Float64Array>
+  readonly reportPool: Room<Uint32Array>
   /** Returns a node's shard. */
   homeOf(node: number): number
-  tell(message: FromShard, transfer?: Transferable[]): void
+  post(message: FromShard, transfer?: Transferable[]): void
 }
 
 /**
@@ -27,7 +27,7 @@ export interface ShardWorkOptions {
  * two items.
  */
 export function workInShard(options: ShardWorkOptions, work: Work): void {
-  const { shard, peers, blockRoom, parcelRoom, homeOf, tell } = options
+  const { shard, peers, blockPool, reportPool, homeOf, post } = options
   if (work.starts.length > 0) startNodes(options, work)
   const reports: Report[] = []
   for (let i = 0; i < work.opens.length; i++) {
@@ -42,11 +42,11 @@ export function workInShard(options: ShardWorkOptions, work: Work): void {
   const calls: CalledShard[] = []
   const ends: MessagePort[] = []
   sortMessages(reports, shard, homeOf).forEach((messages, peer) => {
-    const end = peers.post(peer, packBlock(work.window, messages, blockRoom))
+    const end = peers.post(peer, packBlock(work.window, messages, blockPool))
     if (end) ends.push(end)
     calls.push({ shard: peer, isFirst: end !== null })
   })
-  tell(packReports(reports, calls, parcelRoom), ends.length > 0 ? ends : undefined)
+  post(packReports(reports, calls, reportPool), ends.length > 0 ? ends : undefined)
 }
 
 function startNodes(options: ShardWorkOptions, { starts }: Work): void {
@@ -59,9 +59,9 @@ function startNodes(options: ShardWorkOptions, { starts }: Work): void {
 }
 
 /** An exception ends only the node that threw it. */
-function endNode({ shard, tell }: ShardWorkOptions, node: number, error: unknown): void {
+function endNode({ shard, post }: ShardWorkOptions, node: number, error: unknown): void {
   shard.end(node)
-  tell({ type: 'threw', node, message: String(error) })
+  post({ type: 'threw', node, message: String(error) })
 }
 
 /** Delivers local messages and returns the others grouped by the receiver's shard. */

@@ -37,7 +37,7 @@ export interface Shard {
 }
 
 /** The protocols, faults and compiler that a shard needs. */
-export type ShardRegistry = Pick<FleetRegistry, 'protocols' | 'faults' | 'tell'>
+export type ShardRegistry = Pick<FleetRegistry, 'protocols' | 'faults' | 'compile'>
 
 export interface ShardOptions extends Pick<HostOptions, 'overhear'> {
   readonly scenario: Scenario

@@ -10,7 +10,7 @@
 export interface Watchdog {
   /** Restarts the timeout. It is called for every response, so it sets a timer only if none is running. */
   feed(): void
-  rest(): void
+  stop(): void
 }
 
 /** After the machine sleeps, timers are overdue. The grace period lets queued messages arrive first. */
@@ -39,7 +39,7 @@ export function createWatchdog(timeoutMs: number, onTimeout: () => void): Watchd
       fed = true
       if (timer === undefined) checkAfter(timeoutMs, false)
     },
-    rest() {
+    stop() {
       clearTimeout(timer)
       timer = undefined
     },

@@ -221,8 +221,8 @@ function latestReading(clock: NodeClock, tick: number): number {
 }
 
 function stridesIn(run: FinishedRun): readonly (Stride | null)[] {
-  const { strideOf } = planIn(run)
-  return Array.from({ length: run.scenario.nodes }, (_, node) => strideOf(node))
+  const { slowdownOf } = planIn(run)
+  return Array.from({ length: run.scenario.nodes }, (_, node) => slowdownOf(node))
 }
 
 /** Calls back with the frame at the end of each tick. */

@@ -130,7 +130,7 @@ function isPowerOfTwo(value: number): boolean {
 
 function nodesWithWrongClocks(run: FinishedRun): ReadonlySet<number> {
   return new Set(
-    planIn(run).spans.flatMap(({ action, fault }) =>
+    planIn(run).activeFaults.flatMap(({ action, fault }) =>
       fault.question === 'clock' ? [fault.node(action)] : [],
     ),
   )
@@ -139,7 +139,7 @@ function nodesWithWrongClocks(run: FinishedRun): ReadonlySet<number> {
 /** Returns the restarts that keep their state, as `tick/node`. */
 function statefulRestarts(run: FinishedRun): ReadonlySet<string> {
   return new Set(
-    planIn(run).spans.flatMap(({ action, fault }) => {
+    planIn(run).activeFaults.flatMap(({ action, fault }) => {
       const change = fault.question === 'life' ? fault.change(action) : null
       return change?.does === 'restart' && change.memory ? [`${action.at}/${change.node}`] : []
     }),

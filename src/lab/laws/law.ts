@@ -62,7 +62,7 @@ export function planIn({ scenario, faults }: FinishedRun): Plan {
 
 /** Returns the nodes that started under another node's name or address. */
 export function guisesIn(run: FinishedRun): readonly { readonly node: number; readonly as: Guise }[] {
-  return planIn(run).spans.flatMap(({ action, fault }) => {
+  return planIn(run).activeFaults.flatMap(({ action, fault }) => {
     const change = fault.question === 'life' ? fault.change(action) : null
     return change?.does === 'pose' ? [change] : []
   })

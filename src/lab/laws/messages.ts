@@ -28,8 +28,8 @@ const accounted: Law = {
     'what was sent or copied was delivered, dropped or is in flight, once, where and when it should be',
   check(run) {
     const { scenario, faults } = run
-    const { spans, strideOf } = planIn(run)
-    const strides = Array.from({ length: scenario.nodes }, (_, node) => strideOf(node))
+    const { activeFaults, slowdownOf } = planIn(run)
+    const strides = Array.from({ length: scenario.nodes }, (_, node) => slowdownOf(node))
     const inFlight = new Map<string, InFlightMessage>()
     const states = initialStates(scenario.nodes)
     const ends = new Set<string>()
@@ -82,7 +82,7 @@ const accounted: Law = {
         const { dueTick, sentTick, life, isStream } = end(tick, from, seq, to)
         const name = `${from}/${seq}`
         if (reason !== GONE) {
-          const ok = isJustified(spans, reason, { tick, dueTick, sentTick, from, seq })
+          const ok = isJustified(activeFaults, reason, { tick, dueTick, sentTick, from, seq })
           insist(ok, tick, () => `${name} is dropped by ${reasonName(reason, faults)}`)
         } else if (isStream && ends.has(`${tick}/${from}`)) return
         else if (dueTick < tick) orphaned.push({ tick, to, name })
@@ -123,7 +123,7 @@ const obeyed: Law = {
     'what a link drops is dropped for the reason of the first fault that did not let it pass, and nothing else',
   check(run) {
     const { seed } = run.scenario
-    const passages = planIn(run).spans.filter(({ fault }) => fault.question === 'passage')
+    const passages = planIn(run).activeFaults.filter(({ fault }) => fault.question === 'passage')
     const expected = new Map<string, number>()
     const land = (tick: number, from: number, seq: number, reason: number): void => {
       const should = expected.get(`${from}/${seq}`) ?? -1
@@ -177,19 +177,19 @@ const timely: Law = {
   sentence: 'a message goes to another, and takes as long as the scenario and the faults in force allow',
   check(run) {
     const { scenario } = run
-    const { spans } = planIn(run)
-    const delays = spans.filter(({ fault }) => fault.question === 'delay')
+    const { activeFaults } = planIn(run)
+    const delays = activeFaults.filter(({ fault }) => fault.question === 'delay')
     hearAll(run, {
       send(tick, from, _seq, to, dueTick, _kind, bytes, isStream) {
         const ticks = dueTick - tick
         const inForce = delays.filter(({ from: began, until }) => tick >= began && tick < until)
-        const { least, most } = latencyBounds(scenario, inForce)
+        const { min, max } = latencyBounds(scenario, inForce)
         insist(to !== from && bytes > 0, tick, () => `${from} sends ${bytes} bytes to ${to}`)
         // A stream retransmits, so loss can delay it without bound. It never takes less than its handshake
         // plus the latency.
         const opened = isStream ? 1 + HANDSHAKE : 1
-        const isLate = ticks > opened * most && !(isStream && spans.some(dropsStreamPackets))
-        insist(ticks >= opened * least && !isLate, tick, () => `${from} to ${to} takes ${ticks}`)
+        const isLate = ticks > opened * max && !(isStream && activeFaults.some(dropsStreamPackets))
+        insist(ticks >= opened * min && !isLate, tick, () => `${from} to ${to} takes ${ticks}`)
       },
     })
   },
@@ -223,14 +223,14 @@ const silent: Law = {
   sentence: 'who is down or frozen does nothing, and who is slow only at the ticks that it uses',
   check(run) {
     const { scenario } = run
-    const { spans, strideOf } = planIn(run)
-    const strides = Array.from({ length: scenario.nodes }, (_, node) => strideOf(node))
+    const { activeFaults, slowdownOf } = planIn(run)
+    const strides = Array.from({ length: scenario.nodes }, (_, node) => slowdownOf(node))
     const states = initialStates(scenario.nodes)
     const startedTicks = strides.map(() => -1)
     const frozen = strides.map(() => false)
     // A node that leaves or runs an operator's command sends immediately.
     const commanded = new Set(
-      spans.flatMap(({ action, fault }) => {
+      activeFaults.flatMap(({ action, fault }) => {
         const change = fault.question === 'life' ? fault.change(action) : null
         return change && IMMEDIATE_COMMANDS.includes(change.does) ? [`${action.at}/${change.node}`] : []
       }),

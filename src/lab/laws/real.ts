@@ -39,7 +39,7 @@ const aloof: Law = {
     if (run.scenario.params.dialect === 'paper') return
     const removed = new Set<string>()
     const joins = new Set(
-      planIn(run).spans.flatMap(({ action, fault }) =>
+      planIn(run).activeFaults.flatMap(({ action, fault }) =>
         fault.question === 'life' && fault.change(action).does === 'join'
           ? [`${action.at}/${action.node}`]
           : [],
@@ -185,7 +185,7 @@ const quarantined: Law = {
 
 function driftingNodes(run: FinishedRun): ReadonlySet<number> {
   return new Set(
-    planIn(run).spans.flatMap(({ action, fault }) =>
+    planIn(run).activeFaults.flatMap(({ action, fault }) =>
       fault.question === 'clock' && fault.drift ? [fault.node(action)] : [],
     ),
   )

@@ -18,7 +18,7 @@ export const HEALED = 'healed partition'
 /** Returns the fault kinds that took effect in a run, and which of the outcomes above occurred. */
 export function happenedIn(run: FinishedRun): ReadonlySet<string> {
   const happened = new Set<string>()
-  const spans = planIn(run).spans
+  const spans = planIn(run).activeFaults
   const evidence = collectEvidence(run, happened)
   for (const span of spans) if (tookEffect(span, spans, evidence, endOf(run))) happened.add(span.fault.kind)
   if (spans.some((span) => isHealed(span, run))) happened.add(HEALED)

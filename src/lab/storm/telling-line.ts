@@ -37,7 +37,7 @@ export function tellingLineOf(scenario: Scenario, trace: Trace, parting: Parting
       const step = firstDifference({ text: code.text, steps }, { text: listing.text, steps: referenceSteps })
       if (step !== null) found = { node, position: call.position, step }
       // The node's state may have differed before that became visible, so go back until it matches.
-      if (found && isAlike(steps[0].kept, referenceSteps[0].kept)) break
+      if (found && isAlike(steps[0].globals, referenceSteps[0].globals)) break
     }
     call = callBefore(trace, call, node)
   }

@@ -47,7 +47,7 @@ const withSlowNodes = (params: Readonly<Record<string, unknown>>): Omit<Question
   form: { kind: 'number', unit: 'nodes', minimum: 0, maximum: NODES - SLOW.length, step: 1 },
   end: atTick(TO_TICK),
   answer: (played, tick) => [countDeclaredDead(played, tick)],
-  grows: true,
+  showsPartialAnswer: true,
   figures: (played, tick) => ({ buried: { value: countDeclaredDead(played, tick), unit: 'count' } }),
 })
 
@@ -55,8 +55,8 @@ const NO_LIFEGUARD = { awareness: false, dynamicSuspicion: false, buddy: false }
 
 export const lesson: Lesson = {
   questions: [
-    { ...withSlowNodes(NO_LIFEGUARD), claim: { ofHundred: 95, holds: ([count = 0]) => count >= 2 } },
-    { ...withSlowNodes({}), claim: { ofHundred: 95, holds: ([count = 9]) => count === 0 } },
+    { ...withSlowNodes(NO_LIFEGUARD), claim: { minPercent: 95, holds: ([count = 0]) => count >= 2 } },
+    { ...withSlowNodes({}), claim: { minPercent: 95, holds: ([count = 9]) => count === 0 } },
   ],
   turn: withSlowNodes({ ...NO_LIFEGUARD, awareness: true }),
 }

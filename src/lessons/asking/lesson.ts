@@ -37,7 +37,7 @@ const question = (): Omit<Question, keyof Experiment | 'askedTick' | 'claim'> =>
   end: (played) => knownByAll(played, RUMOUR),
   answer: (played, tick) => [roundsFromHalf(played, tick)],
   figures: (played, tick) => ({ rounds: { value: roundsFromHalf(played, tick), unit: 'rounds' } }),
-  grows: true,
+  showsPartialAnswer: true,
 })
 
 export const lesson: Lesson = {
@@ -46,13 +46,13 @@ export const lesson: Lesson = {
       ...spreading('push', 3),
       ...question(),
       askedTick: 60,
-      claim: { ofHundred: 90, holds: ([rounds = 0]) => rounds >= 4 },
+      claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 4 },
     },
     {
       ...spreading('pull', 3),
       ...question(),
       askedTick: 50,
-      claim: { ofHundred: 95, holds: ([rounds = 0]) => rounds <= 3 },
+      claim: { minPercent: 95, holds: ([rounds = 0]) => rounds <= 3 },
     },
   ],
   turn: spreading('pull', 4),

@@ -19,7 +19,7 @@ export const lifeguard: Challenge = {
   looks: { view: 'graph' },
   roundsPerSecond: 2,
   par: 1,
-  rival: lifeguardParams(true),
+  controlParams: lifeguardParams(true),
   goal({ scenario, trace }) {
     if (scenario.actions.length !== 1) return null
     const declaredDead = new Set<number>()

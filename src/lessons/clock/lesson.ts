@@ -41,7 +41,7 @@ export const lesson: Lesson = {
         doubters: { value: doubtersOf(played, WRONG, tick), unit: 'nodes' },
         doubted: { value: doubtedBy(played, WRONG, tick), unit: 'nodes' },
       }),
-      claim: { ofHundred: 100, holds: ([who]) => who === ALL_MARK_IT },
+      claim: { minPercent: 100, holds: ([who]) => who === ALL_MARK_IT },
     },
     {
       scenario: {
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       end: (played) => newsAbout(played, 'all-noticed', WRONG),
       answer: (played, tick) => [between(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
-      claim: { ofHundred: 100, holds: ([ms = 0]) => ms > 60_000 && ms < 70_000 },
+      claim: { minPercent: 100, holds: ([ms = 0]) => ms > 60_000 && ms < 70_000 },
     },
   ],
   turn: {

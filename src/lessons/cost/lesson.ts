@@ -33,8 +33,11 @@ const faultFree = (protocol: string, ticksPerRound: number, nodes: number): Omit
 
 export const lesson: Lesson = {
   questions: [
-    { ...faultFree('all-to-all', 10, 32), claim: { ofHundred: 100, holds: ([messages]) => messages === 31 } },
-    { ...faultFree('swim', 20, 32), claim: { ofHundred: 100, holds: ([messages]) => messages === 2 } },
+    {
+      ...faultFree('all-to-all', 10, 32),
+      claim: { minPercent: 100, holds: ([messages]) => messages === 31 },
+    },
+    { ...faultFree('swim', 20, 32), claim: { minPercent: 100, holds: ([messages]) => messages === 2 } },
   ],
   turn: faultFree('swim', 20, 64),
 }

@@ -30,7 +30,7 @@ const falsePositiveQuestion = (nodes: number, maximum: number, step: number): Om
   form: { kind: 'number', unit: 'alarms', minimum: 0, maximum, step },
   end: atTick(TO_TICK),
   answer: (played, tick) => [alarmsBetween(played, FROM_TICK, tick)],
-  grows: true,
+  showsPartialAnswer: true,
   figures: (played, tick) => ({
     alarms: { value: alarmsBetween(played, FROM_TICK, tick), unit: 'alarms' },
     nodes: { value: nodes, unit: 'nodes' },
@@ -49,11 +49,11 @@ export const lesson: Lesson = {
       end: (played) => newsAbout(played, 'all-noticed', DEAD),
       answer: (played, tick) => [between(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
-      claim: { ofHundred: 95, holds: ([ms = 0]) => ms <= 3000 },
+      claim: { minPercent: 95, holds: ([ms = 0]) => ms <= 3000 },
     },
     {
       ...falsePositiveQuestion(32, 1000, 10),
-      claim: { ofHundred: 95, holds: ([count = 0]) => count >= 100 },
+      claim: { minPercent: 95, holds: ([count = 0]) => count >= 100 },
     },
   ],
   turn: falsePositiveQuestion(8, 100, 1),

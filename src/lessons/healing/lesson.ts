@@ -66,12 +66,12 @@ export const lesson: Lesson = {
     {
       ...partitionQuestion({ ...timestamps, durationRounds: 240, observeRounds: 60 }),
       roundsPerSecond: 2,
-      claim: { ofHundred: 95, holds: ([how]) => how === TOGETHER },
+      claim: { minPercent: 95, holds: ([how]) => how === TOGETHER },
     },
     {
       ...partitionQuestion({ ...memberlist, durationRounds: 60, observeRounds: 60 }),
       roundsPerSecond: 8,
-      claim: { ofHundred: 95, holds: ([how]) => how === APART },
+      claim: { minPercent: 95, holds: ([how]) => how === APART },
     },
   ],
   turn: { ...partitionQuestion({ ...memberlist, durationRounds: 8, observeRounds: 60 }), roundsPerSecond: 2 },

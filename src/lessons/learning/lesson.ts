@@ -44,10 +44,10 @@ const FIXED = { tFailMs: 900 }
 
 export const lesson: Lesson = {
   questions: [
-    { ...detector('all-to-all', FIXED), claim: { ofHundred: 100, holds: ([how]) => how === CONTINUES } },
+    { ...detector('all-to-all', FIXED), claim: { minPercent: 100, holds: ([how]) => how === CONTINUES } },
     {
       ...detector('phi', { carrier: 'direct', pauseMs: 0 }),
-      claim: { ofHundred: 95, holds: ([how]) => how === ADAPTS },
+      claim: { minPercent: 95, holds: ([how]) => how === ADAPTS },
     },
   ],
   turn: detector('all-to-all', { tFailMs: 2000 }),

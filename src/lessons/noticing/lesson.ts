@@ -43,7 +43,7 @@ export const lesson: Lesson = {
         detectionSpread(played, tick).value <= 1500 ? EACH_BY_ITSELF : ONE_TELLS_ALL,
       ],
       figures: (played, tick) => ({ all: between(played, KILLED_TICK, tick) }),
-      claim: { ofHundred: 95, holds: ([how]) => how === EACH_BY_ITSELF },
+      claim: { minPercent: 95, holds: ([how]) => how === EACH_BY_ITSELF },
     },
     {
       scenario: {
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       form: { kind: 'nodes', except: [DEAD] },
       end: (played) => newsAbout(played, 'all-noticed', DEAD),
       answer: (played) => [firstDetector(played)],
-      marks: (played) => firstDetector(played),
+      markedNode: (played) => firstDetector(played),
       figures: (played, tick) => ({
         who: { value: firstDetector(played), unit: 'node' },
         first: between(played, SWIM_KILLED_TICK, newsAbout(played, 'first-noticed', DEAD) ?? tick),
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
       }),
       // One node detects the failure, and the others learn of it later.
       claim: {
-        ofHundred: 95,
+        minPercent: 95,
         holds: ([who = DEAD], { first, all }) =>
           who !== DEAD && (all?.value ?? 0) - (first?.value ?? 0) >= 500,
       },

@@ -55,8 +55,8 @@ const healthy = (nodes: number): Omit<Question, 'claim'> => ({
 
 export const lesson: Lesson = {
   questions: [
-    { ...healthy(10), claim: { ofHundred: 95, holds: ([share = 0]) => share >= 5 && share <= 20 } },
-    { ...healthy(40), claim: { ofHundred: 95, holds: ([share = 0]) => share >= 45 } },
+    { ...healthy(10), claim: { minPercent: 95, holds: ([share = 0]) => share >= 5 && share <= 20 } },
+    { ...healthy(40), claim: { minPercent: 95, holds: ([share = 0]) => share >= 45 } },
   ],
   turn: healthy(20),
 }

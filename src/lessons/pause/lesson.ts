@@ -41,8 +41,8 @@ export const lesson: Lesson = {
         doubters: { value: doubtersOf(played, PAUSED, RESUME_TICK), unit: 'nodes' },
         doubted: { value: doubtedBy(played, PAUSED, tick), unit: 'nodes' },
       }),
-      marks: () => PAUSED,
-      claim: { ofHundred: 100, holds: ([who]) => who === ALL },
+      markedNode: () => PAUSED,
+      claim: { minPercent: 100, holds: ([who]) => who === ALL },
     },
   ],
   turn: {

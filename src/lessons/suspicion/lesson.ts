@@ -66,12 +66,12 @@ export const lesson: Lesson = {
           .filter(({ at }) => at <= tick)
           .sort((one, other) => one.at - other.at)
           .map(({ event }) => event),
-      grows: true,
+      showsPartialAnswer: true,
       figures: (played, tick) => ({
         suspected: between(played, SILENT_TICK, newsAbout(played, 'first-noticed', SILENT) ?? tick),
         declared: between(played, SILENT_TICK, tick),
       }),
-      claim: { ofHundred: 95, holds: (order) => order.join() === IN_ORDER.join() },
+      claim: { minPercent: 95, holds: (order) => order.join() === IN_ORDER.join() },
     },
     {
       scenario: {
@@ -94,8 +94,8 @@ export const lesson: Lesson = {
         return [(stamps[SILENT * nodes + SILENT] ?? 0) > 0 ? BY_REFUTING : BY_ITSELF]
       },
       figures: (played, tick) => ({ after: between(played, RESUME_TICK, tick) }),
-      marks: () => SILENT,
-      claim: { ofHundred: 95, holds: ([how]) => how === BY_REFUTING },
+      markedNode: () => SILENT,
+      claim: { minPercent: 95, holds: ([how]) => how === BY_REFUTING },
     },
   ],
   turn: {

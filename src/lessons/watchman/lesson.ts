@@ -29,7 +29,7 @@ export const lesson: Lesson = {
       end: (played) => newsAbout(played, 'all-noticed', DEAD),
       answer: (played, tick) => [between(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
-      claim: { ofHundred: 100, holds: ([ms = 0]) => ms <= 2000 },
+      claim: { minPercent: 100, holds: ([ms = 0]) => ms <= 2000 },
     },
     {
       ...central([
@@ -47,7 +47,7 @@ export const lesson: Lesson = {
         return [detectors.every((count) => count > 0) ? 0 : 1]
       },
       figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
-      claim: { ofHundred: 100, holds: ([who]) => who === 2 },
+      claim: { minPercent: 100, holds: ([who]) => who === 2 },
     },
   ],
   turn: central([{ at: KILLED_TICK, kind: 'kill', node: MONITOR }]),

@@ -59,11 +59,11 @@ export const lesson: Lesson = {
   questions: [
     {
       ...death({ tCleanupMs: 8000, withhold: false }),
-      claim: { ofHundred: 95, holds: ([what]) => what === STILL_BELIEVED },
+      claim: { minPercent: 95, holds: ([what]) => what === STILL_BELIEVED },
     },
     {
       ...death({ tCleanupMs: 16_000, withhold: true }),
-      claim: { ofHundred: 95, holds: ([what]) => what === FORGOTTEN },
+      claim: { minPercent: 95, holds: ([what]) => what === FORGOTTEN },
     },
   ],
   turn: death({ tCleanupMs: 16_000, withhold: false }),

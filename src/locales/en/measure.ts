@@ -82,9 +82,9 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       lists: 'theory',
     },
     /** `line` holds the fitted coefficients, or null if the chart has several lines. */
-    growth: (line: { readonly first: number; readonly each: number } | null): string =>
+    growth: (line: { readonly intercept: number; readonly slope: number } | null): string =>
       line
-        ? `growth with log n, fitted: ${tenths(line.first)} + ${tenths(line.each)} · log₂ n`
+        ? `growth with log n, fitted: ${tenths(line.intercept)} + ${tenths(line.slope)} · log₂ n`
         : 'growth with log n, fitted to each line',
     legend: 'Line: the median. Band: 90 % of runs.',
     legendOfCounts: 'Line: the mean. Band: 90 % of runs.',

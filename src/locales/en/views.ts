@@ -19,10 +19,10 @@ export interface Noticed {
   readonly node: number
   readonly truth: 'up' | 'frozen' | 'down' | 'left'
   readonly observers: number
-  readonly noticed: number
+  readonly detected: number
   readonly suspicious: number
-  readonly givenUp: number
-  readonly strangers: number
+  readonly declaredDead: number
+  readonly unaware: number
 }
 
 /** For each belief, a sentence about an observer and a member. */
@@ -118,18 +118,18 @@ export const enViews = ({ number, percent, plural }: Format) => ({
     noneTrusted: '–',
     /** For a node that is down or paused. Counts of zero are omitted. */
     noticed: (notice: Noticed): string => {
-      const { node, truth, observers, noticed, suspicious, givenUp, strangers } = notice
+      const { node, truth, observers, detected, suspicious, declaredDead, unaware } = notice
       const what = `${nodeName(node)} ${truth === 'left' ? 'has left' : `is ${truth === 'frozen' ? 'paused' : truth}`}`
-      if (strangers === observers) return `${what}: no other node knows it`
+      if (unaware === observers) return `${what}: no other node knows it`
       return [
-        `${what}: ${number(noticed)} of ${number(observers)} have detected it`,
+        `${what}: ${number(detected)} of ${number(observers)} have detected it`,
         ...(suspicious > 0
           ? [`${number(suspicious)} only ${plural(suspicious, 'suspects', 'suspect')} it`]
           : []),
-        ...(truth === 'frozen' && givenUp > 0
-          ? [`${number(givenUp)} ${plural(givenUp, 'believes', 'believe')} it is dead`]
+        ...(truth === 'frozen' && declaredDead > 0
+          ? [`${number(declaredDead)} ${plural(declaredDead, 'believes', 'believe')} it is dead`]
           : []),
-        ...(strangers > 0 ? [`${number(strangers)} ${plural(strangers, 'does', 'do')} not know it`] : []),
+        ...(unaware > 0 ? [`${number(unaware)} ${plural(unaware, 'does', 'do')} not know it`] : []),
       ].join(', ')
     },
     alarm: (node: number, count: number): string =>

@@ -83,7 +83,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     },
     growth: (line) =>
       line
-        ? `按 log n 增长（拟合）：${tenths(line.first)} + ${tenths(line.each)} · log₂ n`
+        ? `按 log n 增长（拟合）：${tenths(line.intercept)} + ${tenths(line.slope)} · log₂ n`
         : '按 log n 增长（对每条线拟合）',
     legend: '线：中位数。色带：90% 的运行。',
     legendOfCounts: '线：平均值。色带：90% 的运行。',

@@ -92,15 +92,15 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
     lastAcked: '距上次 ack 最久',
     oldestOf: (observer, member) => `${nodeName(observer)} 中的 ${nodeName(member)}`,
     noneTrusted: '–',
-    noticed: ({ node, truth, observers, noticed, suspicious, givenUp, strangers }) => {
+    noticed: ({ node, truth, observers, detected, suspicious, declaredDead, unaware }) => {
       const states = { up: '在运行', frozen: '已暂停', down: '已停止', left: '已离开' }
       const what = `${nodeName(node)} ${states[truth]}`
-      if (strangers === observers) return `${what}：其他节点都不知道它`
+      if (unaware === observers) return `${what}：其他节点都不知道它`
       return [
-        `${what}：${number(noticed)} / ${number(observers)} 个节点已检测到`,
+        `${what}：${number(detected)} / ${number(observers)} 个节点已检测到`,
         ...(suspicious > 0 ? [`其中 ${number(suspicious)} 个仅怀疑`] : []),
-        ...(truth === 'frozen' && givenUp > 0 ? [`${number(givenUp)} 个判定它失效`] : []),
-        ...(strangers > 0 ? [`${number(strangers)} 个不知道它`] : []),
+        ...(truth === 'frozen' && declaredDead > 0 ? [`${number(declaredDead)} 个判定它失效`] : []),
+        ...(unaware > 0 ? [`${number(unaware)} 个不知道它`] : []),
       ].join('，')
     },
     alarm: (node, count) => `${nodeName(node)} 仍在运行，但 ${number(count)} 个节点不再认为它存活`,

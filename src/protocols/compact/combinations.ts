@@ -2,7 +2,7 @@
 export interface Combinations {
   numberOf(id: number, field: number): number
   /** Returns the id of the tuple that equals `other` except for one field. */
-  likeBut(other: number, field: number, value: number): number
+  withField(other: number, field: number, value: number): number
   /** Adjusts an id's reference count. */
   use(id: number, times: number): void
 }
@@ -49,7 +49,7 @@ export function createCombinations(first: readonly number[]): Combinations {
     use(id, times) {
       uses[id] = (uses[id] as number) + times
     },
-    likeBut(other, field, value) {
+    withField(other, field, value) {
       const last = changed[other * fields + field] as number
       if (equalsWithField(last, other, field, value)) return last
       const combination = values.slice(other * fields, (other + 1) * fields)

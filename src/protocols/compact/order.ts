@@ -99,7 +99,7 @@ export function createOrders(
       items.set(put, index)
       write(LENGTH, length + put.length - removed)
     },
-    goRound(first, stride) {
+    setStrided(first, stride) {
       gaps[cursor.row] = undefined
       table.set([nodes, first, stride, inverseOf(stride, nodes)], 4 * cursor.row)
     },

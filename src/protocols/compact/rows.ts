@@ -26,7 +26,7 @@ export function createRows(
    */
   othersIn(row: number): readonly number[] | null
 } {
-  const { numberOf, likeBut, use } = createCombinations(first)
+  const { numberOf, withField, use } = createCombinations(first)
   const ids = new Uint16Array((range.end - range.first) * nodes)
   const startOf = (row: number): number => (row - range.first) * nodes
   /** By row: the id shared by all members but the exceptions, or MIXED once there are too many. */
@@ -89,7 +89,7 @@ export function createRows(
   const write = (row: number, field: number, member: number, value: number): void => {
     const before = idOf(row, member)
     if (numberOf(before, field) === value) return
-    const id = likeBut(before, field, value)
+    const id = withField(before, field, value)
     use(before, -1)
     use(id, 1)
     setId(row, member, id)
@@ -99,7 +99,7 @@ export function createRows(
     read: (row, field, member) => numberOf(idOf(row, member), field),
     fill(row, field, value) {
       const id = common[row] as number
-      if (id !== MIXED && counts[row] === 0) setAll(row, likeBut(id, field, value))
+      if (id !== MIXED && counts[row] === 0) setAll(row, withField(id, field, value))
       else for (let member = 0; member < nodes; member++) write(row, field, member, value)
     },
     clear: (row) => setAll(row, 0),

@@ -42,15 +42,15 @@ export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMemb
   let max = 1
 
   const write = (columns: Columns, index: number, suspicion: Suspicion): void => {
-    const { member, patience, startTick, deadlineTick, accusers } = suspicion
-    const kind = kindOf.get(patience) ?? kinds.push(patience) - 1
-    kindOf.set(patience, kind)
+    const { member, bounds, startTick, deadlineTick, accusers } = suspicion
+    const kind = kindOf.get(bounds) ?? kinds.push(bounds) - 1
+    kindOf.set(bounds, kind)
     columns.members[index] = member
     columns.numbers[WIDTH * index + START] = startTick
     columns.numbers[WIDTH * index + DEADLINE] = deadlineTick
     columns.numbers[WIDTH * index + KIND] = kind
     for (let i = 0; i < max; i++) columns.accusers[index * max + i] = accusers[i] ?? NOBODY
-    put(settled, member, accusers.length > patience.confirmations ? 1 : 0)
+    put(settled, member, accusers.length > bounds.confirmations ? 1 : 0)
   }
   /** Invalidates the cached earliest deadline if it belongs to this entry. */
   const invalidateFirst = (columns: Columns, index: number): void => {
@@ -85,7 +85,7 @@ export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMemb
       const { numbers, accusers } = columns
       return {
         member,
-        patience: kinds[numbers[WIDTH * index + KIND] as number] as SuspicionBounds,
+        bounds: kinds[numbers[WIDTH * index + KIND] as number] as SuspicionBounds,
         startTick: numbers[WIDTH * index + START] as number,
         deadlineTick: numbers[WIDTH * index + DEADLINE] as number,
         accusers: accusersAt(accusers, index * max, max),
@@ -113,7 +113,7 @@ export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMemb
       if (columns.count === 0) rows[cursor.row] = undefined
       return true
     },
-    hears(member, accuser) {
+    acceptsAccuser(member, accuser) {
       if (at(settled, member) === 1) return false
       const columns = rows[cursor.row]
       const index = placeOf(columns, member)

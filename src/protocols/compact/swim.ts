@@ -22,8 +22,8 @@ export function createCompactSwim(
   range?: NodeRange,
 ): Protocol<NodeState, typeof SWIM_PARAMETERS> {
   const cursor: RowTurn = { row: 0 }
-  const selectRow = ({ place }: Pick<Env, 'place'>): void => {
-    cursor.row = place
+  const selectRow = ({ nodeIndex }: Pick<Env, 'nodeIndex'>): void => {
+    cursor.row = nodeIndex
   }
   const rows = createRows(nodes, UNKNOWN_RECORD, range)
   const field = (number: number): RowField => ({
@@ -41,7 +41,7 @@ export function createCompactSwim(
     metas: field(4),
     stamps: field(5),
     beliefs: field(6),
-    dismissed: field(7),
+    leaveIntents: field(7),
     notes: [field(8), field(9), field(10)] as const,
     order: createOrders(nodes, cursor, range),
     suspicions: createSuspicions(nodes, cursor, field(11)),
@@ -51,7 +51,7 @@ export function createCompactSwim(
   const state: SwimState = Object.assign(rest, lists)
   /** Resets the current row for a newly started process. */
   const stateFor = (env: Env<SwimSettings>): SwimState => {
-    rows.clear(env.place)
+    rows.clear(env.nodeIndex)
     lists.order.splice(0, lists.order.length)
     lists.suspicions.clear(1 + patienceAmong(nodes, env.params).confirmations)
     return Object.assign(state, freshRest(env), { quitTick: undefined })
@@ -100,7 +100,7 @@ export function createCompactSwim(
     },
     glance(_, member, env) {
       selectRow(env)
-      if (state.namesakes !== null) return glanceIn(membersIn(state, env), member)
+      if (state.nameConflicts !== null) return glanceIn(membersIn(state, env), member)
       const { beliefs, stamps, order, departed, suspicions } = state
       return {
         belief: at(beliefs, member),
@@ -112,13 +112,13 @@ export function createCompactSwim(
 }
 
 /** Returns the node's member list as plain arrays. */
-function membersIn({ stamps, beliefs, notes, namesakes }: SwimState, env: Env): Members {
+function membersIn({ stamps, beliefs, notes, nameConflicts }: SwimState, env: Env): Members {
   const byName = {
     stamps: take(new Float64Array(env.nodes), stamps),
     beliefs: take(new Uint8Array(env.nodes), beliefs),
     notes: notes.map((note) => take(new Int32Array(env.nodes), note)),
   }
-  return membersOf({ ...byName, namesakes }, env)
+  return membersOf({ ...byName, nameConflicts }, env)
 }
 
 function take<List extends Uint8Array | Int32Array | Float64Array>(into: List, from: ByMember): List {

@@ -31,8 +31,8 @@ export function createCompactTimestamps(
 
     start(env) {
       // At tick 0 the lists are still zero, and writing to them would page in their memory.
-      if (env.tick > 0) lists.at(env.place).fill(NEVER_HEARD)
-      calls.forget(env.place)
+      if (env.tick > 0) lists.at(env.nodeIndex).fill(NEVER_HEARD)
+      calls.forget(env.nodeIndex)
       beliefs.stampSelf(env)
       const { nextRoundTick: roundTick, clockMs } = env
       return { wakeTick: roundTick, sendTick: roundTick, roundTick, clockMs, live: 1 }
@@ -44,7 +44,7 @@ export function createCompactTimestamps(
         beliefs.stampSelf(env)
         state.roundTick = env.nextRoundTick
       }
-      beliefs.lookAtClock(state, env)
+      beliefs.observeClock(state, env)
       const outgoing = begins ? calls.begin(state, env) : []
       state.wakeTick = state.roundTick
       state.sendTick = state.roundTick
@@ -54,14 +54,14 @@ export function createCompactTimestamps(
     onMessage(state, { from, kind, body }: Message, env) {
       const asks = kind === REQUEST && env.params.exchange === 'pull'
       // A pull request only adds its sender if the receiver does not believe it live.
-      const isKnown = asks && beliefs.of(env.place, from, state.clockMs, env.params) === LIVE
+      const isKnown = asks && beliefs.of(env.nodeIndex, from, state.clockMs, env.params) === LIVE
       // An entry that expires in this very tick does so after all messages are read.
-      if (env.clockMs < state.clockMs) beliefs.lookAtClock(state, env)
+      if (env.clockMs < state.clockMs) beliefs.observeClock(state, env)
       if (!isKnown) merge(body as CompactBody, env)
       return kind === REQUEST ? [calls.reply(from, env)] : []
     },
 
-    elapse: beliefs.lookAtClock,
+    elapse: beliefs.observeClock,
     garble: (body, subject, bit) => garble(body as CompactBody, subject, bit),
     glance: beliefs.glance,
     members: beliefs.members,

@@ -6,8 +6,8 @@
 
 /** The monotonic times of the node's last check and of its last detected pause. */
 export interface Pause {
-  lookedMs: number
-  stoppedMs: number
+  checkedMs: number
+  pausedMs: number
 }
 
 /**
@@ -15,7 +15,7 @@ export interface Pause {
  * pause.
  */
 export function mayAccuse(pause: Pause, nowMs: number, maxPauseMs: number): boolean {
-  if (nowMs - pause.lookedMs > maxPauseMs) pause.stoppedMs = nowMs
-  pause.lookedMs = nowMs
-  return nowMs - pause.stoppedMs >= maxPauseMs
+  if (nowMs - pause.checkedMs > maxPauseMs) pause.pausedMs = nowMs
+  pause.checkedMs = nowMs
+  return nowMs - pause.pausedMs >= maxPauseMs
 }

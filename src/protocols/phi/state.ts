@@ -43,8 +43,8 @@ export function freshState(env: PhiEnv): PhiState {
     goneMs: never(),
     removals: never(),
     removedMs: never(),
-    lookedMs: monotonicMs,
-    stoppedMs: Number.NEGATIVE_INFINITY,
+    checkedMs: monotonicMs,
+    pausedMs: Number.NEGATIVE_INFINITY,
   }
   state.stamps[self] = env.generation()
   state.beliefs[self] = LIVE

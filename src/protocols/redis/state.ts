@@ -56,7 +56,7 @@ export interface RedisState extends NodeState {
   /** When CLUSTER FORGET removed the member. */
   readonly forgottenMs: Float64Array
   readonly reports: FailureReport[][]
-  lookedMs: number
+  cronMs: number
   /** The node was paused and has not yet read its queued messages. */
   isBehind: boolean
 }
@@ -79,7 +79,7 @@ export function freshState({ self, nodes, seeds, tick, nextRoundTick, clockMs }:
     failedMs: never(),
     forgottenMs: never(),
     reports: Array.from({ length: nodes }, () => []),
-    lookedMs: clockMs,
+    cronMs: clockMs,
     isBehind: false,
   }
   // Creating a cluster gives each master a distinct epoch.

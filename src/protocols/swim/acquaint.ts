@@ -34,7 +34,7 @@ function fillProbeOrder(order: ProbeOrder, { nodes, absent, dice }: Env): void {
   let stride: number
   do stride = 1 + random.below(nodes)
   while (gcd(stride, nodes) > 1)
-  if (order.goRound && absent.size === 0) order.goRound(first, stride)
+  if (order.setStrided && absent.size === 0) order.setStrided(first, stride)
   else
     for (let index = 0; index < nodes; index++) {
       const member = (first + index * stride) % nodes

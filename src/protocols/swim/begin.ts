@@ -23,13 +23,14 @@ export function begin<State extends SwimState>(state: State, env: Env<SwimSettin
   const settings = env.params
   const incarnation = firstIncarnation(settings)
   // A process with another's name or address is not part of the converged cluster.
-  const isItself = env.self === env.place && env.postedAt === env.place
-  if (settings.acquainted && env.tick === 0 && isItself && !env.absent.has(env.place))
+  const isItself = env.self === env.nodeIndex && env.advertisedNode === env.nodeIndex
+  if (settings.acquainted && env.tick === 0 && isItself && !env.absent.has(env.nodeIndex))
     acquaint(state, incarnation, env)
   else {
     state.order.push(env.self)
-    settle(state, env.self, env.place, env)
-    if (env.postedAt !== env.place) put(state.addresses, env.self, foreignAddress(env.postedAt))
+    settle(state, env.self, env.nodeIndex, env)
+    if (env.advertisedNode !== env.nodeIndex)
+      put(state.addresses, env.self, foreignAddress(env.advertisedNode))
     else if (settings.freshAddress) put(state.addresses, env.self, 1 + env.dice('address').below(ADDRESSES))
     note(state, env.self, ALIVE, incarnation, env)
     sayAlive(state, settings, env)

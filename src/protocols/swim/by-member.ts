@@ -27,7 +27,7 @@ export interface ProbeOrder extends Iterable<number> {
   push(member: number): number
   splice(place: number, removed: number, ...put: number[]): unknown
   /** Lists all members from `first` with a constant stride, without storing them. */
-  goRound?(first: number, stride: number): void
+  setStrided?(first: number, stride: number): void
   /** Returns the current order, faster than iterating. */
   copy?(): Uint16Array
 }

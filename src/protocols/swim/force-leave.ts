@@ -30,16 +30,16 @@ export function hearLeft(state: SwimState, update: Update, settings: SwimSetting
     if (!state.isLeaving) beginAnew(state, incarnation, settings, env)
     return
   }
-  if (at(state.dismissed, member) === 1 || at(state.beliefs, member) === UNKNOWN) return
-  put(state.dismissed, member, 1)
+  if (at(state.leaveIntents, member) === 1 || at(state.beliefs, member) === UNKNOWN) return
+  put(state.leaveIntents, member, 1)
   excuse(state, member)
   // Queued under its own key, so that it does not replace other updates about the member.
   enqueue(state.queue, env.nodes + member, update, weightOf(update, settings))
 }
 
 /** Turns a failed member into a left one if there is a leave intent for it. */
-export function excuse({ dismissed, beliefs, stamps }: SwimState, member: number): void {
-  if (at(dismissed, member) === 0 || at(beliefs, member) !== DEAD) return
+export function excuse({ leaveIntents, beliefs, stamps }: SwimState, member: number): void {
+  if (at(leaveIntents, member) === 0 || at(beliefs, member) !== DEAD) return
   put(beliefs, member, REMOVED)
   put(stamps, member, ABSENT)
 }

@@ -14,10 +14,10 @@ export function gossip(
   settings: SwimSettings,
   env: Env,
 ): readonly Outgoing[] {
-  if (state.queue.news.length === 0) return NOTHING
+  if (state.queue.updates.length === 0) return NOTHING
   const outgoing: Outgoing[] = []
   for (const to of pickOthers(state, count, 'gossip', gossipTargets(state, settings, env), env)) {
-    if (state.queue.news.length === 0) break
+    if (state.queue.updates.length === 0) break
     outgoing.push(laden(state, to, GOSSIP, {}, settings))
   }
   return outgoing

@@ -12,8 +12,8 @@ type Dialect = Pick<SwimSettings, 'dialect'>
 /** The minimum and maximum suspicion timeout, and the confirmations that bring it down to the minimum. */
 export interface SuspicionBounds {
   readonly confirmations: number
-  readonly leastMs: number
-  readonly mostMs: number
+  readonly minMs: number
+  readonly maxMs: number
 }
 
 /**
@@ -35,13 +35,13 @@ const cache = new WeakMap<SwimSettings, Map<number, SuspicionBounds>>()
 
 function computeBounds(nodes: number, settings: SwimSettings): SuspicionBounds {
   const { dialect, suspicionMult, suspicionMaxMult, roundMs, dynamicSuspicion } = settings
-  const leastMs =
+  const minMs =
     dialect === 'paper'
       ? suspicionMult * Math.ceil(ln(nodes + 1)) * roundMs
       : Math.floor((suspicionMult * thousandths(nodes) * roundMs) / 1000)
   const wanted = dialect === 'paper' ? LIFEGUARD_ACCUSERS : suspicionMult - 2
   const confirmations = dynamicSuspicion && nodes - 2 >= wanted ? Math.max(0, wanted) : 0
-  return { confirmations, leastMs, mostMs: suspicionMaxMult * leastMs }
+  return { confirmations, minMs, maxMs: suspicionMaxMult * minMs }
 }
 
 function thousandths(nodes: number): number {

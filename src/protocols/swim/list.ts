@@ -47,7 +47,7 @@ export function entriesFor({ updates, baseline }: List, reader?: SwimState): rea
 
 /** Name conflicts are stored outside the rows, so with any of them the changed set is unknown. */
 function changedIn(state: SwimState): readonly number[] | null {
-  return state.namesakes === null ? (state.changed?.() ?? null) : null
+  return state.nameConflicts === null ? (state.changed?.() ?? null) : null
 }
 
 /** Returns those of the members that are in `order`, deduplicated and in that order. */
@@ -57,7 +57,7 @@ function inOrder(members: readonly number[], order: Uint16Array): number[] {
 }
 
 function entriesOf(members: readonly number[], state: SwimState, { self }: Env): Update[] {
-  const { incarnations, dismissed } = state
+  const { incarnations, leaveIntents } = state
   const list = members.map((member) => {
     const incarnation = at(incarnations, member)
     switch (at(state.statuses, member)) {
@@ -71,6 +71,6 @@ function entriesOf(members: readonly number[], state: SwimState, { self }: Env):
         return aliveAs(state, member)
     }
   })
-  const left = members.filter((member) => at(dismissed, member) === 1)
+  const left = members.filter((member) => at(leaveIntents, member) === 1)
   return [...list, ...left.map((member) => leftOf(member, at(incarnations, member)))]
 }

@@ -14,7 +14,7 @@ import { at, type ByMember } from './by-member.ts'
 /** Which node holds which name, once there is a conflict. */
 export interface Namesakes {
   /** By name: the node that holds it. */
-  readonly places: Int32Array
+  readonly holders: Int32Array
   /** By node: 1 if it lost its name to another node, or claims this process's name. */
   readonly nameless: Uint8Array
 }
@@ -24,20 +24,23 @@ interface Named {
   readonly stamps: ByMember
   readonly beliefs: ByMember
   readonly notes: readonly ByMember[]
-  namesakes: Namesakes | null
+  nameConflicts: Namesakes | null
 }
 
 /** Returns the node that holds a member's name, as far as this process knows. */
-export function placeOf({ namesakes }: { readonly namesakes: Namesakes | null }, member: number): number {
-  return namesakes?.places[member] ?? member
+export function placeOf(
+  { nameConflicts }: { readonly nameConflicts: Namesakes | null },
+  member: number,
+): number {
+  return nameConflicts?.holders[member] ?? member
 }
 
 /** Records which node holds a member's name. */
 export function settle(state: Named, member: number, place: number, { nodes }: Env): void {
   const before = placeOf(state, member)
   if (place === before) return
-  const { places, nameless } = conflictsOf(state, nodes)
-  places[member] = place
+  const { holders, nameless } = conflictsOf(state, nodes)
+  holders[member] = place
   // A process that is just starting has not been listed yet, even by itself.
   if (at(state.stamps, member) !== ABSENT || at(state.beliefs, member) === REMOVED) nameless[before] = 1
 }
@@ -48,30 +51,31 @@ export function turnAway(state: Named, place: number, { nodes }: Env): void {
 }
 
 function conflictsOf(state: Named, nodes: number): Namesakes {
-  state.namesakes ??= {
-    places: Int32Array.from({ length: nodes }, (_, node) => node),
+  state.nameConflicts ??= {
+    holders: Int32Array.from({ length: nodes }, (_, node) => node),
     nameless: new Uint8Array(nodes),
   }
-  return state.namesakes
+  return state.nameConflicts
 }
 
 /** Whether the member has ever heard of a node. */
 export function hasHeardOf(state: Named, node: number, env: Env): boolean {
-  const { namesakes } = state
-  const belief = namesakes === null ? at(state.beliefs, node) : byNode(state, namesakes, env).beliefs[node]
+  const { nameConflicts } = state
+  const belief =
+    nameConflicts === null ? at(state.beliefs, node) : byNode(state, nameConflicts, env).beliefs[node]
   return belief !== UNKNOWN
 }
 
 /** Returns the member list indexed by node. */
 export function membersOf(state: Named & Members, env: Env): Members {
-  return state.namesakes === null ? state : byNode(state, state.namesakes, env)
+  return state.nameConflicts === null ? state : byNode(state, state.nameConflicts, env)
 }
 
-function byNode(state: Named, namesakes: Namesakes, { nodes, self, place: own }: Env): Members {
+function byNode(state: Named, namesakes: Namesakes, { nodes, self, nodeIndex: own }: Env): Members {
   const stamps = new Float64Array(nodes).fill(ABSENT)
   const beliefs = namesakes.nameless.map((isNameless) => (isNameless ? REMOVED : UNKNOWN))
   const notes = state.notes.map(() => new Int32Array(nodes))
-  namesakes.places.forEach((place, member) => {
+  namesakes.holders.forEach((place, member) => {
     const belief = at(state.beliefs, member)
     // A node that has had two names keeps the live entry; the process itself uses its current name.
     if (belief === UNKNOWN || (place === own ? member !== self : beliefs[place] === LIVE)) return

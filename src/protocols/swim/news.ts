@@ -76,7 +76,7 @@ export function hear(state: SwimState, update: Update, settings: SwimSettings, e
       // The paper's confirm may carry an older incarnation than the stored one.
       note(state, member, from === member ? GONE : BURIED, Math.max(incarnation, stored), env)
       // Serf includes left members in push-pull, so a node that was cut off does not consider them failed.
-      if (settings.dialect === 'serf' && from === member) put(state.dismissed, member, 1)
+      if (settings.dialect === 'serf' && from === member) put(state.leaveIntents, member, 1)
       excuse(state, member)
       if (settings.dialect === 'paper') dropFromOrder(state, member)
       // Reuse the update object where possible, since thousands of nodes share it.
@@ -144,7 +144,7 @@ function addMember(state: SwimState, update: Update, settings: SwimSettings, env
 function markAlive(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { member, incarnation, address, meta, place } = update
   dropSuspicion(state, member)
-  put(state.dismissed, member, 0)
+  put(state.leaveIntents, member, 0)
   settle(state, member, place, env)
   put(state.addresses, member, address)
   put(state.metas, member, meta)

@@ -6,11 +6,11 @@
  * stored in columns with the first update last, where pushing and popping moves nothing.
  */
 export interface Queue<T> {
-  readonly news: T[]
+  readonly updates: T[]
   /** The subject of each update. */
   readonly subjects: number[]
   /** The sort key of each update; lower goes first. */
-  readonly turns: number[]
+  readonly sortKeys: number[]
   nextId: number
 }
 
@@ -40,7 +40,7 @@ const IDS = 4_294_967_296
 const ONCE = MOST_BYTES * IDS
 
 export function emptyQueue<T>(): Queue<T> {
-  return { news: [], subjects: [], turns: [], nextId: 0 }
+  return { updates: [], subjects: [], sortKeys: [], nextId: 0 }
 }
 
 /**
@@ -51,22 +51,22 @@ export function enqueue<T>(queue: Queue<T>, subject: number, news: T, bytes: num
   if (old >= 0) removeFrom(queue, old, 1)
   const key = transmits * ONCE + (MOST_BYTES - 1 - bytes) * IDS + (IDS - 1 - queue.nextId++)
   // A new update usually goes first.
-  if (key < (queue.turns.at(-1) ?? Number.POSITIVE_INFINITY)) {
-    queue.news.push(news)
+  if (key < (queue.sortKeys.at(-1) ?? Number.POSITIVE_INFINITY)) {
+    queue.updates.push(news)
     queue.subjects.push(subject)
-    queue.turns.push(key)
-  } else insertSorted(queue, { news: [news], subjects: [subject], turns: [key] })
-  if (queue.turns.length > MAX_QUEUED) removeFrom(queue, 0, queue.turns.length - TRIMMED_LENGTH)
+    queue.sortKeys.push(key)
+  } else insertSorted(queue, { updates: [news], subjects: [subject], sortKeys: [key] })
+  if (queue.sortKeys.length > MAX_QUEUED) removeFrom(queue, 0, queue.sortKeys.length - TRIMMED_LENGTH)
 }
 
 /** Returns the updates for the next message and counts them as transmitted. */
 export function take<T>(queue: Queue<T>, budget: Allowance): T[] {
-  const { turns } = queue
-  const taken = takesAll(turns, budget) ? takeAll(queue) : takeSome(queue, budget)
+  const { sortKeys } = queue
+  const taken = takesAll(sortKeys, budget) ? takeAll(queue) : takeSome(queue, budget)
   // Exhausted updates sort to the start of the arrays. Each is sent at least once, whatever the limit.
   const spent = Math.max(1, budget.transmits) * ONCE
   let count = 0
-  while (count < turns.length && (turns[count] as number) >= spent) count++
+  while (count < sortKeys.length && (sortKeys[count] as number) >= spent) count++
   if (count > 0) removeFrom(queue, 0, count)
   return taken
 }
@@ -79,34 +79,34 @@ function takesAll(turns: readonly number[], { count, bytes, overhead }: Allowanc
 }
 
 /** Fast path: when everything fits, the order does not change. */
-function takeAll<T>({ news, turns }: Queue<T>): T[] {
-  for (let index = 0; index < turns.length; index++) turns[index] = (turns[index] as number) + ONCE
-  return news.length === 1 ? news.slice() : news.toReversed()
+function takeAll<T>({ updates, sortKeys }: Queue<T>): T[] {
+  for (let index = 0; index < sortKeys.length; index++) sortKeys[index] = (sortKeys[index] as number) + ONCE
+  return updates.length === 1 ? updates.slice() : updates.toReversed()
 }
 
 function takeSome<T>(queue: Queue<T>, { count, bytes, overhead }: Allowance): T[] {
-  const { turns } = queue
+  const { sortKeys } = queue
   const taken: T[] = []
   const back: Entries<T>[] = []
   let free = bytes
-  let until = turns.length
+  let until = sortKeys.length
   while (until > 0 && taken.length < count) {
-    const first = turns[until - 1] as number
+    const first = sortKeys[until - 1] as number
     if (bytesOf(first) + overhead > free) {
       // Equal transmit counts are sorted by size, so binary search finds the next update that may fit.
-      until = Math.min(until - 1, insertionIndex(keyFor(first, free - overhead), turns))
+      until = Math.min(until - 1, insertionIndex(keyFor(first, free - overhead), sortKeys))
       continue
     }
     let from = until
     for (; from > 0 && taken.length + until - from < count; from--) {
-      const size = bytesOf(turns[from - 1] as number) + overhead
+      const size = bytesOf(sortKeys[from - 1] as number) + overhead
       if (size > free) break
       free -= size
     }
     const some = removeFrom(queue, from, until - from)
-    for (let index = some.news.length - 1; index >= 0; index--) taken.push(some.news[index] as T)
-    for (let index = 0; index < some.turns.length; index++)
-      some.turns[index] = (some.turns[index] as number) + ONCE
+    for (let index = some.updates.length - 1; index >= 0; index--) taken.push(some.updates[index] as T)
+    for (let index = 0; index < some.sortKeys.length; index++)
+      some.sortKeys[index] = (some.sortKeys[index] as number) + ONCE
     back.push(some)
     until = from
   }
@@ -114,7 +114,7 @@ function takeSome<T>(queue: Queue<T>, { count, bytes, overhead }: Allowance): T[
   return taken
 }
 
-type Entries<T> = Pick<Queue<T>, 'news' | 'subjects' | 'turns'>
+type Entries<T> = Pick<Queue<T>, 'updates' | 'subjects' | 'sortKeys'>
 
 function bytesOf(key: number): number {
   return MOST_BYTES - 1 - (Math.floor(key / IDS) % MOST_BYTES)
@@ -125,24 +125,24 @@ function keyFor(other: number, bytes: number): number {
   return Math.floor(other / ONCE) * ONCE + (MOST_BYTES - 1 - Math.max(-1, bytes)) * IDS
 }
 
-function removeFrom<T>({ news, subjects, turns }: Queue<T>, from: number, count: number): Entries<T> {
+function removeFrom<T>({ updates, subjects, sortKeys }: Queue<T>, from: number, count: number): Entries<T> {
   return {
-    news: news.splice(from, count),
+    updates: updates.splice(from, count),
     subjects: subjects.splice(from, count),
-    turns: turns.splice(from, count),
+    sortKeys: sortKeys.splice(from, count),
   }
 }
 
 /** Merges sorted entries into the queue. */
-function insertSorted<T>(queue: Queue<T>, { news, subjects, turns }: Entries<T>): void {
-  for (let until = turns.length, from = until; until > 0; until = from) {
-    const index = insertionIndex(turns[until - 1] as number, queue.turns)
-    const next = queue.turns[index - 1] ?? Number.POSITIVE_INFINITY
+function insertSorted<T>(queue: Queue<T>, { updates, subjects, sortKeys }: Entries<T>): void {
+  for (let until = sortKeys.length, from = until; until > 0; until = from) {
+    const index = insertionIndex(sortKeys[until - 1] as number, queue.sortKeys)
+    const next = queue.sortKeys[index - 1] ?? Number.POSITIVE_INFINITY
     do from--
-    while (from > 0 && (turns[from - 1] as number) < next)
-    queue.news.splice(index, 0, ...news.slice(from, until))
+    while (from > 0 && (sortKeys[from - 1] as number) < next)
+    queue.updates.splice(index, 0, ...updates.slice(from, until))
     queue.subjects.splice(index, 0, ...subjects.slice(from, until))
-    queue.turns.splice(index, 0, ...turns.slice(from, until))
+    queue.sortKeys.splice(index, 0, ...sortKeys.slice(from, until))
   }
 }
 

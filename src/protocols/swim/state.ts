@@ -59,9 +59,9 @@ export interface SwimState extends NodeState {
   reconnectTick: number
   isLeaving: boolean
   /** 1 for a member that left, by itself or by force-leave (Serf only). */
-  readonly dismissed: ByMember
+  readonly leaveIntents: ByMember
   /** Which node holds which name; null while there is no conflict. */
-  namesakes: Namesakes | null
+  nameConflicts: Namesakes | null
   /** The member's pending name-conflict query (Serf only). */
   vote: Vote | null
   /** By node: the id of its latest name-conflict query seen. */
@@ -72,7 +72,7 @@ export interface SwimState extends NodeState {
 export type SwimLists = Pick<
   SwimState,
   | ('statuses' | 'incarnations' | 'changedTicks' | 'addresses' | 'metas' | 'stamps' | 'beliefs')
-  | ('notes' | 'order' | 'dismissed' | 'suspicions')
+  | ('notes' | 'order' | 'leaveIntents' | 'suspicions')
 >
 
 /** The state without its per-member lists. */
@@ -110,7 +110,7 @@ export function plainLists({ nodes }: Pick<Env, 'nodes'>) {
     metas: new Float64Array(nodes),
     stamps: new Float64Array(nodes).fill(ABSENT),
     beliefs: new Uint8Array(nodes).fill(UNKNOWN),
-    dismissed: new Uint8Array(nodes),
+    leaveIntents: new Uint8Array(nodes),
     notes,
     order,
     suspicions: new Map<number, Suspicion>(),
@@ -135,7 +135,7 @@ export function freshRest({ nextRoundTick }: Pick<Env, 'nextRoundTick'>): Rest {
     pushPullTick: NEVER,
     reconnectTick: NEVER,
     isLeaving: false,
-    namesakes: null,
+    nameConflicts: null,
     vote: null,
     heardVotes: {},
   }

@@ -11,7 +11,7 @@ import type { SuspicionBounds } from './limits.ts'
 
 export interface Suspicion {
   readonly member: number
-  readonly patience: SuspicionBounds
+  readonly bounds: SuspicionBounds
   readonly startTick: number
   /** When the suspicion times out. */
   readonly deadlineTick: number
@@ -32,7 +32,7 @@ export interface PackedSuspicions {
   set(member: number, suspicion: Suspicion): void
   delete(member: number): boolean
   /** Whether this accuser would count as a new confirmation. */
-  hears(member: number, accuser: number): boolean
+  acceptsAccuser(member: number, accuser: number): boolean
   /** The earliest deadline. */
   firstDeadline(): number
   /** The members whose suspicions have timed out, oldest first. */
@@ -40,21 +40,21 @@ export interface PackedSuspicions {
 }
 
 /** Creates a suspicion that starts now. */
-export function suspicionOf(member: number, accuser: number, patience: SuspicionBounds, env: Env): Suspicion {
-  const deadlineTick = tickIn(timeoutMs(patience, 0), env)
-  return { member, patience, startTick: env.tick, deadlineTick, accusers: [accuser] }
+export function suspicionOf(member: number, accuser: number, bounds: SuspicionBounds, env: Env): Suspicion {
+  const deadlineTick = tickIn(timeoutMs(bounds, 0), env)
+  return { member, bounds, startTick: env.tick, deadlineTick, accusers: [accuser] }
 }
 
 /** Returns the suspicion with one more confirmation. */
 export function confirm(suspicion: Suspicion, accuser: number, env: Env): Suspicion {
-  const { member, patience, startTick, accusers } = suspicion
-  const deadlineTick = startTick + ticksOf(timeoutMs(patience, accusers.length), env)
-  return { member, patience, startTick, deadlineTick, accusers: [...accusers, accuser] }
+  const { member, bounds, startTick, accusers } = suspicion
+  const deadlineTick = startTick + ticksOf(timeoutMs(bounds, accusers.length), env)
+  return { member, bounds, startTick, deadlineTick, accusers: [...accusers, accuser] }
 }
 
 /** Whether the accuser is new and more confirmations are still expected. */
-export function isNews({ accusers, patience }: Suspicion, accuser: number): boolean {
-  return accusers.length <= patience.confirmations && !accusers.includes(accuser)
+export function isNews({ accusers, bounds }: Suspicion, accuser: number): boolean {
+  return accusers.length <= bounds.confirmations && !accusers.includes(accuser)
 }
 
 /** Confirms a running suspicion. Returns the number of confirmations, or null if this one does not count. */
@@ -64,7 +64,7 @@ export function hearAccuser(
   accuser: number,
   env: Env,
 ): number | null {
-  if (!(suspicions instanceof Map) && !suspicions.hears(member, accuser)) return null
+  if (!(suspicions instanceof Map) && !suspicions.acceptsAccuser(member, accuser)) return null
   const suspicion = suspicions.get(member)
   if (suspicion === undefined || !isNews(suspicion, accuser)) return null
   suspicions.set(member, confirm(suspicion, accuser, env))
@@ -92,10 +92,10 @@ const NOBODY: readonly number[] = []
 
 /** Returns the suspicion timeout after `confirmed` confirmations. */
 export function timeoutMs(
-  { confirmations: wanted, leastMs, mostMs }: SuspicionBounds,
+  { confirmations: wanted, minMs, maxMs }: SuspicionBounds,
   confirmed: number,
 ): number {
-  if (wanted < 1) return leastMs
+  if (wanted < 1) return minMs
   const share = ln(confirmed + 1) / ln(wanted + 1)
-  return Math.max(leastMs, Math.floor(mostMs - (mostMs - leastMs) * share))
+  return Math.max(minMs, Math.floor(maxMs - (maxMs - minMs) * share))
 }

@@ -30,7 +30,7 @@ export function callVote(state: SwimState, settings: SwimSettings, env: Env): vo
   state.vote = { asked: env.tick, endTick, answers: 0, agreeing: 0 }
   broadcastQuery(
     state,
-    questionOf(env.self, env.tick, env.place, at(state.addresses, env.self)),
+    questionOf(env.self, env.tick, env.nodeIndex, at(state.addresses, env.self)),
     settings,
     env,
   )
@@ -39,7 +39,7 @@ export function callVote(state: SwimState, settings: SwimSettings, env: Env): vo
 /** Rebroadcasts a new query, and answers it unless it is about the member's own name. */
 export function answerVote(state: SwimState, query: Update, settings: SwimSettings, env: Env): Outgoing[] {
   const { member, incarnation: asked, place, address } = query
-  if (place === env.place || asked <= (state.heardVotes[place] ?? NOBODY)) return []
+  if (place === env.nodeIndex || asked <= (state.heardVotes[place] ?? NOBODY)) return []
   state.heardVotes[place] = asked
   broadcastQuery(state, query, settings, env)
   if (member === env.self) return []
@@ -52,7 +52,7 @@ export function answerVote(state: SwimState, query: Update, settings: SwimSettin
 export function countVote({ vote }: SwimState, asked: number, place: number, env: Env): void {
   if (vote === null || vote.asked !== asked) return
   vote.answers++
-  if (place === env.place) vote.agreeing++
+  if (place === env.nodeIndex) vote.agreeing++
 }
 
 /** Ends the query at its timeout, and shuts the process down if it lost. */

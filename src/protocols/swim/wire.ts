@@ -168,7 +168,7 @@ export function laden(
   first: readonly Update[] = [],
 ): Outgoing {
   // The queue is usually empty.
-  if (state.queue.news.length === 0) return letterTo(state, to, kind, fields, first, settings)
+  if (state.queue.updates.length === 0) return letterTo(state, to, kind, fields, first, settings)
   const taken = take(state.queue, budgetFor(state, kind, first.length, settings))
   return letterTo(state, to, kind, fields, first.length === 0 ? taken : [...first, ...taken], settings)
 }

@@ -25,7 +25,7 @@ export interface Done {
   readonly round: number
   /** Whether the cluster must be replayed from the start. */
   readonly isAnew: boolean
-  readonly change: Partial<CrowdState> & Pick<CrowdState, 'columns'>
+  readonly change: Partial<CrowdState> & Pick<CrowdState, 'samples'>
 }
 
 const FAULT_REGISTRY = { faults: FAULTS }
@@ -33,8 +33,8 @@ const FAULT_REGISTRY = { faults: FAULTS }
 /** Schedules an action. Later actions that were already shown are dropped; those still to come stay. */
 export function doneTo(state: CrowdState, { raw, tick, now, ordered }: CrowdAct): Result<Done> {
   const { nodes, actions, params } = state.scenario
-  const isLast = state.shown === state.columns.length - 1
-  const seen = Math.max(state.columns.at(-1)?.round ?? now.round, ordered)
+  const isLast = state.shown === state.samples.length - 1
+  const seen = Math.max(state.samples.at(-1)?.round ?? now.round, ordered)
   const at = tick ?? (isLast ? seen : now.round) * params.ticksPerRound
   const action = readAction({ ...raw, at }, { faults: FAULTS, nodes })
   if (!action.ok) return action
@@ -47,13 +47,13 @@ export function doneTo(state: CrowdState, { raw, tick, now, ordered }: CrowdAct)
     hasStopped(state) ||
     shardsFor(state.scenario, state.shards) !== shardsFor(scenario, state.shards) ||
     isLean(state.scenario, FAULT_REGISTRY) !== isLean(scenario, FAULT_REGISTRY)
-  const columns = state.columns.filter((sample) => sample.round <= round)
+  const samples = state.samples.filter((sample) => sample.round <= round)
   const marks = state.marks.filter((mark) => mark <= round)
-  const shown = Math.min(state.shown, columns.length - 1)
+  const shown = Math.min(state.shown, samples.length - 1)
   const awaited = isAnew ? { round: 0, until: round } : null
   const change = {
     scenario,
-    columns,
+    samples,
     shown,
     left: now,
     marks,

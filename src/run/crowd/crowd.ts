@@ -38,18 +38,18 @@ export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
   /** Shows a stored round by its index among the samples. */
   show(index: number): void
   /** Changes the focus member. Its earlier rounds are backfilled by another worker. */
-  look(member: number): void
+  setFocus(member: number): void
   /** Selects a node, or none. */
-  approach(node: number | null): void
+  selectNode(node: number | null): void
   /** Samples the belief matrix with one block in detail, or stops with null. */
-  survey(block: BlockPlace | null): void
+  selectBlock(block: BlockPlace | null): void
   /** Follows the focus member's next timestamp. */
   follow(): void
   /**
    * Injects a fault and shows the following round. `tick` defaults to the end of the shown or running round.
    * Returns null if there is no cluster yet.
    */
-  strike(raw: object, tick?: number | null): Result<Scenario> | null
+  inject(raw: object, tick?: number | null): Result<Scenario> | null
   /** Returns to the cluster before the last action or restart, at its last shown round. */
   undo(): void
   /** Reverses the last undo. */
@@ -62,28 +62,28 @@ const DEFAULT_ROUNDS_PER_SECOND = 4
 export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrowdWorkers): Crowd {
   const store = createCrowdStore()
   const { state: current, change } = store
-  const { runner, beat, past, theory, step } = createCrowdDrive(store, start)
+  const { runner, playback, backfill, theory, step } = createCrowdDrive(store, start)
   let manner: Manner | null = null
   /** A playing cluster gets the new data with its next round; a paused one has to ask for it. */
   const refreshIfPaused = (): void => {
     if (!current()?.playing) void runner.run(0)
   }
   /** The round being run to, or else the last one stored. */
-  const lastRound = (): number => Math.max(runner.wanted(), current()?.columns.at(-1)?.round ?? 0)
+  const lastRound = (): number => Math.max(runner.wanted(), current()?.samples.at(-1)?.round ?? 0)
 
   const begin = (
     crowd: LeftCrowd,
     playing: boolean,
     stacks: Pick<CrowdState, 'history' | 'undone'>,
   ): void => {
-    const { view, round, columns, shards } = crowd
+    const { view, round, samples, shards } = crowd
     runner.restart(shardsFor(view.scenario, shards))
-    past.end()
+    backfill.cancel()
     manner = crowd.manner
     theory.begin(manner)
     runner.want(round)
     const { perSecond = DEFAULT_ROUNDS_PER_SECOND, block = null } = current() ?? {}
-    const seen = { columns, shown: columns.length - 1, left: null, isNext: false, awaited: null, past: null }
+    const seen = { samples, shown: samples.length - 1, left: null, isNext: false, awaited: null, past: null }
     const noErrors = { theory: null, slowRound: null, lost: null, fits: null }
     store.renew({ ...view, ...seen, ...noErrors, ...stacks, block, playing, perSecond, shards })
     // Show round 0, before any message, while the first round is being computed.
@@ -93,12 +93,12 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   const pushHistory = (history: readonly LeftCrowd[], state: CrowdState): readonly LeftCrowd[] =>
     shownOf(state) === null && hasStopped(state) ? history : historyWith(history, state, lastRound(), manner)
   /** Starts another cluster and adds the current one to the undo history. */
-  const replace = (next: Omit<LeftCrowd, 'columns'>, playing: boolean): void => {
+  const replace = (next: Omit<LeftCrowd, 'samples'>, playing: boolean): void => {
     const old = current()
     const { history = [], undone = [] } = old ?? {}
     const isOther = old !== null && !sameScenario(old.scenario, next.view.scenario)
     begin(
-      { ...next, columns: [] },
+      { ...next, samples: [] },
       playing,
       isOther ? { history: pushHistory(history, old), undone: [] } : { history, undone },
     )
@@ -107,7 +107,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   return {
     get: store.get,
     watch: store.watch,
-    play: beat.play,
+    play: playback.play,
     step,
     begin(scenario, known, shards = 1) {
       // Only node 0 starts a rumour. Otherwise pick a member away from the drawing's edge and from the line
@@ -131,34 +131,34 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     pause: () => change({ playing: false }),
     setSpeed: (perSecond) => change({ perSecond }),
     show(index) {
-      const last = (current()?.columns.length ?? 0) - 1
+      const last = (current()?.samples.length ?? 0) - 1
       change({ shown: Math.max(0, Math.min(last, index)), isNext: false, playing: false })
     },
-    look(member) {
+    setFocus(member) {
       const state = current()
       if (state === null) return
-      past.end()
+      backfill.cancel()
       // If the focus changes during a replay, still return to the round that was shown.
-      runner.want(hasStopped(state) ? (state.columns.at(-1)?.round ?? 0) : lastRound())
+      runner.want(hasStopped(state) ? (state.samples.at(-1)?.round ?? 0) : lastRound())
       if (hasStopped(state)) runner.restart(shardsFor(state.scenario, state.shards))
       const marks = withMark(state.marks, Math.max(runner.wanted(), runner.reached()))
-      change({ member, columns: [], shown: -1, left: shownOf(state), marks, lost: null, fits: null })
+      change({ member, samples: [], shown: -1, left: shownOf(state), marks, lost: null, fits: null })
       void runner.run(0)
     },
-    approach(close) {
+    selectNode(close) {
       change({ close })
       if (close !== null) refreshIfPaused()
     },
-    survey(block) {
+    selectBlock(block) {
       change({ block })
       if (block !== null) refreshIfPaused()
     },
     follow() {
-      const { marks = [], columns = [] } = current() ?? {}
-      change({ marks: withMark(marks, lastRound()), shown: columns.length - 1, isNext: false })
-      beat.play()
+      const { marks = [], samples = [] } = current() ?? {}
+      change({ marks: withMark(marks, lastRound()), shown: samples.length - 1, isNext: false })
+      playback.play()
     },
-    strike(raw, tick = null) {
+    inject(raw, tick = null) {
       const state = current()
       const now = state && shownOf(state)
       if (state === null || now === null) return null
@@ -170,7 +170,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       // If a request is pending, the call below does nothing, so record the target round.
       runner.want(round + 1)
       // The rounds being backfilled have changed too.
-      if (cut.columns.length === 0) past.end()
+      if (cut.samples.length === 0) backfill.cancel()
       change({ ...cut, history, undone: [] })
       void runner.run(1)
       return good(scenario)

@@ -14,8 +14,8 @@ import { type CrowdTheory, createCrowdTheory } from './theory.ts'
 /** The parts that drive a large cluster, wired together. */
 export interface CrowdDrive {
   readonly runner: CrowdRunner
-  readonly beat: CrowdBeat
-  readonly past: CrowdPast
+  readonly playback: CrowdBeat
+  readonly backfill: CrowdPast
   readonly theory: CrowdTheory
   /** Shows the next round, running it if necessary. */
   step(): void
@@ -28,17 +28,17 @@ export function createCrowdDrive(store: CrowdStore, start: (shards?: number) => 
   const onSample = (sample: Column): void => {
     const state = store.state()
     if (state === null || sample.member !== state.member) return
-    if (sample.live > NEARLY_ALL) void theory.reckon()
+    if (sample.live > NEARLY_ALL) void theory.compute()
     store.change(withNext(state, sample))
-    if (state.columns.length === 0 && sample.round > 0) void backfill.find(sample.round)
+    if (state.samples.length === 0 && sample.round > 0) void backfill.find(sample.round)
   }
   /** Replaces the latest sample after it was requested again, or stores it if there are none. */
   const onResample = (sample: Column): void => {
     const state = store.state()
-    if (state?.columns.length === 0) onSample(sample)
+    if (state?.samples.length === 0) onSample(sample)
     else if (sample.member === state?.member) {
-      if (sample.live > NEARLY_ALL) void theory.reckon()
-      store.change({ columns: [...state.columns.slice(0, -1), sample] })
+      if (sample.live > NEARLY_ALL) void theory.compute()
+      store.change({ samples: [...state.samples.slice(0, -1), sample] })
     }
   }
   const runner = createCrowdRunner({
@@ -51,14 +51,14 @@ export function createCrowdDrive(store: CrowdStore, start: (shards?: number) => 
   const step = (): void => {
     const state = store.state()
     if (state === null) return
-    const { columns, shown } = state
-    if (shown < columns.length - 1) store.change({ shown: shown + 1, isNext: true })
+    const { samples, shown } = state
+    if (shown < samples.length - 1) store.change({ shown: shown + 1, isNext: true })
     else {
       // A step requested during a running round adds one more.
-      runner.want(Math.max(runner.wanted(), columns.at(-1)?.round ?? runner.reached()) + 1)
+      runner.want(Math.max(runner.wanted(), samples.at(-1)?.round ?? runner.reached()) + 1)
       void runner.run(1)
     }
   }
   const playback = createCrowdBeat({ store, step, isUnderWay: runner.isUnderWay })
-  return { runner, beat: playback, past: backfill, theory, step }
+  return { runner, playback, backfill, theory, step }
 }

@@ -14,9 +14,9 @@ export function historyWith(
   round: number,
   manner: Manner | null,
 ): readonly LeftCrowd[] {
-  const { scenario, member, close, marks, shards, columns } = state
+  const { scenario, member, close, marks, shards, samples } = state
   const view: CrowdView = { scenario, member, close, marks }
-  const older = history.slice(1 - MOST_LEFT).map((one) => ({ ...one, columns: [] }))
+  const older = history.slice(1 - MOST_LEFT).map((one) => ({ ...one, samples: [] }))
   // Samples that start late, as during a backfill, would never be completed.
-  return [...older, { view, round, manner, shards, columns: columns[0]?.round === 0 ? columns : [] }]
+  return [...older, { view, round, manner, shards, samples: samples[0]?.round === 0 ? samples : [] }]
 }

@@ -8,18 +8,18 @@ export interface CrowdPast {
   /** Computes the samples before a round and prepends them. */
   find(until: number): Promise<void>
   /** Cancels the backfill. */
-  end(): void
+  cancel(): void
 }
 
 export function createCrowdPast(store: CrowdStore, start: () => CrowdWorkers): CrowdPast {
   let worker: CrowdWorkers | null = null
-  const end = (): void => {
+  const cancel = (): void => {
     worker?.dispose()
     worker = null
     store.change({ past: null })
   }
   return {
-    end,
+    cancel,
     async find(until) {
       const state = store.state()
       if (state === null) return
@@ -31,9 +31,9 @@ export function createCrowdPast(store: CrowdStore, start: () => CrowdWorkers): C
       })
       const now = store.state()
       if (worker !== started || now === null) return
-      end()
+      cancel()
       store.change({
-        columns: [...earlier, ...now.columns],
+        samples: [...earlier, ...now.samples],
         shown: now.shown + earlier.length,
         isNext: false,
       })

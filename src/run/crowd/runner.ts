@@ -49,7 +49,7 @@ export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOpti
     const running = worker
     const before = store.state()
     if (isBusy || before === null || running === null) return
-    const seen = before.columns.at(-1)?.round ?? reached
+    const seen = before.samples.at(-1)?.round ?? reached
     const rounds = reached < seen ? Math.min(seen, reached + PROGRESS_ROUNDS) : seen + more
     isBusy = true
     ordered = rounds
@@ -73,7 +73,7 @@ export function createCrowdRunner({ store, start, ...listener }: CrowdRunnerOpti
     else if (rounds === seen) listener.retake(response)
     const state = store.state()
     if (state === null) return
-    if (state.columns.length === 0) return run(0)
+    if (state.samples.length === 0) return run(0)
     if (rounds < seen + more) return run(more)
     if (rounds < wanted) return run(1)
     if (state.playing) listener.playOn(performance.now() - beganMs)

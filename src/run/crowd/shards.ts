@@ -20,9 +20,10 @@ export function suggestShards({ protocol }: Pick<Scenario, 'protocol'>, cores: n
  */
 export function unsharded(scenario: Scenario): Action | null {
   const isNumbered = scenario.protocol === 'timestamps'
-  const { spans } = planOf(scenario, FAULTS)
+  const { activeFaults } = planOf(scenario, FAULTS)
   return (
-    spans.find((span) => !isKnown(span) || (isNumbered && span.fault.question === 'content'))?.action ?? null
+    activeFaults.find((span) => !isKnown(span) || (isNumbered && span.fault.question === 'content'))
+      ?.action ?? null
   )
 }
 

@@ -22,7 +22,7 @@ export interface LeftCrowd {
   /** Its last shown round. */
   readonly round: number
   /** Its samples up to that round; empty if they must be replayed. */
-  readonly columns: readonly Column[]
+  readonly samples: readonly Column[]
   /** Null if there is no theory for its gossip mode. */
   readonly manner: Manner | null
   readonly shards: number
@@ -38,7 +38,7 @@ export interface CrowdState extends CrowdView {
   /** The selected block of the belief matrix; null if the matrix is not shown. */
   readonly block: BlockPlace | null
   /** The focus member's samples by round, from round 0; empty until the nodes have started. */
-  readonly columns: readonly Column[]
+  readonly samples: readonly Column[]
   /** The index of the shown sample. */
   readonly shown: number
   /** The previously shown sample, which stays on screen until a new one arrives. */
@@ -69,8 +69,8 @@ export interface CrowdState extends CrowdView {
 }
 
 /** Returns the sample on screen, or null if there is none yet. */
-export function shownOf({ columns, shown, left }: CrowdState): Column | null {
-  return columns[shown] ?? left
+export function shownOf({ samples, shown, left }: CrowdState): Column | null {
+  return samples[shown] ?? left
 }
 
 /** Whether the workers have ended and must be restarted to continue. */
@@ -89,9 +89,9 @@ export const NEARLY_ALL = 0.99
 export const MOST_COLUMNS = 1200
 
 /** Appends a sample, and shows it if the latest one was being shown. */
-export function withNext({ columns: before, shown }: CrowdState, column: Column): Partial<CrowdState> {
-  const columns = [...before, column].slice(-MOST_COLUMNS)
-  if (shown === before.length - 1) return { columns, shown: columns.length - 1, isNext: columns.length > 1 }
+export function withNext({ samples: before, shown }: CrowdState, column: Column): Partial<CrowdState> {
+  const samples = [...before, column].slice(-MOST_COLUMNS)
+  if (shown === before.length - 1) return { samples, shown: samples.length - 1, isNext: samples.length > 1 }
   // Keep showing the same round when the oldest sample is dropped.
-  return { columns, shown: Math.max(0, shown - (before.length + 1 - columns.length)) }
+  return { samples, shown: Math.max(0, shown - (before.length + 1 - samples.length)) }
 }

@@ -7,7 +7,7 @@ export interface CrowdTheory {
   /** Resets for a new cluster. `manner` is null if there is no theory for it. */
   begin(manner: Manner | null): void
   /** Computes the curve once. It takes seconds, so call it only when it can be shown. */
-  reckon(): Promise<void>
+  compute(): Promise<void>
 }
 
 export function createCrowdTheory(store: CrowdStore, start: () => CrowdWorkers): CrowdTheory {
@@ -20,14 +20,14 @@ export function createCrowdTheory(store: CrowdStore, start: () => CrowdWorkers):
       worker = null
       manner = known
     },
-    async reckon() {
+    async compute() {
       const state = store.state()
       const known = manner
       if (state === null || known === null) return
       manner = null
       const started = start()
       worker = started
-      const theory = await started.reckon(state.scenario.nodes, known)
+      const theory = await started.computeTheory(state.scenario.nodes, known)
       started.dispose()
       if (started === worker) store.change({ theory })
     },

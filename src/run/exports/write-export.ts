@@ -13,7 +13,7 @@ export async function writeExport(
   const parts = [writer.head]
   const frame = trace.firstFrame()
   for (let round = 0; round < Math.ceil(untilTick / ticksPerRound); round++) {
-    await recording.bringBack(round)
+    await recording.ensureInMemory(round)
     const end = Math.min(untilTick, (round + 1) * ticksPerRound)
     const words = trace.wordsOf(round)
     trace.seek(frame, end)

@@ -23,7 +23,7 @@ export interface Cursor {
   /** The tick for an action without a time: the earliest that changes nothing already on screen. */
   readonly nowTick: number
   /** Tracks slow work so that the page can show a busy indicator. */
-  readonly patience: Patience
+  readonly busy: Patience
   /** Returns a copy of the frame at the cursor, or the drawn frame if that round was evicted. */
   frameAtCursor(): Frame
   /** The digest of the trace from the start to the cursor. */
@@ -37,7 +37,7 @@ export interface Cursor {
   /** Applies one step of playback or animation, stopping at `lastTick`. */
   put(playback: Playback): void
   /** Cancels a seek in progress. */
-  breakOff(): void
+  cancelSeek(): void
   /** If a round is being animated slowly, stops at the next whole tick. */
   stopSlowRound(): void
   /** Returns a function that is true until the next cancellation. */
@@ -45,7 +45,7 @@ export interface Cursor {
   /** Moves to the start of another recording, which has been shown up to `seenTick`. */
   open(recording: Recording, seenTick: number): void
   /** Switches to a recording that reaches the current position, without moving. */
-  goOnIn(recording: Recording, seenTick: number): void
+  continueIn(recording: Recording, seenTick: number): void
   /** Invalidates the frame from `tick` on, because the recording was rewritten there. */
   rewind(tick: number, seenTick: number): void
 }
@@ -96,7 +96,7 @@ export function createCursor(first: Recording, onError: (problem: Problem) => vo
     const { trace } = recording
     await recording.settle(Math.ceil(tick / trace.ticksPerRound), isWanted)
     const cursorTick = Math.min(tick, trace.rounds * trace.ticksPerRound, store.get().lastTick)
-    const same = await recording.bringBack(roundAt(cursorTick), isWanted)
+    const same = await recording.ensureInMemory(roundAt(cursorTick), isWanted)
     const { playing, backward } = store.get()
     if (!same) onError({ code: 'other-digest', values: {} })
     else if (isWanted() && playing) put({ cursorTick, shownTick: cursorTick, playing, backward })
@@ -106,7 +106,7 @@ export function createCursor(first: Recording, onError: (problem: Problem) => vo
 
   return {
     store,
-    patience: busy,
+    busy,
     get recording() {
       return recording
     },
@@ -142,7 +142,7 @@ export function createCursor(first: Recording, onError: (problem: Problem) => vo
         }
       }),
     put,
-    breakOff() {
+    cancelSeek() {
       generation++
     },
     stopSlowRound() {
@@ -156,7 +156,7 @@ export function createCursor(first: Recording, onError: (problem: Problem) => vo
       shown = 0
       store.set(AT_START)
     },
-    goOnIn(next, seenTick) {
+    continueIn(next, seenTick) {
       take(next, seenTick)
       store.set({ settledRounds: next.trace.rounds })
     },

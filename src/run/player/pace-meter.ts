@@ -3,7 +3,7 @@ export interface PaceMeter {
   /** Records an animation frame: the elapsed time and the rounds advanced. */
   note(elapsedMs: number, rounds: number, requestedPerSecond: number): void
   /** Clears the measurement. */
-  rest(): void
+  reset(): void
   /** The achieved rounds per second, to one decimal; null while playback keeps up. */
   readonly reachedPerSecond: number | null
 }
@@ -41,6 +41,6 @@ export function createPaceMeter(): PaceMeter {
       reached = behind ? Math.round(speed * 10) / 10 : null
       elapsed = moved = 0
     },
-    rest: reset,
+    reset,
   }
 }

@@ -3,7 +3,7 @@ export interface Patience {
   /** Runs potentially slow work. */
   during<T>(work: () => Promise<T>): Promise<T>
   /** Whether the current work has exceeded the delay. */
-  readonly isTried: boolean
+  readonly isSlow: boolean
 }
 
 /** Shorter work shows no indicator. */
@@ -13,7 +13,7 @@ const BUSY_DELAY_MS = 200
 export function createPatience(onIdle: () => void): Patience {
   let sinceMs: number | null = null
   return {
-    get isTried() {
+    get isSlow() {
       return sinceMs !== null && performance.now() - sinceMs > BUSY_DELAY_MS
     },
     async during(work) {

@@ -20,7 +20,7 @@ export interface PlayerState {
   /** The target of a seek in progress, during which playback waits. Null otherwise, also while searching. */
   readonly destinationTick: number | null
   /** The kind of event that "next event" jumps to. */
-  readonly wantedNews: WantedNews
+  readonly eventFilter: WantedNews
   /** How many rounds are computed. */
   readonly settledRounds: number
   /** A hard limit for the cursor. */
@@ -66,4 +66,4 @@ export const AT_START = {
   awaitedTick: NEVER,
 } as const satisfies Partial<PlayerState>
 
-export const OPENING_PLAYER: PlayerState = { ...AT_START, roundsPerSecond: DEFAULT_SPEED, wantedNews: 'any' }
+export const OPENING_PLAYER: PlayerState = { ...AT_START, roundsPerSecond: DEFAULT_SPEED, eventFilter: 'any' }

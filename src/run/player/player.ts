@@ -19,11 +19,11 @@ export interface Player {
   /** Moves to a position: a tick, or a point between two of its messages. */
   seek(tick: number): Promise<void>
   /** Sets the kind of event to jump to. */
-  want(news: WantedNews): void
+  setEventFilter(news: WantedNews): void
   /** Moves to just after the next such event. Resolves to null if there is none within the search limit. */
-  runToNews(): Promise<News | null>
+  runToEvent(): Promise<News | null>
   /** Moves back to the previous such event. If there is none, moves to the start and resolves to null. */
-  backToNews(): Promise<News | null>
+  backToEvent(): Promise<News | null>
   /** Plays from the cursor, or from the target of a pending seek. Cancels a search. */
   play(backward?: boolean): void
   /** Plays once `work` succeeds, unless the player has received another command since. */
@@ -92,10 +92,10 @@ export function createPlayer(cursor: Cursor, enqueue: InTurn, onError: (problem:
           await cursor.moveTo(await nextMessage(cursor, Math.sign(messages)), isWanted, 'message')
       }),
     seek: (tick) => startSeek((isWanted) => cursor.moveTo(Math.max(0, tick), isWanted)),
-    want: (wantedNews) => store.set({ wantedNews }),
-    runToNews() {
+    setEventFilter: (eventFilter) => store.set({ eventFilter }),
+    runToEvent() {
       // Do not wait for a slow seek to finish.
-      if (store.get().computing) cursor.breakOff()
+      if (store.get().computing) cursor.cancelSeek()
       const isWanted = cursor.wanted()
       const before = plays
       return request(async (isLast) => {
@@ -103,7 +103,7 @@ export function createPlayer(cursor: Cursor, enqueue: InTurn, onError: (problem:
         return goToNews(cursor, () => isWanted() && isLast() && before === plays, onError)
       })
     },
-    backToNews: () =>
+    backToEvent: () =>
       startSeek(async (isWanted) => (await import('../later-commands.ts')).backToNews(cursor, isWanted)),
     play: (backward = false) => start(backward),
     async playAfter(work) {
@@ -113,7 +113,7 @@ export function createPlayer(cursor: Cursor, enqueue: InTurn, onError: (problem:
     },
     pause() {
       requests++
-      cursor.breakOff()
+      cursor.cancelSeek()
       cursor.stopSlowRound()
       store.set({ playing: false })
     },

@@ -24,7 +24,7 @@ const BACKGROUND_ROUNDS_PER_SECOND = 4
 
 /** Creates the loop. It holds still while `isSeeking`, which includes queued seeks. */
 export function createPlaying(cursor: Cursor, enqueue: InTurn, isSeeking: () => boolean): Playing {
-  const { store, patience } = cursor
+  const { store, busy } = cursor
   const meter = createPaceMeter()
   let isPrefetching = false
   let waitedMs = 0
@@ -89,10 +89,10 @@ export function createPlaying(cursor: Cursor, enqueue: InTurn, isSeeking: () => 
       const moved = movePlayback({ cursorTick, shownTick, playing, backward }, pace, elapsed)
       if (playing && !backward)
         meter.note(elapsedMs, (moved.shownTick - shownTick) / ticksPerRound, roundsPerSecond)
-      else meter.rest()
+      else meter.reset()
       cursor.put(moved)
       if (moved.playing) prefetch()
-      store.set({ computing: patience.isTried, reachedPerSecond: meter.reachedPerSecond })
+      store.set({ computing: busy.isSlow, reachedPerSecond: meter.reachedPerSecond })
     },
   }
 }
@@ -104,7 +104,7 @@ async function prepare(
   roundsPerSecond: number,
 ): Promise<void> {
   const calmly = roundsPerSecond <= BACKGROUND_ROUNDS_PER_SECOND
-  await (calmly ? recording.settleCalmly(round) : recording.settle(round))
+  await (calmly ? recording.settleInBackground(round) : recording.settle(round))
   // Backward playback still needs the rounds in between, so protect them from eviction.
-  await recording.bringBack(round, undefined, Math.max(round, now))
+  await recording.ensureInMemory(round, undefined, Math.max(round, now))
 }

@@ -14,9 +14,9 @@ const BATCH_ROUNDS = 16
 
 /** Moves to just after the previous matching event, or to the start if there is none. */
 export async function backToNews(cursor: Cursor, isWanted: () => boolean): Promise<News | null> {
-  const { cursorTick, wantedNews } = cursor.store.get()
-  const found = cursor.recording.news.findLast(
-    (event) => event.tick + 1 < cursorTick && matchesFilter(event, wantedNews),
+  const { cursorTick, eventFilter } = cursor.store.get()
+  const found = cursor.recording.events.findLast(
+    (event) => event.tick + 1 < cursorTick && matchesFilter(event, eventFilter),
   )
   await cursor.moveTo(found === undefined ? 0 : found.tick + 1, isWanted)
   return found ?? null
@@ -32,9 +32,9 @@ export function goToNews(
   isActive: () => boolean,
   onError: (problem: Problem) => void,
 ): Promise<News | null> {
-  return cursor.patience.during(async () => {
-    const { cursorTick, wantedNews } = cursor.store.get()
-    const found = await nextEvent(cursor.recording, cursorTick, wantedNews, isActive)
+  return cursor.busy.during(async () => {
+    const { cursorTick, eventFilter } = cursor.store.get()
+    const found = await nextEvent(cursor.recording, cursorTick, eventFilter, isActive)
     if (!isActive()) return null
     if (found === null) onError({ code: 'no-news', values: { rounds: MAX_EVENT_SEARCH_ROUNDS } })
     else await cursor.moveTo(found.tick + 1)
@@ -51,7 +51,7 @@ async function nextEvent(
 ): Promise<News | null> {
   const first = Math.floor(fromTick / recording.trace.ticksPerRound)
   for (let rounds = 0; rounds <= MAX_EVENT_SEARCH_ROUNDS && isActive(); rounds += BATCH_ROUNDS) {
-    const found = recording.news.find((event) => event.tick >= fromTick && matchesFilter(event, wanted))
+    const found = recording.events.find((event) => event.tick >= fromTick && matchesFilter(event, wanted))
     if (found) return found
     await recording.settle(Math.max(first, recording.trace.rounds) + BATCH_ROUNDS, isActive)
   }
@@ -70,7 +70,7 @@ export async function nextMessage({ recording, store }: Cursor, direction: numbe
     const round = near + direction * step
     if (round < 0) return 0
     await recording.settle(round + 1)
-    await recording.bringBack(round)
+    await recording.ensureInMemory(round)
     const positions = messagePositions(trace.wordsOf(round))
     // Going back, the position before the last message is the one after the message before it.
     const next =

@@ -91,7 +91,7 @@ function readBranch(raw: unknown, earlier: readonly Branch[], registry: Registry
       faults: registry.faults,
       nodes: scenario.value.nodes,
       // The cause may be a removed join, whose node is no longer in the scenario.
-      mostNodes: registry.maximumNodes,
+      maxNodes: registry.maximumNodes,
     })
     if (!action.ok) return action
     cause = action.value

@@ -5,13 +5,13 @@ import { readFile, type Saved, writeFile } from './file.ts'
 
 /** Returns the run with all its branches as a file's text. Shows an error if it is too long to open again. */
 export function saveFile(run: Run): Result<string> {
-  return run.refuse(writeFile(run.saved()))
+  return run.reportError(writeFile(run.saved()))
 }
 
 /**
  * Validates and opens a file, or shows an error. With `instead`, it replaces a run that has no undo history.
  */
 export async function openFile(run: Run, text: string, instead = false): Promise<Result<Saved>> {
-  const read = run.refuse(readFile(text, run.registry))
+  const read = run.reportError(readFile(text, run.registry))
   return read.ok ? run.openSaved(read.value, instead) : read
 }

@@ -29,7 +29,7 @@ export interface ShareCommands {
 export function createShareCommands(parts: RunParts): ShareCommands & {
   openShared(shared: Shared): Promise<void>
 } {
-  const { registry, store, looks, recorder, screen, inTurn, refuse } = parts
+  const { registry, store, looks, recorder, switcher, enqueue, reportError } = parts
   const { cursor } = recorder
   const share = (): Shared => {
     const { cursorTick: tick, roundsPerSecond: speed } = cursor.store.get()
@@ -47,23 +47,23 @@ export function createShareCommands(parts: RunParts): ShareCommands & {
   const goTo = async (shared: Shared): Promise<void> => {
     if (shared.speed !== undefined) cursor.store.set({ roundsPerSecond: shared.speed })
     await cursor.moveTo(shared.tick, cursor.wanted())
-    refuse(sameDigest(share(), shared))
+    reportError(sameDigest(share(), shared))
   }
   return {
     openShared(shared) {
       looks.open(shared.looks)
-      return inTurn(() => goTo(shared))
+      return enqueue(() => goTo(shared))
     },
     fragment(overrides) {
       const fragment = writeFragment({ ...share(), ...overrides }, registry)
       return fragment.length > MAXIMUM_CHARACTERS ? bad('too-long-for-link') : good(fragment)
     },
-    saved: () => ({ ...share(), branches: screen.savedBranches(), branch: store.get().branch }),
+    saved: () => ({ ...share(), branches: switcher.savedBranches(), branch: store.get().branch }),
     openSaved(saved, instead) {
-      cursor.breakOff()
+      cursor.cancelSeek()
       cursor.store.set({ playing: false })
-      return inTurn(async () => {
-        const opened = refuse(screen.openBranches(saved.branches, saved.branch, instead))
+      return enqueue(async () => {
+        const opened = reportError(switcher.openBranches(saved.branches, saved.branch, instead))
         if (!opened.ok) return opened
         await goTo({ ...saved, scenario: opened.value.scenario })
         looks.open(saved.looks)
@@ -71,7 +71,7 @@ export function createShareCommands(parts: RunParts): ShareCommands & {
       })
     },
     export: (to) =>
-      inTurn(async () => {
+      enqueue(async () => {
         const { writeExport } = await import('../later-commands.ts')
         const { scenario } = store.get()
         const protocol = declarationIn(scenario, registry)

@@ -75,7 +75,7 @@ export function translated(
 
 /** Adds an action if it is valid for the scenario. The action may add a node. */
 function withActionIfValid(scenario: Scenario, action: Action, { faults, maximumNodes }: Registry): Scenario {
-  const read = readAction(action, { faults, nodes: scenario.nodes, mostNodes: maximumNodes })
+  const read = readAction(action, { faults, nodes: scenario.nodes, maxNodes: maximumNodes })
   return read.ok ? withAction(scenario, read.value) : scenario
 }
 

@@ -33,7 +33,7 @@ export function withTwinCommands(first: Run, twin: Run): Run {
   const revise = async (edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>> => {
     const comparison = comparisonNow()
     const { registry, store } = first
-    const edited = first.refuse(withEdits(twin.store.get().scenario, edits, nowTick(), registry))
+    const edited = first.reportError(withEdits(twin.store.get().scenario, edits, nowTick(), registry))
     if (!edited.ok || comparison === null) return edited.ok ? good(edited.value.added) : edited
     const { scenario, added } = edited.value
     const others = comparison.both ? edits.map(toMainEdit) : []
@@ -56,7 +56,7 @@ export function withTwinCommands(first: Run, twin: Run): Run {
   }
   const commands: ScheduleCommands = {
     act,
-    async strike(raw) {
+    async inject(raw) {
       const result = await act(raw)
       const { playing, cursorTick } = first.player.store.get()
       const atTick = result.ok ? Math.ceil(result.value.at * scaleNow()) : 0
@@ -73,8 +73,8 @@ export function withTwinCommands(first: Run, twin: Run): Run {
     undo: first.undo,
   }
   // The main run owns the only cursor.
-  const { runToNews, backToNews } = first.player
+  const { runToEvent, backToEvent } = first.player
   const seek = (tick: number): Promise<void> => first.player.seek(Math.ceil(tick * scaleNow()))
-  const player = { ...twin.player, runToNews, backToNews, seek }
+  const player = { ...twin.player, runToEvent, backToEvent, seek }
   return Object.assign(Object.create(twin), { ...commands, player })
 }

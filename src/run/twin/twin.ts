@@ -15,7 +15,7 @@ import { msPerTick } from './difference.ts'
 export interface Twin {
   readonly run: Run
   /** Switches to a scenario with different actions. Resolves to whether that succeeded. */
-  become(scenario: Scenario): Promise<boolean>
+  switchScenario(scenario: Scenario): Promise<boolean>
   /** Moves towards the main run's drawn position. The page calls this on every animation frame. */
   follow(): void
   /** Terminates its workers. */
@@ -75,7 +75,7 @@ export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet 
 
   return {
     run,
-    async become(next) {
+    async switchScenario(next) {
       const { actions } = run.store.get().scenario
       const gone = leftOver(known.actions, next.actions).map(keyOf)
       const edits = [

@@ -50,9 +50,9 @@ export function cutSides(plan: Plan, tick: number, up: Uint8Array): Int32Array {
 }
 
 /** A cache key for the active faults. A fault that changes over time gets a new key each tick. */
-function keyAt({ spans }: Plan, tick: number): string {
+function keyAt({ activeFaults }: Plan, tick: number): string {
   const keys: string[] = []
-  spans.forEach(({ fault, from, until }, at) => {
+  activeFaults.forEach(({ fault, from, until }, at) => {
     if (fault.question !== 'passage' || tick < from || tick >= until) return
     keys.push(fault.unfolds ? `${at} at ${tick}` : `${at}`)
   })

@@ -12,9 +12,9 @@ export interface Cuts {
   any(tick: number): boolean
 }
 
-export function createCuts({ spans, scenario: { seed } }: Plan): Cuts {
+export function createCuts({ activeFaults, scenario: { seed } }: Plan): Cuts {
   // A link counts as cut if it drops datagrams, which are nearly all of the traffic.
-  const passages = spans.filter(
+  const passages = activeFaults.filter(
     ({ action, fault, from, until }) =>
       fault.question === 'passage' && until > from && strikesTransport(action, 'datagram'),
   )

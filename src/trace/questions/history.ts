@@ -42,7 +42,7 @@ const histories = perTrace((trace) =>
       return { round: first, late: first > 0, state: { rounds: [], census } }
     },
     round: readRound,
-    back(state, round) {
+    rewind(state, round) {
       while ((state.rounds.at(-1)?.round ?? -1) >= round) state.rounds.pop()
       state.census = censusOf(frameAt(trace, round * trace.ticksPerRound))
     },

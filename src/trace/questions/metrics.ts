@@ -57,15 +57,15 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
     const notice = noticeIn(opinions, node, truth)
     if (truth !== 'down') {
       up++
-      strangers += notice.strangers
+      strangers += notice.unaware
     }
     if (truth === 'frozen') frozen++
     const cutOff = cut === null ? 0 : falsePositivesAcrossCut(frame, cut, node)
     acrossCut += cutOff
-    if (truth === 'up' && notice.noticed > cutOff) alarms.push(notice)
+    if (truth === 'up' && notice.detected > cutOff) alarms.push(notice)
     // A node that has not joined yet has not failed.
     if (truth !== 'up' && !isAwaited(frame, node)) silent.push(notice)
-    if (truth === 'down' && notice.believers > 0 && notice.noticed === 0) unnoticed++
+    if (truth === 'down' && notice.believers > 0 && notice.detected === 0) unnoticed++
   }
   const pairs = counts.reduce((sum, count) => sum + count, 0) - verdicts.none
   const falseAlarms = verdicts['false-alarm'] - acrossCut

@@ -68,7 +68,7 @@ const eventFolds = perTrace((trace) =>
       if (state.items.length > MAX_EVENTS)
         state.items = state.items.filter((item, i) => isLasting(item) || i > state.items.length / 2)
     },
-    back(state, round) {
+    rewind(state, round) {
       const tick = round * trace.ticksPerRound
       state.items = state.items
         .filter((item) => item.tick < tick)
@@ -118,7 +118,7 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
   const recordOutage = (tick: number, node: number, note: () => void, item: () => News): void => {
     closeStep()
     note()
-    tally.told[node] = stagesOf(tally, node)
+    tally.reported[node] = stagesOf(tally, node)
     items.push(item())
     tally.up.forEach((_, other) => {
       if (other !== node) emitStages(items, tally, other, tick, null)
@@ -131,12 +131,12 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
         tick,
         node,
         () => noteDown(tally, node),
-        () => ({ kind: 'down', tick, node, reason, stages: tally.told[node] as number }),
+        () => ({ kind: 'down', tick, node, reason, stages: tally.reported[node] as number }),
       ),
     up(tick, node) {
       closeStep()
       noteUp(tally, node)
-      tally.told[node] = 0
+      tally.reported[node] = 0
       if (tick > 0) items.push({ kind: 'up', tick, node })
       // Its initial beliefs belong to this step.
       step = { tick, observer: node }
@@ -146,12 +146,12 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
         tick,
         node,
         () => noteFrozen(tally, node, true),
-        () => ({ kind: 'froze', tick, node, stages: tally.told[node] as number }),
+        () => ({ kind: 'froze', tick, node, stages: tally.reported[node] as number }),
       ),
     goesOn(tick, node) {
       closeStep()
       noteFrozen(tally, node, false)
-      tally.told[node] = 0
+      tally.reported[node] = 0
       items.push({ kind: 'goes-on', tick, node })
       emitConvergence(tick)
     },
@@ -166,7 +166,7 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
       if (from === LIVE && isDoubt(to)) items.push({ kind: 'false-alarm', ...judged })
       else if (isGivenUp(to) && !isGivenUp(from)) emitFalseDeclaration(items, tally, judged)
       if (isDoubt(from) && to === LIVE) {
-        tally.told[node] = 0
+        tally.reported[node] = 0
         items.push({ kind: 'recovered', ...judged })
       }
     },
@@ -184,9 +184,9 @@ function endAgreement(items: News[], untilTick: number): void {
 const DECLARED = 1 << STAGES.indexOf('declared')
 
 /** Emits the first declaration of a running, already suspected node as dead. */
-function emitFalseDeclaration(items: News[], { told }: NewsTally, judged: Judged): void {
-  if (((told[judged.node] as number) & DECLARED) !== 0) return
-  told[judged.node] = DECLARED
+function emitFalseDeclaration(items: News[], { reported }: NewsTally, judged: Judged): void {
+  if (((reported[judged.node] as number) & DECLARED) !== 0) return
+  reported[judged.node] = DECLARED
   items.push({ kind: 'declared', wrongly: true, stages: DECLARED, ...judged })
 }
 
@@ -204,11 +204,11 @@ function emitStages(
 ): void {
   const truth = truthOf(tally, node)
   if (truth === 'up') return
-  const before = tally.told[node] as number
+  const before = tally.reported[node] as number
   const fresh = stagesOf(tally, node) & ~before
   if (fresh === 0) return
   const stages = before | fresh
-  tally.told[node] = stages
+  tally.reported[node] = stages
   const isFresh = (stage: DoubtStage): boolean => (fresh & (1 << STAGES.indexOf(stage))) !== 0
   if (judged !== null) {
     const wrongly = verdictOn(truth, judged.to) === 'false-alarm'

@@ -12,7 +12,7 @@ export interface NewsTally {
   /** By node, then by belief: how many other running nodes hold it. */
   readonly opinions: number[][]
   /** By node: a bit for each stage already reported. */
-  readonly told: Uint8Array
+  readonly reported: Uint8Array
   /** The number of incorrect beliefs among running nodes. */
   wrong: number
   /** Whether the cluster has converged. */
@@ -25,10 +25,10 @@ export const STAGES = ['first-noticed', 'declared', 'all-noticed', 'all-declared
 export type DoubtStage = (typeof STAGES)[number]
 
 const REACHED: Readonly<Record<DoubtStage, (notice: Notice) => boolean>> = {
-  'first-noticed': ({ noticed }) => noticed > 0,
-  declared: ({ givenUp }) => givenUp > 0,
-  'all-noticed': ({ noticed, observers }) => noticed > 0 && noticed === observers,
-  'all-declared': ({ givenUp, observers }) => givenUp > 0 && givenUp === observers,
+  'first-noticed': ({ detected }) => detected > 0,
+  declared: ({ declaredDead }) => declaredDead > 0,
+  'all-noticed': ({ detected, observers }) => detected > 0 && detected === observers,
+  'all-declared': ({ declaredDead, observers }) => declaredDead > 0 && declaredDead === observers,
 }
 
 /** Returns a bit for each stage that a node has reached. */
@@ -46,7 +46,7 @@ export function tallyOf(frame: Pick<Frame, 'up' | 'frozen' | 'beliefs'>, events:
     frozen: frame.frozen.slice(),
     beliefs: frame.beliefs.slice(),
     opinions: [],
-    told: new Uint8Array(nodes),
+    reported: new Uint8Array(nodes),
     wrong: 0,
     agreed: false,
   }
@@ -56,9 +56,9 @@ export function tallyOf(frame: Pick<Frame, 'up' | 'frozen' | 'beliefs'>, events:
   return tally
 }
 
-function restoreStages({ told }: NewsTally, item: News): void {
-  if ('stages' in item) told[item.node] = item.stages
-  else if (item.kind !== 'agreed' && item.kind !== 'false-alarm') told[item.node] = 0
+function restoreStages({ reported }: NewsTally, item: News): void {
+  if ('stages' in item) reported[item.node] = item.stages
+  else if (item.kind !== 'agreed' && item.kind !== 'false-alarm') reported[item.node] = 0
 }
 
 /** Records that a process ended, and clears its beliefs. */

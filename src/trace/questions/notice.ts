@@ -14,13 +14,13 @@ export interface Notice {
   readonly truth: Truth
   /** All other running nodes. */
   readonly observers: number
-  readonly strangers: number
+  readonly unaware: number
   readonly believers: number
   /** Those that suspect it, mark it stale, or have declared it dead or removed it. */
-  readonly noticed: number
+  readonly detected: number
   /** Those whose belief is exactly `suspect`, which does not include stale. */
   readonly suspicious: number
-  readonly givenUp: number
+  readonly declaredDead: number
 }
 
 /** The part of a frame with the actual states and the beliefs. */
@@ -50,11 +50,11 @@ export function noticeIn(opinions: ArrayLike<number>, node: number, truth: Truth
     node,
     truth,
     observers: count(() => true),
-    strangers: opinions[UNKNOWN] as number,
+    unaware: opinions[UNKNOWN] as number,
     believers: opinions[LIVE] as number,
-    noticed: count(isDoubt),
+    detected: count(isDoubt),
     suspicious: opinions[SUSPECT] as number,
-    givenUp: count(isGivenUp),
+    declaredDead: count(isGivenUp),
   }
 }
 

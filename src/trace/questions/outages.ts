@@ -92,7 +92,7 @@ const outages = perTrace((trace) => {
   return createFold<State>(trace, {
     start: (first) => ({ round: first, late: first > 0, state: { frame: beliefsAt(first), all: [] } }),
     round: readRound,
-    back(state, round) {
+    rewind(state, round) {
       const remains = (place: WordPlace): boolean => place.round < round
       const left = (intervals: readonly BeliefInterval[]): BeliefInterval[] =>
         intervals

@@ -15,7 +15,7 @@ import { sizesOf } from './sides.ts'
 function eventsUnder(trace: Trace, plan: Plan, protocol: Pick<Declaration, 'beliefs'>): readonly News[] {
   const events = newsOf(trace)
   if (!detectsFailures(protocol)) return events.filter(({ kind }) => kind !== 'agreed')
-  const cuts = plan.spans.filter(({ fault }) => fault.question === 'passage')
+  const cuts = plan.activeFaults.filter(({ fault }) => fault.question === 'passage')
   if (cuts.length === 0) return events
   const sidesAt = cutSidesIn(events, plan)
   const isCut = (tick: number): boolean => sizesOf(sidesAt(tick)).length > 1

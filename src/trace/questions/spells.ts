@@ -52,7 +52,7 @@ export function spellRules(trace: Trace, member: number, stamp: number): FoldRul
   return {
     start: (first, last) => beginBefore(trace, member, stamp, first, last),
     round: (intervals, words, round) => readRound(trace, intervals, words, round, member, stamp),
-    back({ byNode }, round) {
+    rewind({ byNode }, round) {
       for (const intervals of byNode) {
         while ((intervals.at(-1)?.infection.place.round ?? -1) >= round) intervals.pop()
         const last = intervals.at(-1)

@@ -26,8 +26,8 @@ export function summaryOf(trace: Trace, position: number): RunSummary {
   const sum = (of: 'messages' | 'bytes' | 'doubts'): number =>
     rounds.reduce((total, round) => total + round[of], 0)
   const outages = outagesAt(trace, position)
-  const noticed = outages.filter(({ notice }) => notice.believers === 0 && notice.noticed > 0)
-  const declared = noticed.filter(({ notice }) => notice.givenUp === notice.noticed)
+  const noticed = outages.filter(({ notice }) => notice.believers === 0 && notice.detected > 0)
+  const declared = noticed.filter(({ notice }) => notice.declaredDead === notice.detected)
   return {
     failures: outages.length,
     noticed: noticed.length,

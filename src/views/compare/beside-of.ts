@@ -8,7 +8,7 @@ import { areTogether, haveOnePace } from './parting-words.ts'
 export function besideOf(run: Run, other: Run, formatBadge: (count: number) => string): Beside {
   return {
     run: other,
-    signOf(node) {
+    badgeOf(node) {
       const count = areTogether(run, other) ? differencesAbout(run.frame, other.frame, node) : 0
       return count === 0 ? null : formatBadge(count)
     },

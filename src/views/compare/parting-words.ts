@@ -55,8 +55,8 @@ export function partingInWords(run: Run, twin: Run, divergence: Parting, words: 
  */
 function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: Messages): string | null {
   if (event?.kind !== 'judge') return null
-  const detectionIn = ({ trace, news }: Run) =>
-    withTies(trace, news)
+  const detectionIn = ({ trace, events }: Run) =>
+    withTies(trace, events)
       .filter((item) => item.kind === 'first-noticed' || item.kind === 'declared')
       .find(({ tick, node, to }) => tick === event.tick && node === event.other && to === event.detail)
   const tied = detectionIn(run)?.tied

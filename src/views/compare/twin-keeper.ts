@@ -24,7 +24,7 @@ export interface Compared {
 export interface TwinKeeper {
   readonly store: Watched<Compared>
   /** Starts managing the twin and returns a release function. The twin closes with the last release. */
-  hold(): () => void
+  retain(): () => void
 }
 
 /** Every node of both runs needs a worker, and browsers limit their number. */
@@ -64,7 +64,7 @@ function createManager(run: Run): TwinKeeper {
   }
   const update = async (current: Twin, scenario: Scenario): Promise<void> => {
     isUpdating = true
-    const isUpdated = await current.become(scenario)
+    const isUpdated = await current.switchScenario(scenario)
     isUpdating = false
     if (!isUpdated && twin === current) store.set({ twin: open(scenario) })
   }
@@ -97,7 +97,7 @@ function createManager(run: Run): TwinKeeper {
 
   return {
     store,
-    hold() {
+    retain() {
       if (refCount++ === 0) {
         removePainter = addPainter(poll)
         poll()

@@ -6,6 +6,6 @@ import { type Compared, twinKeeperOf } from './twin-keeper.ts'
 /** Returns the run's twin, and keeps it alive while the component is mounted. */
 export function useTwin(run: Run): Compared {
   const keeper = twinKeeperOf(run)
-  useEffect(() => keeper.hold(), [keeper])
+  useEffect(() => keeper.retain(), [keeper])
   return useStore(keeper.store, (compared) => compared)
 }

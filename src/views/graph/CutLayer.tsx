@@ -43,10 +43,10 @@ export function CutLayer({ cutting, picture }: Props) {
     const target = current.targetAt(first, 'mouse')
     if (isLine) {
       const side = divide(line, current.input.places)
-      cutting.divide(new Set(side))
+      cutting.setSideA(new Set(side))
     } else {
       setLine([])
-      if (target.kind === 'node') cutting.divide(toggled(cutting.sideA, target.node))
+      if (target.kind === 'node') cutting.setSideA(toggled(cutting.sideA, target.node))
     }
   }
   // Clear the line when the page resets the partition.

@@ -82,7 +82,7 @@ export function GraphView({ run }: { readonly run: Run }) {
   const cutting = useCutting()
   const sideA = cutting?.sideA ?? null
   // biome-ignore lint/correctness/useExhaustiveDependencies: another number of nodes has another picture.
-  useEffect(() => picture.current?.divide(sideA), [picture, sideA, nodes])
+  useEffect(() => picture.current?.showPartition(sideA), [picture, sideA, nodes])
   return (
     <div className="graph-view">
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none. */}

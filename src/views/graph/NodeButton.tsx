@@ -75,7 +75,7 @@ export const NodeButton = memo(function NodeButton({
       onKeyDown={hear}
       onDoubleClick={() => picture.current?.release(node)}
       onClick={() => {
-        if (cutting) cutting.divide(toggled(cutting.sideA, node))
+        if (cutting) cutting.setSideA(toggled(cutting.sideA, node))
         else if (!drag.wasDrag()) run.looks.set({ selected: selected ? null : node })
       }}
     />

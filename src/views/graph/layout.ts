@@ -22,7 +22,7 @@ export interface Layout {
   /** The centre of each node. */
   readonly places: readonly Particle[]
   /** Nodes glide to new homes, but jump when the area itself has changed. */
-  setRoom(room: Room): void
+  setConstraints(room: Room): void
   /** Puts a node somewhere and keeps it there. */
   pin(node: number, at: Point): void
   release(node: number): void
@@ -48,7 +48,7 @@ export function createLayout(first: Room): Layout {
   let room = first
   const homeOf = ({ index }: Particle): Point => room.homes[index] as Point
 
-  const setRoom = (next: Room): void => {
+  const setConstraints = (next: Room): void => {
     const [old, { area }] = [room.area, next]
     room = next
     if (area.width !== old.width || area.height !== old.height)
@@ -63,11 +63,11 @@ export function createLayout(first: Room): Layout {
     ])
     simulation.warm(0.5)
   }
-  setRoom(first)
+  setConstraints(first)
 
   return {
     places,
-    setRoom,
+    setConstraints,
     pin(node, at) {
       const { x, y } = centreOf(keptInside(boxAround(at, room.size), room.area))
       Object.assign(places[node] as Particle, { fx: x, fy: y })

@@ -75,7 +75,7 @@ function drawEntry(pen: Pen, input: SceneInput, node: number, { width, height }:
 function drawNote(pen: Pen, input: SceneInput, node: number, size: Size): void {
   const { frame, lists, observer, words, level } = input
   const name = nodeName(node)
-  const truth = input.truthOf(node)
+  const truth = input.actualStateOf(node)
   const row = observer === null || observer === node ? null : lists.row(observer, node)
   const texts =
     row === null || observer === null

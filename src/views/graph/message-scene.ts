@@ -97,7 +97,7 @@ export function cardScene(input: SceneInput, { flight, card, box }: PlacedCard):
 }
 
 /** A message has an outline while it is pointed at, and in a comparison if the other run lacks it. */
-function outlineWidth({ pointed, isLit }: SceneInput, flight: Flight): number {
+function outlineWidth({ pointed, isHighlighted }: SceneInput, flight: Flight): number {
   if (pointed?.kind === 'message' && pointed.from === flight.from && pointed.seq === flight.seq) return 2
-  return isLit?.(flight) ? 1 : 0
+  return isHighlighted?.(flight) ? 1 : 0
 }

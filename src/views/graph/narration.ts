@@ -101,7 +101,7 @@ function focusInWords(run: Run, words: Messages): string {
   const focus = focusOf(run)
   const lists = listsOf(run, words)
   const others = running.filter((node) => node !== focus)
-  const { truth, believers, noticed, observers } = noticeOf(frame, focus)
+  const { truth, believers, detected, observers } = noticeOf(frame, focus)
   if (truth === 'down' && frame.reason[focus] === NOT_YET) return narration.notJoined(focus)
   if (truth === 'down' && frame.reason[focus] === LEFT) return narration.left(focus, believers, observers)
   if (truth !== 'up') {
@@ -113,13 +113,13 @@ function focusInWords(run: Run, words: Messages): string {
       node: focus,
       isFrozen: truth === 'frozen',
       believers,
-      noticed,
+      noticed: detected,
       observers,
       nextMs,
     })
   }
   const own = frame.stamps[focus * frame.nodes + focus] as number
-  if (noticed > 0) return narration.falsePositive(focus, noticed, observers)
+  if (detected > 0) return narration.falsePositive(focus, detected, observers)
   if (protocol.stamp === 'incarnation' || own === ABSENT) return narration.listed(focus, believers, observers)
   const held = others.map((node) => frame.stamps[node * frame.nodes + focus] as number)
   const stamp = words.stamps[protocol.stamp].of(own)

@@ -40,9 +40,9 @@ export interface Picture extends Pick<Stage, 'pin' | 'release' | 'maxZoom'> {
   paint(words: PictureWords, glides: boolean): boolean
   targetAt(at: Point, by: 'mouse' | 'touch'): Target
   /** Previews a partition's sides. Null clears the preview. */
-  divide(sideA: ReadonlySet<number> | null): void
+  showPartition(sideA: ReadonlySet<number> | null): void
   /** Outlines the message or link that the pointer is over. */
-  point(target: Target | null): void
+  highlight(target: Target | null): void
   /** Opens the table of the node that the mouse or the keyboard is at. */
   hover(node: number | null): void
   zoomTo(zoom: Zoom): void
@@ -98,10 +98,10 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
       size: viewport.area,
       caption: captionOf(run, input.words).text,
     }),
-    divide(sideA) {
+    showPartition(sideA) {
       marks = { ...marks, sideA }
     },
-    point(target) {
+    highlight(target) {
       const pointed = target?.kind === 'message' || target?.kind === 'link' ? target : null
       if (JSON.stringify(pointed) !== JSON.stringify(marks.pointed)) marks = { ...marks, pointed }
     },
@@ -121,7 +121,7 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
     repaintTheme() {
       palette = readPalette(canvas)
       look({ textScale: palette.textScale })
-      backing.forget()
+      backing.invalidate()
     },
     paint(words, glides) {
       const { shownTick, trace, details } = run

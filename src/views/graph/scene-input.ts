@@ -51,12 +51,12 @@ export interface SceneInput extends Geometry, TableInput, MessageInput {
   readonly following: Following | null
   /** After a step by message: its merge, which is shown above everything else. */
   readonly merge: Merge | null
-  signsOf(node: number): Signs
+  badgesOf(node: number): Signs
   /** A node's actual state, in words. */
-  truthOf(node: number): string
+  actualStateOf(node: number): string
   /** The share of its timeout that is left for the first node to miss a silent one; null if none is waiting. */
   leastLeft(node: number): number | null
   inkOf(flight: Flight): Ink
   /** Whether to outline a message. Defaults to none. */
-  readonly isLit?: ((flight: Flight) => boolean) | undefined
+  readonly isHighlighted?: ((flight: Flight) => boolean) | undefined
 }

@@ -69,8 +69,8 @@ export function readScene(
   const ofNodes: Staging & SignInput = {
     ...staging,
     frame,
-    signsOf: (node) => ({ ...signsOf(run, node, words), different: beside?.signOf(node) }),
-    truthOf: (node) => truthInWords(frame, node, paceOf(run), words),
+    badgesOf: (node) => ({ ...signsOf(run, node, words), different: beside?.badgeOf(node) }),
+    actualStateOf: (node) => truthInWords(frame, node, paceOf(run), words),
   }
   const base = {
     ...ofNodes,
@@ -109,7 +109,7 @@ export function readScene(
     cutLinks: cuts.linksAt(shownTick),
     lettered: isLettered(protocol, plan.scenario.params),
     asked: pair?.subject ?? null,
-    isLit: beside?.lacks,
+    isHighlighted: beside?.lacks,
     leastLeft(node) {
       const silence = silenceAbout(run, node)
       return silence && Math.max(0, 1 - silence.silentMs / silence.failMs)

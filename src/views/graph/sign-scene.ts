@@ -9,7 +9,7 @@ import type { SceneInput } from './scene-input.ts'
 
 export type SignInput = Pick<
   SceneInput,
-  'places' | 'radius' | 'level' | 'scale' | 'area' | 'frame' | 'signsOf' | 'truthOf'
+  'places' | 'radius' | 'level' | 'scale' | 'area' | 'frame' | 'badgesOf' | 'actualStateOf'
 >
 
 interface PlacedSign {
@@ -22,12 +22,12 @@ const TEXT_SIZE = 11
 
 export function placeSigns(input: SignInput, node: number): PlacedSign[] {
   const { places, radius, level, scale, area, frame } = input
-  const { clock, slow, different } = input.signsOf(node)
+  const { clock, slow, different } = input.badgesOf(node)
   const place = places[node] as Point
   const isLine = level === 'table'
   const size = TEXT_SIZE * Math.max(0.9, scale)
   const height = size * 1.2
-  const frozen = isLine && frame.frozen[node] === 1 ? input.truthOf(node) : null
+  const frozen = isLine && frame.frozen[node] === 1 ? input.actualStateOf(node) : null
   const signs = [
     [frozen, null],
     [clock, addClock],

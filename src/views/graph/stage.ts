@@ -117,7 +117,7 @@ export function createStage(run: Run, first: Viewport, firstWords: Messages): St
       const room = roomFor(obstacle())
       const key = `${plan.key} ${JSON.stringify(room.obstacle)}`
       const isNew = key !== roomKey
-      if (isNew) layout.setRoom(room)
+      if (isNew) layout.setConstraints(room)
       roomKey = key
       return layout.tick() || isNew
     },

@@ -61,13 +61,13 @@ export function usePointer(run: Run, picture: RefObject<Picture | null>): Pointe
       if (Math.hypot(event.clientX - x, event.clientY - y) > SLACK_PX) letGo()
       if (event.pointerType !== 'mouse' || event.buttons !== 0) return
       const target = targetOf(spotOf(event), 'mouse')
-      picture.current?.point(target)
+      picture.current?.highlight(target)
       event.currentTarget.dataset.over = target.kind
     },
     onPointerUp: letGo,
     onPointerCancel: letGo,
     onPointerLeave(event) {
-      picture.current?.point(null)
+      picture.current?.highlight(null)
       event.currentTarget.dataset.over = ''
     },
     onContextMenu(event) {

@@ -43,10 +43,10 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
   const marks = useRef<HTMLCanvasElement>(null)
   const names = useMemo(() => Array.from({ length: nodes }, (_, node) => nodeName(node)), [nodes])
   const active = hovered ?? (focused ? cursor : null)
-  const around = lensAt ?? active ?? asked
-  const beside = useContext(BesideContext)?.run ?? null
-  const options = useRef<MatrixWish>({ sort, names, looked: active, around, focused, beside })
-  options.current = { sort, names, looked: active, around, focused: focused && hovered === null, beside }
+  const lensCentre = lensAt ?? active ?? asked
+  const otherRun = useContext(BesideContext)?.run ?? null
+  const options = useRef<MatrixWish>({ sort, names, active, lensCentre, focused, otherRun })
+  options.current = { sort, names, active, lensCentre, focused: focused && hovered === null, otherRun }
   const matrix = useMatrix(run, { stage, cells, marks }, options)
 
   const pairAt = ({ row, column }: Spot): Pair => {
@@ -60,7 +60,7 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
   const togglePair = (pair: Pair): void => askAbout(run.looks, isSame(pair, asked) ? null : pair)
   const point = (to: { readonly x: number; readonly y: number } | null, clicked: boolean): void => {
     const geometry = matrix.current?.geometry
-    const lens = geometry && lensOver(geometry, around && spotOf(around))
+    const lens = geometry && lensOver(geometry, lensCentre && spotOf(lensCentre))
     const inLens = to && lens && spotInLens(lens, to.x, to.y)
     const spot = inLens ?? (to && geometry ? spotAt(geometry, to.x, to.y) : null)
     setHovered(spot && pairAt(spot))

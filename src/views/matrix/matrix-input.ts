@@ -19,13 +19,13 @@ export interface MatrixInput {
   /** The observer whose row is shown alone. */
   readonly observer: number | null
   /** In display order: the selected cell, and the one under the pointer or keyboard focus. */
-  readonly asked: Spot | null
-  readonly looked: Spot | null
+  readonly selectedCell: Spot | null
+  readonly active: Spot | null
   /** The cell that the lens is centred on. */
-  readonly around: Spot | null
+  readonly lensCentre: Spot | null
   /** Whether the matrix has the keyboard focus. */
   readonly focused: boolean
   /** The other run's frame in a comparison, or null. */
-  readonly beside: Frame | null
+  readonly otherFrame: Frame | null
   readonly followed: { readonly member: number; readonly stamp: number } | null
 }

@@ -96,7 +96,7 @@ export function createMatrix(run: Run, cells: HTMLCanvasElement, marks: HTMLCanv
       const { selected, observer, pair, muted, followed } = run.looks.get()
       const inputs = [...Object.values(options), selected, observer, pair, muted, followed]
       const same = !isDirty && inputs.every((part, i) => part === seen[i])
-      const moment = `${frame.tick} ${trace.rounds} ${options.beside?.frame.tick}`
+      const moment = `${frame.tick} ${trace.rounds} ${options.otherRun?.frame.tick}`
       // Skip the paint if nothing has changed.
       if (same && moment === seenMoment) return
       seen = inputs
@@ -107,7 +107,7 @@ export function createMatrix(run: Run, cells: HTMLCanvasElement, marks: HTMLCanv
       const margins = `${input.order} ${input.borders} ${frame.up} ${frame.frozen}`
       if (
         !same ||
-        options.beside !== null ||
+        options.otherRun !== null ||
         margins !== seenMargins ||
         followed !== null ||
         (changed && geometry.lens !== null)

@@ -13,12 +13,12 @@ export interface MatrixWish {
   readonly sort: Sort
   readonly names: readonly string[]
   /** The cell under the pointer or keyboard focus. */
-  readonly looked: Pair | null
+  readonly active: Pair | null
   /** The cell that the lens is centred on. */
-  readonly around: Pair | null
+  readonly lensCentre: Pair | null
   readonly focused: boolean
   /** The other run of a comparison. */
-  readonly beside: Run | null
+  readonly otherRun: Run | null
 }
 
 /** Builds the scene's input from the run and the view options. */
@@ -43,9 +43,9 @@ export function readMatrix(run: Run, options: MatrixWish, geometry: Geometry): M
     focused,
     borders: sort === 'side' ? bordersOf(sides, order) : [],
     muted: mutedOf(muted, protocol.messageKinds).beliefs,
-    beside: options.beside?.frame ?? null,
-    asked: spotOf(pair),
-    looked: spotOf(options.looked),
-    around: spotOf(options.around),
+    otherFrame: options.otherRun?.frame ?? null,
+    selectedCell: spotOf(pair),
+    active: spotOf(options.active),
+    lensCentre: spotOf(options.lensCentre),
   }
 }

@@ -81,7 +81,7 @@ function tinyShapes(style: number, x: number, y: number, width: number, height: 
 
 /** Returns the overlay: margins, highlights and the lens. */
 export function markScene(input: MatrixInput, styles: Uint8Array): Scene {
-  const { geometry, looked, asked, around, focused, order, observer } = input
+  const { geometry, active, selectedCell, lensCentre, focused, order, observer } = input
   const { left, top, cell, side, nodes } = geometry
   const shapes: Shape[] = []
   const row = observer === null ? -1 : order.indexOf(observer)
@@ -109,13 +109,13 @@ export function markScene(input: MatrixInput, styles: Uint8Array): Scene {
     outline(left + selectedRow * cell - out, top - out, cell + 2 * out, side + 2 * out, 1)
   }
   if (row >= 0) outlineRow(row, 2)
-  if (asked) outline(left + asked.column * cell, top + asked.row * cell, cell, cell, 3)
-  if (looked) {
+  if (selectedCell) outline(left + selectedCell.column * cell, top + selectedCell.row * cell, cell, cell, 3)
+  if (active) {
     const grow = focused ? 2 : 0
     const size = Math.max(cell, 4) + 2 * grow
-    outline(left + looked.column * cell - grow, top + looked.row * cell - grow, size, size, focused ? 3 : 1.5)
+    outline(left + active.column * cell - grow, top + active.row * cell - grow, size, size, focused ? 3 : 1.5)
   }
-  const lens = lensOver(geometry, around)
+  const lens = lensOver(geometry, lensCentre)
   if (lens) addLens(shapes, input, styles, lens, nodes)
   return shapes
 }
@@ -163,13 +163,13 @@ function addFollowed(shapes: Shape[], { frame, order, followed, geometry }: Matr
 }
 
 /** Adds a small square to the corner of each cell that differs in the other run. */
-function addDifferent(shapes: Shape[], { frame, order, beside, geometry }: MatrixInput): void {
-  if (beside === null) return
+function addDifferent(shapes: Shape[], { frame, order, otherFrame, geometry }: MatrixInput): void {
+  if (otherFrame === null) return
   const { left, top, cell, nodes } = geometry
   const size = Math.max(2, cell * 0.36)
   for (let row = 0; row < nodes; row++)
     for (let column = 0; column < nodes; column++) {
-      if (!isDifferent(frame, beside, order[row] as number, order[column] as number)) continue
+      if (!isDifferent(frame, otherFrame, order[row] as number, order[column] as number)) continue
       shapes.push({
         shape: 'rect',
         x: left + (column + 1) * cell - size,
@@ -193,7 +193,7 @@ function addLens(
   nodes: number,
 ): void {
   const { x, y, cell, cells, firstRow, firstColumn } = lens
-  const { geometry, looked, asked } = input
+  const { geometry, active, selectedCell } = input
   const side = cells * cell
   const frameOf = (left: number, top: number, size: number, line: number): Shape => ({
     shape: 'rect',
@@ -222,8 +222,8 @@ function addLens(
       shapes.push(...styleShapes(style, x + column * cell, y + row * cell, cell))
     }
   for (const [spot, line] of [
-    [asked, 3],
-    [looked, 2],
+    [selectedCell, 3],
+    [active, 2],
   ] as const)
     if (spot && spot.row - firstRow < cells && spot.column - firstColumn < cells)
       if (spot.row >= firstRow && spot.column >= firstColumn)

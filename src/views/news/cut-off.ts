@@ -8,8 +8,11 @@ import { NO_SIDE } from '../../trace/questions/sides.ts'
  * Returns a test for whether an observer was partitioned from the member that it suspected. Such a suspicion
  * is not a false positive.
  */
-export function cutOffIn({ plan, news }: Pick<Run, 'plan' | 'news'>): (judgement: JudgementNews) => boolean {
-  const sidesAt = cutSidesIn(news, plan)
+export function cutOffIn({
+  plan,
+  events,
+}: Pick<Run, 'plan' | 'events'>): (judgement: JudgementNews) => boolean {
+  const sidesAt = cutSidesIn(events, plan)
   return ({ tick, node, observer }) => {
     if (!isAnyCut(plan, tick)) return false
     const sides = sidesAt(tick)

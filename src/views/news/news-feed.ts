@@ -17,7 +17,7 @@ export interface NewsFeed {
   /** Groups items into log lines. */
   lines(items: readonly NewsItem[]): readonly NewsLine[]
   /** Describes a line as a sentence, without the full stop. */
-  say(line: NewsLine): string
+  describe(line: NewsLine): string
 }
 
 /**
@@ -27,8 +27,8 @@ export interface NewsFeed {
 export function useNewsFeed(run: Run): NewsFeed {
   const words = useWords()
   const { news, horizonTick } = useSeenNews(run)
-  const { spans } = usePlan(run)
-  const faults = useMemo(() => faultNewsOf(spans), [spans])
+  const { activeFaults } = usePlan(run)
+  const faults = useMemo(() => faultNewsOf(activeFaults), [activeFaults])
   const begun = faults.filter(({ tick }) => tick < horizonTick)
   const isCutOff = cutOffIn(run)
   const describe = (line: NewsLine): string => {
@@ -39,7 +39,7 @@ export function useNewsFeed(run: Run): NewsFeed {
     const what = actionInWords(words.faultWords, item.span.action, paceOf(run))
     return item.kind === 'fault-begun' ? what : words.happened.over(what)
   }
-  return { items: merged(begun, news), lines: (items) => linesOf(items, isCutOff), say: describe }
+  return { items: merged(begun, news), lines: (items) => linesOf(items, isCutOff), describe }
 }
 
 function isSome<Item>(items: readonly Item[]): items is readonly [Item, ...Item[]] {

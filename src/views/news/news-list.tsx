@@ -43,7 +43,7 @@ function hasEvents({ items: [first] }: NewsFeed, { frame }: Run): boolean {
 }
 
 /** The events up to the cursor, newest first. Each one links to its moment. */
-function EventList({ run, feed: { items, lines, say } }: Props & { readonly feed: NewsFeed }) {
+function EventList({ run, feed: { items, lines, describe } }: Props & { readonly feed: NewsFeed }) {
   const { newsList } = useWords()
   const [filter, setFilter] = useState(EVERYTHING)
   const [pages, setPages] = useState(1)
@@ -64,7 +64,7 @@ function EventList({ run, feed: { items, lines, say } }: Props & { readonly feed
       {latest.length + ahead === 0 && <p className="note">{newsList.noneSuch}</p>}
       <ol>
         {latest.map((line) => (
-          <NewsRow key={keyOf(line[0])} run={run} line={line} say={say} goTo={goTo} />
+          <NewsRow key={keyOf(line[0])} run={run} line={line} say={describe} goTo={goTo} />
         ))}
       </ol>
       {older > 0 && (

@@ -15,7 +15,7 @@ export interface SeenNews {
 export function useSeenNews(run: Run): SeenNews {
   useRefresh(run)
   const horizonTick = horizonOf(run)
-  return { news: withTies(run.trace, eventsBefore(run.news, horizonTick)), horizonTick }
+  return { news: withTies(run.trace, eventsBefore(run.events, horizonTick)), horizonTick }
 }
 
 /** Returns the furthest tick that the cursor has reached. */

@@ -87,7 +87,11 @@ function BranchRow({ run, branch }: Props & { readonly branch: Branch }) {
           >
             {words.compare.branch}
           </button>
-          <button type="button" aria-label={branches.choose(name)} onClick={() => void run.choose(branch.id)}>
+          <button
+            type="button"
+            aria-label={branches.choose(name)}
+            onClick={() => void run.switchBranch(branch.id)}
+          >
             {branches.go}
           </button>
         </>

@@ -53,7 +53,7 @@ export function Holders({ run, member }: Props) {
         </p>
       )}
       {isAwaited && (
-        <button type="button" className="run-on" onClick={() => void run.player.runToNews()}>
+        <button type="button" className="run-on" onClick={() => void run.player.runToEvent()}>
           <Icon name="step" /> {holders.runOn} <kbd>N</kbd>
         </button>
       )}

@@ -13,9 +13,9 @@ interface DetectionListProps {
 }
 
 /** Declaring a frozen node dead is a false positive, however many observers agree. */
-function iconOf({ truth, noticed, givenUp, observers }: Notice): 'alarm' | 'check' | 'cross' {
-  if (truth === 'frozen' && givenUp > 0) return 'alarm'
-  return noticed === observers ? 'check' : 'cross'
+function iconOf({ truth, detected, declaredDead, observers }: Notice): 'alarm' | 'check' | 'cross' {
+  if (truth === 'frozen' && declaredDead > 0) return 'alarm'
+  return detected === observers ? 'check' : 'cross'
 }
 
 /** A graceful leave is not a failure. */
@@ -39,10 +39,10 @@ export function NoticeList({ metrics, frame }: DetectionListProps) {
       icon: iconOf(notice),
       text: truth.noticed(hasLeft(notice, frame) ? { ...notice, truth: 'left' } : notice),
     })),
-    ...alarms.map(({ node, noticed }) => ({
+    ...alarms.map(({ node, detected }) => ({
       key: `alarm ${node}`,
       icon: 'alarm' as const,
-      text: truth.alarm(node, noticed),
+      text: truth.alarm(node, detected),
     })),
   ]
   if (lines.length === 0) return null

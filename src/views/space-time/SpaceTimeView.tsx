@@ -38,10 +38,10 @@ export function SpaceTimeView({ run }: Props) {
   const lead = useLead(run)
   const names = useMemo(() => Array.from({ length: nodes }, (_, node) => nodeName(node)), [nodes])
   const stepChoices = useChoices(run, picture)
-  const { choices, choose } = stepChoices
+  const { options, select } = stepChoices
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the step does not exist in another branch or cluster.
-  useEffect(() => choose(null), [branch, nodes])
+  useEffect(() => select(null), [branch, nodes])
   useEffect(() => {
     if (!canvas.current) return
     const current = createSpaceTimePicture(run, canvas.current, lead, beside)
@@ -55,8 +55,8 @@ export function SpaceTimeView({ run }: Props) {
   useStage(stage, picture)
 
   const roundName = (round: number): string => words.time.axisLabel(round, paceOf(run).roundMs)
-  const painted = useRef({ choices, names, roundName })
-  painted.current = { choices, names, roundName }
+  const painted = useRef({ choices: options, names, roundName })
+  painted.current = { choices: options, names, roundName }
   const paint = useCallback(() => {
     const { choices: now, names: labels, roundName: axisLabel } = painted.current
     picture.current?.paint(now, labels, axisLabel)
@@ -69,7 +69,7 @@ export function SpaceTimeView({ run }: Props) {
     bounds: stepChoices.bounds,
     move: stepChoices.move,
     choose(x, y) {
-      choose(picture.current?.stepAt(x, y, painted.current.choices) ?? null)
+      select(picture.current?.stepAt(x, y, painted.current.choices) ?? null)
     },
   })
 

@@ -38,10 +38,10 @@ export function createBackdrop(run: Run, past: Past, beside: Beside | null): Bac
         names,
         textScale,
         selected,
-        spells: past.spells(),
+        infectionIntervals: past.infectionIntervals(),
         chosen,
         cone,
-        isLit: (arrow) => beside?.lacks(arrow) === true,
+        isHighlighted: (arrow) => beside?.lacks(arrow) === true,
       })
       return scene
     },

@@ -66,17 +66,17 @@ export interface PaneBounds {
   readonly ticksPerRound: number
   /** The end of the run so far. */
   readonly endTick: number
-  readonly mostScroll: number
+  readonly maxScroll: number
 }
 
 /** More rounds than this make the diagram illegible. */
 const MOST_ROUNDS = 64
 
-function clampViewport(viewport: Pane, { endTick, mostScroll, ticksPerRound }: PaneBounds): Pane {
+function clampViewport(viewport: Pane, { endTick, maxScroll, ticksPerRound }: PaneBounds): Pane {
   const last = Math.max(0, endTick + ticksPerRound - viewport.spanTicks)
   return {
     ...viewport,
     fromTick: Math.min(Math.max(0, viewport.fromTick), last),
-    scroll: Math.min(Math.max(0, viewport.scroll), mostScroll),
+    scroll: Math.min(Math.max(0, viewport.scroll), maxScroll),
   }
 }

@@ -18,7 +18,7 @@ export interface Past {
    */
   coneIn(pane: Pane, step: StepName): Cone
   /** Returns the intervals during which each node had the followed stamp, or null if none is followed. */
-  spells(): readonly Spell[] | null
+  infectionIntervals(): readonly Spell[] | null
 }
 
 export interface Shown {
@@ -31,11 +31,11 @@ export function createPast(run: Run, beside: Beside | null): Past {
   /** Changes whenever a round of either trace is settled or re-settled. */
   const traceKey = (): string => [run, ...(beside ? [beside.run] : [])].map(digestOf).join()
   const readContent = memoizeLast((pane: Pane): Shown => {
-    const { trace, news, plan } = run
+    const { trace, events, plan } = run
     const toTick = pane.fromTick + pane.spanTicks
     const content = contentOf({
       trace,
-      news,
+      news: events,
       fromTick: pane.fromTick,
       toTick,
       flightRounds: plan.flightRounds,
@@ -48,7 +48,7 @@ export function createPast(run: Run, beside: Beside | null): Past {
 
   return {
     contentIn(pane) {
-      const key = `${pane.fromTick} ${pane.spanTicks} ${traceKey()} ${run.news.length}`
+      const key = `${pane.fromTick} ${pane.spanTicks} ${traceKey()} ${run.events.length}`
       return readContent(key, pane)
     },
     coneIn({ fromTick, spanTicks }, step) {
@@ -59,7 +59,7 @@ export function createPast(run: Run, beside: Beside | null): Past {
       const to = Math.ceil(seenTick / ticksPerRound)
       return readCone(`${step.round} ${step.order} ${from} ${to} ${traceKey()}`, step, from, to)
     },
-    spells() {
+    infectionIntervals() {
       const { followed } = run.looks.get()
       const { trace } = run
       return followed && spellsOf(trace, followed.member, followed.stamp, trace.rounds * trace.ticksPerRound)

@@ -67,7 +67,7 @@ export function createSpaceTimePicture(
   const invalidate = (): void => {
     backdrop.forget()
     painted = ''
-    background.forget()
+    background.invalidate()
   }
   const currentPane = ({ pane, allLanes }: Choices): Pane => {
     const following = (): Pane =>

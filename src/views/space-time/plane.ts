@@ -20,7 +20,7 @@ export interface Plane {
   readonly bottom: number
   readonly laneHeight: number
   /** The maximum scroll offset. */
-  readonly mostScroll: number
+  readonly maxScroll: number
   readonly firstLane: number
   readonly lastLane: number
   xOf(tick: number): number
@@ -45,8 +45,8 @@ export function planeOf(viewport: Pane, nodes: number, size: Size, textScale: nu
   const fitting = (bottom - top) / nodes
   const minLaneHeight = viewport.allLanes ? 0 : LEAST_LANE_PX * textScale
   const laneHeight = Math.min(MOST_LANE_PX, Math.max(minLaneHeight, fitting))
-  const mostScroll = Math.max(0, laneHeight * nodes - (bottom - top))
-  const scroll = Math.min(Math.max(0, viewport.scroll), mostScroll)
+  const maxScroll = Math.max(0, laneHeight * nodes - (bottom - top))
+  const scroll = Math.min(Math.max(0, viewport.scroll), maxScroll)
   const ticksPerPx = viewport.spanTicks / (right - left)
   return {
     size,
@@ -55,7 +55,7 @@ export function planeOf(viewport: Pane, nodes: number, size: Size, textScale: nu
     top,
     bottom,
     laneHeight,
-    mostScroll,
+    maxScroll,
     firstLane: Math.max(0, Math.floor(scroll / laneHeight)),
     lastLane: Math.min(nodes - 1, Math.floor((scroll + bottom - top) / laneHeight)),
     xOf: (tick) => left + (tick - viewport.fromTick) / ticksPerPx,

@@ -21,11 +21,11 @@ export interface GroundInput {
   readonly textScale: number
   readonly selected: number | null
   /** The intervals during which each node had the followed stamp, or null. */
-  readonly spells: readonly Spell[] | null
+  readonly infectionIntervals: readonly Spell[] | null
   readonly chosen: StepName | null
   readonly cone: Cone | null
   /** Whether to highlight a message. Defaults to none. */
-  readonly isLit?: (arrow: Arrow) => boolean
+  readonly isHighlighted?: (arrow: Arrow) => boolean
 }
 
 /** Returns the static layer: lanes and arrows. */
@@ -34,7 +34,7 @@ export function groundScene(input: GroundInput): Scene {
   addSelectedLane(shapes, input)
   addLives(shapes, input)
   addPauses(shapes, input)
-  if (input.spells) addHolders(shapes, input.plane, input.spells)
+  if (input.infectionIntervals) addHolders(shapes, input.plane, input.infectionIntervals)
   addArrows(shapes, input.content.arrows, input.plane, arrowStyler(input))
   addCone(shapes, input)
   return shapes
@@ -142,9 +142,14 @@ function addSpan(points: number[], layout: Plane, node: number, fromTick: number
  * Picks each arrow's style. Followed messages and those in the causal cone are emphasised, and the rest then
  * fade.
  */
-function arrowStyler({ spells, cone, names, isLit }: GroundInput): (arrow: Arrow) => ArrowLook {
+function arrowStyler({
+  infectionIntervals,
+  cone,
+  names,
+  isHighlighted,
+}: GroundInput): (arrow: Arrow) => ArrowLook {
   const infecting = new Set<number>()
-  for (const { infection } of spells ?? [])
+  for (const { infection } of infectionIntervals ?? [])
     if (infection.from >= 0) infecting.add(messageKey(names.length, infection.from, infection.seq))
   return (arrow) => {
     const { from, seq, end } = arrow
@@ -155,8 +160,8 @@ function arrowStyler({ spells, cone, names, isLit }: GroundInput): (arrow: Arrow
       return 'faint'
     }
     if (infecting.has(messageKey(names.length, from, seq))) return 'follow'
-    if (isLit?.(arrow)) return 'lit'
-    return spells || end === 'old' ? 'faint' : 'plain'
+    if (isHighlighted?.(arrow)) return 'lit'
+    return infectionIntervals || end === 'old' ? 'faint' : 'plain'
   }
 }
 

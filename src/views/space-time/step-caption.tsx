@@ -22,9 +22,9 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
   useRefresh(run)
   const words = useWords()
   const { spaceTime } = words
-  const { chosen } = stepChoices.choices
+  const { chosen } = stepChoices.options
   const step = chosen && stepOf(run.trace, chosen)
-  const cone = step && picture.current?.cone(stepChoices.choices)
+  const cone = step && picture.current?.cone(stepChoices.options)
   return (
     <div className="space-time-caption" aria-live="polite">
       {step ? (
@@ -36,7 +36,7 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
           <button type="button" className="quiet" onClick={() => void run.player.seek(step.tick + 1)}>
             {spaceTime.goTo}
           </button>
-          <RoundButton icon="close" label={spaceTime.clear} onClick={() => stepChoices.choose(null)} />
+          <RoundButton icon="close" label={spaceTime.clear} onClick={() => stepChoices.select(null)} />
         </>
       ) : (
         <SymbolLegend run={run} />

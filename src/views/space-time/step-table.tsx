@@ -26,14 +26,14 @@ export function StepTable({ run, stepChoices, picture }: StepTableProps) {
   const words = useWords()
   const { table } = words.spaceTime
   const selected = useLooks(run, (looks) => looks.selected)
-  const pane = picture.current?.pane(stepChoices.choices)
+  const pane = picture.current?.pane(stepChoices.options)
   if (!pane) return null
-  const { trace, news } = run
+  const { trace, events } = run
   const toTick = Math.min(pane.fromTick + pane.spanTicks, horizonOf(run))
-  const { steps } = contentOf({ trace, news, fromTick: pane.fromTick, toTick, flightRounds: 0 })
+  const { steps } = contentOf({ trace, news: events, fromTick: pane.fromTick, toTick, flightRounds: 0 })
   const all = steps.filter(({ step }) => step.tick < toTick && (selected === null || step.node === selected))
   const rows = all.slice(-MOST_ROWS)
-  const { chosen } = stepChoices.choices
+  const { chosen } = stepChoices.options
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
     <div className="space-time-table" tabIndex={0}>
@@ -51,7 +51,7 @@ export function StepTable({ run, stepChoices, picture }: StepTableProps) {
           {rows.map(({ round, order, step }) => (
             <tr key={`${round} ${order}`} aria-selected={chosen?.round === round && chosen.order === order}>
               <th scope="row">
-                <button type="button" className="quiet" onClick={() => stepChoices.choose({ round, order })}>
+                <button type="button" className="quiet" onClick={() => stepChoices.select({ round, order })}>
                   {stepTime(run, step, words)}
                 </button>
               </th>

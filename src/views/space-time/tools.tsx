@@ -12,16 +12,16 @@ interface ToolbarProps {
 /** Buttons for everything that gestures can do. */
 export function Tools({ stepChoices, asTable, setAsTable }: ToolbarProps) {
   const { spaceTime } = useWords()
-  const { choices, zoom, turn, move, showAllLanes, bounds } = stepChoices
+  const { options, zoom, scrollPages, move, showAllLanes, bounds } = stepChoices
   const buttons = [
-    { name: spaceTime.earlier, icon: 'back', press: () => turn(-0.5) },
-    { name: spaceTime.later, icon: 'step', press: () => turn(0.5) },
+    { name: spaceTime.earlier, icon: 'back', press: () => scrollPages(-0.5) },
+    { name: spaceTime.later, icon: 'step', press: () => scrollPages(0.5) },
     { name: spaceTime.closer, icon: 'plus', press: () => zoom(ZOOM_STEP) },
     { name: spaceTime.wider, icon: 'minus', press: () => zoom(1 / ZOOM_STEP) },
   ] as const
-  const { allLanes } = choices
+  const { allLanes } = options
   const switches = [
-    { name: spaceTime.withCursor, icon: 'target', on: choices.pane === null, press: () => move(null) },
+    { name: spaceTime.withCursor, icon: 'target', on: options.pane === null, press: () => move(null) },
     { name: spaceTime.allLanes, icon: 'rows', on: allLanes, press: () => showAllLanes(!allLanes) },
     { name: spaceTime.asTable, icon: 'grid', on: asTable, press: () => setAsTable(!asTable) },
   ] as const
@@ -40,7 +40,7 @@ export function Tools({ stepChoices, asTable, setAsTable }: ToolbarProps) {
         </button>
       ))}
       {switches
-        .filter(({ icon, on }) => icon !== 'rows' || on || bounds().mostScroll > 0)
+        .filter(({ icon, on }) => icon !== 'rows' || on || bounds().maxScroll > 0)
         .map(({ name, icon, on, press }) => (
           <button key={name} type="button" className="quiet" aria-pressed={on} title={name} onClick={press}>
             <LaterIcon name={icon} /> <span className="word">{name}</span>

@@ -12,12 +12,12 @@ import { hearStepKey } from './step-keys.ts'
 
 /** The diagram's view options and the commands that change them. */
 export interface StepChoices {
-  readonly choices: Choices
+  readonly options: Choices
   bounds(): PaneBounds
   move(pane: Pane | null): void
-  choose(step: StepName | null): void
+  select(step: StepName | null): void
   zoom(by: number): void
-  turn(pages: number): void
+  scrollPages(pages: number): void
   showAllLanes(all: boolean): void
   onKeyDown(event: KeyboardEvent): void
 }
@@ -30,9 +30,9 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
   const pane = sharedPane && inTicksOf(sharedPane, primary, run)
   const allLanes = useStore(common, (all) => all.allLanes)
   const [chosen, setChosen] = useState<StepName | null>(null)
-  const choices = { pane, chosen, allLanes }
-  const last = useRef<Choices>(choices)
-  last.current = choices
+  const options = { pane, chosen, allLanes }
+  const last = useRef<Choices>(options)
+  last.current = options
   const change = ({ chosen: step, ...part }: Partial<Choices>): void => {
     last.current = { ...last.current, ...part, ...(step === undefined ? {} : { chosen: step }) }
     common.set(part.pane ? { ...part, pane: inTicksOf(part.pane, run, primary) } : part)
@@ -41,7 +41,7 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
   const bounds = (): PaneBounds => ({
     ticksPerRound: run.trace.ticksPerRound,
     endTick: Math.max(horizonOf(run), run.shownTick),
-    mostScroll: picture.current?.plane(last.current).mostScroll ?? 0,
+    maxScroll: picture.current?.plane(last.current).maxScroll ?? 0,
   })
   const currentPane = (): Pane | null => picture.current?.pane(last.current) ?? null
 
@@ -72,18 +72,18 @@ export function useChoices(run: Run, picture: RefObject<SpaceTimePicture | null>
     const around = step ? step.tick : clampTo(run.shownTick, pane, middle)
     change({ pane: zoomed(pane, by, around, bounds()) })
   }
-  const turn = (pages: number): void => {
+  const scrollPages = (pages: number): void => {
     const pane = currentPane()
     if (pane) change({ pane: panned(pane, pages * pane.spanTicks, 0, bounds()) })
   }
   const move = (pane: Pane | null): void => change({ pane })
   return {
-    choices,
+    options,
     bounds,
     move,
-    choose,
+    select: choose,
     zoom,
-    turn,
+    scrollPages,
     showAllLanes: (allLanes) => change({ allLanes }),
     onKeyDown: (event) => hearStepKey(event, run, { chosen: last.current.chosen, choose, zoom, move }),
   }

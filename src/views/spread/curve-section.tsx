@@ -24,7 +24,7 @@ export function CurveSection({ run, width }: Props) {
   const scenario = useRun(run, (state) => state.scenario)
   const followed = useLooks(run, (looks) => looks.followed)
   const selected = useLooks(run, (looks) => looks.selected)
-  const { trace, frame, news } = run
+  const { trace, frame, events } = run
   if (followed === null) {
     // A node that is down creates no new stamps.
     const isUp = (one: number | null): one is number => one !== null && frame.up[one] === 1
@@ -63,7 +63,14 @@ export function CurveSection({ run, width }: Props) {
   const full = roundsTo(curve, countUp(frame))
   const madeTick = curve.first.tick
   const tick = full === null ? frame.tick : Math.min(frame.tick, madeTick + full * trace.ticksPerRound)
-  const applicability = premiseOf({ scenario, spans: run.plan.spans, trace, news, madeTick, tick })
+  const applicability = premiseOf({
+    scenario,
+    spans: run.plan.activeFaults,
+    trace,
+    news: events,
+    madeTick,
+    tick,
+  })
   const nodes = applicability.theory?.nodes ?? Math.max(countUp(frame), ...curve.counts)
   const sentence = curveInWords(curve, countUp(frame), frame.tick, trace.ticksPerRound, applicability, words)
   return (

@@ -91,8 +91,8 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
 /** Describes how many running nodes detected the outage, and when. */
 export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words: Messages): string {
   const { node, endTick, noticed, notice } = outage
-  const { observers, strangers } = notice
-  const over = { isOver: endTick !== null, strangers }
+  const { observers, unaware } = notice
+  const over = { isOver: endTick !== null, strangers: unaware }
   const delays = delaysOf(outage, noticed, pace, words)
   return delays === null
     ? words.spread.unnoticed(
@@ -101,7 +101,7 @@ export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words
         delayTo(outage, endTick ?? nowTick, pace, words),
         over,
       )
-    : words.spread.noticed(nodeName(node), notice.noticed, observers, delays, over)
+    : words.spread.noticed(nodeName(node), notice.detected, observers, delays, over)
 }
 
 /** Describes how many declared the node dead, and when. Null if none has. */

@@ -54,7 +54,7 @@ export const TableRow = memo(function TableRow(props: TableRowProps) {
           type="button"
           className="small"
           aria-label={words.faultOn(fault, node)}
-          onClick={() => void run.strike({ kind, node })}
+          onClick={() => void run.inject({ kind, node })}
         >
           {fault}
         </button>

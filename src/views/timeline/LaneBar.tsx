@@ -64,7 +64,7 @@ export function LaneBar(props: Props) {
         reschedule.grab(event, hold(end))
       }}
       onPointerMove={reschedule.drag}
-      onPointerUp={reschedule.letGo}
+      onPointerUp={reschedule.release}
       onPointerCancel={reschedule.cancel}
     />
   )
@@ -96,12 +96,12 @@ export function LaneBar(props: Props) {
         onContextMenu={openMenu}
         onPointerDown={(event) => reschedule.grab(event, hold('whole'))}
         onPointerMove={reschedule.drag}
-        onPointerUp={reschedule.letGo}
+        onPointerUp={reschedule.release}
         onPointerCancel={reschedule.cancel}
       >
         <LaterIcon name={faultIcon(span.fault)} />
-        {bar.room >= LEAST_LABEL_PX && (
-          <span className="label" style={{ maxWidth: `${bar.room}px` }}>
+        {bar.labelWidth >= LEAST_LABEL_PX && (
+          <span className="label" style={{ maxWidth: `${bar.labelWidth}px` }}>
             {actionInWords(words.faultWords, span.action, pace)}
           </span>
         )}

@@ -24,7 +24,7 @@ export function Lanes({ run, spanRounds, width }: Props) {
   const words = useWords()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)
-  const { spans, scenario } = usePlan(run)
+  const { activeFaults, scenario } = usePlan(run)
   const [keys] = useState(createLaneKeys)
   const edits = useMemo(() => createLaneEdits(run, keys), [run, keys])
   const openMenu = usePointing()
@@ -36,7 +36,7 @@ export function Lanes({ run, spanRounds, width }: Props) {
   const reschedule = useReschedule(edits, { pxPerTick, ticksPerRound, lastTick })
   const lanes = useLanes(run, keys, { width, pxPerTick, all }, reschedule.nextOf)
 
-  if (width === 0 || spans.length === 0) return null
+  if (width === 0 || activeFaults.length === 0) return null
   const open = async (key: number, { x, y }: { readonly x: number; readonly y: number }): Promise<void> => {
     reschedule.commit()
     const action = await edits.actionOf(key)

@@ -15,7 +15,7 @@ export interface LaneRoom {
   /** The maximum number of rows. */
   readonly rows: number
   /** The minimum width of a bar that can be grabbed. */
-  readonly least: number
+  readonly minWidth: number
 }
 
 export interface PlacedBar {
@@ -25,7 +25,7 @@ export interface PlacedBar {
   readonly x: number
   readonly width: number
   /** The width available to the label, inside and after the bar. */
-  readonly room: number
+  readonly labelWidth: number
 }
 
 /** Overlapping items that share one button. */
@@ -66,9 +66,9 @@ export function placeLanes(items: readonly LaneItem[], constraints: LaneRoom): L
 /** Returns an item's extent, widened to the minimum and kept within the timeline. */
 function boxOf({ key, x, width, label }: LaneItem, constraints: LaneRoom): Box {
   const isPoint = width === 0
-  const wide = Math.max(width, constraints.least)
+  const wide = Math.max(width, constraints.minWidth)
   const from = isPoint ? x - wide / 2 : x
-  const inside = Math.min(from, constraints.width + constraints.least / 2 - wide)
+  const inside = Math.min(from, constraints.width + constraints.minWidth / 2 - wide)
   return { key, from: inside, to: inside + wide, label, isPoint }
 }
 
@@ -135,7 +135,7 @@ function withLabelWidths(rows: readonly Box[][], groups: readonly PlacedGroup[],
     ]
     return boxes.map(({ key, from, to, isPoint }) => {
       const next = Math.min(width, ...starts.filter((start) => start > from).map((start) => start - GAP_PX))
-      return { key, row, x: from, width: to - from, room: Math.max(0, next - (isPoint ? to : from)) }
+      return { key, row, x: from, width: to - from, labelWidth: Math.max(0, next - (isPoint ? to : from)) }
     })
   })
   const last = Math.max(-1, ...bars.map(({ row }) => row), ...groups.map(({ row }) => row))

@@ -15,7 +15,7 @@ export interface MarkRoom {
   readonly spanTicks: number
   readonly lanes: number
   /** Half the width of a mark without its label, in pixels. */
-  readonly reach: number
+  readonly halfWidth: number
   /** Returns a label's width in pixels. */
   measure(text: string): number
   /** Formats a short "and n more". */
@@ -61,25 +61,25 @@ function fitInLane(
   for (let lane = 0; lane < constraints.lanes; lane++) {
     const isFree = others.every((other) => {
       if (other.lane > lane)
-        return end <= other.x - STEM_PX || mark.x - constraints.reach >= other.x + STEM_PX
-      const reach = other.lane < lane ? STEM_PX : constraints.reach
+        return end <= other.x - STEM_PX || mark.x - constraints.halfWidth >= other.x + STEM_PX
+      const reach = other.lane < lane ? STEM_PX : constraints.halfWidth
       const reached = other.lane < lane ? mark.x + STEM_PX : end
-      return reached <= other.x - constraints.reach || mark.x - reach >= endOf(other, constraints)
+      return reached <= other.x - constraints.halfWidth || mark.x - reach >= endOf(other, constraints)
     })
     if (isFree) return { ...mark, lane }
   }
   return null
 }
 
-function endOf({ x, label }: PlacedMark, { reach, measure }: MarkRoom): number {
-  return x + reach + (label === '' ? 0 : 2 + measure(label)) + GAP_PX
+function endOf({ x, label }: PlacedMark, { halfWidth, measure }: MarkRoom): number {
+  return x + halfWidth + (label === '' ? 0 : 2 + measure(label)) + GAP_PX
 }
 
 /** Keeps one false positive mark per slot, because a run can have thousands. */
-function dedupe(marks: readonly TimelineMark[], { width, spanTicks, reach }: MarkRoom): TimelineMark[] {
+function dedupe(marks: readonly TimelineMark[], { width, spanTicks, halfWidth }: MarkRoom): TimelineMark[] {
   const unique = new Map<string, TimelineMark>()
   for (const mark of marks) {
-    const place = Math.floor(((mark.tick / spanTicks) * width) / (2 * reach))
+    const place = Math.floor(((mark.tick / spanTicks) * width) / (2 * halfWidth))
     const key = mark.rank < FALSE_ALARM_RANK ? mark.key : `${place}`
     if (!unique.has(key)) unique.set(key, mark)
   }

@@ -59,7 +59,7 @@ export function TimelineMarks({ run, spanRounds, width }: Props) {
               width,
               spanTicks: spanRounds * ticksPerRound,
               lanes,
-              reach: lanes === 1 ? THUMB_REACH_PX : REACH_PX,
+              halfWidth: lanes === 1 ? THUMB_REACH_PX : REACH_PX,
               measure: labelWidth,
               more: words.transport.more,
             },

@@ -26,12 +26,15 @@ const SCHEDULE_LOOKAHEAD = 3
 export function Timeline({ run }: Props) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const { spans } = usePlan(run)
+  const { activeFaults } = usePlan(run)
   const { ticksPerRound } = run.trace
   const horizon = Math.ceil(horizonOf(run) / ticksPerRound)
   const reach = spanFor(horizon) * SCHEDULE_LOOKAHEAD * ticksPerRound
   const goal = useLooks(run, (looks) => looks.goal) ?? 0
-  const scheduled = useMemo(() => [goal, ...spans.flatMap(({ from, until }) => [from, until])], [goal, spans])
+  const scheduled = useMemo(
+    () => [goal, ...activeFaults.flatMap(({ from, until }) => [from, until])],
+    [goal, activeFaults],
+  )
     .filter((tick) => tick < reach)
     .map((tick) => tick / ticksPerRound)
   const spanRounds = spanFor(Math.max(horizon, ...scheduled))
@@ -43,7 +46,7 @@ export function Timeline({ run }: Props) {
         <TimelineAxis spanRounds={spanRounds} roundMs={paceOf(run).roundMs} width={width} />
       </div>
       <div className="lanes-place">
-        {spans.length > 0 && <Lanes run={run} spanRounds={spanRounds} width={width} />}
+        {activeFaults.length > 0 && <Lanes run={run} spanRounds={spanRounds} width={width} />}
       </div>
     </div>
   )

@@ -38,17 +38,20 @@ export function useLanes(
   nextOf: Reschedule['nextOf'],
 ): DrawnLanes {
   const words = useWords()
-  const { spans, faults, scenario } = usePlan(run)
+  const { activeFaults, faults, scenario } = usePlan(run)
   const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
 
-  const byKey = useMemo(() => new Map(spans.map((span) => [keys.of(span.action), span])), [spans, keys])
+  const byKey = useMemo(
+    () => new Map(activeFaults.map((span) => [keys.of(span.action), span])),
+    [activeFaults, keys],
+  )
   const lanes = useMemo(() => {
     const items = [...byKey].map(([key, span]): LaneItem => {
       const label = ICON_PX + labelWidth(actionInWords(words.faultWords, span.action, scenario.params))
       return { key, ...extentOf(span, pxPerTick, width), label }
     })
     const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
-    return placeLanes(items, { width, rows, least: minWidth })
+    return placeLanes(items, { width, rows, minWidth })
   }, [byKey, words, pxPerTick, width, minWidth, all, scenario.params])
 
   /** The bar being dragged is drawn at its new position; the others stay in place. */
@@ -62,7 +65,12 @@ export function useLanes(
     if (nextOf(bar.key) === undefined) return bar
     const { x, width: wide } = extentOf(span, pxPerTick, width)
     const long = Math.max(wide, minWidth)
-    return { ...bar, x: lasts(span) ? x : x - minWidth / 2, width: long, room: Math.max(bar.room, long) }
+    return {
+      ...bar,
+      x: lasts(span) ? x : x - minWidth / 2,
+      width: long,
+      labelWidth: Math.max(bar.labelWidth, long),
+    }
   }
   const inTime = [...lanes.bars].sort((a, b) => a.x - b.x)
   return {

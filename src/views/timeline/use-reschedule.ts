@@ -32,7 +32,7 @@ export interface Reschedule {
   /** Starts a drag. */
   grab(event: PointerEvent<HTMLElement>, hold: Hold): void
   drag(event: PointerEvent<HTMLElement>): void
-  letGo(): void
+  release(): void
   /** Whether the last pointer interaction was a drag rather than a click. */
   wasDrag(): boolean
   /** Moves a bar by keyboard. The edit is committed after a pause or on blur. */
@@ -109,7 +109,7 @@ export function useReschedule(edits: LaneEdits, scale: LaneScale): Reschedule {
       const unit = event.altKey ? 1 : scale.ticksPerRound
       move(held.current, Math.round(px / scale.pxPerTick / unit) * unit)
     },
-    letGo() {
+    release() {
       if (held.current && dragged.current) commit()
       held.current = null
     },

@@ -9,7 +9,7 @@ export interface Packet {
   readonly to: { readonly host: string; readonly port: number }
   /** TCP only: the sequence number, and whether SYN is set. */
   readonly sequence: number
-  readonly begins: boolean
+  readonly isSyn: boolean
   readonly payload: Uint8Array
 }
 
@@ -87,10 +87,10 @@ function readSegment(
   const from = { host: hostOf(source) ?? '', port: view.getUint16(0) }
   const to = { host: hostOf(target) ?? '', port: view.getUint16(2) }
   if (protocol === UDP)
-    return { protocol: 'udp', from, to, sequence: 0, begins: false, payload: bytes.subarray(headBytes) }
+    return { protocol: 'udp', from, to, sequence: 0, isSyn: false, payload: bytes.subarray(headBytes) }
   const start = 4 * (view.getUint8(12) >> 4)
-  const begins = (view.getUint8(13) & 2) !== 0
-  return { protocol: 'tcp', from, to, sequence: view.getUint32(4), begins, payload: bytes.subarray(start) }
+  const isSyn = (view.getUint8(13) & 2) !== 0
+  return { protocol: 'tcp', from, to, sequence: view.getUint32(4), isSyn, payload: bytes.subarray(start) }
 }
 
 function viewOf(bytes: Uint8Array): DataView {

@@ -14,9 +14,9 @@ interface Stream {
 /** Returns a function that takes packets in order and returns a stream's message once it is complete. */
 export function createStreams(): (packet: Packet) => Decoded<Speech> | null {
   const streams = new Map<string, Stream>()
-  return ({ from, to, sequence, begins, payload }) => {
+  return ({ from, to, sequence, isSyn, payload }) => {
     const direction = `${writeAddress(from)} ${writeAddress(to)}`
-    if (begins) streams.set(direction, { next: (sequence + 1) >>> 0, tape: createTape(MOST_BYTES) })
+    if (isSyn) streams.set(direction, { next: (sequence + 1) >>> 0, tape: createTape(MOST_BYTES) })
     const stream = streams.get(direction)
     // Skip retransmissions, and out-of-order segments, which will be sent again.
     if (stream === undefined || payload.length === 0 || stream.next !== sequence) return null

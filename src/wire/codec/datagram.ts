@@ -80,9 +80,9 @@ function unpackCompound(bytes: Uint8Array, depth: number, budget: Budget, parts:
 export function readCompressed(bytes: Uint8Array, maxBytes: number): Decoded<Uint8Array> {
   const fields = readFields(bytes)
   if (!fields.ok) return fields
-  const algorithm = fields.value.whole('Algo', 255)
+  const algorithm = fields.value.uint('Algo', 255)
   const packed = fields.value.bytes('Buf', maxBytes)
-  return fields.value.isSound && algorithm === 0 ? decompress(packed, maxBytes) : refused('malformed')
+  return fields.value.isValid && algorithm === 0 ? decompress(packed, maxBytes) : refused('malformed')
 }
 
 /** Packs encoded parts, in order, into as few datagrams as possible. */

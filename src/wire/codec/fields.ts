@@ -12,8 +12,8 @@ const OPTIONS = { rawStrings: true }
  * clears `isValid`, so that callers can read a whole message and check once.
  */
 export interface FieldReader {
-  readonly isSound: boolean
-  whole(name: string, max: number): number
+  readonly isValid: boolean
+  uint(name: string, max: number): number
   bytes(name: string, max: number): Uint8Array
   text(name: string, maxBytes: number): string
   flag(name: string): boolean
@@ -49,7 +49,7 @@ function fieldsOf(map: object): FieldReader {
     isSound = false
     return fallback
   }
-  const whole = (name: string, max: number): number => {
+  const uint = (name: string, max: number): number => {
     const value = values.get(name) ?? 0
     const isWhole = typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max
     return isWhole ? value : invalid(0)
@@ -59,10 +59,10 @@ function fieldsOf(map: object): FieldReader {
     return value instanceof Uint8Array && value.length <= max ? value : invalid(EMPTY)
   }
   return {
-    get isSound() {
+    get isValid() {
       return isSound
     },
-    whole,
+    uint,
     bytes,
     text(name, maxBytes) {
       try {
@@ -79,7 +79,7 @@ function fieldsOf(map: object): FieldReader {
       const written = bytes(host, 16)
       if (written.length === 0) return null
       const read = hostOf(written)
-      return read === null ? invalid(null) : { host: read, port: whole(port, 65_535) }
+      return read === null ? invalid(null) : { host: read, port: uint(port, 65_535) }
     },
   }
 }

@@ -34,7 +34,7 @@ export function readPart(bytes: Uint8Array): Decoded<Part> {
   const fields = readFields(rest)
   if (!fields.ok) return fields
   const part = read(fields.value)
-  return part !== null && fields.value.isSound ? got(part) : refused('malformed')
+  return part !== null && fields.value.isValid ? got(part) : refused('malformed')
 }
 
 /** Returns the error for a message type that has no decoder. */
@@ -69,7 +69,7 @@ export function nameIn(fields: FieldReader, field = 'Node'): string {
 }
 
 export function incarnationOf(fields: FieldReader): { readonly incarnation: number } {
-  return { incarnation: fields.whole('Incarnation', LARGEST) }
+  return { incarnation: fields.uint('Incarnation', LARGEST) }
 }
 
 /** Reads a member's metadata and versions. An incomplete version list counts as empty. */
@@ -80,7 +80,7 @@ export function profileIn(fields: FieldReader): Profile {
 }
 
 function seqOf(fields: FieldReader): { readonly seq: number } {
-  return { seq: fields.whole('SeqNo', LARGEST) }
+  return { seq: fields.uint('SeqNo', LARGEST) }
 }
 
 function accusationIn(fields: FieldReader, kind: Accusation['kind']): Accusation | null {

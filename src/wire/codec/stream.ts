@@ -89,8 +89,8 @@ function readUser(bytes: Uint8Array): Decoded<Speech> {
   const head = fieldsAt(bytes, 1)
   if (!head.ok) return head
   const { fields, end } = head.value
-  const length = fields.whole('UserMsgLen', MOST_BYTES)
-  if (!fields.isSound) return refused('malformed')
+  const length = fields.uint('UserMsgLen', MOST_BYTES)
+  if (!fields.isValid) return refused('malformed')
   if (end + length > bytes.length) return refused('truncated')
   return got({ kind: 'user', bytes: bytes.subarray(end, end + length) })
 }
@@ -99,10 +99,10 @@ function readPushPull(bytes: Uint8Array): Decoded<PushPull> {
   const head = fieldsAt(bytes, 1)
   if (!head.ok) return head
   const { fields } = head.value
-  const count = fields.whole('Nodes', MOST_MEMBERS)
-  const length = fields.whole('UserStateLen', MOST_BYTES)
+  const count = fields.uint('Nodes', MOST_MEMBERS)
+  const length = fields.uint('UserStateLen', MOST_BYTES)
   const join = fields.flag('Join')
-  if (!fields.isSound) return refused('malformed')
+  if (!fields.isValid) return refused('malformed')
   const members: Member[] = []
   let at = head.value.end
   for (let i = 0; i < count; i++) {
@@ -120,9 +120,9 @@ function readPushPull(bytes: Uint8Array): Decoded<PushPull> {
 function memberIn(fields: FieldReader): Member | null {
   const name = nameIn(fields, 'Name')
   const address = fields.address('Addr', 'Port')
-  const state = STATES[fields.whole('State', STATES.length - 1)]
+  const state = STATES[fields.uint('State', STATES.length - 1)]
   const rest = { profile: profileIn(fields), ...incarnationOf(fields) }
-  if (!fields.isSound || name === '' || address === null || state === undefined) return null
+  if (!fields.isValid || name === '' || address === null || state === undefined) return null
   return { name, address, state, ...rest }
 }
 

@@ -17,20 +17,20 @@ const MOST_VALUES = 4096
 
 export interface Book {
   /** How often a name was rejected because the directory was full. */
-  readonly turnedAway: number
+  readonly rejected: number
   /** Returns a name's index, or NO_MEMBER if it is unknown. */
   find(name: string): number
   /** Returns a name's index, adding the name if it is new. Returns NO_MEMBER if the directory is full. */
-  enter(name: string): number
+  add(name: string): number
   nameOf(member: number): string
   /**
    * Records a member's address and profile and returns their numbers, or null if the directory is full.
    * Claims about the local node get numbers but are not recorded.
    */
-  note(member: number, address: Address, profile: Profile): Noted | null
+  record(member: number, address: Address, profile: Profile): Noted | null
   /** The last address and profile recorded for a member, if any. */
-  whereIs(member: number): Address | undefined
-  saidBy(member: number): Profile | undefined
+  addressOf(member: number): Address | undefined
+  profileOf(member: number): Profile | undefined
   /** Returns the member last recorded at an address, or NO_MEMBER. */
   memberAt(address: Address): number
   /** Look up an address or a profile by its number. */
@@ -53,17 +53,17 @@ export function createBook(name: string, address: Address, profile: Profile): Bo
   let turnedAway = 0
 
   const directory: Book = {
-    get turnedAway() {
+    get rejected() {
       return turnedAway
     },
     find: names.find,
-    enter(wanted) {
+    add(wanted) {
       const member = names.of(wanted)
       if (member === NOBODY) turnedAway++
       return member
     },
     nameOf: (member) => names.at(member) ?? '',
-    note(member, where, advertised) {
+    record(member, where, advertised) {
       const numbers = { address: addresses.of(where), profile: profiles.of(copyProfile(advertised)) }
       if (numbers.address < 0 || numbers.profile < 0) return null
       if (member === SELF && noted[SELF] !== undefined) return numbers
@@ -71,13 +71,13 @@ export function createBook(name: string, address: Address, profile: Profile): Bo
       at.set(numbers.address, member)
       return numbers
     },
-    whereIs: (member) => addresses.at(noted[member]?.address ?? NOBODY),
-    saidBy: (member) => profiles.at(noted[member]?.profile ?? NOBODY),
+    addressOf: (member) => addresses.at(noted[member]?.address ?? NOBODY),
+    profileOf: (member) => profiles.at(noted[member]?.profile ?? NOBODY),
     memberAt: (where) => at.get(addresses.find(where)) ?? NOBODY,
     addressAt: (number) => addresses.at(number),
     profileAt: (number) => profiles.at(number),
   }
-  directory.note(directory.enter(name), address, profile)
+  directory.record(directory.add(name), address, profile)
   return directory
 }
 

@@ -24,7 +24,7 @@ export interface Guests {
    * Returns an index for a guest. Reuses that of a datagram guest at the same address, otherwise takes the
    * next.
    */
-  seat(guest: Guest): number
+  assign(guest: Guest): number
   /** Returns the guest at an index, or undefined for a member's index. */
   at(index: number): Guest | undefined
 }
@@ -35,7 +35,7 @@ export function createGuests(): Guests {
   const isAt = (guest: Guest | undefined, address: string): boolean =>
     guest !== undefined && guest.reply === null && writeAddress(guest.address) === address
   return {
-    seat(guest) {
+    assign(guest) {
       const address = writeAddress(guest.address)
       const old = guest.reply === null ? slots.findIndex((other) => isAt(other, address)) : -1
       const seat = old < 0 ? next : old

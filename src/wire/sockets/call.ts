@@ -5,7 +5,7 @@ import { hearOne } from './hear.ts'
 import { fine, type SocketResult, trouble } from './trouble.ts'
 
 export interface Reply {
-  readonly speech: Speech
+  readonly message: Speech
   /** This machine's address on the connection. */
   readonly localHost: string
 }
@@ -21,7 +21,7 @@ export async function call(to: Address, bytes: Uint8Array): Promise<SocketResult
   })
   const result = await hearOne(socket)
   socket.destroy()
-  if (result.ok) return fine({ speech: result.value, localHost })
+  if (result.ok) return fine({ message: result.value, localHost })
   if ('code' in result) return trouble({ what: 'no-answer', address, code: result.code })
   return trouble({ what: 'not-understood', address, why: result.why })
 }

@@ -11,7 +11,7 @@ import { codeOf, fine, type SocketResult, type Trouble, trouble } from './troubl
 export interface Ears {
   datagram(bytes: Uint8Array, from: Address): void
   /** Handles a stream's message. Returns false if there will be no reply. Replying ends the stream. */
-  speech(speech: Speech, from: Address, reply: (bytes: Uint8Array) => void): boolean
+  stream(speech: Speech, from: Address, reply: (bytes: Uint8Array) => void): boolean
 }
 
 export interface Sockets {
@@ -94,7 +94,7 @@ async function serveConnection(socket: Stream, handlers: Ears): Promise<void> {
   const from = { host, port: socket.remotePort ?? 0 }
   const result = await hearOne(socket)
   if (!result.ok) socket.destroy()
-  else if (!handlers.speech(result.value, from, (bytes) => socket.end(bytes))) socket.end()
+  else if (!handlers.stream(result.value, from, (bytes) => socket.end(bytes))) socket.end()
 }
 
 function bindError(code: string, at: Address): Trouble {

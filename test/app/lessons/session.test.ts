@@ -6,7 +6,7 @@ import { lesson as rumour } from '../../../src/lessons/rumour/lesson.ts'
 import type { Run } from '../../../src/run/run.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 
-const names = { nameOf: (question: number) => `lesson ${question}`, home: 'home' }
+const names = { branchName: (question: number) => `lesson ${question}`, studentBranchName: 'home' }
 
 /** A custom lesson that waits for a failure that never happens. */
 const neverAnswered = {
@@ -64,7 +64,7 @@ describe('a lesson', () => {
     await settled(run)
     expect(run.player.store.get().playing).toBe(true)
     await playOut(run)
-    expect(session.get()).toMatchObject({ beat: 'reveal', guesses: [[12], null] })
+    expect(session.get()).toMatchObject({ phase: 'reveal', guesses: [[12], null] })
     expect(session.get().outcomes[0]).toMatchObject({ tick: 50, answer: [5] })
     expect(run.player.store.get().cursorTick).toBe(50)
     await run.player.step(1)
@@ -77,7 +77,7 @@ describe('a lesson', () => {
     await settled(run)
     session.next()
     await settled(run)
-    expect(session.get().beat).toBe('reveal')
+    expect(session.get().phase).toBe('reveal')
     expect(run.player.store.get().cursorTick).toBe(50)
   })
 
@@ -89,7 +89,7 @@ describe('a lesson', () => {
       for (const _ of Array(turns)) await Promise.resolve()
       session.next()
       await settled(run)
-      expect(session.get().beat).toBe('reveal')
+      expect(session.get().phase).toBe('reveal')
       expect(run.player.store.get()).toMatchObject({ cursorTick: 50, playing: false })
     },
   )
@@ -97,7 +97,7 @@ describe('a lesson', () => {
   test('goes back by one step, as far as the first question', async () => {
     const { run, session } = await begin()
     const seen: string[] = []
-    const at = () => `${session.get().question} ${session.get().beat}`
+    const at = () => `${session.get().question} ${session.get().phase}`
     for (const _ of Array(5)) {
       session.next()
       await settled(run)
@@ -120,13 +120,13 @@ describe('a lesson', () => {
       if (!own.ok) throw new Error(own.problem.code)
       const { run } = openSmallRun()
       const session = startSession(run, own.value.lesson, names)
-      session.lead(inClass)
+      session.setInClass(inClass)
       await settled(run)
       session.next()
       await settled(run)
       session.next()
       await settled(run)
-      expect(session.get()).toMatchObject({ beat: 'reveal', outcomes: [{ didHappen: false }] })
+      expect(session.get()).toMatchObject({ phase: 'reveal', outcomes: [{ didHappen: false }] })
       expect(run.trace.rounds, 'and nobody waits for long').toBeLessThan(600)
       session.next()
       session.next()
@@ -138,8 +138,8 @@ describe('a lesson', () => {
     const { run } = openSmallRun()
     const [first] = rumour.questions
     if (!first) throw new Error('the lesson asks nothing')
-    const lesson = { ...rumour, questions: [{ ...first, marks: () => 3 }, ...rumour.questions.slice(1)] }
-    const session = startSession(run, lesson, { ...names, at: { question: 0, beat: 'why' } })
+    const lesson = { ...rumour, questions: [{ ...first, markedNode: () => 3 }, ...rumour.questions.slice(1)] }
+    const session = startSession(run, lesson, { ...names, at: { question: 0, phase: 'why' } })
     // Leave the question while the run is still seeking to the answer.
     const stop = run.player.store.watch(() => {
       if (run.player.store.get().settledRounds < 5 || session.get().question !== 0) return
@@ -147,28 +147,28 @@ describe('a lesson', () => {
       session.next()
     })
     for (let i = 0; i < 5; i++) await settled(run)
-    expect(session.get()).toMatchObject({ question: 1, beat: 'ask' })
+    expect(session.get()).toMatchObject({ question: 1, phase: 'ask' })
     expect(run.looks.get().selected).toBe(null)
     expect(run.player.store.get().cursorTick).toBe(lesson.questions[1]?.askedTick)
   })
 
   test('hides the answer in classroom mode until it is requested', async () => {
     const { run, session } = await begin()
-    session.lead(true)
+    session.setInClass(true)
     for (const beat of ['run', 'stopped', 'reveal']) {
       session.next()
       await settled(run)
-      expect(session.get().beat).toBe(beat)
+      expect(session.get().phase).toBe(beat)
     }
   })
 
   test('lets the student change the run and return to the lesson', async () => {
     const { run, session } = await begin()
-    await run.strike({ kind: 'kill', node: 3 })
+    await run.inject({ kind: 'kill', node: 3 })
     expect(session.get().isAway).toBe(true)
     await run.player.step(2)
     expect(run.player.store.get().cursorTick).toBe(20)
-    session.comeBack()
+    session.returnToLesson()
     await settled(run)
     expect(session.get().isAway).toBe(false)
     expect(run.store.get().scenario.actions).toEqual([])
@@ -195,14 +195,14 @@ describe('a lesson', () => {
       await settled(run)
       expect(run.looks.get()).toMatchObject(page)
     }
-    expect(session.get()).toMatchObject({ question: 1, beat: 'ask' })
+    expect(session.get()).toMatchObject({ question: 1, phase: 'ask' })
     await session.leave()
     expect(run.looks.get()).toMatchObject({ ...page, followed: null })
   })
 
   test('keeps the branches that the student made', async () => {
     const { run, session } = await begin()
-    await run.strike({ kind: 'kill', node: 3 })
+    await run.inject({ kind: 'kill', node: 3 })
     await session.leave()
     const done = run.store.get().branches.map(({ scenario }) => scenario.actions.map(({ kind }) => kind))
     expect(done).toContainEqual(['kill'])

@@ -18,8 +18,8 @@ const measured = (values: readonly number[], means: readonly (number | null)[], 
 
 test('times that grow by a constant per doubling lie on the fitted line', () => {
   const { rows, growth } = measured([8, 16, 64, 256], [4, 5.5, 8.5, null])
-  expect(growth[0]?.first).toBeCloseTo(-0.5)
-  expect(growth[0]?.each).toBeCloseTo(1.5)
+  expect(growth[0]?.intercept).toBeCloseTo(-0.5)
+  expect(growth[0]?.slope).toBeCloseTo(1.5)
   const drawn = grown(growth, rows).map((value) => value?.toFixed(6))
   expect(drawn).toEqual(['4.000000', '5.500000', '8.500000', undefined])
 })

@@ -309,8 +309,8 @@ test('a lost node crashes once, unless it was down, and its next process runs', 
       { at: 5, kind: 'restart', node: 1 },
     ],
   })
-  conductor.lose([1])
-  conductor.lose([2])
+  conductor.markCrashed([1])
+  conductor.markCrashed([2])
   for (let window = conductor.plan(10); window; window = conductor.plan(10))
     conductor.settle(
       window,

@@ -22,17 +22,17 @@ describe('the orders for a window', () => {
   test('include a node’s pause state and inbox edits in its opening', () => {
     const orders = createOrders()
     const edits = [1, 2].map((seq) => ({ from: 0, seq, does: 'drop' as const }))
-    expect(orders.isSummoning()).toBe(false)
+    expect(orders.hasPending()).toBe(false)
     for (const edit of edits) orders.edit(4, edit)
     orders.thaw(5)
-    expect([3, 4, 5].map(orders.isSummoned)).toEqual([false, true, true])
+    expect([3, 4, 5].map(orders.mustOpen)).toEqual([false, true, true])
     expect([4, 5].map(orders.isThawed)).toEqual([false, true])
     expect(orders.opening(3, false)).toEqual({ node: 3 })
     expect(orders.opening(3, true)).toEqual({ node: 3, frozen: true })
     expect(orders.opening(4, false)).toEqual({ node: 4, edits })
     expect(orders.opening(5, false)).toEqual({ node: 5, thawed: true })
     orders.unthaw(5)
-    expect([orders.isThawed(5), orders.isSummoned(5)]).toEqual([false, true])
+    expect([orders.isThawed(5), orders.mustOpen(5)]).toEqual([false, true])
   })
 
   test('are cleared for a node that went down, and for all after opening', () => {
@@ -44,11 +44,11 @@ describe('the orders for a window', () => {
     }
     fill()
     orders.forget(5)
-    expect([orders.isSummoned(5), orders.isThawed(5), orders.isSummoned(6)]).toEqual([false, false, true])
+    expect([orders.mustOpen(5), orders.isThawed(5), orders.mustOpen(6)]).toEqual([false, false, true])
     expect(orders.opening(5, true)).toEqual({ node: 5, frozen: true })
     fill()
-    orders.calm()
-    expect([orders.isSummoning(), orders.isThawed(5)]).toEqual([false, false])
+    orders.clear()
+    expect([orders.hasPending(), orders.isThawed(5)]).toEqual([false, false])
     expect(orders.opening(5, true)).toEqual({ node: 5, frozen: true })
   })
 })
@@ -60,7 +60,7 @@ describe('a pause', () => {
     const accounts = firstAccounts(3)
     const told = (): string[] => {
       const events: string[] = []
-      ledger.enter([], 100)
+      ledger.enqueue([], 100)
       hear(ledger.takeChunks(), {
         froze: (tick, node) => events.push(`${tick} froze ${node}`),
         goesOn: (tick, node) => events.push(`${tick} goes on ${node}`),

@@ -45,9 +45,9 @@ test.each<[string, Scene['actions'], string, string]>([
 })
 
 test.each([
-  ['name', true, { self: 1, postedAt: 0 }],
-  ['address', true, { self: 0, postedAt: 1 }],
-  ['name', false, { self: 0, postedAt: 0 }],
+  ['name', true, { self: 1, advertisedNode: 0 }],
+  ['address', true, { self: 0, advertisedNode: 1 }],
+  ['name', false, { self: 0, advertisedNode: 0 }],
 ])('a copied %s survives a restart if members identify themselves: %s', (shared, names, who) => {
   const { calls } = act({
     actions: [{ ...pose, shared }, at(9, 'restart')],

@@ -12,12 +12,12 @@ function open() {
   const ledger = createLedger(10)
   const traffic = createTraffic()
   const roster = createRoster(3, ledger, traffic)
-  for (const node of [0, 1, 2]) roster.revive(node, 0)
+  for (const node of [0, 1, 2]) roster.startProcess(node, 0)
   roster.orders.takeProcesses()
-  roster.orders.calm()
+  roster.orders.clear()
   const told = (): string[] => {
     const events: string[] = []
-    ledger.enter([], 100)
+    ledger.enqueue([], 100)
     hear(ledger.takeChunks(), {
       down: (tick, node, reason) => events.push(`${tick} down ${node} ${reason}`),
       up: (tick, node) => events.push(`${tick} up ${node}`),

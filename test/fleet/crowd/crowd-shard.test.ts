@@ -13,7 +13,7 @@ async function readAfter({ quitTick, kind }: { quitTick?: number; kind?: string 
   const read: string[] = []
   const sender: Protocol<NodeState> = {
     ...(rumour as unknown as Protocol<NodeState>),
-    start: ({ place }) => ({ wakeTick: place === 0 ? 1 : NEVER, sendTick: 1 }),
+    start: ({ nodeIndex }) => ({ wakeTick: nodeIndex === 0 ? 1 : NEVER, sendTick: 1 }),
     onTick(state) {
       Object.assign(state, { wakeTick: NEVER, quitTick })
       return (['stream', 'datagram'] as const).map((transport) => ({

@@ -70,7 +70,7 @@ test('requesting a round again returns the same messages, sorted by sender', asy
 
 test('a worker computes the theoretical spread', async () => {
   const crowd = openCrowdHere(1)
-  expect(await crowd.reckon(9, { exchange: 'pull', fanout: 2 })).toEqual(spreadTheory(9, 'pull', 2))
+  expect(await crowd.computeTheory(9, { exchange: 'pull', fanout: 2 })).toEqual(spreadTheory(9, 'pull', 2))
   crowd.dispose()
 })
 

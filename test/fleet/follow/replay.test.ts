@@ -48,7 +48,7 @@ describe('a replayed run', () => {
       const frame = trace.firstFrame()
       const before = callBefore(trace, call, call.node)
       trace.seek(frame, before?.position ?? 0)
-      const met = replay.meet(call, (made, state, env) => {
+      const met = replay.visit(call, (made, state, env) => {
         const from = made.does === 'message' ? made.message.from : -1
         expect([env.self, env.tick, from]).toEqual([call.node, call.tick, call.from])
         if (state === null || call.kind === 'up') return
@@ -62,8 +62,8 @@ describe('a replayed run', () => {
 
   test('reports a call that never happens, and continues', () => {
     const never: CallName = { kind: 'deliver', node: 1, tick: 50, from: 2, seq: 9999 }
-    expect(replay.meet(never, () => expect.unreachable())).toBe(false)
-    expect(replay.meet(allCalls()[70] as Call, () => undefined)).toBe(true)
+    expect(replay.visit(never, () => expect.unreachable())).toBe(false)
+    expect(replay.visit(allCalls()[70] as Call, () => undefined)).toBe(true)
   })
 
   test('finds the next call that runs a line, or none within the limit', () => {
@@ -129,7 +129,9 @@ describe('a replay of a few calls', () => {
     const replay = createReplay(staged.scenario, staged.registry)
     const shown = (name: CallName) => {
       const seen: string[] = []
-      expect(replay.meet(name, ({ does }, _, { tick }) => seen.push(`${tick} ${does}`))).toBe(seen.length > 0)
+      expect(replay.visit(name, ({ does }, _, { tick }) => seen.push(`${tick} ${does}`))).toBe(
+        seen.length > 0,
+      )
       return seen
     }
     return { ...staged, replay, shown }
@@ -171,7 +173,7 @@ describe('a replay of a few calls', () => {
     expect(calls.at(-1)?.tick).toBe(9)
     const never = vi.fn(() => false)
     replay.find(named('wake', 0, 10), 11, never)
-    replay.meet(named('down', 0, 20), never)
+    replay.visit(named('down', 0, 20), never)
     replay.find(named('wake', 0, 160), 161, never)
     shown(named('wake', 0, 320))
     expect(never).not.toHaveBeenCalled()

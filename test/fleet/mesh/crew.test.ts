@@ -45,7 +45,7 @@ describe('a worker', () => {
     workers.terminate([1])
     expect(told()).toEqual([[hangUp(1)], [], [hangUp(1)]])
     expect(losses()).toEqual([[{ nodes: [2, 3], message: 'why' }]])
-    expect([workers.there(), dummies[1].isEnded, placement.nodesIn(1).size]).toEqual([[0, 2], true, 0])
+    expect([workers.running(), dummies[1].isEnded, placement.nodesIn(1).size]).toEqual([[0, 2], true, 0])
   })
 
   test('is still awaited after one node throws, and ends with its last node', async () => {
@@ -93,9 +93,9 @@ describe('a worker', () => {
   })
 
   test('that is lost while queued gets no request', () => {
-    const { dummies, ask, setPace } = open()
+    const { dummies, ask, setBackground } = open()
     const say = vi.fn()
-    setPace(true)
+    setBackground(true)
     void ask([0, 1, 2], say)
     dummies[2].throws('lost')
     dummies[0].says(DONE)
@@ -141,22 +141,22 @@ describe('the port of a new channel', () => {
 })
 
 test('blocks count once their window is over, and snapshots are taken once', () => {
-  const { dummies, answers } = open()
+  const { dummies, responses } = open()
   dummies[0].says(calling(1, false))
-  expect(answers.posted(1)).toBe(0)
-  answers.takeAccounts()
-  expect([0, 1, 2].map(answers.posted)).toEqual([0, 1, 0])
+  expect(responses.posted(1)).toBe(0)
+  responses.takeAccounts()
+  expect([0, 1, 2].map(responses.posted)).toEqual([0, 1, 0])
   const hosts = new Map([[1, {}]])
   dummies[0].says({ type: 'snapshots', hosts })
-  expect([answers.takeCopies(), answers.takeCopies()]).toEqual([hosts, new Map()])
+  expect([responses.takeCopies(), responses.takeCopies()]).toEqual([hosts, new Map()])
 })
 
 test('only the first block opens a channel, and each block counts once', () => {
-  const { dummies, answers, workers, told } = open()
+  const { dummies, responses, workers, told } = open()
   dummies[0].says(calling(1, false))
   dummies[2].says(calling(1), [{}])
-  workers.tell(1, [2, 0, 1, 5, 0])
+  workers.post(1, [2, 0, 1, 5, 0])
   expect(told()[1]).toEqual([[2, 0, 1, 5, 0, 2]])
-  for (let window = 0; window < 2; window++) answers.takeAccounts()
-  expect(answers.posted(1)).toBe(2)
+  for (let window = 0; window < 2; window++) responses.takeAccounts()
+  expect(responses.posted(1)).toBe(2)
 })

@@ -18,8 +18,8 @@ function dialled() {
 
 test('new ports travel once, with the next order to their target shard', () => {
   const { dials, posted } = dialled()
-  dials.tell(1, packWork(work))
-  dials.tell(1, packWork(work))
+  dials.post(1, packWork(work))
+  dials.post(1, packWork(work))
   expect(posted).toEqual([
     { shard: 1, work, callers: [8, 9], ends: [0, 1] },
     { shard: 1, work, callers: [], ends: [] },
@@ -28,7 +28,7 @@ test('new ports travel once, with the next order to their target shard', () => {
 
 test('all shards get their ports before one is told to end, so that they can reply', () => {
   const { dials, posted } = dialled()
-  dials.tell(8, { type: 'end', nodes: [8], peers: [1, 2] })
+  dials.post(8, { type: 'end', nodes: [8], peers: [1, 2] })
   dials.flush()
   expect(posted).toEqual([
     { shard: 1, type: 'dialled', callers: [8, 9], ends: [0, 1] },

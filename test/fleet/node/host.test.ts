@@ -45,7 +45,7 @@ describe('a host', () => {
     expect(other.host.snapshot()).toEqual(one.host.snapshot())
     expect(other.host.bodies()).toEqual([8, 6])
     expect(other.host.open({ from: 5, until: 10 })).toEqual(one.host.open({ from: 5, until: 10 }))
-    expect(other.calls.at(-1)).toMatchObject({ self: 1, postedAt: 2, seeds: [2] })
+    expect(other.calls.at(-1)).toMatchObject({ self: 1, advertisedNode: 2, seeds: [2] })
   })
 
   test.each([

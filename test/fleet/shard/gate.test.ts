@@ -6,7 +6,7 @@ type Letters = ReturnType<typeof createGate<string>>
 /** What was handed over, as soon as it was. */
 function heldBy(gate: Letters, expected: number, window: number): () => string | undefined {
   let held: string | undefined
-  gate.whenHolding(expected, window, (blocks) => {
+  gate.whenReceived(expected, window, (blocks) => {
     held = blocks.join('')
   })
   return () => held

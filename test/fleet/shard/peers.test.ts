@@ -54,7 +54,7 @@ test('a shard is drained when every connected peer has replied or ended', () => 
   const { peers, arrived, theirs } = open()
   const goOn = vi.fn()
   peers.post(2, block)
-  peers.whenHeard([1, 2, 3], goOn)
+  peers.whenDrained([1, 2, 3], goOn)
   theirs.says(ALL_CAME.question)
   theirs.says(ALL_CAME.answer)
   expect([theirs.told, goOn.mock.calls]).toEqual([[ALL_CAME.question, ALL_CAME.answer], []])

@@ -134,7 +134,7 @@ test('a large cluster reports its lost worker without raising a page error', asy
   started().onmessage({ data: { round: 3 } })
   expect([await told, started().heard]).toEqual([{ round: 3 }, [order]])
   const manner = { exchange: 'push', fanout: 1 } as const
-  const reckoned = crowd.reckon(9, manner)
+  const reckoned = crowd.computeTheory(9, manner)
   expect(started().heard.at(-1)).toEqual({ nodes: 9, manner })
   const preventDefault = vi.fn()
   started().onerror({ preventDefault })

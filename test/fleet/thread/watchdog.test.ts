@@ -39,7 +39,7 @@ describe('the watchdog', () => {
     const { bite, dog } = watch()
     vi.advanceTimersByTime(100_000)
     dog.feed()
-    dog.rest()
+    dog.stop()
     vi.advanceTimersByTime(100_000)
     expect([bite.mock.calls.length, vi.getTimerCount()]).toEqual([0, 0])
     dog.feed()
@@ -52,13 +52,13 @@ describe('pending requests', () => {
   const open = (gone: readonly number[] = []) => {
     const told: string[] = []
     const errands = createErrands({
-      patienceMs: 1000,
+      timeoutMs: 1000,
       isThere: (shard) => !gone.includes(shard),
-      silent(shards) {
+      onTimeout(shards) {
         told.push(`silent: ${shards}`)
         shards.forEach(errands.settle)
       },
-      over: () => told.push('over'),
+      onComplete: () => told.push('over'),
     })
     const ask = (atOnce: number) => errands.ask([0, 1, 2, 3], atOnce, (shard) => told.push(`ask ${shard}`))
     return { errands, told, ask }
@@ -67,14 +67,14 @@ describe('pending requests', () => {
   test('are sent with limited concurrency, the next after each response', async () => {
     const { errands, told, ask } = open([1])
     const asked = ask(2)
-    expect([errands.isUnderWay(), ...told]).toEqual([true, 'ask 0', 'ask 2'])
+    expect([errands.isPending(), ...told]).toEqual([true, 'ask 0', 'ask 2'])
     errands.settle(2)
     errands.settle(2)
     expect(told.slice(2)).toEqual(['ask 3'])
     errands.settle(0)
-    expect(errands.isUnderWay()).toBe(true)
+    expect(errands.isPending()).toBe(true)
     errands.settle(3)
-    expect([errands.isUnderWay(), ...told.slice(3)]).toEqual([false, 'over'])
+    expect([errands.isPending(), ...told.slice(3)]).toEqual([false, 'over'])
     await asked
     vi.advanceTimersByTime(100_000)
     expect(told).toHaveLength(4)
@@ -102,13 +102,13 @@ describe('pending requests', () => {
     const asked = ask(2)
     errands.fail(new Error('lost'))
     await expect(asked).rejects.toThrow('lost')
-    expect([errands.isUnderWay(), vi.getTimerCount()]).toEqual([false, 0])
+    expect([errands.isPending(), vi.getTimerCount()]).toEqual([false, 0])
   })
 
   test('resolve at once if there are no shards', async () => {
     const { told, ask, errands } = open([0, 1, 2, 3])
     await ask(2)
-    expect([errands.isUnderWay(), told, vi.getTimerCount()]).toEqual([false, [], 0])
+    expect([errands.isPending(), told, vi.getTimerCount()]).toEqual([false, [], 0])
   })
 })
 

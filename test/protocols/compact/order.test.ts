@@ -22,7 +22,7 @@ test.each([13, 1, 2, 3, 8, 21, 34])('an order of %i goes round by any stride tha
   for (let stride = 1; stride <= nodes; stride++) {
     const array = round(nodes, stride - 1, stride)
     if (new Set(array).size < nodes) continue
-    order.goRound(stride - 1, stride)
+    order.setStrided(stride - 1, stride)
     expect(answersOf(order, nodes)).toBe(answersOf(array, nodes))
   }
 })
@@ -40,7 +40,7 @@ test.each(upTo(8))('the orders of neighbours are arrays of their own (seed %i)',
     const what = below(6)
     if (what === 0) {
       const [first, stride] = [below(nodes), 1 + below(nodes - 1)]
-      order.goRound(first, stride)
+      order.setStrided(first, stride)
       array.splice(0, nodes, ...round(nodes, first, stride))
     } else if (what === 1 && missing[0] !== undefined)
       expect(order.push(missing[0])).toBe(array.push(missing[0]))
@@ -56,7 +56,7 @@ test.each(upTo(8))('the orders of neighbours are arrays of their own (seed %i)',
 
 test('one member can replace another in a strided order', () => {
   const order = createOrders(4, { row: 1 })
-  order.goRound(0, 1)
+  order.setStrided(0, 1)
   order.splice(0, 1)
   order.splice(1, 1, 0)
   expect([...order]).toEqual([1, 0, 3])

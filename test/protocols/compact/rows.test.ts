@@ -51,33 +51,33 @@ test('a cleared row releases all its ids', () => {
 
 describe('interned tuples', () => {
   test('lose their ids when unused, so that ids do not run out', () => {
-    const { likeBut, use, numberOf } = createCombinations([0, 0])
-    const kept = likeBut(0, 1, 7)
+    const { withField, use, numberOf } = createCombinations([0, 0])
+    const kept = withField(0, 1, 7)
     use(kept, 1)
-    const isLost = (_: unknown, value: number): boolean => numberOf(likeBut(0, 0, value), 0) !== value
+    const isLost = (_: unknown, value: number): boolean => numberOf(withField(0, 0, value), 0) !== value
     expect(Array.from({ length: 70_000 }, isLost)).not.toContain(true)
     expect([numberOf(kept, 0), numberOf(kept, 1)]).toEqual([0, 7])
-    expect(likeBut(0, 1, 7)).toBe(kept)
+    expect(withField(0, 1, 7)).toBe(kept)
   })
 
   test('are not found under an id that they have lost', () => {
-    const { likeBut, use, numberOf } = createCombinations([0, 0])
-    for (let value = 1; value < 65_534; value++) likeBut(0, 0, value)
-    likeBut(0, 1, 7)
-    likeBut(0, 0, 65_534)
+    const { withField, use, numberOf } = createCombinations([0, 0])
+    for (let value = 1; value < 65_534; value++) withField(0, 0, value)
+    withField(0, 1, 7)
+    withField(0, 0, 65_534)
     // There is no name left now, so that all lose theirs.
-    likeBut(0, 0, 65_535)
-    const again = likeBut(0, 1, 7)
+    withField(0, 0, 65_535)
+    const again = withField(0, 1, 7)
     use(again, 1)
-    likeBut(0, 0, 65_536)
+    withField(0, 0, 65_536)
     expect([numberOf(again, 0), numberOf(again, 1)]).toEqual([0, 7])
   })
 
   test('are rejected when all ids are in use', () => {
-    const { likeBut, use } = createCombinations([0])
+    const { withField, use } = createCombinations([0])
     use(0, 1)
     expect(() => {
-      for (let value = 1; value < 70_000; value++) use(likeBut(0, 0, value), 1)
+      for (let value = 1; value < 70_000; value++) use(withField(0, 0, value), 1)
     }).toThrow(RangeError)
   })
 })
@@ -85,7 +85,7 @@ describe('interned tuples', () => {
 test('a compact order behaves like an array', () => {
   const dice = openDice(2, 0, 0, 'order')
   const order = createOrders(MEMBERS, { row: 4 })
-  order.goRound(3, 5)
+  order.setStrided(3, 5)
   const array = Array.from({ length: MEMBERS }, (_, place) => (3 + 5 * place) % MEMBERS)
   expect([[...order], order.indexOf(8), order.at(MEMBERS)]).toEqual([array, 1, undefined])
   for (let step = 0; step < STEPS; step++) {
@@ -107,7 +107,7 @@ test('a compact order behaves like an array', () => {
 
 test('a strided order skips removed members', () => {
   const order = createOrders(64, { row: 7 })
-  order.goRound(5, 27)
+  order.setStrided(5, 27)
   const array = Array.from({ length: 64 }, (_, place) => (5 + 27 * place) % 64)
   const dice = openDice(3, 0, 0, 'order')
   while (array.length > 0) {

@@ -10,11 +10,11 @@ import {
   type Suspicions,
 } from '../../../src/protocols/swim/suspicion.ts'
 
-const PATIENCE = { confirmations: 2, leastMs: 1000, mostMs: 6000 }
+const PATIENCE = { confirmations: 2, minMs: 1000, maxMs: 6000 }
 
 const suspicionOf = (member: number, ...accusers: number[]): Suspicion => ({
   member,
-  patience: PATIENCE,
+  bounds: PATIENCE,
   startTick: member,
   deadlineTick: 100 - member - 10 * accusers.length,
   accusers,
@@ -36,7 +36,7 @@ test('suspicions are unaffected as others end and begin', () => {
   expect(suspicions.get(2)).toBeUndefined()
   expect(suspicions.firstDeadline()).toBe(77)
   expect(suspicions.dueAt(85)).toEqual([3, 5, 6, 7, 8, 9])
-  expect([suspicions.hears(3, 7), suspicions.hears(3, 8)]).toEqual([false, true])
+  expect([suspicions.acceptsAccuser(3, 7), suspicions.acceptsAccuser(3, 8)]).toEqual([false, true])
 })
 
 const MEMBERS = [...Array(9).keys()]
@@ -59,12 +59,12 @@ test.each([...Array(12).keys()])('suspicions in columns answer as a map does (se
   for (let step = 0; step < 200; step++) {
     const [member, accuser, deadlineTick] = [below(MEMBERS.length), below(4), below(12)]
     const old = map.get(member)
-    if (old) expect(packed.hears(member, accuser)).toBe(isNews(old, accuser))
+    if (old) expect(packed.acceptsAccuser(member, accuser)).toBe(isNews(old, accuser))
     // They come and go in waves, so that at times nobody is suspected.
     if (below(8) < (step % 70 < 45 ? 2 : 8)) expect(packed.delete(member)).toBe(map.delete(member))
     else if (old === undefined || isNews(old, accuser)) {
-      const { patience = kinds[below(3)] ?? PATIENCE, startTick = step, accusers = [] } = old ?? {}
-      const next = { member, patience, startTick, deadlineTick, accusers: [...accusers, accuser] }
+      const { bounds = kinds[below(3)] ?? PATIENCE, startTick = step, accusers = [] } = old ?? {}
+      const next = { member, bounds, startTick, deadlineTick, accusers: [...accusers, accuser] }
       for (const one of [packed, map]) one.set(member, next)
     }
     if (below(3) === 0) expect(answersOf(packed, deadlineTick)).toBe(answersOf(map, deadlineTick))

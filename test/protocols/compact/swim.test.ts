@@ -60,7 +60,7 @@ function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_P
   let state = protocol.start(env)
   const seen: unknown[] = []
   const look = (sent: unknown): void => {
-    protocol.start({ ...env, self: 4, place: 4, postedAt: 4 })
+    protocol.start({ ...env, self: 4, nodeIndex: 4, advertisedNode: 4 })
     const glance = protocol.glance?.(state, 3, env) ?? glanceIn(protocol.members(state, env), 3)
     seen.push([sent, glance, state.wakeTick, state.sendTick, state.quitTick])
   }

@@ -26,6 +26,6 @@ test.each([[[]], [[2]]])('an order in little room becomes what an array does (ab
 })
 
 test('a converged start excludes late, absent and conflicting processes', () => {
-  const ways = [{}, { tick: 1 }, { absent: new Set([0]) }, { self: 1 }, { postedAt: 1 }]
+  const ways = [{}, { tick: 1 }, { absent: new Set([0]) }, { self: 1 }, { advertisedNode: 1 }]
   expect(ways.map((way) => begin(freshState(env), { ...env, ...way }).order.length)).toEqual([6, 1, 1, 1, 1])
 })

@@ -19,8 +19,8 @@ function member(dialect: 'memberlist' | 'serf' = 'serf'): Member {
 }
 const dismiss = (one: Member, other: number) => swim.onRemove?.(one.state, other, one.env)
 const said = ({ state }: Member) =>
-  state.queue.news.map(({ word, member, incarnation }) => [word, member, incarnation])
-const isDismissed = ({ state }: Member, other: number) => state.dismissed[other] === 1
+  state.queue.updates.map(({ word, member, incarnation }) => [word, member, incarnation])
+const isDismissed = ({ state }: Member, other: number) => state.leaveIntents[other] === 1
 
 describe('a node that receives a leave intent', () => {
   test('removes a failed member and rebroadcasts the intent once', () => {

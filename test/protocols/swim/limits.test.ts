@@ -13,8 +13,8 @@ const lifeguard = memberOf({ nodes: 1, params: { dynamicSuspicion: true, awarene
 describe('memberlist on a LAN', () => {
   test('has the suspicion timeouts that its comments give', () => {
     const found = [3, 4, 10, 32, 100, 1000, 10_000].map((n) => {
-      const { confirmations, leastMs, mostMs } = patienceAmong(n, lan)
-      return [n, confirmations, leastMs, mostMs]
+      const { confirmations, minMs, maxMs } = patienceAmong(n, lan)
+      return [n, confirmations, minMs, maxMs]
     })
     expect(found).toEqual([
       [3, 0, 4000, 24_000],
@@ -62,19 +62,19 @@ describe('memberlist on a LAN', () => {
 
 describe('the papers', () => {
   test('use 3 ⌈log(n + 1)⌉ for the suspicion timeout and the retransmit limit', () => {
-    const among = [2, 7, 8, 19, 20, 32].map((n) => patienceAmong(n, paper).leastMs / 1000)
+    const among = [2, 7, 8, 19, 20, 32].map((n) => patienceAmong(n, paper).minMs / 1000)
     expect(among).toEqual([6, 9, 9, 9, 12, 12])
     expect([2, 7, 8, 19, 20, 32].map((n) => retransmitLimit(3, n, paper))).toEqual(among)
     expect(patienceAmong(32, paper).confirmations).toBe(0)
   })
 
   test('shorten a suspicion with each confirmation, from 30 s to 5 s', () => {
-    const patience = { confirmations: 3, leastMs: 5000, mostMs: 30_000 }
+    const patience = { confirmations: 3, minMs: 5000, maxMs: 30_000 }
     expect([0, 1, 2, 3, 4].map((c) => Math.round(timeoutMs(patience, c) / 10) / 100)).toEqual([
       30, 17.5, 10.19, 5, 5,
     ])
     expect(timeoutMs(patience, 2), 'in whole ms, rounded down').toBe(10_187)
-    expect(patienceAmong(32, lifeguard)).toEqual({ confirmations: 3, leastMs: 12_000, mostMs: 72_000 })
+    expect(patienceAmong(32, lifeguard)).toEqual({ confirmations: 3, minMs: 12_000, maxMs: 72_000 })
     expect(patienceAmong(4, lifeguard).confirmations).toBe(0)
   })
 

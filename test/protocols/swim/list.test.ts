@@ -14,7 +14,7 @@ function changedMember() {
   note(state, 1, SUSPECTED, 2, env)
   note(state, 2, BURIED, 3, env)
   note(state, 4, GONE, 4, env)
-  state.dismissed[4] = 1
+  state.leaveIntents[4] = 1
   const order = createOrders(7, { row: 0 })
   order.splice(0, 0, ...state.order)
   const knowing: SwimState = { ...state, order, changed: () => [2, 6, 1, 4] }

@@ -16,7 +16,7 @@ function hearer(params: Partial<SwimSettings>) {
 test('a member refutes an alive at its own incarnation only if the metadata differs', () => {
   const { state, hears } = hearer({ dialect: 'memberlist' })
   hears(aliveOf(0, 1, 0, 0))
-  expect([state.incarnations[0], state.queue.news]).toEqual([1, []])
+  expect([state.incarnations[0], state.queue.updates]).toEqual([1, []])
   hears(aliveOf(0, 1, 0, 9))
   expect([state.incarnations[0], state.metas[0]]).toEqual([2, 0])
   hears(aliveOf(0, 5, 0, 9))
@@ -58,7 +58,7 @@ test('in the paper a confirm at an old incarnation is rebroadcast at the stored 
     hears(aliveOf(member, 2, 0, 0))
     hears(accusationOf('dead', member, member, 4))
   }
-  expect(state.queue.news.map(({ incarnation }) => incarnation)).toEqual([2, 2, 3])
+  expect(state.queue.updates.map(({ incarnation }) => incarnation)).toEqual([2, 2, 3])
 })
 
 test('in the paper a suspicion at a newer incarnation starts without confirmations', () => {

@@ -99,7 +99,7 @@ describe('a probe', () => {
     one.beginPeriod()
     one.advance(1000)
     expect(one.state.statuses[1]).toBe(BURIED)
-    expect(one.state.queue.news.map(({ word }) => word)).toEqual(['dead'])
+    expect(one.state.queue.updates.map(({ word }) => word)).toEqual(['dead'])
   })
 
   test('still targets suspects, and notifies them with the buddy system', () => {

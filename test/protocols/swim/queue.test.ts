@@ -25,7 +25,7 @@ describe('the broadcast queue', () => {
     expect(take(queue, roomy)).toEqual([])
     const once = queueOf([1, 10])
     expect(take(once, { ...roomy, transmits: 0 })).toEqual(['1/10'])
-    expect(once.news).toEqual([])
+    expect(once.updates).toEqual([])
   })
 
   test('fills a message up to its byte and count limits, and keeps the rest', () => {
@@ -45,7 +45,7 @@ describe('the broadcast queue', () => {
 
   test('drops the lowest-priority updates when it overflows', () => {
     const much = queueOf(...Array.from({ length: 1025 }, (_, subject) => [subject, 10] as const))
-    expect(much.news.length).toBe(768)
+    expect(much.updates.length).toBe(768)
     expect(take(much, { ...roomy, count: 1 })).toEqual(['1024/10'])
     expect(much.subjects.includes(0)).toBe(false)
   })
@@ -87,7 +87,7 @@ test.each([...Array(12).keys()])(
 )
 
 test('a queue of 1024 updates drops nothing', () => {
-  expect(queueOf(...Array.from({ length: 1024 }, (_, subject) => [subject, 10] as const)).news).toHaveLength(
-    1024,
-  )
+  expect(
+    queueOf(...Array.from({ length: 1024 }, (_, subject) => [subject, 10] as const)).updates,
+  ).toHaveLength(1024)
 })

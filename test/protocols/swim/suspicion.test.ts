@@ -3,7 +3,7 @@ import { createSuspicions } from '../../../src/protocols/compact/suspicions.ts'
 import { hearAccuser, type Suspicion, suspicionOf, timeoutMs } from '../../../src/protocols/swim/suspicion.ts'
 import { memberOf } from '../../support/member.ts'
 
-const PATIENCE = { confirmations: 1, leastMs: 100, mostMs: 600 }
+const PATIENCE = { confirmations: 1, minMs: 100, maxMs: 600 }
 
 test('a single expected confirmation brings the timeout to its minimum', () => {
   expect([0, 1].map((confirmed) => timeoutMs(PATIENCE, confirmed))).toEqual([600, 100])

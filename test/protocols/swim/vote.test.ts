@@ -18,7 +18,7 @@ test.each([
   const { state, settings, env } = member
   knows(member, 1, 1, BURIED)
   for (const tick of [0, 5]) callVote(state, settings, { ...env, tick })
-  expect([state.vote?.endTick, state.queue.news]).toEqual([endTick, [questionOf(0, 0, 0, 0)]])
+  expect([state.vote?.endTick, state.queue.updates]).toEqual([endTick, [questionOf(0, 0, 0, 0)]])
 })
 
 test.each([
@@ -56,5 +56,5 @@ test('queries, leave intents and membership updates do not replace each other in
     forceLeave(state, other, settings, env)
     answerVote(state, questionOf(1, 0, other, 0), settings, env)
   }
-  expect(state.queue.news).toHaveLength(9)
+  expect(state.queue.updates).toHaveLength(9)
 })

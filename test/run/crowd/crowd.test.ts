@@ -24,7 +24,7 @@ function open(live = 1) {
           answer = resolve
         })
       },
-      async reckon(nodes, manner) {
+      async computeTheory(nodes, manner) {
         reckoned.push([nodes, manner])
         return THEORY
       },
@@ -77,7 +77,7 @@ test('an action on a large cluster takes effect after the running round', async 
   await answers()
   crowd.pause()
   crowd.step()
-  crowd.strike({ kind: 'kill', node: 4 })
+  crowd.inject({ kind: 'kill', node: 4 })
   await answers()
   crowd.pause()
   crowd.step()
@@ -96,12 +96,12 @@ test('an action before the new focus member’s sample arrives applies, and the 
   const { crowd, orders, answers, state } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   await answers()
-  crowd.look(2)
-  expect(crowd.strike({ kind: 'kill', node: 2 })?.ok).toBe(true)
-  expect(state()).toMatchObject({ columns: [], left: { member: 4, round: 0 } })
+  crowd.setFocus(2)
+  expect(crowd.inject({ kind: 'kill', node: 2 })?.ok).toBe(true)
+  expect(state()).toMatchObject({ samples: [], left: { member: 4, round: 0 } })
   await answers()
   expect(orders.at(-1)?.scenario.actions).toEqual([{ at: 0, kind: 'kill', node: 2 }])
-  expect(state()).toMatchObject({ columns: [{ member: 2, round: 0 }], shown: 0, playing: true })
+  expect(state()).toMatchObject({ samples: [{ member: 2, round: 0 }], shown: 0, playing: true })
 })
 
 test('a slow round is reported as still running', async () => {
@@ -114,7 +114,7 @@ test('a slow round is reported as still running', async () => {
   expect(state()?.slowRound).toBe(1)
   await answers()
   expect(state()?.slowRound).toBe(null)
-  crowd.look(5)
+  crowd.setFocus(5)
   vi.advanceTimersByTime(2000)
   expect(state()?.slowRound, 'no new round is run for another member').toBe(null)
 })
@@ -138,16 +138,16 @@ test('changing the focus of a paused cluster samples it at once and then backfil
     crowd.step()
     await answers()
   }
-  crowd.look(2)
+  crowd.setFocus(2)
   expect(orders.at(-1)).toMatchObject({ rounds: 4, member: 2 })
   await answers()
-  expect(state()).toMatchObject({ columns: [{ member: 2, round: 4 }], shown: 0, marks: [0, 4] })
+  expect(state()).toMatchObject({ samples: [{ member: 2, round: 4 }], shown: 0, marks: [0, 4] })
   expect(countWorkers()).toBe(2)
   for (const rounds of [0, 1, 2, 3]) {
     expect(orders.at(-1)).toMatchObject({ rounds, member: 2 })
     await answers()
   }
-  expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4])
+  expect(state()?.samples.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4])
   expect(state()).toMatchObject({ shown: 4, past: null, isNext: false })
 })
 
@@ -166,7 +166,7 @@ test('marks stay sorted while the cluster is catching up', async () => {
   const { crowd, answers, state } = open()
   crowd.open({ scenario: scenarioOf({ nodes: 8 }), member: 5, close: null, marks: [0, 2, 9] }, 3, null)
   await answers()
-  crowd.look(2)
+  crowd.setFocus(2)
   expect(state()?.marks).toEqual([0, 2, 3, 9])
   await answers()
   crowd.follow()
@@ -175,24 +175,24 @@ test('marks stay sorted while the cluster is catching up', async () => {
 
 test('a fault that the fast engine does not support restarts the cluster', async () => {
   const { crowd, orders, answers, state, countWorkers } = await openStill()
-  expect(crowd.strike({ kind: 'offset', node: 3 })?.ok).toBe(true)
+  expect(crowd.inject({ kind: 'offset', node: 3 })?.ok).toBe(true)
   crowd.pause()
   expect(countWorkers()).toBe(2)
   expect(orders.at(-1)).toMatchObject({ rounds: 1, scenario: { actions: [{ at: 0, kind: 'offset' }] } })
   await answers()
-  expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1])
+  expect(state()?.samples.map(({ round }) => round)).toEqual([0, 1])
 })
 
 test('acting now keeps actions that are still to come, and drops later ones already shown', async () => {
   const { crowd, answers, state } = await openStill()
-  crowd.strike({ kind: 'heal' }, 90)
+  crowd.inject({ kind: 'heal' }, 90)
   crowd.pause()
   await answers()
-  crowd.strike({ kind: 'kill', node: 1 })
+  crowd.inject({ kind: 'kill', node: 1 })
   crowd.pause()
   await answers()
   crowd.show(0)
-  crowd.strike({ kind: 'kill', node: 2 })
+  crowd.inject({ kind: 'kill', node: 2 })
   expect(state()?.scenario.actions).toMatchObject([{ at: 0, node: 2 }, { at: 90 }])
 })
 
@@ -200,12 +200,12 @@ test('the belief matrix of a paused cluster is sampled at once, or after the pen
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   crowd.pause()
-  crowd.survey({ row: 1, column: 0 })
+  crowd.selectBlock({ row: 1, column: 0 })
   expect(orders.at(-1)).toMatchObject({ rounds: 0, block: null })
   await answers()
   expect(orders.at(-1)).toMatchObject({ rounds: 0, block: { row: 1, column: 0 } })
   await answers()
-  crowd.survey({ row: 2, column: 2 })
+  crowd.selectBlock({ row: 2, column: 2 })
   expect(orders.at(-1)).toMatchObject({ rounds: 0, block: { row: 2, column: 2 } })
   expect(orders).toHaveLength(3)
 })
@@ -214,7 +214,7 @@ test('a node selected during a pending request gets its list afterwards', async 
   const { crowd, orders, answers } = open()
   crowd.begin(scenarioOf({ nodes: 8 }), null)
   crowd.pause()
-  crowd.approach(3)
+  crowd.selectNode(3)
   await answers()
   expect(orders.at(-1)).toMatchObject({ rounds: 0, close: 3 })
 })
@@ -241,11 +241,11 @@ test('acting in the past replays the cluster to that point and continues', async
   }
   crowd.show(7)
   expect(state()).toMatchObject({ shown: 7, playing: false })
-  crowd.strike({ kind: 'kill', node: 4 })
+  crowd.inject({ kind: 'kill', node: 4 })
   crowd.pause()
   expect(countWorkers()).toBe(2)
   expect(state()).toMatchObject({ awaited: { round: 0, until: 7 } })
-  expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6, 7])
+  expect(state()?.samples.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6, 7])
   for (const rounds of [5, 7, 8]) {
     expect(orders.at(-1)).toMatchObject({
       rounds,
@@ -254,7 +254,7 @@ test('acting in the past replays the cluster to that point and continues', async
     await answers()
   }
   expect(state()).toMatchObject({ awaited: null, shown: 8 })
-  expect(state()?.columns.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8])
+  expect(state()?.samples.map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8])
 })
 
 test('a playing cluster keeps the requested speed, however long each round takes', async () => {
@@ -325,13 +325,13 @@ test.each([
   const { crowd, orders, answers, state } = await openStill(9)
   crowd.step()
   await answers()
-  expect(crowd.strike(deed)?.ok).toBe(true)
+  expect(crowd.inject(deed)?.ok).toBe(true)
   expect(orders.at(-1)?.scenario.actions).toMatchObject([{ at: 10, ...deed }])
   expect(state()).toMatchObject({ awaited: null, playing: false })
   await answers()
   expect(state(), 'one round later it is seen').toMatchObject({ shown: 2 })
   crowd.play()
-  expect(crowd.strike(deed)?.ok).toBe(true)
+  expect(crowd.inject(deed)?.ok).toBe(true)
   expect(state()).toMatchObject({ playing: true })
 })
 
@@ -344,7 +344,7 @@ test('two actions at the same past moment both apply', async () => {
     crowd.step()
   }
   await answers()
-  for (const node of [3, 4]) expect(crowd.strike({ kind: 'kill', node }, 20)?.ok).toBe(true)
+  for (const node of [3, 4]) expect(crowd.inject({ kind: 'kill', node }, 20)?.ok).toBe(true)
   await answers()
   expect(orders.at(-1)?.rounds).toBe(3)
   expect(orders.at(-1)?.scenario.actions).toMatchObject([
@@ -355,19 +355,19 @@ test('two actions at the same past moment both apply', async () => {
 
 test('a large cluster rejects an invalid action with the reason', async () => {
   const { crowd, orders } = await openStill()
-  expect(crowd.strike({ kind: 'kill', node: 8 })).toMatchObject({ ok: false })
+  expect(crowd.inject({ kind: 'kill', node: 8 })).toMatchObject({ ok: false })
   expect(orders).toHaveLength(1)
 })
 
 test('commands without a cluster do nothing, and a rumour focuses on member 0', () => {
   const { crowd, orders, state } = open()
-  expect(crowd.strike({ kind: 'heal' })).toBe(null)
+  expect(crowd.inject({ kind: 'heal' })).toBe(null)
   crowd.step()
   crowd.play()
   expect([state(), orders]).toEqual([null, []])
   crowd.begin(scenarioOf({ nodes: 9, protocol: 'rumour' }), null)
   expect(state()).toMatchObject({ member: 0, shown: -1, marks: [0] })
-  expect(crowd.strike({ kind: 'heal' })).toBe(null)
+  expect(crowd.inject({ kind: 'heal' })).toBe(null)
   expect(orders).toHaveLength(1)
 })
 
@@ -397,8 +397,8 @@ test('a large cluster keeps the last 1200 round samples', async () => {
     await answers()
     crowd.step()
   }
-  expect(state()?.columns).toHaveLength(1200)
-  expect(state()?.columns[0]?.round).toBe(1)
+  expect(state()?.samples).toHaveLength(1200)
+  expect(state()?.samples[0]?.round).toBe(1)
   expect(state()?.shown).toBe(1199)
 })
 
@@ -411,7 +411,7 @@ test('an earlier round stays shown when the oldest sample is dropped', async () 
   crowd.step()
   crowd.show(5)
   await answers()
-  expect([state()?.columns.length, state()?.columns[state()?.shown ?? 0]?.round]).toEqual([1200, 5])
+  expect([state()?.samples.length, state()?.samples[state()?.shown ?? 0]?.round]).toEqual([1200, 5])
 })
 
 test('an action before all stored samples cancels the backfill', async () => {
@@ -420,19 +420,19 @@ test('an action before all stored samples cancels the backfill', async () => {
     crowd.step()
     await answers()
   }
-  crowd.look(5)
+  crowd.setFocus(5)
   await answers()
-  expect([state()?.columns.map(({ round }) => round), countWorkers() - countDisposed()]).toEqual([[3], 2])
-  crowd.strike({ kind: 'kill', node: 4 }, 10)
-  expect([state()?.columns, countWorkers() - countDisposed()]).toEqual([[], 1])
+  expect([state()?.samples.map(({ round }) => round), countWorkers() - countDisposed()]).toEqual([[3], 2])
+  crowd.inject({ kind: 'kill', node: 4 }, 10)
+  expect([state()?.samples, countWorkers() - countDisposed()]).toEqual([[], 1])
 })
 
 test('refocusing on the same member during its pending request still shows it', async () => {
   const { crowd, answers, state } = await openStill()
-  crowd.approach(1)
-  crowd.look(state()?.member ?? 0)
+  crowd.selectNode(1)
+  crowd.setFocus(state()?.member ?? 0)
   await answers()
-  expect(state()).toMatchObject({ columns: [{ round: 0 }], shown: 0 })
+  expect(state()).toMatchObject({ samples: [{ round: 0 }], shown: 0 })
 })
 
 test('a large cluster starts in real time: four rounds per second', async () => {
@@ -453,25 +453,25 @@ test.each([{ shard: 0, shards: 2 }, { fits: 4 }])(
       const { crowd, tell, answers, state, countWorkers } = await openStill()
       crowd.step()
       await tell(end)
-      if (acts) crowd.strike({ kind: 'kill', node: 1 })
-      else crowd.look(1)
+      if (acts) crowd.inject({ kind: 'kill', node: 1 })
+      else crowd.setFocus(1)
       await answers()
       expect([countWorkers(), state()?.lost, state()?.fits]).toEqual([2, null, null])
-      expect(state()?.columns.at(-1)).toMatchObject(acts ? { round: 1 } : { round: 0, member: 1 })
+      expect(state()?.samples.at(-1)).toMatchObject(acts ? { round: 1 } : { round: 0, member: 1 })
     }
   },
 )
 
 test('a new sample of the last round replaces it, unless it is of another member', async () => {
   const { crowd, tell, state } = await openStill()
-  const seen = state()?.columns[0] as Column
+  const seen = state()?.samples[0] as Column
   for (const [close, member] of [
     [2, seen.member],
     [3, seen.member + 1],
   ] as const) {
-    crowd.approach(close)
+    crowd.selectNode(close)
     await tell({ ...seen, close, member })
-    expect(state()?.columns.map((column) => column.close)).toEqual([2])
+    expect(state()?.samples.map((column) => column.close)).toEqual([2])
   }
 })
 
@@ -482,9 +482,9 @@ test('no action lands in a round that a catching-up worker is about to pass', as
     await answers()
   }
   crowd.show(2)
-  crowd.strike({ kind: 'kill', node: 1 }, 70)
-  crowd.look(4)
-  crowd.strike({ kind: 'kill', node: 2 })
+  crowd.inject({ kind: 'kill', node: 1 }, 70)
+  crowd.setFocus(4)
+  crowd.inject({ kind: 'kill', node: 2 })
   expect(orders.at(-1)?.rounds).toBe(5)
   expect(state()?.scenario.actions).toContainEqual({ at: 50, kind: 'kill', node: 2 })
 })

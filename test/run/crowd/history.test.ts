@@ -13,37 +13,37 @@ async function open() {
   const state = () => crowd.get().state
   const comesTo = (round: number) =>
     expect
-      .poll(() => [state()?.columns.at(-1)?.round, state()?.awaited], { interval: 2 })
+      .poll(() => [state()?.samples.at(-1)?.round, state()?.awaited], { interval: 2 })
       .toEqual([round, null])
   crowd.open({ scenario, member: 3, close: null, marks: [0] }, 9, null)
   await comesTo(9)
-  return { crowd, state, comesTo, seen: state()?.columns }
+  return { crowd, state, comesTo, seen: state()?.samples }
 }
 
 test('undoing an action in the past restores the old run at once, and it continues', async () => {
   const { crowd, state, comesTo, seen } = await open()
   crowd.show(2)
-  crowd.strike({ kind: 'kill', node: 5 })
+  crowd.inject({ kind: 'kill', node: 5 })
   await comesTo(3)
   expect(state()?.scenario.actions).not.toContainEqual(KILL)
   crowd.undo()
-  expect(state()).toMatchObject({ scenario, columns: seen, shown: 9, history: [], playing: false })
+  expect(state()).toMatchObject({ scenario, samples: seen, shown: 9, history: [], playing: false })
   crowd.step()
   await comesTo(10)
-  expect([...(state()?.columns.at(-1)?.up ?? [])]).toEqual([1, 1, 1, 0, 1, 1, 1, 1])
+  expect([...(state()?.samples.at(-1)?.up ?? [])]).toEqual([1, 1, 1, 0, 1, 1, 1, 1])
 })
 
 test('actions are undone in order, and an older run is replayed identically', async () => {
   const { crowd, state, comesTo, seen } = await open()
   for (const node of [4, 5]) {
-    crowd.strike({ kind: 'kill', node })
+    crowd.inject({ kind: 'kill', node })
     await comesTo(6 + node)
   }
-  expect(state()?.history.map(({ columns }) => columns.length)).toEqual([0, 11])
+  expect(state()?.history.map(({ samples }) => samples.length)).toEqual([0, 11])
   crowd.undo()
   crowd.undo()
   await comesTo(9)
-  expect(state()).toMatchObject({ scenario, columns: seen })
+  expect(state()).toMatchObject({ scenario, samples: seen })
   crowd.undo()
   expect(state()?.scenario).toBe(scenario)
 })
@@ -63,30 +63,30 @@ test('a restart keeps the previous cluster in the history, unless it is the same
 
 test('redo works until another action', async () => {
   const { crowd, state, comesTo } = await open()
-  crowd.strike({ kind: 'kill', node: 5 })
+  crowd.inject({ kind: 'kill', node: 5 })
   await comesTo(10)
-  const { scenario: struck, columns } = state() ?? {}
+  const { scenario: struck, samples } = state() ?? {}
   crowd.undo()
   crowd.redo()
-  expect(state()).toMatchObject({ scenario: struck, columns, undone: [], history: [{ round: 9 }] })
+  expect(state()).toMatchObject({ scenario: struck, samples, undone: [], history: [{ round: 9 }] })
   crowd.undo()
-  crowd.strike({ kind: 'kill', node: 6 })
+  crowd.inject({ kind: 'kill', node: 6 })
   expect(state()?.undone).toEqual([])
 })
 
 test('an action right after undo applies in the shown round and is visible in the next', async () => {
   const { crowd, state, comesTo } = await open()
-  crowd.strike({ kind: 'kill', node: 5 })
+  crowd.inject({ kind: 'kill', node: 5 })
   await comesTo(10)
   crowd.undo()
-  crowd.strike({ kind: 'restart', node: 3 })
+  crowd.inject({ kind: 'restart', node: 3 })
   await comesTo(10)
   expect(state()?.scenario.actions.at(-1)).toMatchObject({ at: 90, kind: 'restart' })
-  expect([...(state()?.columns.at(-1)?.up ?? [])]).toEqual([1, 1, 1, 1, 1, 1, 1, 1])
+  expect([...(state()?.samples.at(-1)?.up ?? [])]).toEqual([1, 1, 1, 1, 1, 1, 1, 1])
 })
 
 test('the history is bounded', async () => {
   const { crowd, state } = await open()
-  for (let i = 0; i <= MOST_LEFT; i++) crowd.strike({ kind: 'restart', node: 1 })
+  for (let i = 0; i <= MOST_LEFT; i++) crowd.inject({ kind: 'restart', node: 1 })
   expect(state()?.history).toHaveLength(MOST_LEFT)
 })

@@ -54,7 +54,7 @@ function openWorkers() {
           })
         })
       },
-      reckon: async () => null,
+      computeTheory: async () => null,
       dispose() {
         isOver = true
         alive--
@@ -75,8 +75,8 @@ const wishes: fc.Arbitrary<Wish> = fc.oneof(
     (crowd) => crowd.follow(),
     (crowd) => crowd.undo(),
     (crowd) => crowd.redo(),
-    (crowd) => crowd.approach(null),
-    (crowd) => crowd.survey(null),
+    (crowd) => crowd.selectNode(null),
+    (crowd) => crowd.selectBlock(null),
   ),
   round.map(
     (place): Wish =>
@@ -86,27 +86,27 @@ const wishes: fc.Arbitrary<Wish> = fc.oneof(
   node.map(
     (member): Wish =>
       (crowd) =>
-        crowd.look(member),
+        crowd.setFocus(member),
   ),
   node.map(
     (close): Wish =>
       (crowd) =>
-        crowd.approach(close),
+        crowd.selectNode(close),
   ),
   node.map(
     (row): Wish =>
       (crowd) =>
-        crowd.survey({ row, column: 0 }),
+        crowd.selectBlock({ row, column: 0 }),
   ),
   node.map(
     (victim): Wish =>
       (crowd) =>
-        crowd.strike({ kind: 'kill', node: victim }),
+        crowd.inject({ kind: 'kill', node: victim }),
   ),
   fc.tuple(node, round).map(
     ([victim, at]): Wish =>
       (crowd) =>
-        crowd.strike({ kind: 'restart', node: victim }, at * TICKS),
+        crowd.inject({ kind: 'restart', node: victim }, at * TICKS),
   ),
 )
 
@@ -138,22 +138,22 @@ test(
         while (waiting.length > 0) await answer()
         const { state } = crowd.get()
         if (state === null) throw new Error('there is no crowd')
-        const { columns, shown, marks } = state
-        const last = columns.at(-1)?.round ?? -1
-        expect(columns.map((column) => column.round)).toEqual(Array.from({ length: last + 1 }, (_, at) => at))
-        expect(columns.map(({ stamps }) => stamps)).toEqual(
-          columns.map((column) => pastOf(state.scenario, column.round)),
+        const { samples, shown, marks } = state
+        const last = samples.at(-1)?.round ?? -1
+        expect(samples.map((column) => column.round)).toEqual(Array.from({ length: last + 1 }, (_, at) => at))
+        expect(samples.map(({ stamps }) => stamps)).toEqual(
+          samples.map((column) => pastOf(state.scenario, column.round)),
         )
-        expect(columns.filter(({ member }) => member !== state.member)).toEqual([])
-        expect(columns[shown], 'one of them is shown').toBeDefined()
+        expect(samples.filter(({ member }) => member !== state.member)).toEqual([])
+        expect(samples[shown], 'one of them is shown').toBeDefined()
         expect(marks).toEqual([...new Set(marks)].sort((a, b) => a - b))
         expect([state.awaited, state.past, state.playing, state.lost]).toEqual([null, null, false, null])
         expect(countAlive(), 'who found out the past is gone').toBe(1)
         // It goes on from here.
-        crowd.show(columns.length)
+        crowd.show(samples.length)
         crowd.step()
         while (waiting.length > 0) await answer()
-        expect(crowd.get().state?.columns.at(-1)?.round).toBe(last + 1)
+        expect(crowd.get().state?.samples.at(-1)?.round).toBe(last + 1)
       }),
       { numRuns: Math.max(20, share(1000)) },
     )
@@ -181,7 +181,7 @@ test.each([[{ shard: 0, shards: 1 }], [{ fits: 4 }]])(
   'a backfill returns nothing if a worker responds with %j',
   async (refusal) => {
     const view = { scenario: scenarioOf({ nodes: NODES }), member: 2, close: null, marks: [] }
-    const worker = { run: async () => refusal, reckon: async () => null, dispose: () => undefined }
+    const worker = { run: async () => refusal, computeTheory: async () => null, dispose: () => undefined }
     expect(await recall(worker, view, { first: 0, until: 3 }, () => undefined)).toEqual([])
   },
 )

@@ -21,15 +21,15 @@ test.each([{ kind: 'offset', node: 2, aheadMs: 100 }, { kind: 'garble' }])(
     })
     const reaches = (round: number) =>
       new Promise<void>((resolve) =>
-        crowd.watch(() => crowd.get().state?.columns.at(-1)?.round === round && resolve()),
+        crowd.watch(() => crowd.get().state?.samples.at(-1)?.round === round && resolve()),
       )
     crowd.open({ scenario: scenarioOf({ nodes: 6 }), member: 0, close: null, marks: [0] }, 1, null, 3)
     await reaches(1)
-    crowd.strike({ kind: 'kill', node: 1 })
+    crowd.inject({ kind: 'kill', node: 1 })
     await reaches(2)
-    crowd.strike(fault)
+    crowd.inject(fault)
     await reaches(3)
-    crowd.strike({ kind: 'kill', node: 3 }, 0)
+    crowd.inject({ kind: 'kill', node: 3 }, 0)
     await reaches(1)
     expect(started).toEqual([3, 1, 3])
   },

@@ -16,7 +16,7 @@ test('nothing is reported while playback keeps up', () => {
 test('slower playback reports its speed until reset', () => {
   const meter = playedAt(0.78, 2)
   expect(meter.reachedPerSecond).toBe(0.8)
-  meter.rest()
+  meter.reset()
   expect(meter.reachedPerSecond).toBeNull()
 })
 
@@ -50,7 +50,7 @@ test('the speed is averaged over two seconds since the last reset', () => {
   note()
   expect(meter.reachedPerSecond).toBe(0.8)
   for (const _ of [0, 1, 2]) note()
-  meter.rest()
+  meter.reset()
   for (const _ of [0, 1, 2]) note()
   expect(meter.reachedPerSecond).toBeNull()
   note()

@@ -12,15 +12,15 @@ const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(do
 
 test('work counts as slow after 200 ms, and not before', async () => {
   const patience = createPatience(() => undefined)
-  expect(patience.isTried).toBe(false)
+  expect(patience.isSlow).toBe(false)
   const work = patience.during(() => pause(300))
   vi.advanceTimersByTime(200)
-  expect(patience.isTried).toBe(false)
+  expect(patience.isSlow).toBe(false)
   vi.advanceTimersByTime(1)
-  expect(patience.isTried).toBe(true)
+  expect(patience.isSlow).toBe(true)
   vi.advanceTimersByTime(100)
   await work
-  expect(patience.isTried).toBe(false)
+  expect(patience.isSlow).toBe(false)
 })
 
 test('the tracker goes idle once, when the outermost work ends or fails', async () => {

@@ -190,7 +190,7 @@ test('rounds that were only played are also kept as a branch after a change in t
 
 test('switching to the current branch has no effect', async () => {
   const run = await openAt(30)
-  await run.choose(stateOf(run).branch)
+  await run.switchBranch(stateOf(run).branch)
   expect(stateOf(run).history).toEqual([])
 })
 

@@ -43,7 +43,7 @@ describe('a fault whose cut links change over time', () => {
       const { isCut } = createCuts(plan)
       const cutAt = (tick: number) =>
         [0, 1, 2].map((from) => [0, 1, 2].map((to) => isCut(from, to, tick))).join()
-      return plan.spans.some(({ from, until }) => {
+      return plan.activeFaults.some(({ from, until }) => {
         const ticks = Array.from({ length: Math.min(until - from, 100) }, (_, i) => from + i)
         return new Set(ticks.map(cutAt)).size > 1
       })

@@ -109,14 +109,14 @@ test('a failure is undetected while nobody suspects it and somebody believes it 
   expect(metricsOf(frame)).toMatchObject({
     unnoticed: 1,
     falseAlarms: 0,
-    silent: [{ node: 2, noticed: 0, observers: 2 }],
+    silent: [{ node: 2, detected: 0, observers: 2 }],
   })
   frame.beliefs[2] = SUSPECT
-  expect(metricsOf(frame)).toMatchObject({ unnoticed: 0, silent: [{ node: 2, noticed: 1, observers: 2 }] })
+  expect(metricsOf(frame)).toMatchObject({ unnoticed: 0, silent: [{ node: 2, detected: 1, observers: 2 }] })
   frame.beliefs.fill(UNKNOWN)
   expect(metricsOf(frame), 'of whom nobody has ever heard').toMatchObject({
     unnoticed: 0,
-    silent: [{ node: 2, noticed: 0, strangers: 2 }],
+    silent: [{ node: 2, detected: 0, unaware: 2 }],
   })
 })
 
@@ -131,8 +131,8 @@ test('false positives are counted by pair, ignoring the beliefs of dead nodes', 
     pairs: 12,
     right: 9,
     alarms: [
-      { node: 0, noticed: 1 },
-      { node: 1, noticed: 2 },
+      { node: 0, detected: 1 },
+      { node: 1, detected: 2 },
     ],
   })
   frame.up[3] = 0
@@ -207,7 +207,7 @@ test('a false positive across a cut is counted separately and raises no alarm', 
   expect(metricsOf(frame, Int32Array.of(0, 1, 1, 1))).toMatchObject({
     falseAlarms: 1,
     acrossCut: 2,
-    alarms: [{ node: 3, noticed: 2 }],
+    alarms: [{ node: 3, detected: 2 }],
   })
   frame.frozen[1] = 1
   expect(metricsOf(frame, cut), 'who is frozen raises none').toMatchObject({ acrossCut: 2 })

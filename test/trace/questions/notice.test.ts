@@ -35,11 +35,11 @@ describe('the beliefs about a node', () => {
       node: 8,
       truth: 'down',
       observers: 6,
-      strangers: 1,
+      unaware: 1,
       believers: 1,
-      noticed: 4,
+      detected: 4,
       suspicious: 1,
-      givenUp: 2,
+      declaredDead: 2,
     })
   })
 

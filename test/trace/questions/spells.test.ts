@@ -40,7 +40,7 @@ test('a node has a stamp until it removes the member or ends, and passes on its 
 test.each([0, 1, 2, 3, 4])('infection intervals rewound to round %i are as they were then', (round) => {
   const { rules, readTo } = open()
   const state = readTo(5)
-  rules.back(state, round)
+  rules.rewind(state, round)
   expect(state).toEqual(readTo(round))
 })
 

@@ -75,12 +75,12 @@ const silencesOf = ({ silences }: Witness) =>
     }))
 
 const outagesIn = (trace: Trace, tick: number) =>
-  outagesAt(trace, tick).map(({ notice: { believers, strangers }, noticed, givenUp, ...rest }) => ({
+  outagesAt(trace, tick).map(({ notice: { believers, unaware }, noticed, givenUp, ...rest }) => ({
     ...rest,
     noticed: sorted([...noticed]),
     givenUp: sorted([...givenUp]),
     believers,
-    strangers,
+    strangers: unaware,
   }))
 
 function sorted(those: readonly (readonly [number, number])[]) {

@@ -44,22 +44,22 @@ describe('when all survivors time out in one tick', () => {
   })
 
   test('nor does the timeline', async () => {
-    const { trace, news } = await runWithKill(450)
-    const texts = marksOfNews(withTies(trace, news), enLater).map(({ text }) => text)
+    const { trace, events } = await runWithKill(450)
+    const texts = marksOfNews(withTies(trace, events), enLater).map(({ text }) => text)
     expect(texts).toContain('11 nodes mark n3 stale')
     expect(texts.join()).not.toContain('notices')
   })
 
   test('the filter finds the event under each of them', async () => {
-    const { trace, news } = await runWithKill(450)
-    const ties = withTies(trace, news).filter(({ kind }) => kind === 'first-noticed')
+    const { trace, events } = await runWithKill(450)
+    const ties = withTies(trace, events).filter(({ kind }) => kind === 'first-noticed')
     expect(ties.map((tie) => isWanted(tie, { groups: new Set(NEWS_GROUPS), node: 9 }))).toEqual([true])
   })
 
   test('the events that scripts receive keep their keys', async () => {
-    const { trace, news } = await runWithKill(450)
-    withTies(trace, news)
-    const first = news.find(({ kind }) => kind === 'first-noticed')
+    const { trace, events } = await runWithKill(450)
+    withTies(trace, events)
+    const first = events.find(({ kind }) => kind === 'first-noticed')
     expect(Object.keys(first ?? {})).toEqual(['kind', 'stages', 'tick', 'node', 'observer', 'to'])
   })
 

@@ -18,7 +18,7 @@ test('suspecting a node across a partition is not a false positive', () => {
   const content = contentOf({ trace, news, fromTick: 0, toTick: 300, flightRounds: 2 })
   const alarms = (marks: ReturnType<typeof marksOf>) => marks.filter(({ isFalseAlarm }) => isFalseAlarm)
   expect(alarms(marksOf(content)).length).toBeGreaterThanOrEqual(8)
-  const isCutOff = cutOffIn({ plan: planOf(scenario, FAULTS), news })
+  const isCutOff = cutOffIn({ plan: planOf(scenario, FAULTS), events: news })
   for (const { node, subject } of alarms(marksOf(content, isCutOff)))
     expect(Math.floor(node / 2), 'within a side').toBe(Math.floor((subject as number) / 2))
 })

@@ -6,7 +6,7 @@ import { outageInWords } from '../../../src/views/spread/outages-section.tsx'
 
 /** The sentence for an outage at tick 100 that some of three observers detect at these ticks. */
 function sentence(ticks: readonly number[], words = enLater): string {
-  const notice = { observers: 3, noticed: ticks.length, strangers: 0 }
+  const notice = { observers: 3, detected: ticks.length, unaware: 0 }
   const outage = { node: 3, tick: 100, endTick: null, noticed: new Map(ticks.entries()), notice }
   const pace = { roundMs: 250, ticksPerRound: 10 }
   return outageInWords(outage as unknown as Outage, 999, pace, words).replaceAll('\u00a0', ' ')

@@ -31,7 +31,7 @@ describe('lanes', () => {
   const rooms = fc.record({
     width: fc.constant(600),
     rows: fc.integer({ min: 1, max: 5 }),
-    least: fc.constantFrom(20, 40),
+    minWidth: fc.constantFrom(20, 40),
   })
 
   test('show each fault once, alone or in a group, without overlap', () => {
@@ -46,14 +46,14 @@ describe('lanes', () => {
           for (const other of boxes)
             if (one !== other && one.row === other.row)
               expect(one.x + one.width <= other.x || other.x + other.width <= one.x).toBe(true)
-        for (const { width } of boxes) expect(width).toBeGreaterThanOrEqual(room.least)
+        for (const { width } of boxes) expect(width).toBeGreaterThanOrEqual(room.minWidth)
       }),
       { numRuns: CASES.plain },
     )
   })
 
   test('number zero when nothing is scheduled, and one for one fault', () => {
-    const room = { width: 600, rows: 3, least: 20 }
+    const room = { width: 600, rows: 3, minWidth: 20 }
     expect(placeLanes([], room).rows).toBe(0)
     expect(placeLanes([{ key: 0, x: 50, width: 0, label: 60 }], room)).toMatchObject({
       rows: 1,
@@ -62,14 +62,14 @@ describe('lanes', () => {
   })
 
   test('give a label its own row before truncating it', () => {
-    const room = { width: 600, rows: 2, least: 20 }
+    const room = { width: 600, rows: 2, minWidth: 20 }
     const close = [0, 30].map((x, key) => ({ key, x: 50 + x, width: 0, label: 80 }))
     expect(placeLanes(close, room).bars.map(({ row }) => row)).toEqual([0, 1])
     expect(placeLanes(close, { ...room, rows: 1 }).bars.map(({ row }) => row)).toEqual([0, 0])
   })
 
   test('count the faults at one position', () => {
-    const room = { width: 600, rows: 1, least: 40 }
+    const room = { width: 600, rows: 1, minWidth: 40 }
     const storm = [100, 110, 120, 400].map((x, key) => ({ key, x, width: 0, label: 80 }))
     const { bars, groups } = placeLanes(storm, room)
     expect(groups.map(({ keys }) => keys)).toEqual([[0, 1, 2]])

@@ -8,7 +8,7 @@ const room: MarkRoom = {
   width: 600,
   spanTicks: 600,
   lanes: 2,
-  reach: 9,
+  halfWidth: 9,
   measure: (text) => text.length * 7,
   more: (count) => `+${count}`,
 }
@@ -79,5 +79,5 @@ describe('marks on the timeline', () => {
 function areApart(one: PlacedMark, other: PlacedMark): boolean {
   if (one.lane !== other.lane) return true
   const [left, right] = one.x <= other.x ? [one, other] : [other, one]
-  return left.x + room.reach + room.measure(left.label) <= right.x - room.reach
+  return left.x + room.halfWidth + room.measure(left.label) <= right.x - room.halfWidth
 }

@@ -32,7 +32,7 @@ export interface Ending {
 }
 
 export interface CrowdSummary {
-  readonly telling: Telling
+  readonly mode: Telling
   readonly condition: MemberCondition
   /** The active faults that `division` and `condition` do not already describe. */
   readonly faults: readonly Span[]
@@ -51,7 +51,7 @@ export interface CrowdSummary {
   /** Whether an undisturbed rumour has stopped spreading. */
   readonly hasDiedOut: boolean
   /** Null if the member is up, or was down before the first sample. */
-  readonly ending: Ending | null
+  readonly detection: Ending | null
   /** Rounds from the last action until the member's timeout expires; null if it expired earlier or never does. */
   readonly patience: number | null
   /** Whether the member produced the followed update. A frozen member produces none. */
@@ -60,33 +60,33 @@ export interface CrowdSummary {
 
 /** Summarises the samples since the last action. */
 export function accountOf(state: CrowdState, now: Column): CrowdSummary {
-  const { columns, scenario } = state
-  const telling = tellingOf(scenario.protocol)
+  const { samples, scenario } = state
+  const mode = tellingOf(scenario.protocol)
   const since = sinceOf(state, now)
-  const seen = columns.filter(({ round }) => round >= since.newsRound && round <= now.round)
+  const seen = samples.filter(({ round }) => round >= since.newsRound && round <= now.round)
   const [oldest = now] = seen
   const stamp = newestStamp(oldest)
   const counts = countsOf(now, stamp)
   const tick = now.round * scenario.params.ticksPerRound
-  const begun = planOf(scenario, FAULTS).spans.filter(({ from }) => from <= tick)
+  const begun = planOf(scenario, FAULTS).activeFaults.filter(({ from }) => from <= tick)
   const division = divisionOf(begun, tick, now)
   // The theory only covers networks without faults.
   const sinceTick = since.round * scenario.params.ticksPerRound
   const isDisturbed = begun.some(
     ({ fault, until }) => sinceTick < until && LINK_QUESTIONS.has(fault.question),
   )
-  const last = columns.findLast(({ round }) => round < oldest.round)
+  const last = samples.findLast(({ round }) => round < oldest.round)
   // A frozen member is up but produces no updates.
-  const isNewer = telling !== 'news' || last === undefined || newestStamp(last) < stamp
-  const ending = detectionIn(columns, now)
+  const isNewer = mode !== 'news' || last === undefined || newestStamp(last) < stamp
+  const detection = detectionIn(samples, now)
   const cut = division?.kind === 'cut' ? roundOf(division.spans[0], scenario) : null
   const isDescribed = (span: Span): boolean =>
-    telling !== 'rumour' &&
+    mode !== 'rumour' &&
     (division?.spans.includes(span) || (span.fault.kind === 'freeze' && span.action.node === now.member))
   const isNew = oldest.round > since.round && isNewer
   const points = seen.map((column) => ({ rounds: column.round - since.round, ...countsOf(column, stamp) }))
   return {
-    telling,
+    mode,
     condition: conditionOf(begun, tick, now),
     faults: begun.filter((span) => tick < span.until && !isDescribed(span)),
     since,
@@ -95,14 +95,14 @@ export function accountOf(state: CrowdState, now: Column): CrowdSummary {
     division,
     healing: cut === null ? healedAfter(begun, sinceTick, scenario) : null,
     isTroubled: begun.some(({ fault, until }) => tick < until && LINK_QUESTIONS.has(fault.question)),
-    hasDiedOut: telling === 'rumour' && isSilent(scenario, seen),
+    hasDiedOut: mode === 'rumour' && isSilent(scenario, seen),
     // A new stamp starts out known only to its author.
     points: isNew
       ? [{ ...(last ? countsOf(last, stamp) : counts), rounds: 0, having: 1 }, ...points]
       : points,
     theory: isNew && oldest.live > NEARLY_ALL && !isDisturbed ? state.theory : null,
-    ending,
-    patience: roundsUntilTimeout(scenario, since, ending?.round ?? cut),
+    detection,
+    patience: roundsUntilTimeout(scenario, since, detection?.round ?? cut),
     makesNews: isNewer,
   }
 }

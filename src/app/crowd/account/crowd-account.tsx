@@ -15,10 +15,10 @@ interface Props {
 /** Describes the focus member's state, the reasons for it, and what happens next. */
 export function CrowdAccount({ state: { scenario }, now, account }: Props) {
   const { crowd: words, faultWords, format } = useWords()
-  const { telling, condition, faults, counts, division, ending } = account
+  const { mode, condition, faults, counts, division, detection } = account
   const { params, nodes } = scenario
   const headline = (): string => {
-    if (telling === 'rumour') return words.haveHeard(counts.having, nodes)
+    if (mode === 'rumour') return words.haveHeard(counts.having, nodes)
     const { doubts, others, strangers } = counts
     const describe = { up: words.isUp, frozen: words.isFrozen, down: words.isDown, left: words.hasLeft }[
       condition
@@ -28,15 +28,15 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
   const steadyLine = (): string | null => {
     const { having, others, strangers, doubts } = counts
     const isCalm = division === null && condition === 'up' && strangers === 0
-    if (!isCalm || telling === 'rumour' || !account.makesNews) return null
+    if (!isCalm || mode === 'rumour' || !account.makesNews) return null
     const { newsRound } = account.since
-    if (telling === 'news' && having <= others) return words.spreading(having, others + 1, newsRound)
-    if (telling === 'news') return words.allHave(newsRound, now.member)
+    if (mode === 'news' && having <= others) return words.spreading(having, others + 1, newsRound)
+    if (mode === 'news') return words.allHave(newsRound, now.member)
     return doubts === 0 ? words.tryKilling(now.member) : null
   }
   const detectionLine = (): string | null => {
-    if (ending === null || counts.strangers === counts.others) return null
-    const { first, round } = ending
+    if (detection === null || counts.strangers === counts.others) return null
+    const { first, round } = detection
     const timeout = patienceOf(scenario)
     if (first === null) return timeout === null ? null : words.willNotice(timeout, round + timeout)
     if (first.nodes.length === counts.others)
@@ -48,16 +48,16 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
   /** For protocols in which a suspect is later declared dead. */
   const declaredDeadLine = (): string | null => {
     const { sure, doubts, others } = counts
-    return telling !== 'beliefs' || condition === 'left' || ending === null || doubts === 0
+    return mode !== 'beliefs' || condition === 'left' || detection === null || doubts === 0
       ? null
       : words.holdDead(sure, others)
   }
   const partitionLine = (): string | null => {
     const [span] = division?.spans ?? []
-    if (division === null || span === undefined || telling === 'rumour') return null
+    if (division === null || span === undefined || mode === 'rumour') return null
     if (division.kind === 'cut') return words.parted
     if (division.kind === 'far') return actionInWords(faultWords, span.action, params)
-    if (telling === 'beliefs') {
+    if (mode === 'beliefs') {
       if (params.dialect === 'serf') return words.apartSeldom
       return params.dialect === 'memberlist'
         ? words.apartAWhile(Number(params.gossipToDeadMs))
@@ -68,7 +68,7 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
   }
   /** A dead member sends no updates, so the picture does not change when the partition heals. */
   const healLine = (): string | null =>
-    account.healing !== null && telling !== 'rumour' && now.up[now.member] === 0
+    account.healing !== null && mode !== 'rumour' && now.up[now.member] === 0
       ? words.healedUnseen(now.member)
       : null
   const activeFaultsLine = (): string | null => {
@@ -83,7 +83,7 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
       {[
         steadyLine(),
         account.hasDiedOut ? words.diedOut(nodes - counts.having) : null,
-        ending?.doubts ? words.doubtedBefore(ending.doubts) : null,
+        detection?.doubts ? words.doubtedBefore(detection.doubts) : null,
         detectionLine(),
         declaredDeadLine(),
         partitionLine(),

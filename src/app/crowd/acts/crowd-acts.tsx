@@ -27,7 +27,7 @@ export function CrowdActs({ state, now, condition, isCut, isTroubled }: Props) {
   const { nodes } = scenario
   const telling = tellingOf(scenario.protocol)
   const button = (label: string, act: object) => (
-    <button type="button" onClick={() => crowd.strike(act)}>
+    <button type="button" onClick={() => crowd.inject(act)}>
       {label}
     </button>
   )
@@ -36,7 +36,7 @@ export function CrowdActs({ state, now, condition, isCut, isTroubled }: Props) {
     <div className="crowd-tools">
       {telling !== 'rumour' && (
         <>
-          <NodeInput label={words.member} nodes={nodes} value={member} choose={crowd.look} />
+          <NodeInput label={words.member} nodes={nodes} value={member} choose={crowd.setFocus} />
           {now.up[member] === 1
             ? button(words.kill(member), { kind: 'kill', node: member })
             : button(words.restart(member), { kind: 'restart', node: member })}

@@ -24,7 +24,7 @@ export function CrowdBreak({ state, now, close }: Props) {
   const [target, setTarget] = useState<Struck>({ kind: 'node', node: state.close ?? state.member })
   const [selected, setSelected] = useState<Choice | null>(null)
   const inject = (choice: Choice, draft: FaultDraft, tick: number | null): Result<unknown> | null => {
-    const done = crowd.strike({ ...fieldsOf(choice.fault, draft), kind: choice.fault.kind }, tick)
+    const done = crowd.inject({ ...fieldsOf(choice.fault, draft), kind: choice.fault.kind }, tick)
     if (done?.ok) remember(choice, draft)
     if (done?.ok !== false) close()
     return done

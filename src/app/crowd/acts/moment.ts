@@ -9,7 +9,9 @@ import type { Moment } from '../../break/moment.ts'
 export function momentIn({ scenario }: CrowdState, { round, up }: Column): Moment {
   const { nodes, params, protocol } = scenario
   const tick = round * params.ticksPerRound
-  const inForce = planOf(scenario, FAULTS).spans.filter(({ from, until }) => from <= tick && tick < until)
+  const inForce = planOf(scenario, FAULTS).activeFaults.filter(
+    ({ from, until }) => from <= tick && tick < until,
+  )
   const truths: Truth[] = Array.from(up, (isUp) => (isUp ? 'up' : 'down'))
   for (const { fault, action } of inForce)
     if (fault.kind === 'freeze' && truths[Number(action.node)] === 'up')

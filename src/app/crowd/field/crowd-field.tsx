@@ -114,7 +114,7 @@ export function CrowdField(props: Props) {
   ])
   const onClick = ({ nativeEvent }: MouseEvent): void => {
     const node = nodeAt(layout, nodes, nativeEvent.offsetX * scale, nativeEvent.offsetY * scale)
-    crowd.approach(node === close ? null : node)
+    crowd.selectNode(node === close ? null : node)
   }
   return (
     <div className="crowd-field" ref={stage}>

@@ -22,8 +22,8 @@ export function CrowdMatrix({ protocol, now }: Props) {
   const nodes = now.up.length
   const side = sideOf(nodes)
   const [row, column] = [observer, member].map((node) => Math.floor(node / side)) as [number, number]
-  useEffect(() => crowd.survey({ row, column }), [row, column])
-  useEffect(() => () => crowd.survey(null), [])
+  useEffect(() => crowd.selectBlock({ row, column }), [row, column])
+  useEffect(() => () => crowd.selectBlock(null), [])
   const { blocks } = now
   const pairs = useMemo(() => blocks && cellsOfPairs(blocks), [blocks])
   if (!blocks || !pairs) return <p className="hint">{words.blocks.unknown}</p>

@@ -120,7 +120,7 @@ function readQuestion(raw: unknown, registry: Registry): Result<readonly [Questi
       end,
       answer: () => form.right,
       figures: () => ({}),
-      claim: { ofHundred: 0, holds: () => true },
+      claim: { minPercent: 0, holds: () => true },
     },
     // The loop above checked that these are strings.
     { ...(texts as Omit<QuestionWords, 'happened'>), happened: '', ...form.words },

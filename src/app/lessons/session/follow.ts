@@ -11,24 +11,24 @@ export function followRun(context: LessonStage, nav: Way): () => void {
     const { question, outcomes, inClass } = store.get()
     const outcome = outcomes[question]
     // Set the phase first, so that the updates below are not mistaken for further playback.
-    store.set({ beat: inClass && outcome?.didHappen ? 'stopped' : 'reveal' })
+    store.set({ phase: inClass && outcome?.didHappen ? 'stopped' : 'reveal' })
     run.player.hold(null)
     // In classroom mode, the class discusses what it saw before the node is revealed.
     if (!inClass) run.looks.set({ selected: outcome?.marked ?? null })
   }
   const follow = (): void => {
-    if (nav.isUnderWay() || context.asked() === null) return
-    const isAway = !context.isMine()
+    if (nav.isLoading() || context.currentQuestion() === null) return
+    const isAway = !context.isRunLoaded()
     if (isAway && !store.get().isAway) run.player.hold(null)
     store.set({ isAway })
     if (isAway) return
-    nav.note()
-    const { beat, question, outcomes } = store.get()
-    const tick = beat === 'ask' ? context.asked()?.askedTick : outcomes[question]?.tick
-    if (tick === undefined || (beat !== 'run' && beat !== 'ask')) return
+    nav.recordOutcome()
+    const { phase, question, outcomes } = store.get()
+    const tick = phase === 'ask' ? context.currentQuestion()?.askedTick : outcomes[question]?.tick
+    if (tick === undefined || (phase !== 'run' && phase !== 'ask')) return
     const { lastTick, cursorTick } = run.player.store.get()
     if (lastTick !== tick) run.player.hold(tick)
-    if (beat === 'run' && cursorTick >= tick) arrive()
+    if (phase === 'run' && cursorTick >= tick) arrive()
   }
   const unsubscribers = [run.store.watch(follow), run.player.store.watch(follow)]
   return () => unsubscribers.forEach((unsubscribe) => void unsubscribe())

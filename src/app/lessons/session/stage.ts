@@ -15,7 +15,7 @@ export type Beat = 'ask' | 'run' | 'stopped' | 'reveal' | 'why'
 export interface SessionState {
   /** The index of the current question. The index after the last question is the closing exercise. */
   readonly question: number
-  readonly beat: Beat
+  readonly phase: Beat
   /** The student's guess for each question; null if there is none. */
   readonly guesses: readonly (Answer | null)[]
   /** The outcome of each question; null while it is unknown. */
@@ -32,15 +32,19 @@ export interface LessonStage {
   /** The scenario of each question, followed by that of the closing exercise. */
   readonly scenarios: readonly Scenario[]
   /** Returns the current question, or the closing exercise. */
-  experiment(): Experiment
+  currentSetup(): Experiment
   /** Returns the current question, or null in the closing exercise. */
-  asked(): Question | null
+  currentQuestion(): Question | null
   /** Returns whether the page shows the current question's run. */
-  isMine(): boolean
+  isRunLoaded(): boolean
 }
 
 /** Creates the lesson's state, starting at position `at`. */
-export function setStage(run: Run, lesson: Lesson, at: Pick<SessionState, 'question' | 'beat'>): LessonStage {
+export function setStage(
+  run: Run,
+  lesson: Lesson,
+  at: Pick<SessionState, 'question' | 'phase'>,
+): LessonStage {
   const { questions, turn } = lesson
   const scenarios = [...questions, turn].map((one) => parseScenario(one, run))
   const store = createStore<SessionState>({
@@ -54,9 +58,9 @@ export function setStage(run: Run, lesson: Lesson, at: Pick<SessionState, 'quest
     run,
     store,
     scenarios,
-    experiment: () => questions[store.get().question] ?? turn,
-    asked: () => questions[store.get().question] ?? null,
-    isMine: () => isSame(run.store.get().scenario, scenarios[store.get().question] as Scenario),
+    currentSetup: () => questions[store.get().question] ?? turn,
+    currentQuestion: () => questions[store.get().question] ?? null,
+    isRunLoaded: () => isSame(run.store.get().scenario, scenarios[store.get().question] as Scenario),
   }
 }
 

@@ -9,15 +9,15 @@ import type { LessonStage } from './stage.ts'
 
 export interface Way {
   /** Returns whether a run is still being loaded. */
-  isUnderWay(): boolean
+  isLoading(): boolean
   /** Moves the page to the current question and phase. */
   show(): Promise<void>
   /** Stops playback and seeks straight to the answer. */
   skip(): Promise<void>
   /** Records the outcome as soon as the trace contains it, which is before the cursor gets there. */
-  note(): void
+  recordOutcome(): void
   /** Cancels any pending navigation. */
-  end(): void
+  cancel(): void
 }
 
 /** `nameOf` returns the branch name for a question's run. */
@@ -30,8 +30,8 @@ export function createWay(context: LessonStage, nameOf: (question: number) => st
   /** The trace's length in rounds at the last check for the outcome. */
   let roundsRead = -1
 
-  const note = (): void => {
-    const question = context.asked()
+  const recordOutcome = (): void => {
+    const question = context.currentQuestion()
     const { question: at, outcomes } = store.get()
     if (question === null || outcomes[at] || run.trace.rounds === roundsRead) return
     roundsRead = run.trace.rounds
@@ -41,26 +41,26 @@ export function createWay(context: LessonStage, nameOf: (question: number) => st
 
   /** Loads the current question's run, unless a newer navigation supersedes this one. */
   const loadRun = async (request: number): Promise<void> => {
-    const { question: at, beat } = store.get()
-    const { looks: lessonView, roundsPerSecond } = context.experiment()
+    const { question: at, phase } = store.get()
+    const { looks: lessonView, roundsPerSecond } = context.currentSetup()
     isLoading = true
     player.pause()
-    const wasLoaded = context.isMine()
+    const wasLoaded = context.isRunLoaded()
     if (!wasLoaded) await putOn(run, scenarios[at] as Scenario, nameOf(at))
     if (request !== latestRequest) return
     isLoading = false
     roundsRead = -1
     // Keep a view that the student has switched to for watching the run.
-    if (!wasLoaded || beat !== 'run') lookAt(run, lessonView)
+    if (!wasLoaded || phase !== 'run') lookAt(run, lessonView)
     player.setSpeed(roundsPerSecond)
   }
 
   /** Seeks to the tick at which the question is asked, and plays from there in the `run` phase. */
   const showStart = async ({ askedTick: start = 0 }: Question, request: number): Promise<void> => {
-    const { question: at, beat } = store.get()
+    const { question: at, phase } = store.get()
     player.hold(start)
     await player.seek(start)
-    if (request !== latestRequest || beat === 'ask') return
+    if (request !== latestRequest || phase === 'ask') return
     player.hold(store.get().outcomes[at]?.tick ?? null)
     player.play()
   }
@@ -71,7 +71,7 @@ export function createWay(context: LessonStage, nameOf: (question: number) => st
     const at = store.get().question
     if (!store.get().outcomes[at]) await player.seek(question.lastRound * run.trace.ticksPerRound)
     if (request !== latestRequest) return
-    note()
+    recordOutcome()
     const outcome = store.get().outcomes[at]
     if (!outcome) return
     await player.seek(outcome.tick)
@@ -79,26 +79,26 @@ export function createWay(context: LessonStage, nameOf: (question: number) => st
   }
 
   return {
-    isUnderWay: () => isLoading,
-    note,
+    isLoading: () => isLoading,
+    recordOutcome,
     async show() {
       const request = ++latestRequest
-      const question = context.asked()
-      const { beat } = store.get()
+      const question = context.currentQuestion()
+      const { phase } = store.get()
       await loadRun(request)
       if (request !== latestRequest) return
       if (question === null) player.hold(null)
-      else await (beat === 'ask' || beat === 'run' ? showStart : showEnd)(question, request)
+      else await (phase === 'ask' || phase === 'run' ? showStart : showEnd)(question, request)
     },
     async skip() {
       const request = ++latestRequest
-      const question = context.asked()
+      const question = context.currentQuestion()
       await loadRun(request)
       if (request !== latestRequest || question === null) return
       player.hold(store.get().outcomes[store.get().question]?.tick ?? null)
       // The hold stops the seek at the answer's tick, which comes before `lastRound`.
       await player.seek(question.lastRound * run.trace.ticksPerRound)
     },
-    end: () => void latestRequest++,
+    cancel: () => void latestRequest++,
   }
 }

@@ -16,6 +16,6 @@ export const calm: Find = ({ scenario }) => {
     falsePairs += countUnbelieved(cluster)
   }
   cluster.run(end * ticksPerRound)
-  const { doubted, buried, sent, sentBytes } = take()
-  return { falseAlarms: doubted, falseDeaths: buried, falsePairs, messages: sent, bytes: sentBytes }
+  const { suspected, declaredDead, sent, sentBytes } = take()
+  return { falseAlarms: suspected, falseDeaths: declaredDead, falsePairs, messages: sent, bytes: sentBytes }
 }

@@ -20,8 +20,8 @@ export const weighing: Find = ({ scenario, tick, node }) => {
   return {
     noticed: end === null ? null : end - tick,
     // If the protocol never declares members dead, the others act on suspicion, so count that.
-    falseDeaths: isFinal ? steady.buried : steady.doubted,
-    pausedDeaths: Math.min(1, isFinal ? paused.buried : paused.doubted),
+    falseDeaths: isFinal ? steady.declaredDead : steady.suspected,
+    pausedDeaths: Math.min(1, isFinal ? paused.declaredDead : paused.suspected),
     bytes: steady.sentBytes,
   }
 }

@@ -22,7 +22,7 @@ export interface Beliefs {
   /** Sets the node's own entry to its clock, unless it has already announced a later time. */
   stampSelf(env: OwnEnv): void
   /** Records the clock reading. If the clock was set back, removed members stay removed. */
-  lookAtClock(state: CompactState, env: OwnEnv): void
+  observeClock(state: CompactState, env: OwnEnv): void
   glance(state: CompactState, member: number, env: OwnEnv): Glance
   members(state: CompactState, env: OwnEnv): Members
 }
@@ -43,32 +43,32 @@ export function createBeliefs(lists: Lists, numbering: Numbering): Beliefs {
       : numbering.stampMsOf(member, lists.at(node)[member] as number)
   return {
     of,
-    stampSelf({ place, clockMs }) {
-      const own = lists.at(place)[place] as number
-      const announcedMs = own === NEVER_HEARD ? clockMs : numbering.stampMsOf(place, own)
+    stampSelf({ nodeIndex, clockMs }) {
+      const own = lists.at(nodeIndex)[nodeIndex] as number
+      const announcedMs = own === NEVER_HEARD ? clockMs : numbering.stampMsOf(nodeIndex, own)
       // Compute the rank first, since that may shift the ranks in the list.
-      const number = numbering.numberOf(place, Math.max(clockMs, announcedMs))
-      lists.at(place)[place] = number
+      const number = numbering.numberOf(nodeIndex, Math.max(clockMs, announcedMs))
+      lists.at(nodeIndex)[nodeIndex] = number
     },
-    lookAtClock(state, { place, clockMs, params }) {
+    observeClock(state, { nodeIndex, clockMs, params }) {
       if (clockMs < state.clockMs) {
-        const list = lists.at(place)
+        const list = lists.at(nodeIndex)
         for (let member = 0; member < list.length; member++)
-          if (of(place, member, state.clockMs, params) === REMOVED) list[member] = FORGOTTEN
+          if (of(nodeIndex, member, state.clockMs, params) === REMOVED) list[member] = FORGOTTEN
       }
       state.clockMs = clockMs
     },
-    glance(state, member, { place, params }) {
-      const belief = of(place, member, state.clockMs, params)
-      return { belief, stamp: stampOf(place, member, belief), live: state.live }
+    glance(state, member, { nodeIndex, params }) {
+      const belief = of(nodeIndex, member, state.clockMs, params)
+      return { belief, stamp: stampOf(nodeIndex, member, belief), live: state.live }
     },
-    members(state, { place, params }) {
-      const beliefs = Uint8Array.from(lists.at(place), (_, member) =>
-        of(place, member, state.clockMs, params),
+    members(state, { nodeIndex, params }) {
+      const beliefs = Uint8Array.from(lists.at(nodeIndex), (_, member) =>
+        of(nodeIndex, member, state.clockMs, params),
       )
       return {
         beliefs,
-        stamps: Float64Array.from(beliefs, (belief, member) => stampOf(place, member, belief)),
+        stamps: Float64Array.from(beliefs, (belief, member) => stampOf(nodeIndex, member, belief)),
       }
     },
   }

@@ -53,31 +53,31 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
   }
 
   /** Copies the node's list into `to`, without the entries that are stale by its clock. */
-  const copyLive = ({ place, clockMs, params }: OwnEnv, to: number): SentList => {
-    let entries = lists.copy(place, to, oldestFor(clockMs - params.tFailMs))
+  const copyLive = ({ nodeIndex, clockMs, params }: OwnEnv, to: number): SentList => {
+    let entries = lists.copy(nodeIndex, to, oldestFor(clockMs - params.tFailMs))
     const sent = lists.at(to)
-    if (sent[place] === 0) {
-      sent[place] = lists.at(place)[place] as number
+    if (sent[nodeIndex] === 0) {
+      sent[nodeIndex] = lists.at(nodeIndex)[nodeIndex] as number
       entries++
     }
     return { body: to, bytes: entries * BYTES_PER_ENTRY }
   }
-  const introduce = ({ place }: OwnEnv): SentList<Introduction> => {
-    const stampMs = numbering.stampMsOf(place, lists.at(place)[place] as number)
-    return { body: { member: place, stampMs }, bytes: BYTES_PER_ENTRY }
+  const introduce = ({ nodeIndex }: OwnEnv): SentList<Introduction> => {
+    const stampMs = numbering.stampMsOf(nodeIndex, lists.at(nodeIndex)[nodeIndex] as number)
+    return { body: { member: nodeIndex, stampMs }, bytes: BYTES_PER_ENTRY }
   }
 
   /** Picks gossip partners among the live members and the seeds that the node does not list. */
   const choose = (live: SentList, env: OwnEnv): readonly number[] => {
-    const { place, clockMs, params, seeds } = env
+    const { nodeIndex, clockMs, params, seeds } = env
     const list = lists.at(live.body)
-    const own = list[place] as number
+    const own = list[nodeIndex] as number
     const unlistedSeeds = seeds.filter((seed) =>
-      [UNKNOWN, REMOVED].includes(beliefs.of(place, seed, clockMs, params)),
+      [UNKNOWN, REMOVED].includes(beliefs.of(nodeIndex, seed, clockMs, params)),
     )
     const count = live.bytes / BYTES_PER_ENTRY - 1 + unlistedSeeds.length
     if (count === 0) return pickSome(seeds, 1, env.dice('seed'))
-    list[place] = 0
+    list[nodeIndex] = 0
     for (const seed of unlistedSeeds) list[seed] = FORGOTTEN
     const indexes =
       params.spread === 'broadcast'
@@ -85,7 +85,7 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
         : pickPlaces(count, params.fanout, env.dice('target'))
     const selected = indexes.map((before) => lists.nth(live.body, before))
     for (const seed of unlistedSeeds) list[seed] = 0
-    list[place] = own
+    list[nodeIndex] = own
     return selected
   }
 
@@ -95,7 +95,7 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
       const { exchange, snapshot } = env.params
       const live = copyLive(env, exchange === 'pull' && !snapshot ? scratch : lists.take())
       state.live = live.bytes / BYTES_PER_ENTRY
-      if (snapshot) remember(env.place, live)
+      if (snapshot) remember(env.nodeIndex, live)
       const kind = exchange === 'push' ? PUSH : REQUEST
       const sent = exchange === 'pull' ? introduce(env) : live
       return choose(live, env).map((to) => ({ to, kind, ...sent }))
@@ -103,7 +103,7 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
     reply: (to, env) => ({
       to,
       kind: REPLY,
-      ...(snapshots.get(env.place) ?? copyLive(env, lists.take())),
+      ...(snapshots.get(env.nodeIndex) ?? copyLive(env, lists.take())),
     }),
   }
 }

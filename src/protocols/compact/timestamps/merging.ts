@@ -39,13 +39,13 @@ export function createMerging(
     return scratch
   }
   return {
-    merge(body, { place, clockMs, params }) {
+    merge(body, { nodeIndex, clockMs, params }) {
       const { tFailMs, maxFutureMs } = params
       const list = typeof body === 'number' ? body : listOf(body)
       const received = maxFutureMs > 0 ? withoutFuture(list, clockMs + maxFutureMs) : list
-      const own = lists.at(place)[place] as number
-      lists.merge(place, received, oldestFor(clockMs - tFailMs))
-      lists.at(place)[place] = own
+      const own = lists.at(nodeIndex)[nodeIndex] as number
+      lists.merge(nodeIndex, received, oldestFor(clockMs - tFailMs))
+      lists.at(nodeIndex)[nodeIndex] = own
     },
     garble(body, subject, bit) {
       if (typeof body !== 'number')

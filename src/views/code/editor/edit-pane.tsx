@@ -98,8 +98,8 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
           isWrong={diagnostics.length > 0 || declaring.problem !== null}
           done={done}
         />
-        {declaring.typed && (
-          <DeclarationForm typed={declaring.typed} problem={declaring.problem} change={declaring.change} />
+        {declaring.draft && (
+          <DeclarationForm typed={declaring.draft} problem={declaring.problem} change={declaring.change} />
         )}
         <LineWords line={text.split('\n')[line - 1] ?? ''} params={params} />
         <Names kinds={protocol.messageKinds.map(({ name }) => name)} />

@@ -10,7 +10,7 @@ export interface Declaring {
   readonly protocol: Declaration
   /** The custom declaration to store in the run. Undefined for a built-in protocol. */
   readonly declares: OwnDeclaration | undefined
-  readonly typed: Typed | null
+  readonly draft: Typed | null
   /** The form's validation error. Until it is fixed, the last valid declaration applies. */
   readonly problem: Problem | null
   change(typed: Typed): void
@@ -23,7 +23,7 @@ export function useDeclaring(run: Run): Declaring {
   const [problem, setProblem] = useState<Problem | null>(null)
   return {
     declares,
-    typed: typed ?? null,
+    draft: typed ?? null,
     problem,
     protocol: declares ? declarationOf(declares) : run.protocol,
     change(next) {

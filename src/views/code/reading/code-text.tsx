@@ -59,9 +59,11 @@ export function CodeText({ text, params, steps, walk, rule, original, place }: P
         <div className="code-block" key={block.lines[0]?.number}>
           <Lines block={block} step={step} ran={ran} isFolded={rule !== undefined && isBeside(block, rule)} />
           {original
-            .filter(({ beside }) => beside === block.name && (beside !== '' || i === 0))
+            .filter(
+              ({ scriptFunction }) => scriptFunction === block.name && (scriptFunction !== '' || i === 0),
+            )
             .map((part) => (
-              <OriginalText key={part.beside} part={part} />
+              <OriginalText key={part.scriptFunction} part={part} />
             ))}
         </div>
       ))}

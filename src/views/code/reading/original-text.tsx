@@ -4,11 +4,11 @@ import { Tokens } from '../token-spans.tsx'
 import type { OriginalPart } from './original.ts'
 
 /** A function of the original Go program, with each bug explained below its line. */
-export function OriginalText({ part: { beside, lines, mistakes } }: { readonly part: OriginalPart }) {
+export function OriginalText({ part: { scriptFunction, lines, mistakes } }: { readonly part: OriginalPart }) {
   const { codeView } = useWords()
   return (
     <ol className="code-original">
-      {beside === '' && <li className="note">{codeView.originalNote}</li>}
+      {scriptFunction === '' && <li className="note">{codeView.originalNote}</li>}
       {lines.map((text, line) => {
         const mistake = mistakes.find((one) => one.line === line)
         return (

@@ -6,7 +6,7 @@
 /** A Go function, paired with the script function that does the same job. */
 export interface OriginalPart {
   /** The name of the script function. */
-  readonly beside: string
+  readonly scriptFunction: string
   readonly lines: readonly string[]
   /** Its bugs, by 0-based line. */
   readonly mistakes: readonly { readonly line: number; readonly what: Mistake }[]
@@ -93,6 +93,6 @@ export const ORIGINAL: readonly OriginalPart[] = [
   part('FindNodeByID', FIND),
 ]
 
-function part(beside: string, text: string, ...mistakes: OriginalPart['mistakes']): OriginalPart {
-  return { beside, lines: text.replaceAll('\t', '  ').split('\n'), mistakes }
+function part(scriptFunction: string, text: string, ...mistakes: OriginalPart['mistakes']): OriginalPart {
+  return { scriptFunction, lines: text.replaceAll('\t', '  ').split('\n'), mistakes }
 }

@@ -18,7 +18,7 @@ export function Values({ followed, at, node }: Props) {
   const step = steps[at] as LineStep
   const { named, kept: changes } = outcomeOf(followed, at)
   const locals = applyAssignments(step.locals, named)
-  const state = steps[at + 1]?.kept ?? followed.kept
+  const state = steps[at + 1]?.globals ?? followed.globals
   const tables = [...state, ...locals].filter(({ value }) => value instanceof Float64Array)
   return (
     <div className="code-values">

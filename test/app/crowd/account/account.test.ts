@@ -22,23 +22,23 @@ function run(rounds: number, ...actions: object[]): (round: number) => CrowdSumm
 function tell(rounds: number, said: object, marks: readonly number[] = [0]): (round: number) => CrowdSummary {
   const scenario = scenarioOf({ nodes: NODES, seed: 3, ...said })
   const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
-  const columns = Array.from({ length: rounds + 1 }, (_, round) => {
+  const samples = Array.from({ length: rounds + 1 }, (_, round) => {
     fleet.run(round * scenario.params.ticksPerRound)
     return readColumn(fleet, MEMBER, round)
   })
-  const state = { scenario, marks, columns, theory: THEORY } as unknown as CrowdState
-  return (round) => accountOf(state, columns[round] as Column)
+  const state = { scenario, marks, samples, theory: THEORY } as unknown as CrowdState
+  return (round) => accountOf(state, samples[round] as Column)
 }
 
 test('reports when a member failed and who detected it first', () => {
   const at = run(60, { at: 200, kind: 'kill', node: MEMBER }, { at: 550, kind: 'heal' })
-  expect(at(20).ending).toBe(null)
-  expect(at(21).ending).toEqual({ round: 20, doubts: 0, first: null })
-  const { first } = at(50).ending ?? {}
+  expect(at(20).detection).toBe(null)
+  expect(at(21).detection).toEqual({ round: 20, doubts: 0, first: null })
+  const { first } = at(50).detection ?? {}
   expect(first?.round).toBeGreaterThanOrEqual(20 + T_FAIL)
   expect(first?.nodes.length).toBeGreaterThan(0)
   // What is done later changes nothing of that.
-  expect(at(60).ending).toEqual(at(50).ending)
+  expect(at(60).detection).toEqual(at(50).detection)
 })
 
 test('the sides of a healed partition count as apart until they reconnect', () => {
@@ -95,8 +95,8 @@ test('suspects are still contacted, so the sides of a partition are not apart', 
 test('a false positive before a failure does not count as detecting it', () => {
   const at = run(75, { at: 200, kind: 'partition', members: '0-15' }, { at: 450, kind: 'kill', node: MEMBER })
   expect(at(44).counts.doubts, 'the other side').toBe(16)
-  expect(at(50).ending).toEqual({ round: 45, doubts: NODES / 2, first: null })
-  const { first } = at(75).ending ?? {}
+  expect(at(50).detection).toEqual({ round: 45, doubts: NODES / 2, first: null })
+  const { first } = at(75).detection ?? {}
   expect(first?.round).toBeGreaterThanOrEqual(45 + T_FAIL)
   expect(first?.nodes.filter((node) => node < 16)).toEqual([])
 })
@@ -162,7 +162,7 @@ test('a node that suspected a member and then received its last update detects t
     { at: 400, kind: 'heal' },
     { at: 540, kind: 'kill', node: MEMBER },
   )
-  const { doubts = 0, first } = at(90).ending ?? {}
+  const { doubts = 0, first } = at(90).detection ?? {}
   expect(doubts).toBeGreaterThan(0)
   const round = first?.round ?? 0
   expect(first?.nodes.length).toBe(at(round).counts.doubts - at(round - 1).counts.doubts)

@@ -10,11 +10,11 @@ const ROUNDS = 40
 async function accountsOf(said: object) {
   const scenario = scenarioOf({ protocol: 'rumour', nodes: 64, ...said })
   const crowd = openCrowdHere(1)
-  const columns: Column[] = []
-  for (let rounds = 0; rounds <= ROUNDS; rounds++) columns.push(await columnFrom(crowd, { scenario, rounds }))
+  const samples: Column[] = []
+  for (let rounds = 0; rounds <= ROUNDS; rounds++) samples.push(await columnFrom(crowd, { scenario, rounds }))
   crowd.dispose()
-  const state = { scenario, marks: [0], columns, theory: null } as unknown as CrowdState
-  return columns.map((column) => accountOf(state, column))
+  const state = { scenario, marks: [0], samples, theory: null } as unknown as CrowdState
+  return samples.map((column) => accountOf(state, column))
 }
 
 test.each([false, true])(

@@ -6,7 +6,7 @@ import { FAULTS } from '../../../../src/faults/registry.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
 const partition = (members: string) => ({ at: 10, kind: 'partition', members })
-const spansOf = (...actions: object[]) => planOf(scenarioOf({ nodes: 16, actions }), FAULTS).spans
+const spansOf = (...actions: object[]) => planOf(scenarioOf({ nodes: 16, actions }), FAULTS).activeFaults
 
 test('two simultaneous partitions make up to four groups, and no partition makes none', () => {
   expect(groupsOf([], 16)).toBe(null)

@@ -34,7 +34,7 @@ test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
 
 test("each function of the original is shown beside the script's function of the same name", () => {
   const names = blocksOf(TEACHING_TEXTS[0]?.text ?? '').map(({ name }) => name)
-  for (const { beside } of ORIGINAL) expect(names).toContain(beside)
+  for (const { scriptFunction } of ORIGINAL) expect(names).toContain(scriptFunction)
 })
 
 test('the tokens of any line concatenate to that line', () => {
