@@ -2,12 +2,12 @@
 import { startPage } from './app/start.tsx'
 import { PAGE_REGISTRY } from './fleet/browser-registry.ts'
 import { trustedUrl } from './fleet/thread/script-url.ts'
-import { createWorkerFleet } from './fleet/workers.ts'
+import { createWorkerEngine } from './fleet/workers.ts'
 
 // If public/start.js found that the page cannot run here, leave its message in place.
 if (document.documentElement.dataset.stopped === undefined)
   void startPage(document.querySelector('#root') as Element, {
     registry: PAGE_REGISTRY,
-    startFleet: createWorkerFleet,
+    startEngine: createWorkerEngine,
     trusted: trustedUrl,
   })

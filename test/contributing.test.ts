@@ -6,7 +6,7 @@ import { LIVE, STALE } from '../src/core/belief.ts'
 import type { Fault } from '../src/core/fault.ts'
 import type { Protocol } from '../src/core/protocol.ts'
 import { readScenario } from '../src/core/scenario.ts'
-import { createLocalFleet } from '../src/fleet/local.ts'
+import { createLocalEngine } from '../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../src/fleet/registry.ts'
 import { readDocument } from './tidy/documents.ts'
 import { root } from './tidy/source.ts'
@@ -15,8 +15,8 @@ const IMPORTS = `
 import { LIVE, STALE } from '../../src/core/belief.ts'
 import { FOR_TICKS, fault, NODE_FIELD } from '../../src/core/fault.ts'
 import { number } from '../../src/core/parameter.ts'
-import { good } from '../../src/core/problem.ts'
-import { beat, countOf, hear, planBeat, startBeating, sweep } from '../../src/protocols/parts/counters.ts'
+import { ok } from '../../src/core/problem.ts'
+import { incrementHeartbeat, singleCounterList, mergeCounter, scheduleHeartbeat, startHeartbeats, sweepCounters } from '../../src/protocols/parts/counters.ts'
 import { MAX_FUTURE } from '../../src/protocols/parts/future.ts'
 `
 
@@ -40,9 +40,9 @@ function beliefsAfter(kind: string, protocol: Protocol<never>, faults: readonly 
   const raw = { protocol: protocol.name, nodes: 4, actions: [{ at: 100, kind, node: 1 }] }
   const read = readScenario(raw, registry)
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
-  const fleet = createLocalFleet({ scenario: read.value, registry })
-  fleet.run(200)
-  return [fleet.hosts[0]?.members().beliefs[1], fleet.hosts[1]?.members().beliefs[0]]
+  const engine = createLocalEngine({ scenario: read.value, registry })
+  engine.run(200)
+  return [engine.hosts[0]?.members().beliefs[1], engine.hosts[1]?.members().beliefs[0]]
 }
 
 test('its protocol notices who does not answer, and its fault silences a node that still hears', async () => {
@@ -54,7 +54,7 @@ test('its protocol notices who does not answer, and its fault silences a node th
   const registry = { ...LOCAL_REGISTRY, protocols: [drums] }
   const alone = readScenario({ protocol: drums.name, nodes: 1 }, registry)
   expect(
-    alone.ok && createLocalFleet({ scenario: alone.value, registry }).run(20),
+    alone.ok && createLocalEngine({ scenario: alone.value, registry }).run(20),
     'a node alone',
   ).toHaveLength(2)
 })

@@ -1,7 +1,7 @@
 /** Builds the lessons as a SCORM 1.2 package: a manifest, and the page that each entry opens. */
 import { strToU8, type Zippable, zipSync } from 'fflate'
 import { LESSONS } from '../../src/app/lessons/registry.ts'
-import { loadLaterMessages } from '../../src/locales/index.ts'
+import { loadAllMessages } from '../../src/locales/index.ts'
 import type { Language } from '../../src/locales/language.ts'
 
 export { LANGUAGES } from '../../src/locales/language.ts'
@@ -43,7 +43,7 @@ ${files.map((name) => `      <file href="${name}" />`).join('\n')}
 
 /** Returns the package as a ZIP file. `files` is keyed by name and includes lesson.html. */
 export async function coursePackage(language: Language, files: Zippable): Promise<Uint8Array> {
-  const { lessonTitles } = await loadLaterMessages(language)
+  const { lessonTitles } = await loadAllMessages(language)
   const titles = LESSONS.map(({ name }) => lessonTitles[name]?.title ?? name)
   const contents = strToU8(manifest(language, titles, Object.keys(files)))
   return zipSync({ 'imsmanifest.xml': contents, ...files }, { mtime: MADE_AT })

@@ -1,29 +1,29 @@
 /** Reads the URL query options for embedding pages. `docs/scripting.md` lists them. */
 
-import { readLanguage, readSigns } from '../run/look-values.ts'
-import type { Looks } from '../run/looks.ts'
+import { readHiddenNames, readLanguage } from '../run/look-values.ts'
+import type { ViewState } from '../run/looks.ts'
 import { THEMES, type Theme } from './preferences.ts'
 
-export interface AddressOptions {
+export interface UrlOptions {
   /** Memory budget of the trace; undefined uses the trace's default. */
   readonly budgetBytes: number | undefined
   /** Overrides the user's stored theme. */
   readonly theme: Theme | undefined
-  readonly looks: Partial<Looks>
+  readonly viewState: Partial<ViewState>
 }
 
 const MEGABYTE = 1024 * 1024
-const MOST_MEGABYTES = 4096
+const MAX_MEGABYTES = 4096
 
 /** Parses the query string. Invalid values are ignored. */
-export function readAddressOptions(search: string): AddressOptions {
+export function readUrlOptions(search: string): UrlOptions {
   const given = new URLSearchParams(search)
   const megabytes = Number(given.get('budget'))
-  const hide = readSigns(given.get('hide')?.split(',') ?? []) ?? []
+  const hide = readHiddenNames(given.get('hide')?.split(',') ?? []) ?? []
   return {
-    budgetBytes: megabytes >= 1 && megabytes <= MOST_MEGABYTES ? megabytes * MEGABYTE : undefined,
+    budgetBytes: megabytes >= 1 && megabytes <= MAX_MEGABYTES ? megabytes * MEGABYTE : undefined,
     theme: THEMES.find((theme) => theme === given.get('theme')),
-    looks: {
+    viewState: {
       hide: given.get('embed') === '1' ? ['header', 'speed', 'more', ...hide] : hide,
       language: readLanguage(given.get('locale')?.slice(0, 2)) ?? null,
     },

@@ -10,7 +10,7 @@ interface BackgroundEffectsProps {
 }
 
 /** Components that stay invisible until something happens: the toast, the live region and the file drop target. */
-export function Attendants({ run, learn }: BackgroundEffectsProps) {
+export function BackgroundEffects({ run, learn }: BackgroundEffectsProps) {
   return (
     <>
       <Toast run={run} />

@@ -1,8 +1,8 @@
 /** The commands behind the opening page's buttons. The scripting API acts on the same run. */
-import { showBeside } from '../run/look-commands.ts'
+import { showSecondaryView } from '../run/look-commands.ts'
 import { TOP_SPEED } from '../run/player/player-state.ts'
 import type { Run } from '../run/run.ts'
-import { besideOf, FIRST_VIEW, viewAfter, viewOf } from '../views/registry.ts'
+import { DEFAULT_VIEW, secondaryViewOf, viewAfter, viewByName } from '../views/registry.ts'
 
 /** Playback speeds in rounds per second. The last shows each round as soon as it is computed. */
 export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16, TOP_SPEED]
@@ -25,12 +25,12 @@ export function resize(run: Run, nodes: number): void {
 
 /** Toggles presentation mode: only the view, in large type. */
 export function togglePresenting(run: Run): void {
-  run.looks.set({ present: !run.looks.get().present })
+  run.viewState.set({ present: !run.viewState.get().present })
 }
 
 /** Toggles the split view. */
-export function toggleBeside(run: Run): void {
-  const looks = run.looks.get()
-  const partner = viewOf(looks.view) === FIRST_VIEW ? viewAfter(looks.view) : FIRST_VIEW.name
-  showBeside(run.looks, besideOf(looks) === null ? partner : null)
+export function toggleSplitView(run: Run): void {
+  const viewState = run.viewState.get()
+  const partner = viewByName(viewState.view) === DEFAULT_VIEW ? viewAfter(viewState.view) : DEFAULT_VIEW.name
+  showSecondaryView(run.viewState, secondaryViewOf(viewState) === null ? partner : null)
 }

@@ -1,10 +1,10 @@
 import type { Run } from '../run/run.ts'
 import { paintAll } from '../ui/painters.ts'
-import { STILL } from '../ui/use-media.ts'
+import { REDUCED_MOTION } from '../ui/use-media.ts'
 
 /** Starts the page's only animation loop. Each frame advances the run and then calls every painter. */
 export function startDrawing(run: Run): void {
-  const reducedMotion = matchMedia(STILL)
+  const reducedMotion = matchMedia(REDUCED_MOTION)
   let lastMs = performance.now()
   const drawFrame = (nowMs: number): void => {
     // Request the next frame first, so that a painter that throws does not stop the loop.

@@ -2,7 +2,7 @@
 const MAX_WAIT_MS = 500
 
 /** Resolves once the element's first content is on screen, canvases included. */
-export function firstPicture(element: Element): Promise<void> {
+export function afterFirstPaint(element: Element): Promise<void> {
   return new Promise((resolve) => {
     const observer = new MutationObserver(() => {
       observer.disconnect()

@@ -1,24 +1,25 @@
 /** Commands that only the keyboard and lazily loaded components need. */
 import { showView } from '../run/look-commands.ts'
 import type { Run } from '../run/run.ts'
-import { nextOf } from '../views/follow/followed.ts'
+import { nextStampOf } from '../views/follow/followed.ts'
 import { viewAfter } from '../views/registry.ts'
 import { SPEEDS } from './commands.ts'
 
 /** Follows a member's next stamp, or stops following that member. */
 export function toggleFollow(run: Run, member: number): void {
-  const followed = run.looks.get().followed?.member === member
-  run.looks.set({ followed: followed ? null : nextOf(run.frame, member) })
+  const followed = run.viewState.get().followed?.member === member
+  run.viewState.set({ followed: followed ? null : nextStampOf(run.frame, member) })
 }
 
 /** Removes all scheduled actions as one undo step. */
-export function clearPlan(run: Run): void {
+export function clearSchedule(run: Run): void {
   void run.revise(run.store.get().scenario.actions.map((old) => ({ old, next: null })))
 }
 
 /** Handles a presenter's clicker: steps by round or by event, whichever is selected. */
-export function click(run: Run, direction: 1 | -1): void {
-  if (run.looks.get().clicker === 'round') void (direction > 0 ? run.player.nextRound() : run.player.step(-1))
+export function stepByClicker(run: Run, direction: 1 | -1): void {
+  if (run.viewState.get().clicker === 'round')
+    void (direction > 0 ? run.player.nextRound() : run.player.step(-1))
   else void (direction > 0 ? run.player.runToEvent() : run.player.backToEvent())
 }
 
@@ -43,11 +44,11 @@ export function seekEnd(run: Run): void {
 
 /** Switches to the next view. */
 export function showNextView(run: Run): void {
-  showView(run.looks, viewAfter(run.looks.get().view))
+  showView(run.viewState, viewAfter(run.viewState.get().view))
 }
 
 /** Toggles between the selected node's view of the cluster and the actual state. */
 export function toggleObserver(run: Run): void {
-  const { observer, selected } = run.looks.get()
-  run.looks.set({ observer: observer === selected ? null : selected })
+  const { observer, selected } = run.viewState.get()
+  run.viewState.set({ observer: observer === selected ? null : selected })
 }

@@ -2,25 +2,25 @@ import { showView } from '../run/look-commands.ts'
 import type { Run } from '../run/run.ts'
 import { dialogOf } from '../run/share/link.ts'
 import { Dialog } from '../ui/dialog.tsx'
-import { later } from '../ui/later.tsx'
-import { Meanwhile } from '../ui/meanwhile.tsx'
+import { lazy } from '../ui/later.tsx'
+import { DialogLoading } from '../ui/meanwhile.tsx'
 import { useStore } from '../ui/use-store.ts'
-import { useWords } from '../ui/words.ts'
-import { measureWish } from '../views/measure-wish.ts'
-import { Attendants } from './attendants.tsx'
-import { BreakDialog, type Breaking } from './break/break-dialog.tsx'
+import { useMessages } from '../ui/words.ts'
+import { experimentRequest } from '../views/measure-wish.ts'
+import { BackgroundEffects } from './attendants.tsx'
+import { FaultDialog, type FaultDialogTarget } from './break/break-dialog.tsx'
 import { Notices } from './notices/notices.tsx'
 
-const Settings = later(async () => (await import('./settings/settings-form.tsx')).SettingsForm, Meanwhile)
-const Share = later(async () => (await import('./share/share-panel.tsx')).SharePanel, Meanwhile)
-const Help = later(async () => (await import('./keys/help-text.tsx')).HelpText, Meanwhile)
-const Lessons = later(async () => (await import('./lessons/lesson-list.tsx')).LessonList, Meanwhile)
-const Tasks = later(async () => (await import('./lessons/task-list.tsx')).TaskList, Meanwhile)
-const Measure = later(async () => (await import('./measure/measure-panel.tsx')).MeasurePanel, Meanwhile)
-const Crowd = later(async () => (await import('./crowd/crowd-panel.tsx')).CrowdPanel, Meanwhile)
+const Settings = lazy(async () => (await import('./settings/settings-form.tsx')).SettingsForm, DialogLoading)
+const Share = lazy(async () => (await import('./share/share-panel.tsx')).SharePanel, DialogLoading)
+const Help = lazy(async () => (await import('./keys/help-text.tsx')).HelpText, DialogLoading)
+const Lessons = lazy(async () => (await import('./lessons/lesson-list.tsx')).LessonList, DialogLoading)
+const Tasks = lazy(async () => (await import('./lessons/task-list.tsx')).TaskList, DialogLoading)
+const Measure = lazy(async () => (await import('./measure/measure-panel.tsx')).ExperimentPanel, DialogLoading)
+const Crowd = lazy(async () => (await import('./crowd/crowd-panel.tsx')).CrowdPanel, DialogLoading)
 
 /** The open dialog: a named one, or the fault dialog with its target. */
-export type Open =
+export type OpenDialog =
   | 'settings'
   | 'help'
   | 'share'
@@ -28,11 +28,11 @@ export type Open =
   | 'tasks'
   | 'measure'
   | 'crowd'
-  | { readonly breaking: Breaking }
+  | { readonly breaking: FaultDialogTarget }
 
 interface Props {
   readonly run: Run
-  readonly open: Open | null
+  readonly open: OpenDialog | null
   /** Starts drawing a partition line on the graph. */
   cut(): void
   /** Opens a lesson; null closes the current one. */
@@ -42,8 +42,8 @@ interface Props {
 
 /** Renders the dialogs, the notices and the file drop target. */
 export function Overlays({ run, open, cut, learn, close }: Props) {
-  const { dialogs } = useWords()
-  const wish = useStore(measureWish, (wished) => wished.wish)
+  const { dialogs } = useMessages()
+  const wish = useStore(experimentRequest, (wished) => wished.wish)
   /** Closes a dialog that has its own URL fragment. */
   const closeLinked = (): void => {
     if (dialogOf(location.hash)) history.replaceState(null, '', location.pathname + location.search)
@@ -52,7 +52,7 @@ export function Overlays({ run, open, cut, learn, close }: Props) {
   return (
     <>
       <Notices run={run} />
-      <Attendants run={run} learn={learn} />
+      <BackgroundEffects run={run} learn={learn} />
       <Dialog heading={dialogs.settings} open={open === 'settings'} className="tall" close={close}>
         <Settings run={run} close={close} />
       </Dialog>
@@ -69,7 +69,7 @@ export function Overlays({ run, open, cut, learn, close }: Props) {
         heading={dialogs.measure}
         open={open === 'measure' || wish !== null}
         close={() => {
-          measureWish.set({ wish: null })
+          experimentRequest.set({ wish: null })
           closeLinked()
         }}
         className="tall wide"
@@ -82,11 +82,11 @@ export function Overlays({ run, open, cut, learn, close }: Props) {
       <Dialog heading={dialogs.help} open={open === 'help'} className="tall" close={close}>
         <Help />
       </Dialog>
-      <BreakDialog
+      <FaultDialog
         run={run}
         breaking={open !== null && typeof open === 'object' ? open.breaking : null}
         cut={() => {
-          showView(run.looks, 'graph')
+          showView(run.viewState, 'graph')
           cut()
         }}
         close={close}

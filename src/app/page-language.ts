@@ -1,7 +1,7 @@
 /** Loads the page's language: the one a link asks for, or else the user's preference. */
-import { loadLaterMessages, loadMessages, type Messages } from '../locales/index.ts'
+import { loadAllMessages, loadMessages, type Messages } from '../locales/index.ts'
 import { LANGUAGE_TAGS, LANGUAGES, type Language } from '../locales/language.ts'
-import type { LooksStore } from '../run/looks.ts'
+import type { ViewStateStore } from '../run/looks.ts'
 import { createStore, type Store } from '../run/store.ts'
 import type { Preferences } from './preferences.ts'
 
@@ -12,10 +12,10 @@ export interface PageLanguage {
 /** Loads the current language and follows later changes. Keeps the document's title and `lang` in step. */
 export async function openPageLanguage(
   preferences: Store<Preferences>,
-  looks: LooksStore,
+  viewState: ViewStateStore,
 ): Promise<Store<PageLanguage>> {
   const requestedLanguage = (): Language =>
-    LANGUAGES.find((language) => language === looks.get().language) ?? preferences.get().language
+    LANGUAGES.find((language) => language === viewState.get().language) ?? preferences.get().language
   let wanted = requestedLanguage()
   const store = createStore<PageLanguage>({ words: await loadMessages(wanted) })
   const name = (): void => {
@@ -28,14 +28,14 @@ export async function openPageLanguage(
     if (language === wanted) return
     wanted = language
     // Load the lazy messages too, so that no open component stays in the old language.
-    const [words] = await Promise.all([loadMessages(language), loadLaterMessages(language)])
+    const [words] = await Promise.all([loadMessages(language), loadAllMessages(language)])
     // The user may have picked another language while this one loaded.
     if (wanted === language) store.set({ words })
   }
   // If a language fails to load, the page stays in the current one.
   const change = (): void => void follow().catch(() => undefined)
   preferences.watch(change)
-  looks.watch(change)
+  viewState.watch(change)
   store.watch(name)
   name()
   return store

@@ -3,13 +3,13 @@ import './presentation.css'
 import type { Run } from '../run/run.ts'
 
 /** Mirrors the hidden parts (`header`, `tools`, `panel`, `legend`, `playback`) into data attributes for CSS. */
-export function followHidden({ looks }: Run): void {
+export function syncHiddenParts({ viewState }: Run): void {
   const follow = (): void => {
-    const { hide, present } = looks.get()
+    const { hide, present } = viewState.get()
     const { dataset } = document.documentElement
     dataset.hide = hide.join(' ')
     dataset.present = String(present)
   }
-  looks.watch(follow)
+  viewState.watch(follow)
   follow()
 }

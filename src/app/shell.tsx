@@ -1,7 +1,7 @@
 import type { Run } from '../run/run.ts'
 import type { Store } from '../run/store.ts'
 import { useStore } from '../ui/use-store.ts'
-import { WordsContext } from '../ui/words.ts'
+import { MessagesContext } from '../ui/words.ts'
 import { App } from './App.tsx'
 import type { PageLanguage } from './page-language.ts'
 import type { Preferences } from './preferences.ts'
@@ -18,9 +18,9 @@ export function Shell({ run, preferences, pageLanguage }: Props) {
   const words = useStore(pageLanguage, (language) => language.words)
   return (
     <PreferencesContext value={preferences}>
-      <WordsContext value={words}>
+      <MessagesContext value={words}>
         <App run={run} />
-      </WordsContext>
+      </MessagesContext>
     </PreferencesContext>
   )
 }

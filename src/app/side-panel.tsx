@@ -6,23 +6,23 @@ import type { Run } from '../run/run.ts'
 import { isRunFragment } from '../run/share/link.ts'
 import { isRunning } from '../trace/frame.ts'
 import { Icon } from '../ui/icon.tsx'
-import { later } from '../ui/later.tsx'
-import { useWords } from '../ui/words.ts'
+import { lazy } from '../ui/later.tsx'
+import { useMessages } from '../ui/words.ts'
 import { Legend } from '../views/legend/legend.tsx'
-import { focusOf } from '../views/lists/focus.ts'
-import { News } from '../views/news/news.tsx'
-import { BeliefTruth } from '../views/panel/belief-truth.tsx'
+import { focusMember } from '../views/lists/focus.ts'
+import { LazyEventLog } from '../views/news/news.tsx'
+import { ClusterSummary } from '../views/panel/belief-truth.tsx'
 import { Intro } from '../views/panel/intro.tsx'
 import { useRefresh } from '../views/use-refresh.ts'
-import { useLooks, useRun } from '../views/use-run.ts'
-import { doneLessons } from './lessons/done.ts'
+import { useRun, useViewState } from '../views/use-run.ts'
+import { completedLessons } from './lessons/done.ts'
 
-const Guide = later(async () => (await import('./guide/guide.tsx')).Guide)
-const NodePanel = later(async () => (await import('./node/node-panel.tsx')).NodePanel)
-const Holders = later(async () => (await import('../views/panel/holders.tsx')).Holders)
-const NextSteps = later(async () => (await import('./lessons/next-steps.tsx')).NextSteps)
-const TextPanel = later(async () => (await import('./text/text-panel.tsx')).TextPanel)
-const LessonPanel = later(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
+const Guide = lazy(async () => (await import('./guide/guide.tsx')).Guide)
+const NodePanel = lazy(async () => (await import('./node/node-panel.tsx')).NodePanel)
+const Holders = lazy(async () => (await import('../views/panel/holders.tsx')).Holders)
+const NextSteps = lazy(async () => (await import('./lessons/next-steps.tsx')).NextSteps)
+const TextPanel = lazy(async () => (await import('./text/text-panel.tsx')).ScriptPanel)
+const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 
 /** The lesson suggested to new users. */
 const FIRST_LESSON = 'rumour'
@@ -37,13 +37,13 @@ interface Props {
 
 /** Shows a lesson, the selected node with a cluster summary, or the full cluster. On a phone it can be expanded. */
 export function SidePanel({ run, lesson, learn }: Props) {
-  const { panel } = useWords()
-  const selected = useLooks(run, (looks) => looks.selected)
+  const { panel } = useMessages()
+  const selected = useViewState(run, (viewState) => viewState.selected)
   // The introduction disappears after the first action.
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const hasText = useRun(run, ({ scenario }) => scenario.code !== undefined)
-  const isPresenting = useLooks(run, (looks) => looks.present)
+  const isPresenting = useViewState(run, (viewState) => viewState.present)
   const [large, setLarge] = useState(false)
   // A visitor who follows a link came for that run and gets no guide.
   const [guided, setGuided] = useState(() => !isRunFragment(location.hash))
@@ -70,20 +70,20 @@ export function SidePanel({ run, lesson, learn }: Props) {
             <NodePanel key={selected} run={run} node={selected} />
             <FailedFocus run={run} />
             <div className="brief">
-              <BeliefTruth run={run} />
-              <News run={run} />
+              <ClusterSummary run={run} />
+              <LazyEventLog run={run} />
             </div>
           </>
         ) : (
           <>
             {isNew && detectsFailures(run.protocol) && (
               <Intro nodes={nodes} learn={guided ? null : () => learn(FIRST_LESSON)}>
-                {!guided && doneLessons().size > 0 && <NextSteps learn={learn} />}
+                {!guided && completedLessons().size > 0 && <NextSteps learn={learn} />}
               </Intro>
             )}
             <FailedFocus run={run} />
-            <BeliefTruth run={run} />
-            <News run={run} />
+            <ClusterSummary run={run} />
+            <LazyEventLog run={run} />
             <Legend run={run} />
           </>
         )}
@@ -95,7 +95,7 @@ export function SidePanel({ run, lesson, learn }: Props) {
 /** What the survivors hold for a focus member that has failed. A selected node's own panel says that itself. */
 function FailedFocus({ run }: Pick<Props, 'run'>) {
   useRefresh(run)
-  const focus = focusOf(run)
-  const isShown = !isRunning(run.frame, focus) && focus !== run.looks.get().selected
+  const focus = focusMember(run)
+  const isShown = !isRunning(run.frame, focus) && focus !== run.viewState.get().selected
   return isShown ? <Holders run={run} member={focus} /> : null
 }

@@ -2,11 +2,11 @@
 
 import { LESSONS } from '../app/lessons/registry.ts'
 import { readScenario } from '../core/scenario.ts'
-import { createLocalFleet } from '../fleet/local.ts'
+import { createLocalEngine } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import type { Answer, Played, Question } from '../lessons/lesson.ts'
-import { type QuestionWords, say } from '../lessons/lesson-text.ts'
-import { loadLaterMessages } from '../locales/index.ts'
+import type { Answer, Question, ScenarioTrace } from '../lessons/lesson.ts'
+import { fillFigures, type QuestionText } from '../lessons/lesson-text.ts'
+import { loadAllMessages } from '../locales/index.ts'
 import type { Language } from '../locales/language.ts'
 import { nodeName } from '../locales/node-name.ts'
 import { createTrace } from '../trace/trace.ts'
@@ -15,13 +15,13 @@ import { createTrace } from '../trace/trace.ts'
 const plain = (text: string): string => text.replace(/[~=#{}:\\]/g, (sign) => `\\${sign}`)
 
 /** Runs a question to its answer, on one thread. */
-const play = (question: Question): { readonly played: Played; readonly tick: number } => {
+const play = (question: Question): { readonly played: ScenarioTrace; readonly tick: number } => {
   const scenario = readScenario(question.scenario, LOCAL_REGISTRY)
   if (!scenario.ok) throw new Error(scenario.problem.code)
   const { nodes, params } = scenario.value
   const trace = createTrace({ nodes, ticksPerRound: params.ticksPerRound })
-  const fleet = createLocalFleet({ scenario: scenario.value, registry: LOCAL_REGISTRY })
-  for (const chunk of fleet.run(question.lastRound * params.ticksPerRound)) trace.append(chunk)
+  const engine = createLocalEngine({ scenario: scenario.value, registry: LOCAL_REGISTRY })
+  for (const chunk of engine.run(question.lastRound * params.ticksPerRound)) trace.append(chunk)
   const played = { scenario: scenario.value, trace }
   const tick = question.end(played)
   if (tick === null) throw new Error('the run has no answer')
@@ -29,7 +29,7 @@ const play = (question: Question): { readonly played: Played; readonly tick: num
 }
 
 /** What stands between the braces: the answers, and which is right. */
-const answersOf = ({ form }: Question, answer: Answer, said: QuestionWords): string => {
+const answersOf = ({ form }: Question, answer: Answer, said: QuestionText): string => {
   const { choices = [], events = [] } = said
   const [right = 0] = answer
   switch (form.kind) {
@@ -52,7 +52,7 @@ const answersOf = ({ form }: Question, answer: Answer, said: QuestionWords): str
 
 /** All questions in a language. */
 export const gift = async (language: Language): Promise<string> => {
-  const words = await loadLaterMessages(language)
+  const words = await loadAllMessages(language)
   const parts: string[] = []
   for (const { name, load } of LESSONS) {
     const [{ questions }, texts] = await load()
@@ -61,7 +61,7 @@ export const gift = async (language: Language): Promise<string> => {
       const said = texts[language].questions[at]
       if (said === undefined) continue
       const { played, tick } = play(question)
-      const happened = say(said.happened, question.figures(played, tick), words)
+      const happened = fillFigures(said.happened, question.figures(played, tick), words)
       const unit = question.form.kind === 'number' ? ` (${question.form.unit})` : ''
       const answers = answersOf(question, question.answer(played, tick), said)
       const why = plain(`${happened} ${said.why}`)

@@ -1,10 +1,10 @@
 /** Formatting that the commands share. */
-import { RULES } from '../core/digest.ts'
+import { RULES_EDITION } from '../core/digest.ts'
 import type { Context } from './context.ts'
 
 /** Prints a report as one line of JSON that names the rules edition. */
 export function printReport(context: Context, report: object): void {
-  context.stdout(`${JSON.stringify({ rules: RULES, ...report })}\n`)
+  context.stdout(`${JSON.stringify({ rules: RULES_EDITION, ...report })}\n`)
 }
 
 /** The examples at the end of a command's help. */

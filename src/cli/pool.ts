@@ -1,13 +1,13 @@
 import { setMaxListeners } from 'node:events'
 import { Tinypool } from 'tinypool'
-import type { Found, TrialBlock } from '../lab/sweep/block.ts'
-import { tryInThread } from '../lab/sweep/task.ts'
+import type { BlockResult, TrialBlock } from '../lab/sweep/block.ts'
+import { runSweepTask } from '../lab/sweep/task.ts'
 
 interface PoolOptions {
   /** The plan as JSON text. */
   readonly text: string
   readonly jobs: number
-  /** A file that exports `tryInThread`. Without it, the blocks run on this thread. */
+  /** A file that exports `runSweepTask`. Without it, the blocks run on this thread. */
   readonly workerFile: string | undefined
   readonly signal: AbortSignal
 }
@@ -19,7 +19,7 @@ interface PoolOptions {
 export async function runBlocks(
   blocks: readonly TrialBlock[],
   { text, jobs, workerFile, signal }: PoolOptions,
-  onDone: (found: Found) => void,
+  onDone: (found: BlockResult) => void,
 ): Promise<void> {
   const pool =
     workerFile === undefined
@@ -30,7 +30,7 @@ export async function runBlocks(
     for (const block of queue) {
       if (signal.aborted) return
       const task = { text, ...block }
-      onDone(pool ? await pool.run(task, { signal }) : tryInThread(task))
+      onDone(pool ? await pool.run(task, { signal }) : runSweepTask(task))
     }
   }
   // Each running task listens to the signal.

@@ -1,8 +1,8 @@
 /** The page's engine on Node's worker threads, with the same coordinator, shards and channels. */
 import { Worker, workerData } from 'node:worker_threads'
 import type { Scenario } from '../core/scenario.ts'
-import type { Fleet } from '../fleet/fleet.ts'
-import { createConductedRun } from '../fleet/mesh/conducted-run.ts'
+import type { Engine } from '../fleet/fleet.ts'
+import { createCoordinatedRun } from '../fleet/mesh/conducted-run.ts'
 import type { ShardWorker } from '../fleet/mesh/shard-workers.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { runShard } from '../fleet/shard/shard-thread.ts'
@@ -16,10 +16,10 @@ export function openThreads(
   scenario: Scenario,
   shards: number,
   program: string,
-): Pick<Fleet, 'advance' | 'dispose'> {
+): Pick<Engine, 'advance' | 'dispose'> {
   const workers: ShardWorker[] = []
   let loss: Error | null = null
-  const run = createConductedRun({
+  const run = createCoordinatedRun({
     scenario,
     shards,
     registry: LOCAL_REGISTRY,

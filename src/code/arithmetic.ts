@@ -2,7 +2,7 @@
 import { exp } from '../core/exponential.ts'
 import { ln, log10 } from '../core/logarithm.ts'
 import type { Builtin } from './builtin.ts'
-import { numberIn, sound } from './expected.ts'
+import { expectNumber, rejectNaN } from './expected.ts'
 
 const ANY_COUNT = 100
 
@@ -22,6 +22,6 @@ export const ARITHMETIC: Readonly<Record<string, Builtin>> = {
 function numeric(compute: (args: readonly number[]) => number, max = 1): Builtin {
   return {
     arity: [1, max],
-    run: (args, _, at) => sound(compute(args.map((value) => numberIn(value, at))), at),
+    run: (args, _, at) => rejectNaN(compute(args.map((value) => expectNumber(value, at))), at),
   }
 }

@@ -1,6 +1,6 @@
 /** Compiles `x = 3`, `x += 3` and `x++` for variables, list entries and fields. */
 import type { AssignmentExpression, UpdateExpression } from 'acorn'
-import type { Context, Evaluate } from './compiler.ts'
+import type { CompileContext, Evaluate } from './compiler.ts'
 import { fail } from './failure.ts'
 import { type Assignable, memberTarget } from './members.ts'
 import { readName } from './names.ts'
@@ -9,7 +9,7 @@ import type { AnyNode } from './parse.ts'
 import type { Locals } from './scope.ts'
 import { similarName } from './similar.ts'
 
-export function compileAssignment(node: AssignmentExpression, context: Context): Evaluate {
+export function compileAssignment(node: AssignmentExpression, context: CompileContext): Evaluate {
   const target = targetOf(node.left, context)
   const value = context.expression(node.right, context)
   if (node.operator === '=')
@@ -29,7 +29,7 @@ export function compileAssignment(node: AssignmentExpression, context: Context):
   }
 }
 
-export function compileUpdate(node: UpdateExpression, context: Context): Evaluate {
+export function compileUpdate(node: UpdateExpression, context: CompileContext): Evaluate {
   const target = targetOf(node.argument, context)
   const compute = OPERATORS.get(node.operator.slice(1))
   if (compute === undefined) return fail(node, 'not-in-language')
@@ -42,7 +42,7 @@ export function compileUpdate(node: UpdateExpression, context: Context): Evaluat
   }
 }
 
-function targetOf(node: AnyNode, context: Context): (locals: Locals) => Assignable {
+function targetOf(node: AnyNode, context: CompileContext): (locals: Locals) => Assignable {
   if (node.type === 'MemberExpression') return memberTarget(node, context)
   if (node.type !== 'Identifier') return fail(node, 'not-in-language')
   const { machine } = context

@@ -1,46 +1,46 @@
 /** Compiles a whole script into its functions and globals. */
 import type { FunctionDeclaration, Program as Tree } from 'acorn'
-import type { Complaint } from '../core/complaint.ts'
+import type { Diagnostic } from '../core/complaint.ts'
 import type { Declaration } from '../core/protocol.ts'
 import { BUILTINS } from './builtins.ts'
-import type { Act, Context, LineListener, Routine } from './compiler.ts'
+import type { CompileContext, Execute, LineListener, ScriptFunction } from './compiler.ts'
 import { compileExpression } from './expressions.ts'
-import { complaintOf, Failure, fail, WHOLE } from './failure.ts'
+import { fail, NO_RANGE, ScriptError, toDiagnostic } from './failure.ts'
 import { createMachine } from './machine.ts'
-import { type AnyNode, depthOf, parseText } from './parse.ts'
+import { type AnyNode, depthOf, parseScript } from './parse.ts'
 import { type Binding, functionScope, outerScope } from './scope.ts'
 import { compileStatement } from './statements.ts'
-import { HOOKS, namesGiven, SHOWN } from './vocabulary.ts'
+import { HOOKS, predefinedNames, SPECIAL_GLOBALS } from './vocabulary.ts'
 
 /** The compiled parts of a program. */
-export interface Built {
-  readonly context: Context
+export interface CompiledParts {
+  readonly context: CompileContext
   /** The global variables, by slot. */
   readonly globals: readonly Binding[]
   /** The globals' initialisers. */
-  readonly first: readonly Act[]
+  readonly first: readonly Execute[]
 }
 
 /**
  * Compiles as much of a script as possible and collects the errors: at most one per function, since a second
  * often follows from the first.
  */
-export function build(
+export function compileParts(
   text: string,
   declaration: Declaration,
   follower: LineListener | null,
-): { readonly built: Built | null; readonly complaints: readonly Complaint[] } {
-  const complaints: Complaint[] = []
+): { readonly built: CompiledParts | null; readonly complaints: readonly Diagnostic[] } {
+  const complaints: Diagnostic[] = []
   const attempt = <T>(act: () => T): T | null => {
     try {
       return act()
     } catch (error) {
-      if (!(error instanceof Failure)) throw error
-      complaints.push(complaintOf(text, error))
+      if (!(error instanceof ScriptError)) throw error
+      complaints.push(toDiagnostic(text, error))
       return null
     }
   }
-  const tree = attempt(() => parseText(text))
+  const tree = attempt(() => parseScript(text))
   if (tree === null) return { built: null, complaints }
   const { context, routines } = createContext(text, declaration, follower)
   const functions = functionsOf(tree)
@@ -49,8 +49,8 @@ export function build(
     .filter((node) => node.type !== 'FunctionDeclaration')
     .flatMap((node) => attempt(() => compileTopLevel(node, context)) ?? [])
   for (const node of functions) attempt(() => compileBody(node, context))
-  for (const name of [SHOWN.stamps, SHOWN.beliefs])
-    attempt(() => context.scope.find(name) ?? fail(WHOLE, 'missing-name', { name }))
+  for (const name of [SPECIAL_GLOBALS.stamps, SPECIAL_GLOBALS.beliefs])
+    attempt(() => context.scope.find(name) ?? fail(NO_RANGE, 'missing-name', { name }))
   return { built: { context, globals: context.scope.own(), first }, complaints }
 }
 
@@ -58,12 +58,12 @@ function createContext(
   text: string,
   declaration: Declaration,
   listener: LineListener | null,
-): { readonly context: Context; readonly routines: Map<string, Routine> } {
-  const routines = new Map<string, Routine>()
-  const predefined = namesGiven(declaration)
+): { readonly context: CompileContext; readonly routines: Map<string, ScriptFunction> } {
+  const routines = new Map<string, ScriptFunction>()
+  const predefined = predefinedNames(declaration)
   const isTaken = (name: string): boolean =>
     predefined.has(name) || routines.has(name) || Object.hasOwn(BUILTINS, name)
-  const context: Context = {
+  const context: CompileContext = {
     text,
     routines,
     predefined,
@@ -83,7 +83,11 @@ function functionsOf({ body }: Tree): readonly FunctionDeclaration[] {
 }
 
 /** Declares a function before any body is compiled, so that it can be called from above. */
-function declareFunction(node: FunctionDeclaration, context: Context, routines: Map<string, Routine>): void {
+function declareFunction(
+  node: FunctionDeclaration,
+  context: CompileContext,
+  routines: Map<string, ScriptFunction>,
+): void {
   const { id, params, async, generator } = node
   const { name } = id
   if (async || generator) fail(node, 'not-in-language')
@@ -95,11 +99,11 @@ function declareFunction(node: FunctionDeclaration, context: Context, routines: 
 }
 
 /** Compiles a top-level statement. Only variable declarations are allowed. */
-function compileTopLevel(node: AnyNode, context: Context): Act {
+function compileTopLevel(node: AnyNode, context: CompileContext): Execute {
   return node.type === 'VariableDeclaration' ? context.statement(node, context) : fail(node, 'only-functions')
 }
 
-function compileBody({ id, params, body }: FunctionDeclaration, outer: Context): void {
+function compileBody({ id, params, body }: FunctionDeclaration, outer: CompileContext): void {
   const routine = outer.routines.get(id.name)
   if (routine === undefined) return
   const scope = functionScope(outer.scope, outer.isTaken)

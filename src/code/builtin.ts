@@ -1,4 +1,4 @@
-import type { Stretch } from './failure.ts'
+import type { SourceRange } from './failure.ts'
 import type { Machine } from './machine.ts'
 import type { Value } from './value.ts'
 
@@ -6,5 +6,5 @@ import type { Value } from './value.ts'
 export interface Builtin {
   /** The minimum and maximum number of arguments. */
   readonly arity: readonly [number, number]
-  run(given: readonly Value[], machine: Machine, at: Stretch): Value
+  run(given: readonly Value[], machine: Machine, at: SourceRange): Value
 }

@@ -1,9 +1,9 @@
 /** Compiles calls to script functions, builtins and list methods. */
 import type { CallExpression, MemberExpression } from 'acorn'
 import { BUILTINS } from './builtins.ts'
-import type { Context, Evaluate, Routine } from './compiler.ts'
-import { calledHere } from './elsewhere.ts'
-import { fail, type Stretch } from './failure.ts'
+import type { CompileContext, Evaluate, ScriptFunction } from './compiler.ts'
+import { equivalentOf } from './elsewhere.ts'
+import { fail, type SourceRange } from './failure.ts'
 import { descend, spend } from './machine.ts'
 import { fieldName } from './members.ts'
 import { METHODS, ownerOf } from './methods.ts'
@@ -14,7 +14,7 @@ import type { Value } from './value.ts'
 /** The fuel cost of a call itself, for allocating its locals. */
 const CALL_STEPS = 5
 
-export function compileCall(node: CallExpression, context: Context): Evaluate {
+export function compileCall(node: CallExpression, context: CompileContext): Evaluate {
   const { callee } = node
   if (callee.type === 'MemberExpression') return callMethod(node, callee, context)
   if (callee.type !== 'Identifier') return fail(callee, 'not-in-language')
@@ -29,7 +29,7 @@ export function compileCall(node: CallExpression, context: Context): Evaluate {
   if (builtin === undefined) {
     if (name === 'print') return fail(callee, 'no-print')
     const names = [...context.routines.keys(), ...Object.keys(BUILTINS)]
-    const meant = calledHere(name) ?? similarName(name, names) ?? ''
+    const meant = equivalentOf(name) ?? similarName(name, names) ?? ''
     return fail(callee, 'unknown-function', { name, meant })
   }
   checkCount(node, name, args.length, ...builtin.arity)
@@ -38,11 +38,11 @@ export function compileCall(node: CallExpression, context: Context): Evaluate {
 }
 
 /** Calls a script function and returns its result. */
-export function enter(
-  routine: Routine,
+export function callFunction(
+  routine: ScriptFunction,
   values: readonly Value[],
-  { machine }: Pick<Context, 'machine'>,
-  at: Stretch,
+  { machine }: Pick<CompileContext, 'machine'>,
+  at: SourceRange,
 ): Value {
   spend(machine, CALL_STEPS, at)
   descend(machine, routine.levels, at)
@@ -56,27 +56,27 @@ export function enter(
 
 function callRoutine(
   node: CallExpression,
-  routine: Routine,
+  routine: ScriptFunction,
   args: readonly Evaluate[],
-  context: Context,
+  context: CompileContext,
 ): Evaluate {
   const { listener, scope, machine, routine: caller } = context
-  if (listener === null) return (locals) => enter(routine, valuesOf(args, locals), context, node)
+  if (listener === null) return (locals) => callFunction(routine, valuesOf(args, locals), context, node)
   const names = scope.visible()
   return (locals) => {
-    const answer = enter(routine, valuesOf(args, locals), context, node)
+    const answer = callFunction(routine, valuesOf(args, locals), context, node)
     listener.step({ at: node, machine, routine: caller, names, locals, answer })
     return answer
   }
 }
 
-function callMethod(node: CallExpression, callee: MemberExpression, context: Context): Evaluate {
+function callMethod(node: CallExpression, callee: MemberExpression, context: CompileContext): Evaluate {
   const name = fieldName(callee)
   const method = Object.hasOwn(METHODS, name) ? METHODS[name] : undefined
   if (method === undefined)
     return fail(callee.property, 'unknown-function', {
       name,
-      meant: calledHere(name) ?? similarName(name, Object.keys(METHODS)) ?? '',
+      meant: equivalentOf(name) ?? similarName(name, Object.keys(METHODS)) ?? '',
     })
   checkCount(node, name, node.arguments.length, ...method.arity)
   const owner = context.expression(callee.object, context)

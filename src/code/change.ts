@@ -1,5 +1,5 @@
 /** Snapshots a script's values and reports what changed between two snapshots. */
-import { copyValue, type Fields, isTable, kindOf, type Value } from './value.ts'
+import { copyValue, type Fields, isTable, type Value, valueKind } from './value.ts'
 
 /** One changed value. */
 export interface ValueChange {
@@ -17,17 +17,17 @@ type OnChange = (change: ValueChange) => void
  * Returns a snapshot of `now` that shares unchanged parts with the previous one, so a long series takes
  * little memory. Reports each changed entry to `onChange`. Throws if values are nested too deeply.
  */
-export function refresh(
+export function snapshotValue(
   copied: Value | undefined,
   now: Value | undefined,
   path = '',
   onChange: OnChange = () => undefined,
 ): Value | undefined {
   if (copied === now) return copied
-  if (copied !== undefined && now !== undefined && kindOf(copied) === kindOf(now)) {
+  if (copied !== undefined && now !== undefined && valueKind(copied) === valueKind(now)) {
     if (isTable(copied) && isTable(now)) return snapshotTable(copied, now, path, onChange)
     if (Array.isArray(copied) && Array.isArray(now)) return snapshotList(copied, now, path, onChange)
-    if (kindOf(now) === 'record') return snapshotRecord(copied as Fields, now as Fields, path, onChange)
+    if (valueKind(now) === 'record') return snapshotRecord(copied as Fields, now as Fields, path, onChange)
   }
   const after = now === undefined ? now : copyValue(now, { start: 0, end: 0 }, () => undefined)
   onChange({ path, before: copied, after })
@@ -56,7 +56,7 @@ function snapshotList(
   onChange: OnChange,
 ): Value[] {
   const entries = Array.from({ length: Math.max(copied.length, now.length) }, (_, at) =>
-    refresh(copied[at], now[at], `${path}[${at}]`, onChange),
+    snapshotValue(copied[at], now[at], `${path}[${at}]`, onChange),
   )
   const isSame = copied.length === now.length && entries.every((entry, at) => entry === copied[at])
   // Drop the entries beyond the list's new length.
@@ -66,7 +66,7 @@ function snapshotList(
 function snapshotRecord(copied: Fields, now: Fields, path: string, onChange: OnChange): Fields {
   const names = [...new Set([...Object.keys(copied), ...Object.keys(now)])]
   const fields = names.map(
-    (name) => [name, refresh(copied[name], now[name], `${path}.${name}`, onChange)] as const,
+    (name) => [name, snapshotValue(copied[name], now[name], `${path}.${name}`, onChange)] as const,
   )
   const isSame = fields.every(([name, field]) => field === copied[name])
   return isSame ? copied : (Object.fromEntries(fields.filter(([, field]) => field !== undefined)) as Fields)

@@ -1,5 +1,5 @@
 /** Types shared by the parts of the compiler, which turns a syntax tree into closures. */
-import type { Stretch } from './failure.ts'
+import type { SourceRange } from './failure.ts'
 import type { Machine } from './machine.ts'
 import type { AnyNode } from './parse.ts'
 import type { Binding, Locals, Scope } from './scope.ts'
@@ -9,23 +9,23 @@ import type { Value } from './value.ts'
 export type Evaluate = (locals: Locals) => Value
 
 /** A compiled statement. Returns how control flow continues. */
-export type Act = (locals: Locals) => Next
+export type Execute = (locals: Locals) => Completion
 
-export type Next = typeof GO_ON | typeof BREAK | typeof CONTINUE | typeof RETURN
-export const GO_ON = 0
+export type Completion = typeof NORMAL | typeof BREAK | typeof CONTINUE | typeof RETURN
+export const NORMAL = 0
 export const BREAK = 1
 export const CONTINUE = 2
 export const RETURN = 3
 
 /** A function defined by the script. */
-export interface Routine {
+export interface ScriptFunction {
   readonly name: string
   /** The number of parameters. */
   readonly arity: number
   /** Its syntax depth, which estimates its use of the JavaScript stack. */
   readonly levels: number
   /** Set after all functions are declared, since any may call any other. */
-  body: Act
+  body: Execute
 }
 
 /** Observes a program line by line. A program compiled without one has no tracing overhead. */
@@ -35,7 +35,7 @@ export interface LineListener {
 }
 
 export interface LineMoment {
-  readonly at: Stretch
+  readonly at: SourceRange
   readonly machine: Machine
   /** The enclosing function; empty at the top level. */
   readonly routine: string
@@ -47,10 +47,10 @@ export interface LineMoment {
 }
 
 /** The compiler's context at one position in the script. */
-export interface Context {
+export interface CompileContext {
   readonly text: string
   readonly machine: Machine
-  readonly routines: ReadonlyMap<string, Routine>
+  readonly routines: ReadonlyMap<string, ScriptFunction>
   /** Predefined names: `self`, the parameters and the belief constants. */
   readonly predefined: ReadonlyMap<string, (machine: Machine) => Value>
   /** Whether a name is reserved by a function, builtin or predefined name. */
@@ -60,6 +60,6 @@ export interface Context {
   /** The enclosing function; empty at the top level. */
   readonly routine: string
   /** The recursive entry points, passed here to avoid import cycles. */
-  expression(node: AnyNode, context: Context): Evaluate
-  statement(node: AnyNode, context: Context): Act
+  expression(node: AnyNode, context: CompileContext): Evaluate
+  statement(node: AnyNode, context: CompileContext): Execute
 }

@@ -33,12 +33,12 @@ const HEADS: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Returns the equivalent of another language's word or operator, if one is known. */
-export function calledHere(wrote: string): string | undefined {
+export function equivalentOf(wrote: string): string | undefined {
   return EQUIVALENTS.get(wrote)
 }
 
 /** What the user wrote, and what to write instead. */
-export interface Otherwise {
+export interface SyntaxHint {
   readonly wrote: string
   readonly write: string
 }
@@ -47,7 +47,7 @@ export interface Otherwise {
 const AROUND = 80
 
 /** Guesses what was meant at a syntax error, or returns null. */
-export function otherwiseAt(text: string, at: number): Otherwise | null {
+export function syntaxHintAt(text: string, at: number): SyntaxHint | null {
   const above = text.slice(Math.max(0, at - AROUND), at)
   const before = above.slice(above.lastIndexOf('\n') + 1)
   const after = text.slice(at, at + AROUND)

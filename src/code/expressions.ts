@@ -9,11 +9,11 @@ import type {
 } from 'acorn'
 import { compileAssignment, compileUpdate } from './assignments.ts'
 import { compileCall } from './calls.ts'
-import type { Context, Evaluate } from './compiler.ts'
-import { calledHere } from './elsewhere.ts'
-import { numberIn, wrong } from './expected.ts'
-import { fail, type Stretch } from './failure.ts'
-import { make, short } from './machine.ts'
+import type { CompileContext, Evaluate } from './compiler.ts'
+import { equivalentOf } from './elsewhere.ts'
+import { expectNumber, failWrongType } from './expected.ts'
+import { fail, type SourceRange } from './failure.ts'
+import { allocate, checkStringLength } from './machine.ts'
 import { fieldName, readMember } from './members.ts'
 import { readName } from './names.ts'
 import { OPERATORS } from './operators.ts'
@@ -21,7 +21,7 @@ import type { AnyNode } from './parse.ts'
 import type { Locals } from './scope.ts'
 import type { Value } from './value.ts'
 
-export function compileExpression(node: AnyNode, context: Context): Evaluate {
+export function compileExpression(node: AnyNode, context: CompileContext): Evaluate {
   switch (node.type) {
     case 'Literal':
       return literal(node)
@@ -57,33 +57,33 @@ export function compileExpression(node: AnyNode, context: Context): Evaluate {
 }
 
 /** Compiles a condition. It must be a boolean; there is no truthiness. */
-export function compileTest(node: AnyNode, context: Context): (locals: Locals) => boolean {
+export function compileTest(node: AnyNode, context: CompileContext): (locals: Locals) => boolean {
   const value = context.expression(node, context)
   return (locals) => truthIn(value(locals), node)
 }
 
-function truthIn(value: Value, at: Stretch): boolean {
-  return typeof value === 'boolean' ? value : wrong(value, 'truth', at)
+function truthIn(value: Value, at: SourceRange): boolean {
+  return typeof value === 'boolean' ? value : failWrongType(value, 'truth', at)
 }
 
 function literal(node: Literal): Evaluate {
   const { value } = node
-  if (typeof value === 'string') short(value, node)
+  if (typeof value === 'string') checkStringLength(value, node)
   else if (typeof value !== 'number' && typeof value !== 'boolean' && value !== null)
     return fail(node, 'not-in-language')
   return () => value
 }
 
-function binary(node: BinaryExpression, context: Context): Evaluate {
+function binary(node: BinaryExpression, context: CompileContext): Evaluate {
   const compute = OPERATORS.get(node.operator)
   if (compute === undefined)
-    return fail(node, 'unknown-operator', { name: node.operator, meant: calledHere(node.operator) ?? '' })
+    return fail(node, 'unknown-operator', { name: node.operator, meant: equivalentOf(node.operator) ?? '' })
   const left = context.expression(node.left, context)
   const right = context.expression(node.right, context)
   return (locals) => compute(left(locals), right(locals), node)
 }
 
-function logical(node: LogicalExpression, context: Context): Evaluate {
+function logical(node: LogicalExpression, context: CompileContext): Evaluate {
   const left = compileTest(node.left, context)
   const right = compileTest(node.right, context)
   if (node.operator === '&&') return (locals) => left(locals) && right(locals)
@@ -91,28 +91,28 @@ function logical(node: LogicalExpression, context: Context): Evaluate {
   return fail(node, 'not-in-language')
 }
 
-function unary(node: UnaryExpression, context: Context): Evaluate {
+function unary(node: UnaryExpression, context: CompileContext): Evaluate {
   if (node.operator === '!') {
     const test = compileTest(node.argument, context)
     return (locals) => !test(locals)
   }
   if (node.operator !== '-') return fail(node, 'not-in-language')
   const value = context.expression(node.argument, context)
-  return (locals) => -numberIn(value(locals), node)
+  return (locals) => -expectNumber(value(locals), node)
 }
 
-function list(node: ArrayExpression, context: Context): Evaluate {
+function list(node: ArrayExpression, context: CompileContext): Evaluate {
   const { machine } = context
   const entries = node.elements.map((element) =>
     element === null ? fail(node, 'not-in-language') : context.expression(element, context),
   )
   return (locals) => {
-    make(machine, entries.length, node)
+    allocate(machine, entries.length, node)
     return entries.map((entry) => entry(locals))
   }
 }
 
-function record(node: ObjectExpression, context: Context): Evaluate {
+function record(node: ObjectExpression, context: CompileContext): Evaluate {
   const { machine } = context
   const fields = node.properties.map((property): readonly [string, Evaluate] => {
     if (property.type !== 'Property' || property.kind !== 'init' || property.method)
@@ -123,7 +123,7 @@ function record(node: ObjectExpression, context: Context): Evaluate {
     ]
   })
   return (locals) => {
-    make(machine, fields.length, node)
+    allocate(machine, fields.length, node)
     return Object.fromEntries(fields.map(([name, value]) => [name, value(locals)]))
   }
 }

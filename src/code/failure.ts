@@ -1,22 +1,22 @@
 /** Compile-time and run-time errors in a script, and their conversion to diagnostics. */
-import type { Complaint, ComplaintCode } from '../core/complaint.ts'
+import type { Diagnostic, DiagnosticCode } from '../core/complaint.ts'
 
 /** A source range, as character offsets. */
-export interface Stretch {
+export interface SourceRange {
   readonly start: number
   readonly end: number
 }
 
 /** The range of an error with no particular location. */
-export const WHOLE: Stretch = { start: 0, end: 0 }
+export const NO_RANGE: SourceRange = { start: 0, end: 0 }
 
 /** Thrown at an error in a script, and caught where the program was compiled or called. */
-export class Failure extends Error {
-  readonly code: ComplaintCode
-  readonly at: Stretch
-  readonly values: Complaint['values']
+export class ScriptError extends Error {
+  readonly code: DiagnosticCode
+  readonly at: SourceRange
+  readonly values: Diagnostic['values']
 
-  constructor(at: Stretch, code: ComplaintCode, values: Complaint['values'] = {}) {
+  constructor(at: SourceRange, code: DiagnosticCode, values: Diagnostic['values'] = {}) {
     super(code)
     this.code = code
     this.at = at
@@ -25,12 +25,15 @@ export class Failure extends Error {
 }
 
 /** Throws a script error. */
-export function fail(at: Stretch, code: ComplaintCode, values?: Complaint['values']): never {
-  throw new Failure(at, code, values)
+export function fail(at: SourceRange, code: DiagnosticCode, values?: Diagnostic['values']): never {
+  throw new ScriptError(at, code, values)
 }
 
 /** Returns the 1-based line and column of an offset. */
-export function placeOf(text: string, offset: number): { readonly line: number; readonly column: number } {
+export function lineAndColumn(
+  text: string,
+  offset: number,
+): { readonly line: number; readonly column: number } {
   const before = text.slice(0, offset).split('\n')
   return { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 }
 }
@@ -38,14 +41,14 @@ export function placeOf(text: string, offset: number): { readonly line: number; 
 const PIECE_CHARACTERS = 30
 
 /** Returns the start of a range's first line, cut at a word boundary. */
-function excerptOf(text: string, { start, end }: Stretch): string {
+function excerptOf(text: string, { start, end }: SourceRange): string {
   const [line = ''] = text.slice(start, end).split('\n')
   const short = line.slice(0, PIECE_CHARACTERS)
   return short === line ? line : `${short.replace(/(?<=\W)\w+$/, '').trimEnd()} …`
 }
 
 /** Converts a script error to a diagnostic. */
-export function complaintOf(text: string, { code, at, values }: Failure): Complaint {
+export function toDiagnostic(text: string, { code, at, values }: ScriptError): Diagnostic {
   const length = Math.max(1, at.end - at.start)
-  return { code, ...placeOf(text, at.start), length, piece: excerptOf(text, at), values }
+  return { code, ...lineAndColumn(text, at.start), length, piece: excerptOf(text, at), values }
 }

@@ -1,21 +1,21 @@
 /** Finds the first step at which two scripts diverge on the same call. */
-import { refresh } from './change.ts'
-import type { LineStep, Named } from './recording.ts'
+import { snapshotValue } from './change.ts'
+import type { LineStep, NamedValue } from './recording.ts'
 import { copyValue, type Value } from './value.ts'
 
 /** A script and the steps that it ran in one call. */
-export interface Carried {
+export interface RecordedCall {
   readonly text: string
   readonly steps: readonly LineStep[]
 }
 
 /** Returns the index of the first step whose effect differs from the other script's, or null. */
-export function firstDifference({ text, steps }: Carried, other: Carried): number | null {
+export function firstDifference({ text, steps }: RecordedCall, other: RecordedCall): number | null {
   const more = linesOf(text) - linesOf(other.text)
   for (let at = 0; at < Math.max(steps.length, other.steps.length); at++) {
     const [step, its] = [steps[at], other.steps[at]]
     // A different next line or different locals are the effect of the previous step.
-    if (!step || !its || !isSameLine(step, its, more) || !isAlike(step.locals, its.locals))
+    if (!step || !its || !isSameLine(step, its, more) || !sameVariables(step.locals, its.locals))
       return Math.max(0, Math.min(at, steps.length) - 1)
     if (!isSame(effectsOf(step), effectsOf(its))) return at
   }
@@ -23,7 +23,7 @@ export function firstDifference({ text, steps }: Carried, other: Carried): numbe
 }
 
 /** Whether the variables that both lists have are equal. */
-export function isAlike(names: readonly Named[], others: readonly Named[]): boolean {
+export function sameVariables(names: readonly NamedValue[], others: readonly NamedValue[]): boolean {
   return names.every(({ name, value }) => {
     const its = others.find((one) => one.name === name)
     return its === undefined || isSame(value, its.value)
@@ -39,13 +39,13 @@ function linesOf(text: string): number {
   return text.split('\n').length
 }
 
-function effectsOf({ changes, dice, sent }: LineStep): unknown {
-  return { changes, dice, sent }
+function effectsOf({ changes, rng, sent }: LineStep): unknown {
+  return { changes, rng, sent }
 }
 
 function isSame(one: unknown, other: unknown): boolean {
   let same = true
-  refresh(plain(one), plain(other), '', () => {
+  snapshotValue(plain(one), plain(other), '', () => {
     same = false
   })
   return same

@@ -2,11 +2,11 @@
  * Replays one hook call line by line. Nothing is recorded while the cluster runs: the caller supplies the
  * node's state before the call and its environment.
  */
-import { type Complaint, unpackComplaint } from '../core/complaint.ts'
+import { type Diagnostic, unpackDiagnostic } from '../core/complaint.ts'
 import type { Env, Message, Protocol } from '../core/protocol.ts'
 import { compile } from './program.ts'
-import { type BaseProtocol, type CodeState, codeProtocol } from './protocol.ts'
-import { createRecording, type Recorded } from './recording.ts'
+import { type BaseProtocol, type ScriptState, scriptProtocol } from './protocol.ts'
+import { createLineRecorder, type Recorded } from './recording.ts'
 
 /** A call into a node. */
 export type Invocation =
@@ -14,35 +14,35 @@ export type Invocation =
   | { readonly does: 'message'; readonly message: Message }
   | { readonly does: 'join' | 'remove'; readonly member: number }
 
-export interface FollowedInvocation extends Recorded {
+export interface ReplayedCall extends Recorded {
   /** The error that ended the program, if any. */
-  readonly complaint: Complaint | null
+  readonly complaint: Diagnostic | null
 }
 
 /**
  * Replays one call. `state` is a copy of the node's state before it, and is mutated; it is null before the
  * start.
  */
-export function followCall(
+export function replayCall(
   text: string,
   base: BaseProtocol,
   call: Invocation,
-  state: CodeState | null,
+  state: ScriptState | null,
   env: Env,
-): FollowedInvocation {
-  const recording = createRecording(text)
+): ReplayedCall {
+  const recording = createLineRecorder(text)
   const compiled = compile(text, base, recording)
   if (!compiled.ok)
     return { steps: [], globals: [], isWhole: true, complaint: compiled.complaints[0] ?? null }
   recording.begin(compiled.program.names, state?.globals ?? [])
   const diagnostic = catchDiagnostic(() =>
-    invoke(codeProtocol(compiled.program, base), call, state, { ...env, dice: recording.recordingRng(env) }),
+    invoke(scriptProtocol(compiled.program, base), call, state, { ...env, rng: recording.recordingRng(env) }),
   )
   return { ...recording.end(), complaint: diagnostic }
 }
 
 /** Replays a call and returns whether the watched line ran. Mutates `state`. */
-export type Watch = (call: Invocation, state: CodeState | null, env: Env) => boolean
+export type Watch = (call: Invocation, state: ScriptState | null, env: Env) => boolean
 
 /** Watches one 1-based line without recording anything else, so that many calls can be searched. */
 export function watchLine(text: string, base: BaseProtocol, line: number): Watch {
@@ -56,7 +56,7 @@ export function watchLine(text: string, base: BaseProtocol, line: number): Watch
     },
   })
   if (!compiled.ok) return () => false
-  const protocol = codeProtocol(compiled.program, base)
+  const protocol = scriptProtocol(compiled.program, base)
   return (call, state, env) => {
     runs = false
     catchDiagnostic(() => invoke(protocol, call, state, env))
@@ -64,18 +64,23 @@ export function watchLine(text: string, base: BaseProtocol, line: number): Watch
   }
 }
 
-function catchDiagnostic(act: () => void): Complaint | null {
+function catchDiagnostic(act: () => void): Diagnostic | null {
   try {
     act()
     return null
   } catch (error) {
-    const diagnostic = unpackComplaint(String(error))
+    const diagnostic = unpackDiagnostic(String(error))
     if (diagnostic === null) throw error
     return diagnostic
   }
 }
 
-function invoke(protocol: Protocol<CodeState>, call: Invocation, state: CodeState | null, env: Env): void {
+function invoke(
+  protocol: Protocol<ScriptState>,
+  call: Invocation,
+  state: ScriptState | null,
+  env: Env,
+): void {
   if (call.does === 'start' || state === null) protocol.start(env)
   else if (call.does === 'resume') protocol.resume?.(state, env)
   else if (call.does === 'tick') protocol.onTick(state, env)

@@ -2,10 +2,10 @@
 import { ABSENT, type Members, UNKNOWN } from '../core/belief.ts'
 import type { Declaration, Env } from '../core/protocol.ts'
 import type { Program } from './program.ts'
-import { isTable, kindOf, type Table, type Value } from './value.ts'
-import { SHOWN } from './vocabulary.ts'
+import { isTable, type Table, type Value, valueKind } from './value.ts'
+import { SPECIAL_GLOBALS } from './vocabulary.ts'
 
-export interface KeptNames {
+export interface SpecialGlobals {
   isAwake(globals: readonly Value[]): boolean
   /** Returns a timer's value, or Infinity if it is not set. */
   time(globals: readonly Value[], name: string): number
@@ -16,7 +16,7 @@ export interface KeptNames {
 }
 
 /** Resolves these globals for a program. */
-export function createKept(program: Program, { beliefs, notes = [] }: Declaration): KeptNames {
+export function createSpecialGlobals(program: Program, { beliefs, notes = [] }: Declaration): SpecialGlobals {
   const slotOf = (name: string): number => program.names.indexOf(name)
   const validBeliefs = [UNKNOWN, ...beliefs]
 
@@ -45,12 +45,12 @@ export function createKept(program: Program, { beliefs, notes = [] }: Declaratio
   }
 
   return {
-    isAwake: (globals) => globals[slotOf(SHOWN.awake)] !== false,
+    isAwake: (globals) => globals[slotOf(SPECIAL_GLOBALS.awake)] !== false,
     time(globals, name) {
       const time = globals[slotOf(name)] ?? Number.POSITIVE_INFINITY
       return typeof time === 'number'
         ? time
-        : program.failAtGlobal(name, 'wrong-kind', { found: kindOf(time), wanted: 'number' })
+        : program.failAtGlobal(name, 'wrong-kind', { found: valueKind(time), wanted: 'number' })
     },
     fires(globals, name, hasExpired) {
       const slot = slotOf(name)
@@ -59,9 +59,9 @@ export function createKept(program: Program, { beliefs, notes = [] }: Declaratio
       return true
     },
     members: (globals, env) => ({
-      stamps: tableOf(globals, SHOWN.stamps, env.nodes, isStamp),
+      stamps: tableOf(globals, SPECIAL_GLOBALS.stamps, env.nodes, isStamp),
       beliefs: Uint8Array.from(
-        tableOf(globals, SHOWN.beliefs, env.nodes, (belief) => validBeliefs.includes(belief)),
+        tableOf(globals, SPECIAL_GLOBALS.beliefs, env.nodes, (belief) => validBeliefs.includes(belief)),
       ),
       ...(notes.length > 0 && { notes: notes.map((name) => noteOf(globals, name, env)) }),
     }),

@@ -1,21 +1,21 @@
 /** List builtins. */
 import type { Builtin } from './builtin.ts'
-import { listIn, numberIn, sound, tableIn, textIn, wholeIn } from './expected.ts'
-import type { Stretch } from './failure.ts'
-import { type Machine, make, spend } from './machine.ts'
+import { expectInteger, expectList, expectNumber, expectString, expectTable, rejectNaN } from './expected.ts'
+import type { SourceRange } from './failure.ts'
+import { allocate, type Machine, spend } from './machine.ts'
 import { fieldOf } from './members.ts'
 import { isTable, type Value } from './value.ts'
 
 /** log₂ of the maximum list length: the cost of sorting, per entry. */
 const HALVINGS = 15
 
-export const LISTS: Readonly<Record<string, Builtin>> = {
+export const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
   /** The integers from 0 to `count − 1`. */
   range: {
     arity: [1, 1],
     run([count = null], machine, at) {
-      const length = wholeIn(count, 0, Number.MAX_SAFE_INTEGER, at)
-      make(machine, length, at)
+      const length = expectInteger(count, 0, Number.MAX_SAFE_INTEGER, at)
+      allocate(machine, length, at)
       const numbers: number[] = []
       for (let i = 0; i < length; i++) numbers.push(i)
       return numbers
@@ -25,16 +25,16 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
   perMember: {
     arity: [1, 1],
     run([value = null], machine, at) {
-      make(machine, machine.env.nodes, at)
-      return new Float64Array(machine.env.nodes).fill(numberIn(value, at))
+      allocate(machine, machine.env.nodes, at)
+      return new Float64Array(machine.env.nodes).fill(expectNumber(value, at))
     },
   },
   /** Concatenates two tables. */
   join: {
     arity: [2, 2],
     run([one = null, other = null], machine, at) {
-      const [first, second] = [tableIn(one, at), tableIn(other, at)]
-      make(machine, first.length + second.length, at)
+      const [first, second] = [expectTable(one, at), expectTable(other, at)]
+      allocate(machine, first.length + second.length, at)
       const joined = new Float64Array(first.length + second.length)
       joined.set(first)
       joined.set(second, first.length)
@@ -56,8 +56,8 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
   having: {
     arity: [2, 2],
     run([list = null, value = null], machine, at) {
-      const entries = isTable(list) ? list : listIn(list, at)
-      make(machine, entries.length, at)
+      const entries = isTable(list) ? list : expectList(list, at)
+      allocate(machine, entries.length, at)
       const found: number[] = []
       for (let i = 0; i < entries.length; i++) if (entries[i] === value) found.push(i)
       return found
@@ -67,11 +67,11 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
   sorted: {
     arity: [2, 2],
     run([list = null, field = null], machine, at) {
-      const from = listIn(list, at)
-      const name = textIn(field, at)
-      make(machine, from.length, at)
+      const from = expectList(list, at)
+      const name = expectString(field, at)
+      allocate(machine, from.length, at)
       spend(machine, HALVINGS * from.length, at)
-      const keys = from.map((one) => numberIn(fieldOf(one, name, at), at))
+      const keys = from.map((one) => expectNumber(fieldOf(one, name, at), at))
       return [...keys.keys()]
         .sort((a, b) => (keys[a] as number) - (keys[b] as number))
         .map((i) => from[i] as Value)
@@ -80,10 +80,10 @@ export const LISTS: Readonly<Record<string, Builtin>> = {
 }
 
 /** Returns the mean of a list, optionally mapped. An empty list is an error. */
-function meanOf(list: Value, machine: Machine, at: Stretch, made = (one: number): number => one): number {
-  const entries = isTable(list) ? list : listIn(list, at)
+function meanOf(list: Value, machine: Machine, at: SourceRange, made = (one: number): number => one): number {
+  const entries = isTable(list) ? list : expectList(list, at)
   spend(machine, entries.length, at)
   let sum = 0
-  for (let i = 0; i < entries.length; i++) sum += made(numberIn(entries[i] ?? null, at))
-  return sound(sum / entries.length, at)
+  for (let i = 0; i < entries.length; i++) sum += made(expectNumber(entries[i] ?? null, at))
+  return rejectNaN(sum / entries.length, at)
 }

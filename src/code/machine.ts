@@ -1,8 +1,8 @@
 /** The interpreter's state during one call: the node's globals, its environment and the remaining fuel. */
-import type { Dice } from '../core/dice.ts'
+import type { Rng } from '../core/dice.ts'
 import type { Env, Outgoing } from '../core/protocol.ts'
-import { fail, type Stretch } from './failure.ts'
-import { fuelFor, LONGEST_LIST, LONGEST_STRING, MOST_LEVELS } from './limits.ts'
+import { fail, type SourceRange } from './failure.ts'
+import { fuelFor, MAX_LEVELS, MAX_LIST_LENGTH, MAX_STRING_LENGTH } from './limits.ts'
 import type { Value } from './value.ts'
 
 /** Shared by all nodes of a thread, since only one runs at a time. Mutated in place. */
@@ -15,7 +15,7 @@ export interface Machine {
   /** The messages sent in this call. */
   outgoing: Outgoing[]
   /** The RNG streams opened in this call, by purpose. */
-  readonly streams: Map<string, Dice>
+  readonly streams: Map<string, Rng>
   /** Whether the script asked to start a round immediately. */
   isRoundDue: boolean
   fuel: number
@@ -42,7 +42,7 @@ export function createMachine(kinds: readonly string[]): Machine {
 }
 
 /** Prepares the machine for a call. */
-export function begin(machine: Machine, globals: Value[], env: Env): void {
+export function resetMachine(machine: Machine, globals: Value[], env: Env): void {
   Object.assign(machine, {
     globals,
     env,
@@ -56,35 +56,35 @@ export function begin(machine: Machine, globals: Value[], env: Env): void {
 }
 
 /** Consumes fuel, and ends the program if it runs out. */
-export function spend(machine: Machine, steps: number, at: Stretch): void {
+export function spend(machine: Machine, steps: number, at: SourceRange): void {
   machine.fuel -= steps
   if (machine.fuel < 0) fail(at, 'too-many-steps', { maximum: fuelFor(machine.env.nodes) })
 }
 
 /** Checks the size of a list or record and consumes fuel for it, before it is allocated. */
-export function make(machine: Machine, entries: number, at: Stretch): void {
-  if (entries > LONGEST_LIST) fail(at, 'too-large', { what: 'list', maximum: LONGEST_LIST })
+export function allocate(machine: Machine, entries: number, at: SourceRange): void {
+  if (entries > MAX_LIST_LENGTH) fail(at, 'too-large', { what: 'list', maximum: MAX_LIST_LENGTH })
   spend(machine, entries + 1, at)
 }
 
 /** Returns the string, or ends the program if it is too long. */
-export function short(text: string, at: Stretch): string {
-  if (text.length > LONGEST_STRING) fail(at, 'too-large', { what: 'text', maximum: LONGEST_STRING })
+export function checkStringLength(text: string, at: SourceRange): string {
+  if (text.length > MAX_STRING_LENGTH) fail(at, 'too-large', { what: 'text', maximum: MAX_STRING_LENGTH })
   return text
 }
 
 /** Adds to the stack depth, and ends the program on overflow. */
-export function descend(machine: Machine, levels: number, at: Stretch): void {
+export function descend(machine: Machine, levels: number, at: SourceRange): void {
   machine.levels += levels
-  if (machine.levels > MOST_LEVELS) fail(at, 'too-many-calls')
+  if (machine.levels > MAX_LEVELS) fail(at, 'too-many-calls')
 }
 
 /** Returns the RNG for a purpose. The stream lasts for the whole call, so successive draws differ. */
-export function diceFor(machine: Machine, purpose: string): Dice {
-  let dice = machine.streams.get(purpose)
-  if (dice === undefined) {
-    dice = machine.env.dice(purpose)
-    machine.streams.set(purpose, dice)
+export function rngFor(machine: Machine, purpose: string): Rng {
+  let rng = machine.streams.get(purpose)
+  if (rng === undefined) {
+    rng = machine.env.rng(purpose)
+    machine.streams.set(purpose, rng)
   }
-  return dice
+  return rng
 }

@@ -1,13 +1,13 @@
 /** Compiles access to list entries and record fields, and defines the list methods. */
 import type { MemberExpression } from 'acorn'
-import type { Context, Evaluate } from './compiler.ts'
-import { wrong } from './expected.ts'
-import { fail, type Stretch } from './failure.ts'
-import { make } from './machine.ts'
+import type { CompileContext, Evaluate } from './compiler.ts'
+import { failWrongType } from './expected.ts'
+import { fail, type SourceRange } from './failure.ts'
+import { allocate } from './machine.ts'
 import type { AnyNode } from './parse.ts'
 import type { Locals } from './scope.ts'
 import { similarName } from './similar.ts'
-import { isRecord, isTable, type Value } from './value.ts'
+import { isRecordValue, isTable, type Value } from './value.ts'
 
 /** The target of an assignment. */
 export interface Assignable {
@@ -16,7 +16,7 @@ export interface Assignable {
 }
 
 /** Compiles `list[3]`, `record.field` and `list.length`. */
-export function readMember(node: MemberExpression, context: Context): Evaluate {
+export function readMember(node: MemberExpression, context: CompileContext): Evaluate {
   const owner = context.expression(node.object, context)
   if (node.computed) {
     const index = context.expression(node.property, context)
@@ -31,7 +31,10 @@ export function readMember(node: MemberExpression, context: Context): Evaluate {
 }
 
 /** Compiles an entry or field as an assignment target. The object is evaluated once, as in JavaScript. */
-export function memberTarget(node: MemberExpression, context: Context): (locals: Locals) => Assignable {
+export function memberTarget(
+  node: MemberExpression,
+  context: CompileContext,
+): (locals: Locals) => Assignable {
   const owner = context.expression(node.object, context)
   if (!node.computed) {
     const name = fieldName(node)
@@ -67,38 +70,44 @@ export function fieldName({
   return property.name
 }
 
-function entryOf(list: Value, index: Value, at: Stretch): Value {
-  if (!Array.isArray(list) && !isTable(list)) return wrong(list, 'list', at)
+function entryOf(list: Value, index: Value, at: SourceRange): Value {
+  if (!Array.isArray(list) && !isTable(list)) return failWrongType(list, 'list', at)
   const entry = typeof index === 'number' ? list[index] : undefined
   return entry === undefined ? noEntry(list, index, at) : entry
 }
 
-function writeEntry(list: Value, index: Value, value: Value, at: Stretch): void {
+function writeEntry(list: Value, index: Value, value: Value, at: SourceRange): void {
   const isThere =
     (Array.isArray(list) || isTable(list)) && typeof index === 'number' && list[index] !== undefined
   if (!isThere) entryOf(list, index, at)
   else if (Array.isArray(list)) list[index] = value
   else if (typeof value === 'number') list[index] = value
-  else wrong(value, 'number', at)
+  else failWrongType(value, 'number', at)
 }
 
-function noEntry(list: Value[] | Float64Array, index: Value, at: Stretch): never {
+function noEntry(list: Value[] | Float64Array, index: Value, at: SourceRange): never {
   return typeof index === 'number'
     ? fail(at, 'no-entry', { index, length: list.length })
-    : wrong(index, 'number', at)
+    : failWrongType(index, 'number', at)
 }
 
 /** Reads a record's own field; a missing one is an error. */
-export function fieldOf(record: Value, name: string, at: Stretch): Value {
-  if (!isRecord(record)) return wrong(record, 'record', at)
+export function fieldOf(record: Value, name: string, at: SourceRange): Value {
+  if (!isRecordValue(record)) return failWrongType(record, 'record', at)
   if (Object.hasOwn(record, name)) return record[name] as Value
   return fail(at, 'no-field', { name, meant: similarName(name, Object.keys(record)) ?? '' })
 }
 
-function writeField(record: Value, name: string, value: Value, at: Stretch, { machine }: Context): void {
-  if (!isRecord(record)) wrong(record, 'record', at)
+function writeField(
+  record: Value,
+  name: string,
+  value: Value,
+  at: SourceRange,
+  { machine }: CompileContext,
+): void {
+  if (!isRecordValue(record)) failWrongType(record, 'record', at)
   else {
-    if (!Object.hasOwn(record, name)) make(machine, 1, at)
+    if (!Object.hasOwn(record, name)) allocate(machine, 1, at)
     record[name] = value
   }
 }

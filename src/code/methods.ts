@@ -1,22 +1,22 @@
 /** List methods. */
-import { listIn, wholeIn, wrong } from './expected.ts'
-import { fail, type Stretch } from './failure.ts'
-import { LONGEST_LIST } from './limits.ts'
-import { type Machine, make, spend } from './machine.ts'
+import { expectInteger, expectList, failWrongType } from './expected.ts'
+import { fail, type SourceRange } from './failure.ts'
+import { MAX_LIST_LENGTH } from './limits.ts'
+import { allocate, type Machine, spend } from './machine.ts'
 import type { Value } from './value.ts'
 
 interface Method {
   /** The minimum and maximum number of arguments. */
   readonly arity: readonly [number, number]
-  run(list: Value[], args: readonly Value[], machine: Machine, at: Stretch): Value
+  run(list: Value[], args: readonly Value[], machine: Machine, at: SourceRange): Value
 }
 
 export const METHODS: Readonly<Record<string, Method>> = {
   push: {
     arity: [1, 1],
     run(list, [value = null], machine, at) {
-      if (list.length >= LONGEST_LIST) fail(at, 'too-large', { what: 'list', maximum: LONGEST_LIST })
-      make(machine, 0, at)
+      if (list.length >= MAX_LIST_LENGTH) fail(at, 'too-large', { what: 'list', maximum: MAX_LIST_LENGTH })
+      allocate(machine, 0, at)
       return list.push(value)
     },
   },
@@ -32,18 +32,18 @@ export const METHODS: Readonly<Record<string, Method>> = {
   splice: {
     arity: [2, 3],
     run(list, [from = null, count = null, ...others], machine, at) {
-      const place = wholeIn(from, 0, list.length, at)
-      const taken = wholeIn(count, 0, LONGEST_LIST, at)
-      if (list.length >= LONGEST_LIST) fail(at, 'too-large', { what: 'list', maximum: LONGEST_LIST })
-      make(machine, list.length, at)
+      const place = expectInteger(from, 0, list.length, at)
+      const taken = expectInteger(count, 0, MAX_LIST_LENGTH, at)
+      if (list.length >= MAX_LIST_LENGTH) fail(at, 'too-large', { what: 'list', maximum: MAX_LIST_LENGTH })
+      allocate(machine, list.length, at)
       return list.splice(place, taken, ...others)
     },
   },
   concat: {
     arity: [1, 1],
     run(list, [other = null], machine, at) {
-      const more = listIn(other, at)
-      make(machine, list.length + more.length, at)
+      const more = expectList(other, at)
+      allocate(machine, list.length + more.length, at)
       return [...list, ...more]
     },
   },
@@ -64,12 +64,12 @@ export const METHODS: Readonly<Record<string, Method>> = {
 }
 
 /** Checks that a method was called on a list. */
-export function ownerOf(value: Value, at: Stretch): Value[] {
+export function ownerOf(value: Value, at: SourceRange): Value[] {
   if (Array.isArray(value)) return value
-  return wrong(value, 'list', at)
+  return failWrongType(value, 'list', at)
 }
 
 /** Returns the removed value. Removing from an empty list is an error, as distinct from removing `null`. */
-function taken(list: Value[], value: Value | undefined, at: Stretch): Value {
+function taken(list: Value[], value: Value | undefined, at: SourceRange): Value {
   return value === undefined ? fail(at, 'no-entry', { index: 0, length: list.length }) : value
 }

@@ -1,12 +1,15 @@
 /** Resolves an identifier to a variable or a predefined name. */
 import type { Identifier } from 'acorn'
-import type { Context, Evaluate } from './compiler.ts'
-import { calledHere } from './elsewhere.ts'
+import type { CompileContext, Evaluate } from './compiler.ts'
+import { equivalentOf } from './elsewhere.ts'
 import { fail } from './failure.ts'
 import { similarName } from './similar.ts'
 import type { Value } from './value.ts'
 
-export function readName(node: Identifier, { scope, predefined, machine, routines }: Context): Evaluate {
+export function readName(
+  node: Identifier,
+  { scope, predefined, machine, routines }: CompileContext,
+): Evaluate {
   const { name } = node
   const binding = scope.find(name)
   if (binding !== undefined) {
@@ -20,6 +23,6 @@ export function readName(node: Identifier, { scope, predefined, machine, routine
   if (routines.has(name)) return fail(node, 'not-in-language')
   return fail(node, 'unknown-name', {
     name,
-    meant: calledHere(name) ?? similarName(name, [...scope.names(), ...predefined.keys()]) ?? '',
+    meant: equivalentOf(name) ?? similarName(name, [...scope.names(), ...predefined.keys()]) ?? '',
   })
 }

@@ -1,10 +1,10 @@
 /** Binary operators. Numbers are JavaScript's, except that NaN is an error. */
-import { numberIn, sound, wrong } from './expected.ts'
-import type { Stretch } from './failure.ts'
-import { short } from './machine.ts'
+import { expectNumber, failWrongType, rejectNaN } from './expected.ts'
+import type { SourceRange } from './failure.ts'
+import { checkStringLength } from './machine.ts'
 import type { Value } from './value.ts'
 
-export type Operator = (left: Value, right: Value, at: Stretch) => Value
+export type Operator = (left: Value, right: Value, at: SourceRange) => Value
 
 export const OPERATORS: ReadonlyMap<string, Operator> = new Map<string, Operator>([
   ['+', add],
@@ -12,10 +12,10 @@ export const OPERATORS: ReadonlyMap<string, Operator> = new Map<string, Operator
   ['*', arithmetic((left, right) => left * right)],
   ['/', arithmetic((left, right) => left / right)],
   ['%', arithmetic((left, right) => left % right)],
-  ['<', (left, right, at) => numberIn(left, at) < numberIn(right, at)],
-  ['<=', (left, right, at) => numberIn(left, at) <= numberIn(right, at)],
-  ['>', (left, right, at) => numberIn(left, at) > numberIn(right, at)],
-  ['>=', (left, right, at) => numberIn(left, at) >= numberIn(right, at)],
+  ['<', (left, right, at) => expectNumber(left, at) < expectNumber(right, at)],
+  ['<=', (left, right, at) => expectNumber(left, at) <= expectNumber(right, at)],
+  ['>', (left, right, at) => expectNumber(left, at) > expectNumber(right, at)],
+  ['>=', (left, right, at) => expectNumber(left, at) >= expectNumber(right, at)],
   ['===', (left, right) => left === right],
   ['!==', (left, right) => left !== right],
 ])
@@ -23,19 +23,19 @@ export const OPERATORS: ReadonlyMap<string, Operator> = new Map<string, Operator
 function arithmetic(compute: (left: number, right: number) => number): Operator {
   return (left, right, at) => {
     // Inline checks, because this is the hot path.
-    if (typeof left !== 'number') return wrong(left, 'number', at)
-    if (typeof right !== 'number') return wrong(right, 'number', at)
-    return sound(compute(left, right), at)
+    if (typeof left !== 'number') return failWrongType(left, 'number', at)
+    if (typeof right !== 'number') return failWrongType(right, 'number', at)
+    return rejectNaN(compute(left, right), at)
   }
 }
 
-function add(left: Value, right: Value, at: Stretch): Value {
-  if (typeof left === 'number' && typeof right === 'number') return sound(left + right, at)
-  if (typeof left === 'string') return short(left + stringify(right, at), at)
-  if (typeof right === 'string') return short(stringify(left, at) + right, at)
-  return wrong(typeof left === 'number' ? right : left, 'number', at)
+function add(left: Value, right: Value, at: SourceRange): Value {
+  if (typeof left === 'number' && typeof right === 'number') return rejectNaN(left + right, at)
+  if (typeof left === 'string') return checkStringLength(left + stringify(right, at), at)
+  if (typeof right === 'string') return checkStringLength(stringify(left, at) + right, at)
+  return failWrongType(typeof left === 'number' ? right : left, 'number', at)
 }
 
-function stringify(value: Value, at: Stretch): string {
-  return typeof value === 'object' && value !== null ? wrong(value, 'text', at) : String(value)
+function stringify(value: Value, at: SourceRange): string {
+  return typeof value === 'object' && value !== null ? failWrongType(value, 'text', at) : String(value)
 }

@@ -1,13 +1,16 @@
 /** Intercepts each call into a node before it runs, so that it can be replayed. */
 import type { Env, Protocol } from '../core/protocol.ts'
 import type { Invocation } from './follow.ts'
-import type { CodeState } from './protocol.ts'
+import type { ScriptState } from './protocol.ts'
 
 /** `state` and `env` are only valid during the callback. Copy the state to keep or change it. */
-export type Listener = (call: Invocation, state: CodeState | null, env: Env) => void
+export type CallListener = (call: Invocation, state: ScriptState | null, env: Env) => void
 
 /** Wraps a protocol so that `listener` sees each call before it runs and can replay it. */
-export function overhear(protocol: Protocol<CodeState>, listener: Listener): Protocol<CodeState> {
+export function interceptCalls(
+  protocol: Protocol<ScriptState>,
+  listener: CallListener,
+): Protocol<ScriptState> {
   const { resume, onLeave, onJoin, onRemove } = protocol
   return {
     ...protocol,
@@ -24,25 +27,25 @@ export function overhear(protocol: Protocol<CodeState>, listener: Listener): Pro
       return protocol.onMessage(state, message, env)
     },
     ...(resume && {
-      resume(memory: CodeState, env: Env) {
+      resume(memory: ScriptState, env: Env) {
         listener({ does: 'resume' }, memory, env)
         return resume(memory, env)
       },
     }),
     ...(onLeave && {
-      onLeave(state: CodeState, env: Env) {
+      onLeave(state: ScriptState, env: Env) {
         listener({ does: 'leave' }, state, env)
         return onLeave(state, env)
       },
     }),
     ...(onJoin && {
-      onJoin(state: CodeState, member: number, env: Env) {
+      onJoin(state: ScriptState, member: number, env: Env) {
         listener({ does: 'join', member }, state, env)
         return onJoin(state, member, env)
       },
     }),
     ...(onRemove && {
-      onRemove(state: CodeState, member: number, env: Env) {
+      onRemove(state: ScriptState, member: number, env: Env) {
         listener({ does: 'remove', member }, state, env)
         return onRemove(state, member, env)
       },

@@ -1,21 +1,21 @@
 /** Parses a script into a syntax tree. The source is never passed to `eval`. */
 import { type AnyNode, type Program, parse, type Token } from 'acorn'
-import { LONGEST_CODE } from '../core/code.ts'
-import type { ComplaintCode } from '../core/complaint.ts'
-import { otherwiseAt } from './elsewhere.ts'
-import { Failure, fail, WHOLE } from './failure.ts'
-import { DEEPEST_TREE } from './limits.ts'
+import { MAX_SCRIPT_LENGTH } from '../core/code.ts'
+import type { DiagnosticCode } from '../core/complaint.ts'
+import { syntaxHintAt } from './elsewhere.ts'
+import { fail, NO_RANGE, ScriptError } from './failure.ts'
+import { MAX_TREE_DEPTH } from './limits.ts'
 
 export type { AnyNode } from 'acorn'
 
 const OPTIONS = { ecmaVersion: 2022, sourceType: 'module' } as const
 
 /** Parses a script. Throws a ScriptError if it is too long, too deeply nested or syntactically invalid. */
-export function parseText(text: string): Program {
-  if (text.length > LONGEST_CODE)
-    fail({ start: LONGEST_CODE, end: LONGEST_CODE }, 'too-long', { maximum: LONGEST_CODE })
+export function parseScript(text: string): Program {
+  if (text.length > MAX_SCRIPT_LENGTH)
+    fail({ start: MAX_SCRIPT_LENGTH, end: MAX_SCRIPT_LENGTH }, 'too-long', { maximum: MAX_SCRIPT_LENGTH })
   const tree = parseSafely(text)
-  if (tree === null || depthOf(tree) > DEEPEST_TREE) fail(WHOLE, 'too-deep', { maximum: DEEPEST_TREE })
+  if (tree === null || depthOf(tree) > MAX_TREE_DEPTH) fail(NO_RANGE, 'too-deep', { maximum: MAX_TREE_DEPTH })
   return tree
 }
 
@@ -36,7 +36,7 @@ function createDepthWatch(): (token: Token) => void {
     if (OPENS.has(label)) depth++
     else if (CLOSES.has(label)) depth--
     signs = SIGNS.has(label) ? signs + 1 : 0
-    if (depth + signs > DEEPEST_TREE) throw new TooDeep()
+    if (depth + signs > MAX_TREE_DEPTH) throw new TooDeep()
   }
 }
 
@@ -50,14 +50,14 @@ function parseSafely(text: string): Program | null {
     const found = /^(\w+|\S)/.exec(text.slice(pos))?.[0] ?? ''
     const at = { start: pos, end: pos + found.length }
     const code = codeOf(error)
-    const otherwise = code === 'syntax' ? otherwiseAt(text, pos) : null
-    if (otherwise) throw new Failure(at, 'otherwise', { ...otherwise })
-    throw new Failure(at, found === 'else' ? 'lonely-else' : code, { name: found })
+    const otherwise = code === 'syntax' ? syntaxHintAt(text, pos) : null
+    if (otherwise) throw new ScriptError(at, 'otherwise', { ...otherwise })
+    throw new ScriptError(at, found === 'else' ? 'lonely-else' : code, { name: found })
   }
 }
 
 /** The parser's messages are English only, so those that help a beginner are mapped to error codes. */
-function codeOf({ message }: SyntaxError): ComplaintCode {
+function codeOf({ message }: SyntaxError): DiagnosticCode {
   if (message.startsWith('Unterminated')) return 'no-end'
   return message.includes('already been declared') ? 'taken-name' : 'syntax'
 }
@@ -76,7 +76,7 @@ export function depthOf(node: AnyNode): number {
   let depth = 0
   for (
     let level: AnyNode[] = [node];
-    level.length > 0 && depth <= DEEPEST_TREE;
+    level.length > 0 && depth <= MAX_TREE_DEPTH;
     level = level.flatMap(childrenOf)
   )
     depth++

@@ -4,20 +4,20 @@
  */
 import { NEVER } from '../core/clock.ts'
 import type { Declaration, Env, Protocol } from '../core/protocol.ts'
-import { type CodeState, createDriver } from './driver.ts'
-import { createKept } from './kept.ts'
+import { createDriver, type ScriptState } from './driver.ts'
+import { createSpecialGlobals } from './kept.ts'
 import type { Program } from './program.ts'
-import { SHOWN } from './vocabulary.ts'
+import { SPECIAL_GLOBALS } from './vocabulary.ts'
 
-export type { CodeState }
+export type { ScriptState }
 
 /** The protocol whose behaviour a script replaces. */
 export type BaseProtocol = Declaration & Pick<Protocol<never>, 'garble'>
 
 /** Returns `base` with its behaviour replaced by the program. */
-export function codeProtocol(program: Program, base: BaseProtocol): Protocol<CodeState> {
+export function scriptProtocol(program: Program, base: BaseProtocol): Protocol<ScriptState> {
   const { has } = program
-  const special = createKept(program, base)
+  const special = createSpecialGlobals(program, base)
   const { call, plan, begin, answer, open, members } = createDriver(program, special)
 
   return {
@@ -31,8 +31,8 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
     onTick(state, env) {
       const begins = env.tick >= state.roundTick
       if (begins) state.roundTick = NEVER
-      const alarmed = special.fires(state.globals, SHOWN.alarm, (ms) => env.clockMs > ms)
-      const timed = special.fires(state.globals, SHOWN.timer, (ms) => env.monotonicMs > ms)
+      const alarmed = special.fires(state.globals, SPECIAL_GLOBALS.alarm, (ms) => env.clockMs > ms)
+      const timed = special.fires(state.globals, SPECIAL_GLOBALS.timer, (ms) => env.monotonicMs > ms)
       const outgoing = [
         // A wake-up that the node did not request means that its clock was set, so it rechecks its alarm.
         ...(alarmed || !(timed || begins) ? call('onAlarm', [], state, env) : []),
@@ -40,7 +40,7 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
         ...(begins ? call('onRound', [], state, env) : []),
       ]
       // Checked last, because the round may have handled the work and moved `wake`.
-      const isDue = special.fires(state.globals, SHOWN.wake, (tick) => env.tick >= tick)
+      const isDue = special.fires(state.globals, SPECIAL_GLOBALS.wake, (tick) => env.tick >= tick)
       if (isDue || !(alarmed || timed || begins)) outgoing.push(...call('onWake', [], state, env))
       // A node wakes at most once per tick.
       state.roundTick = state.roundTick <= env.tick ? env.tick + 1 : state.roundTick
@@ -54,7 +54,7 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
       answer('onMessage', [from, base.messageKinds[kind]?.name, body], state, env),
 
     ...(has('resume') && {
-      resume(memory: CodeState, env: Env) {
+      resume(memory: ScriptState, env: Env) {
         if (program.arity('resume') > 0) {
           const last = program.names.map((name, slot) => [name, memory.globals[slot]])
           return open('resume', [Object.fromEntries(last)], begin(env), env)
@@ -63,12 +63,12 @@ export function codeProtocol(program: Program, base: BaseProtocol): Protocol<Cod
         return open('resume', [], memory, env)
       },
     }),
-    ...(has('onLeave') && { onLeave: (state: CodeState, env: Env) => answer('onLeave', [], state, env) }),
+    ...(has('onLeave') && { onLeave: (state: ScriptState, env: Env) => answer('onLeave', [], state, env) }),
     ...(has('onJoin') && {
-      onJoin: (state: CodeState, through: number, env: Env) => answer('onJoin', [through], state, env),
+      onJoin: (state: ScriptState, through: number, env: Env) => answer('onJoin', [through], state, env),
     }),
     ...(has('onRemove') && {
-      onRemove: (state: CodeState, member: number, env: Env) => answer('onRemove', [member], state, env),
+      onRemove: (state: ScriptState, member: number, env: Env) => answer('onRemove', [member], state, env),
     }),
 
     members,

@@ -1,14 +1,14 @@
 /** Records the lines of a program as they run, with the effects of each. */
-import type { Dice } from '../core/dice.ts'
+import type { Rng } from '../core/dice.ts'
 import type { Env, Outgoing } from '../core/protocol.ts'
-import { refresh, type ValueChange } from './change.ts'
+import { snapshotValue, type ValueChange } from './change.ts'
 import type { LineListener, LineMoment } from './compiler.ts'
-import { placeOf, type Stretch } from './failure.ts'
+import { lineAndColumn, type SourceRange } from './failure.ts'
 import type { Binding, Locals } from './scope.ts'
 import type { Value } from './value.ts'
 
 /** One executed line, or the rest of it after a call has returned. */
-export interface LineStep extends Stretch {
+export interface LineStep extends SourceRange {
   /** 1-based. */
   readonly line: number
   /** 1-based. */
@@ -18,23 +18,23 @@ export interface LineStep extends Stretch {
   /** The step that called this function, or −1 for a hook. */
   readonly caller: number
   /** The local and global variables before the line runs. */
-  readonly locals: readonly Named[]
-  readonly globals: readonly Named[]
+  readonly locals: readonly NamedValue[]
+  readonly globals: readonly NamedValue[]
   /** The return value, if the line is continuing after a call. */
   readonly answer?: Value
   /** The line's changes to the globals. */
   readonly changes: readonly ValueChange[]
-  readonly dice: readonly Throw[]
+  readonly rng: readonly RandomDraw[]
   readonly sent: readonly Outgoing[]
 }
 
-export interface Named {
+export interface NamedValue {
   readonly name: string
   readonly value: Value
 }
 
 /** One random draw. */
-export interface Throw {
+export interface RandomDraw {
   readonly purpose: string
   readonly sides: number
   /** 0-based. */
@@ -44,7 +44,7 @@ export interface Throw {
 export interface Recorded {
   readonly steps: readonly LineStep[]
   /** The globals at the end. */
-  readonly globals: readonly Named[]
+  readonly globals: readonly NamedValue[]
   /** False if the call was very long and only its first steps were recorded. */
   readonly isWhole: boolean
 }
@@ -53,20 +53,20 @@ export interface LineRecorder extends LineListener {
   /** Starts recording from these globals. */
   begin(names: readonly string[], globals: readonly Value[]): void
   /** Wraps the node's RNG so that its draws are recorded. */
-  recordingRng(env: Env): Env['dice']
+  recordingRng(env: Env): Env['rng']
   end(): Recorded
 }
 
 /** Recording stops after this many steps. */
-const MOST_STEPS = 20_000
+const MAX_STEPS = 20_000
 
 /** Creates an empty recording for a script. */
-export function createRecording(text: string): LineRecorder {
+export function createLineRecorder(text: string): LineRecorder {
   const steps: LineStep[] = []
   const copies = new Map<Binding, Value>()
   let names: readonly string[] = []
   let kept: (Value | undefined)[] = []
-  let dice: Throw[] = []
+  let rng: RandomDraw[] = []
   const callerOf = createCallers()
   /** The running line, and the number of messages sent before it. */
   let open: {
@@ -79,7 +79,7 @@ export function createRecording(text: string): LineRecorder {
   const changesOf = (globals: readonly Value[]): ValueChange[] => {
     const changes: ValueChange[] = []
     kept = names.map((name, slot) =>
-      refresh(kept[slot], globals[slot], name, (change) => changes.push(change)),
+      snapshotValue(kept[slot], globals[slot], name, (change) => changes.push(change)),
     )
     return changes
   }
@@ -87,8 +87,8 @@ export function createRecording(text: string): LineRecorder {
   const close = (): void => {
     if (open === null) return
     const { step, moment, outgoing, sent } = open
-    steps.push({ ...step, changes: changesOf(moment.machine.globals), dice, sent: outgoing.slice(sent) })
-    dice = []
+    steps.push({ ...step, changes: changesOf(moment.machine.globals), rng, sent: outgoing.slice(sent) })
+    rng = []
     open = null
   }
   const named = (): LineStep['globals'] =>
@@ -98,7 +98,7 @@ export function createRecording(text: string): LineRecorder {
     })
   const localsOf = ({ names: bindings, locals }: LineMoment): LineStep['locals'] =>
     bindings.flatMap((binding) => {
-      const value = refresh(copies.get(binding), locals[binding.slot])
+      const value = snapshotValue(copies.get(binding), locals[binding.slot])
       if (value === undefined) return []
       copies.set(binding, value)
       return [{ name: binding.name, value }]
@@ -107,10 +107,10 @@ export function createRecording(text: string): LineRecorder {
   return {
     begin(itsNames, globals) {
       names = itsNames
-      kept = names.map((_, slot) => refresh(undefined, globals[slot]))
+      kept = names.map((_, slot) => snapshotValue(undefined, globals[slot]))
     },
     step(moment) {
-      if (steps.length >= MOST_STEPS) return
+      if (steps.length >= MAX_STEPS) return
       const caller = callerOf(moment, steps.length)
       // Changes before the first line were made by the caller, not by the script.
       if (open === null) changesOf(moment.machine.globals)
@@ -120,29 +120,29 @@ export function createRecording(text: string): LineRecorder {
       const step: LineStep = {
         start,
         end,
-        ...placeOf(text, start),
+        ...lineAndColumn(text, start),
         routine,
         caller,
         locals: localsOf(moment),
         globals: named(),
-        ...(answer !== undefined && { answer: refresh(undefined, answer) as Value }),
+        ...(answer !== undefined && { answer: snapshotValue(undefined, answer) as Value }),
         changes: [],
-        dice: [],
+        rng: [],
         sent: [],
       }
       open = { moment, step, outgoing: machine.outgoing, sent: machine.outgoing.length }
     },
     recordingRng: (env) => (purpose) => {
-      const { below, next } = env.dice(purpose)
+      const { below, next } = env.rng(purpose)
       const note = (sides: number, result: number): number => {
-        dice.push({ purpose, sides, result })
+        rng.push({ purpose, sides, result })
         return result
       }
-      return { next, below: (sides) => note(sides, below(sides)) } satisfies Dice
+      return { next, below: (sides) => note(sides, below(sides)) } satisfies Rng
     },
     end() {
       close()
-      return { steps, globals: named(), isWhole: steps.length < MOST_STEPS }
+      return { steps, globals: named(), isWhole: steps.length < MAX_STEPS }
     },
   }
 }

@@ -1,6 +1,6 @@
 /** Lexical scopes. Names are resolved to slots at compile time, so lookups at run time are by index. */
 import type { Identifier } from 'acorn'
-import { fail, type Stretch } from './failure.ts'
+import { fail, type SourceRange } from './failure.ts'
 import type { Value } from './value.ts'
 
 /** A variable and its slot. */
@@ -10,7 +10,7 @@ export interface Binding {
   readonly slot: number
   readonly isConstant: boolean
   /** Where it was declared. */
-  readonly at: Stretch
+  readonly at: SourceRange
 }
 
 /** The variables visible at one position in a script. */

@@ -8,8 +8,16 @@ import type {
   VariableDeclaration,
   WhileStatement,
 } from 'acorn'
-import { type Act, BREAK, CONTINUE, type Context, type Evaluate, GO_ON, RETURN } from './compiler.ts'
-import { wrong } from './expected.ts'
+import {
+  BREAK,
+  CONTINUE,
+  type CompileContext,
+  type Evaluate,
+  type Execute,
+  NORMAL,
+  RETURN,
+} from './compiler.ts'
+import { failWrongType } from './expected.ts'
 import { compileTest } from './expressions.ts'
 import { fail } from './failure.ts'
 import { spend } from './machine.ts'
@@ -17,13 +25,13 @@ import { type AnyNode, childrenOf } from './parse.ts'
 import type { Locals } from './scope.ts'
 import { isTable } from './value.ts'
 
-export function compileStatement(node: AnyNode, context: Context): Act {
+export function compileStatement(node: AnyNode, context: CompileContext): Execute {
   switch (node.type) {
     case 'ExpressionStatement': {
       const run = context.expression(node.expression, context)
       return line(node, context, () => (locals) => {
         run(locals)
-        return GO_ON
+        return NORMAL
       })
     }
     case 'VariableDeclaration':
@@ -49,14 +57,14 @@ export function compileStatement(node: AnyNode, context: Context): Act {
       return line(node, context, () => () => next)
     }
     case 'EmptyStatement':
-      return () => GO_ON
+      return () => NORMAL
     default:
       return fail(node, 'not-in-language')
   }
 }
 
 /** Compiles a `let` or `const` declaration. */
-export function compileDeclaration(node: VariableDeclaration, context: Context): Act {
+export function compileDeclaration(node: VariableDeclaration, context: CompileContext): Execute {
   const { machine, scope } = context
   if (node.kind === 'var') fail(node, 'otherwise', { wrote: 'var', write: 'let' })
   const parts = node.declarations.map(({ id, init }) => {
@@ -70,22 +78,22 @@ export function compileDeclaration(node: VariableDeclaration, context: Context):
       const values = binding.isGlobal ? machine.globals : locals
       values[binding.slot] = value(locals)
     }
-    return GO_ON
+    return NORMAL
   }
 }
 
-function block(node: BlockStatement, context: Context): Act {
+function block(node: BlockStatement, context: CompileContext): Execute {
   const acts = node.body.map((statement) => context.statement(statement, context))
   return (locals) => {
     for (const act of acts) {
       const next = act(locals)
-      if (next !== GO_ON) return next
+      if (next !== NORMAL) return next
     }
-    return GO_ON
+    return NORMAL
   }
 }
 
-function compileReturn(node: ReturnStatement, context: Context): Act {
+function compileReturn(node: ReturnStatement, context: CompileContext): Execute {
   const { machine } = context
   const value: Evaluate = node.argument ? context.expression(node.argument, context) : () => null
   return line(node, context, () => (locals) => {
@@ -94,10 +102,10 @@ function compileReturn(node: ReturnStatement, context: Context): Act {
   })
 }
 
-function compileIf(node: IfStatement, context: Context): Act {
+function compileIf(node: IfStatement, context: CompileContext): Execute {
   const test = compileTest(node.test, context)
   const yes = branch(node.consequent, context)
-  const no: Act = node.alternate ? branch(node.alternate, context) : () => GO_ON
+  const no: Execute = node.alternate ? branch(node.alternate, context) : () => NORMAL
   const trace = head([node.test], context)
   return (locals) => {
     trace(locals)
@@ -105,22 +113,22 @@ function compileIf(node: IfStatement, context: Context): Act {
   }
 }
 
-function compileWhile(node: WhileStatement, context: Context): Act {
+function compileWhile(node: WhileStatement, context: CompileContext): Execute {
   const test = compileTest(node.test, context)
   const body = branch(node.body, { ...context })
   const trace = head([node.test], context)
   return (locals) => {
     for (;;) {
       trace(locals)
-      if (!test(locals)) return GO_ON
+      if (!test(locals)) return NORMAL
       const next = body(locals)
-      if (next === BREAK) return GO_ON
+      if (next === BREAK) return NORMAL
       if (next === RETURN) return next
     }
   }
 }
 
-function compileFor(node: ForStatement, outer: Context): Act {
+function compileFor(node: ForStatement, outer: CompileContext): Execute {
   const context = { ...outer, scope: outer.scope.inner() }
   const { init, test, update, body } = node
   if (init?.type !== 'VariableDeclaration' || !test || !update) return fail(node, 'not-in-language')
@@ -135,16 +143,16 @@ function compileFor(node: ForStatement, outer: Context): Act {
     begin(locals)
     while (condition(locals)) {
       const next = act(locals)
-      if (next === BREAK) return GO_ON
+      if (next === BREAK) return NORMAL
       if (next === RETURN) return next
       trace(locals)
       step(locals)
     }
-    return GO_ON
+    return NORMAL
   }
 }
 
-function compileForOf(node: ForOfStatement, outer: Context): Act {
+function compileForOf(node: ForOfStatement, outer: CompileContext): Execute {
   const context = { ...outer, scope: outer.scope.inner() }
   const { left, right, body } = node
   if (left.type === 'Identifier')
@@ -160,26 +168,26 @@ function compileForOf(node: ForOfStatement, outer: Context): Act {
   return (locals) => {
     traceFirst(locals)
     const list = all(locals)
-    if (!Array.isArray(list) && !isTable(list)) return wrong(list, 'list', right)
+    if (!Array.isArray(list) && !isTable(list)) return failWrongType(list, 'list', right)
     // Entries appended during the loop are visited too.
     for (let at = 0; at < list.length; at++) {
       locals[slot] = list[at] ?? null
       const next = act(locals)
-      if (next === BREAK) return GO_ON
+      if (next === BREAK) return NORMAL
       if (next === RETURN) return next
       trace(locals)
     }
-    return GO_ON
+    return NORMAL
   }
 }
 
 /** Compiles the body of an `if` or a loop in its own scope. */
-function branch(node: AnyNode, context: Context): Act {
+function branch(node: AnyNode, context: CompileContext): Execute {
   return context.statement(node, { ...context, scope: context.scope.inner() })
 }
 
 /** Wraps a statement so that it consumes fuel and notifies the line listener. */
-function line(node: AnyNode, context: Context, compile: () => Act): Act {
+function line(node: AnyNode, context: CompileContext, compile: () => Execute): Execute {
   // Capture the scope first, without the variables that the statement declares.
   const trace = head([node], context)
   const act = compile()
@@ -190,7 +198,7 @@ function line(node: AnyNode, context: Context, compile: () => Act): Act {
 }
 
 /** Returns the fuel charge and listener call that precede a line, or each test of a loop. */
-function head(parts: readonly AnyNode[], context: Context): (locals: Locals) => void {
+function head(parts: readonly AnyNode[], context: CompileContext): (locals: Locals) => void {
   const { machine, listener, routine, scope } = context
   const steps = parts.reduce((sum, part) => sum + countNodes(part), 0)
   const at = { start: parts[0]?.start ?? 0, end: parts.at(-1)?.end ?? 0 }

@@ -2,8 +2,8 @@
  * The teaching language's values: plain data that structured clone and checkpoints can copy. Functions are
  * not values, and no value gives access to JavaScript's own objects.
  */
-import { fail, type Stretch } from './failure.ts'
-import { DEEPEST_VALUE, LARGEST_STATE } from './limits.ts'
+import { fail, type SourceRange } from './failure.ts'
+import { MAX_STATE_ENTRIES, MAX_VALUE_DEPTH } from './limits.ts'
 
 export type Value = null | boolean | number | string | Value[] | Table | Fields
 
@@ -14,9 +14,9 @@ export interface Fields {
   [name: string]: Value
 }
 
-export type Kind = 'nothing' | 'truth' | 'number' | 'text' | 'list' | 'table' | 'record'
+export type ValueKind = 'nothing' | 'truth' | 'number' | 'text' | 'list' | 'table' | 'record'
 
-export function kindOf(value: Value): Kind {
+export function valueKind(value: Value): ValueKind {
   if (value === null) return 'nothing'
   if (typeof value === 'boolean') return 'truth'
   if (typeof value === 'number') return 'number'
@@ -29,19 +29,19 @@ export function isTable(value: Value): value is Table {
   return value instanceof Float64Array
 }
 
-export function isRecord(value: Value): value is Fields {
-  return kindOf(value) === 'record'
+export function isRecordValue(value: Value): value is Fields {
+  return valueKind(value) === 'record'
 }
 
 /**
  * Deep-copies a value; anything that is not a value of the language becomes null. `spend` is called before
  * each container is copied, and may end the program.
  */
-export function copyValue(value: unknown, at: Stretch, spend: (entries: number) => void): Value {
+export function copyValue(value: unknown, at: SourceRange, spend: (entries: number) => void): Value {
   const copy = (one: unknown, depth: number): Value => {
     if (typeof one === 'number' || typeof one === 'string' || typeof one === 'boolean') return one
     if (typeof one !== 'object' || one === null) return null
-    if (depth > DEEPEST_VALUE) fail(at, 'too-large', { what: 'value' })
+    if (depth > MAX_VALUE_DEPTH) fail(at, 'too-large', { what: 'value' })
     if (one instanceof Float64Array) {
       spend(one.length)
       return one.slice()
@@ -61,13 +61,13 @@ export function copyValue(value: unknown, at: Stretch, spend: (entries: number) 
  * Ends a program whose state is too large or too deeply nested. Shared values count each time they occur,
  * which bounds any later traversal.
  */
-export function measure(values: readonly Value[], at: Stretch): void {
+export function checkStateSize(values: readonly Value[], at: SourceRange): void {
   let size = 0
   const add = (value: Value, depth: number): void => {
     if (typeof value !== 'object' || value === null) return
     const entries = isTable(value) ? [] : Object.values(value)
     size += isTable(value) ? value.length : entries.length + 1
-    if (size > LARGEST_STATE || depth > DEEPEST_VALUE) fail(at, 'too-large', { what: 'state' })
+    if (size > MAX_STATE_ENTRIES || depth > MAX_VALUE_DEPTH) fail(at, 'too-large', { what: 'state' })
     for (const entry of entries) add(entry, depth + 1)
   }
   for (const value of values) add(value, 0)

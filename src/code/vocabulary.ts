@@ -38,7 +38,7 @@ export const HOOKS = {
 export type Hook = keyof typeof HOOKS
 
 /** The globals that the simulator reads. */
-export const SHOWN = {
+export const SPECIAL_GLOBALS = {
   /** Each member's stamp. */
   stamps: 'memberList',
   /** The belief about each member. */
@@ -54,7 +54,7 @@ export const SHOWN = {
 } as const
 
 /** Returns the predefined names: the node's identity, its parameters and the belief constants. */
-export function namesGiven(declaration: Declaration): ReadonlyMap<string, (machine: Machine) => Value> {
+export function predefinedNames(declaration: Declaration): ReadonlyMap<string, (machine: Machine) => Value> {
   const beliefs = [UNKNOWN, ...declaration.beliefs].map(
     (belief) => [String(BELIEFS[belief]).toUpperCase(), () => belief] as const,
   )

@@ -1,6 +1,6 @@
 import type { Action } from './action.ts'
 import type { Fault, ProcessChange } from './fault.ts'
-import { isAmong } from './members.ts'
+import { inMemberSet } from './members.ts'
 
 /**
  * Returns the nodes that are absent at the start: those whose first action is a join. A join marked `running`
@@ -18,7 +18,7 @@ export function absentNodes(actions: readonly Action[], faults: readonly Fault[]
     }
     const change = fault.change(action)
     const { node } = change
-    const startsNode = bringsNode(change) && action.running !== true
+    const startsNode = canAddNode(change) && action.running !== true
     if (startsNode && !known.has(node) && !otherFaults.some((earlier) => mentions(earlier, node)))
       absent.add(node)
     known.add(node)
@@ -27,12 +27,14 @@ export function absentNodes(actions: readonly Action[], faults: readonly Fault[]
 }
 
 /** Whether the change can start a node that did not exist before. */
-export function bringsNode({ does }: ProcessChange): boolean {
+export function canAddNode({ does }: ProcessChange): boolean {
   return does === 'join' || does === 'pose'
 }
 
 /** Whether a link, clock or message action mentions the member. */
 function mentions({ node, members, from, to }: Action, member: number): boolean {
   if (node === member || from === member || to === member) return true
-  return [members, from, to].some((some) => typeof some === 'string' && some !== '' && isAmong(some, member))
+  return [members, from, to].some(
+    (some) => typeof some === 'string' && some !== '' && inMemberSet(some, member),
+  )
 }

@@ -6,7 +6,7 @@ export interface Action {
 }
 
 /** An action and the ticks in which it is active. The interval is empty for an instantaneous action. */
-export interface ActionSpan<Asked = Action> {
+export interface ActionInterval<Asked = Action> {
   readonly action: Asked
   readonly from: number
   /** Exclusive. */

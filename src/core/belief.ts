@@ -16,12 +16,12 @@ export const SUSPECT = 4
 export const DEAD = 5
 
 /** Whether the belief says that the member may have failed. False for an unknown member. */
-export function isDoubt(belief: number): boolean {
+export function isSuspectedOrFailed(belief: number): boolean {
   return belief !== LIVE && belief !== UNKNOWN
 }
 
 /** Whether the belief is final: dead or removed, as opposed to suspect or stale. */
-export function isGivenUp(belief: number): boolean {
+export function isDeadOrRemoved(belief: number): boolean {
   return belief === DEAD || belief === REMOVED
 }
 

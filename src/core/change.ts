@@ -15,13 +15,13 @@ export interface Variation {
 }
 
 /** A scenario before validation. */
-export type Written = Readonly<Record<string, unknown>>
+export type RawScenario = Readonly<Record<string, unknown>>
 
 /**
  * Returns the scenario with one setting changed: `nodes`, `protocol`, `seed`, the steady `loss` in percent,
  * or a parameter. The result is not validated.
  */
-export function withValue(scenario: Written, name: string, value: ParameterValue): Written {
+export function withValue(scenario: RawScenario, name: string, value: ParameterValue): RawScenario {
   const params = scenario.params ?? {}
   switch (name) {
     case 'nodes':
@@ -48,17 +48,17 @@ export function withValue(scenario: Written, name: string, value: ParameterValue
  * Returns the scenario with the parameters of the named preset, or null if its protocol has no such preset.
  */
 export function withPreset(
-  scenario: Written,
+  scenario: RawScenario,
   preset: ParameterValue,
   { protocols }: Registry,
-): Written | null {
+): RawScenario | null {
   const protocol = protocols.find(({ name }) => name === (scenario.protocol ?? protocols[0]?.name))
   const found = protocol?.presets?.find(({ name }) => name === preset)
   return found ? { ...scenario, params: found.params } : null
 }
 
 /** Returns the action with all its tick values multiplied by `scale`. */
-export function inTicks(action: Action, { fields }: Fault, scale: number): Action {
+export function rescaleAction(action: Action, { fields }: Fault, scale: number): Action {
   const scaled = (ticks: unknown): number => Math.round(Number(ticks) * scale)
   const times = fields.filter((field) => field.kind === 'number' && field.unit === 'ticks')
   const changed = Object.fromEntries(times.map(({ name }) => [name, scaled(action[name])]))

@@ -2,7 +2,7 @@
  * Virtual time. A run counts whole ticks and a node's clock reads whole milliseconds, so ages over whole
  * rounds are exact and "older than" gives the same result in every JavaScript engine.
  */
-export interface Pace {
+export interface TimeBase {
   readonly roundMs: number
   readonly ticksPerRound: number
 }
@@ -11,16 +11,16 @@ export interface Pace {
 export const NEVER = 2147483647
 
 /** The clock's reading at a tick, in whole virtual ms. */
-export function clockAt(tick: number, pace: Pace): number {
+export function clockAt(tick: number, pace: TimeBase): number {
   return Math.floor((tick * pace.roundMs) / pace.ticksPerRound)
 }
 
 /** The first tick at which the clock reads more than `ms`; NEVER when that lies beyond all ticks. */
-export function firstTickAfter(ms: number, pace: Pace): number {
+export function firstTickAfter(ms: number, pace: TimeBase): number {
   return Math.min(NEVER, Math.ceil(((ms + 1) * pace.ticksPerRound) / pace.roundMs))
 }
 
 /** The round that a tick belongs to; round r is made of the ticks r·ticksPerRound … (r+1)·ticksPerRound − 1. */
-export function roundOf(tick: number, pace: Pace): number {
+export function roundOf(tick: number, pace: TimeBase): number {
   return Math.floor(tick / pace.ticksPerRound)
 }

@@ -1,6 +1,6 @@
 /** The parameters that all protocols share. */
 
-import { number, onOrOff, type Parameter, type Read, valueIn } from './parameter.ts'
+import { number, onOrOff, type Parameter, type ParameterValues, valueIn } from './parameter.ts'
 
 const MAXIMUM_LATENCY_TICKS = 10_000
 
@@ -46,7 +46,7 @@ type AllOf<Parameters extends readonly Parameter[]> = readonly (
 )[]
 
 /** The parameter values of a protocol that declares `Parameters`. */
-export type SettingsOf<Parameters extends readonly Parameter[]> = Read<AllOf<Parameters>>
+export type SettingsOf<Parameters extends readonly Parameter[]> = ParameterValues<AllOf<Parameters>>
 
 /** The parameter values of any protocol; only the shared ones are typed. */
 export type ScenarioParams = SettingsOf<readonly Parameter[]>

@@ -2,8 +2,8 @@
  * A compile-time or run-time error in a user's script, with its position. The locales turn `code` and
  * `values` into a sentence.
  */
-export interface Complaint {
-  readonly code: ComplaintCode
+export interface Diagnostic {
+  readonly code: DiagnosticCode
   /** 1-based. */
   readonly line: number
   /** 1-based. */
@@ -15,7 +15,7 @@ export interface Complaint {
   readonly values: Readonly<Record<string, string | number>>
 }
 
-export type ComplaintCode =
+export type DiagnosticCode =
   // Compile-time errors.
   | 'syntax'
   | 'no-end'
@@ -54,12 +54,12 @@ export type ComplaintCode =
 const MARK = 'code:'
 
 /** Encodes a diagnostic as an exception message, which is all that a crashing worker can report. */
-export function packComplaint(complaint: Complaint): string {
+export function packDiagnostic(complaint: Diagnostic): string {
   return MARK + JSON.stringify(complaint)
 }
 
 /** Decodes a diagnostic from an exception message, skipping any prefix. Returns null if there is none. */
-export function unpackComplaint(message: string): Complaint | null {
+export function unpackDiagnostic(message: string): Diagnostic | null {
   const start = message.indexOf(MARK)
   try {
     return start < 0 ? null : JSON.parse(message.slice(start + MARK.length))

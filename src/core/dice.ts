@@ -5,7 +5,7 @@
  * The generator is xoroshiro64** (Blackman and Vigna 2018) and the key is mixed by the MurmurHash3 finalizer
  * (Appleby 2011). Both use only 32-bit integers, so every JavaScript engine gives the same bits.
  */
-export interface Dice {
+export interface Rng {
   /** The next 32 bits, 0 … 2³²−1. */
   next(): number
   /** A uniform integer from 0 to `count − 1`, for `count` from 1 to 2³². */
@@ -18,7 +18,7 @@ const FEW = 8
 const purposeKeys = new Map<string, number>()
 
 /** Opens the stream for a purpose. `salt` distinguishes streams with the same purpose and tick. */
-export function openDice(seed: number, node: number, tick: number, purpose: string, salt = 0): Dice {
+export function createRng(seed: number, node: number, tick: number, purpose: string, salt = 0): Rng {
   const key = keyOf(seed, node, tick, purpose, salt)
   let s0 = mix(key, 1)
   // The generator's state must not be all zeros, whatever the key is.
@@ -37,7 +37,7 @@ export function openDice(seed: number, node: number, tick: number, purpose: stri
  * Returns the stream's first `below(count)` without allocating the stream. The network calls this for every
  * message.
  */
-export function throwOnce(
+export function drawOnce(
   count: number,
   seed: number,
   node: number,
@@ -46,24 +46,24 @@ export function throwOnce(
   salt = 0,
 ): number {
   const value = scramble(mix(keyOf(seed, node, tick, purpose, salt), 1))
-  return value < limitFor(count) ? value % count : openDice(seed, node, tick, purpose, salt).below(count)
+  return value < limitFor(count) ? value % count : createRng(seed, node, tick, purpose, salt).below(count)
 }
 
 /** Picks `count` different items by a partial shuffle (Fisher and Yates 1938); all of them when there are fewer. */
-export function pickSome<T>(items: readonly T[], count: number, dice: Dice): T[] {
-  return pickPlaces(items.length, count, dice).map((index) => items[index] as T)
+export function pickSome<T>(items: readonly T[], count: number, rng: Rng): T[] {
+  return pickIndexes(items.length, count, rng).map((index) => items[index] as T)
 }
 
 /** Like `pickSome`, but returns distinct indexes below `length`. */
-export function pickPlaces(length: number, count: number, dice: Dice): number[] {
+export function pickIndexes(length: number, count: number, rng: Rng): number[] {
   // A single pick needs no shuffle.
-  if (count === 1 && length > 0) return [dice.below(length)]
+  if (count === 1 && length > 0) return [rng.below(length)]
   const max = Math.min(count, length)
-  if (max > FEW) return pickMany(length, max, dice)
+  if (max > FEW) return pickMany(length, max, rng)
   const draws: number[] = []
   const picked: number[] = []
   for (let i = 0; i < max; i++) {
-    const j = i + dice.below(length - i)
+    const j = i + rng.below(length - i)
     // Undo the earlier swaps to find the item that is now at j.
     let index = j
     for (let k = i - 1; k >= 0; k--) if (draws[k] === index) index = k
@@ -73,11 +73,11 @@ export function pickPlaces(length: number, count: number, dice: Dice): number[] 
   return picked
 }
 
-function pickMany(length: number, count: number, dice: Dice): number[] {
+function pickMany(length: number, count: number, rng: Rng): number[] {
   /** The swapped positions; all others still hold their own index. */
   const moved = new Map<number, number>()
   return Array.from({ length: count }, (_, i) => {
-    const j = i + dice.below(length - i)
+    const j = i + rng.below(length - i)
     const picked = moved.get(j) ?? j
     moved.set(j, moved.get(i) ?? i)
     return picked
@@ -117,7 +117,7 @@ function mix(hash: number, value: number): number {
 }
 
 /** Hashes a string to 32 bits for use in a key. */
-export function textKey(text: string): number {
+export function hashString(text: string): number {
   let key = 0
   for (let i = 0; i < text.length; i++) key = mix(key, text.charCodeAt(i))
   return key
@@ -126,7 +126,7 @@ export function textKey(text: string): number {
 function purposeKey(purpose: string): number {
   let key = purposeKeys.get(purpose)
   if (key === undefined) {
-    key = textKey(purpose)
+    key = hashString(purpose)
     purposeKeys.set(purpose, key)
   }
   return key

@@ -1,4 +1,4 @@
-import { textKey } from './dice.ts'
+import { hashString } from './dice.ts'
 
 /**
  * Trace events, packed into 32-bit words to avoid an object per event. The first word holds the kind (4
@@ -36,7 +36,7 @@ export const TOUCH = 12
 
 /** Details of a pause. */
 export const FROZE = 0
-export const GOES_ON = 1
+export const RESUMED = 1
 
 /** What a fault can do to an in-flight message: reschedule, duplicate or corrupt it. */
 export const MOVED = 0
@@ -60,18 +60,18 @@ const FIRST_FAULT_REASON = 16
 /**
  * Returns a fault's reason code. It is a hash of the kind, so adding a fault does not renumber the others.
  */
-export function reasonOf(kind: string): number {
-  return FIRST_FAULT_REASON + ((textKey(kind) >>> 0) % (MAXIMUM_REASON - FIRST_FAULT_REASON))
+export function faultReasonCode(kind: string): number {
+  return FIRST_FAULT_REASON + ((hashString(kind) >>> 0) % (MAXIMUM_REASON - FIRST_FAULT_REASON))
 }
 
 /** Returns the name of a reason code: one of REASONS, or a fault's kind. */
 export function reasonName(reason: number, faults: readonly { readonly kind: string }[]): string {
-  return REASONS[reason] ?? faults.find(({ kind }) => reasonOf(kind) === reason)?.kind ?? 'unknown'
+  return REASONS[reason] ?? faults.find(({ kind }) => faultReasonCode(kind) === reason)?.kind ?? 'unknown'
 }
 
 /** A duplicate has its original's sequence number plus one of these, so it uses none of the sender's. */
 export const LINK_COPY = 0x40000000
-export const HAND_COPY = 0x80000000
+export const MANUAL_COPY = 0x80000000
 
 /** How many words an event takes, by kind. */
 export const EVENT_WORDS: readonly number[] = [0, 2, 1, 3, 1, 3, 1, 3, 1, 4, 2, 1, 4]
@@ -89,15 +89,15 @@ export function headWord(kind: number, node: number, detail: number): number {
   return (kind | (node << NODE_BIT) | (detail << DETAIL_BIT)) >>> 0
 }
 
-export function kindOf(head: number): number {
+export function eventKind(head: number): number {
   return head & 15
 }
 
-export function nodeOf(head: number): number {
+export function eventNode(head: number): number {
   return (head >>> 4) & 16383
 }
 
-export function detailOf(head: number): number {
+export function eventDetail(head: number): number {
   return head >>> 18
 }
 
@@ -130,7 +130,7 @@ export interface EventWriter {
   lend(): Uint32Array<ArrayBuffer>
 }
 
-const LEAST_WORDS = 256
+const MIN_WORDS = 256
 
 export function createEventWriter(): EventWriter {
   // Allocated on first use: in a large, unrecorded cluster most writers stay empty.
@@ -138,7 +138,7 @@ export function createEventWriter(): EventWriter {
   let length = 0
   const reserve = (more: number): number => {
     if (length + more > words.length) {
-      const larger = new Uint32Array(Math.max(LEAST_WORDS, words.length * 2, length + more))
+      const larger = new Uint32Array(Math.max(MIN_WORDS, words.length * 2, length + more))
       larger.set(words.subarray(0, length))
       words = larger
     }

@@ -1,8 +1,8 @@
 /** The types and shared fields with which faults are declared. */
 
-import type { Action, ActionSpan } from './action.ts'
-import type { Dice } from './dice.ts'
-import { choice, type NumberParameter, number, type Parameter, type Read } from './parameter.ts'
+import type { Action, ActionInterval } from './action.ts'
+import type { Rng } from './dice.ts'
+import { choice, type NumberParameter, number, type Parameter, type ParameterValues } from './parameter.ts'
 import type { Transport } from './protocol.ts'
 
 /**
@@ -26,7 +26,7 @@ export type Fault<Fields extends AnyFields = AnyFields> = Declared<Fields> &
 type AnyFields = readonly Parameter[]
 
 /** The action of a fault with these fields. */
-export type ActionOf<Fields extends AnyFields> = Pick<Action, 'at' | 'kind'> & Read<Fields>
+export type ActionOf<Fields extends AnyFields> = Pick<Action, 'at' | 'kind'> & ParameterValues<Fields>
 
 /** Declares a fault, inferring its action's type from `fields`. */
 export function fault<Fields extends AnyFields>(declared: Fault<Fields>): Fault {
@@ -78,13 +78,13 @@ interface ClockFault<A> {
 /** Decides whether a message gets through. */
 interface PassageFault<A> {
   readonly question: 'passage'
-  passes(span: ActionSpan<A>, flight: FlightPlan, dice: Dice): boolean
+  passes(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Overrides a message's latency in ticks; null leaves it unchanged. */
 interface DelayFault<A> {
   readonly question: 'delay'
-  ticks(span: ActionSpan<A>, flight: FlightPlan, dice: Dice): number | null
+  ticks(span: ActionInterval<A>, flight: SentMessage, rng: Rng): number | null
   /** Bounds on `ticks`. The `most` argument is the maximum latency without this fault. */
   least(action: A): number
   most(action: A, max: number): number
@@ -93,19 +93,19 @@ interface DelayFault<A> {
 /** Decides whether a message is duplicated. */
 interface CopyFault<A> {
   readonly question: 'copies'
-  doubles(span: ActionSpan<A>, flight: FlightPlan, dice: Dice): boolean
+  doubles(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Decides whether a bit of a message is flipped. */
 interface ContentFault<A> {
   readonly question: 'content'
-  garbles(span: ActionSpan<A>, flight: FlightPlan, dice: Dice): boolean
+  garbles(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Acts on one in-flight message. */
 interface MessageFault<A> {
   readonly question: 'flight'
-  touch(action: A): Touch
+  touch(action: A): MessageOperation
 }
 
 /** Has no effect except to end other faults. */
@@ -121,19 +121,19 @@ export type ProcessChange =
   /** A new process joins knowing only `through`; a running one is told by an operator to contact it. */
   | { readonly does: 'join'; readonly node: number; readonly through: number; readonly running?: boolean }
   /** Starts or replaces a process with another member's name or address. */
-  | { readonly does: 'pose'; readonly node: number; readonly as: Guise }
+  | { readonly does: 'pose'; readonly node: number; readonly as: ClaimedIdentity }
   | { readonly does: 'freeze'; readonly node: number; readonly forTicks: number }
   /** An operator tells a running node to remove a member permanently. */
   | { readonly does: 'remove'; readonly node: number; readonly member: number }
 
 /** The member whose name or address a misconfigured process claims. */
-export interface Guise {
+export interface ClaimedIdentity {
   readonly name?: number
   readonly address?: number
 }
 
 /** A message as link faults see it when it is sent. */
-export interface FlightPlan {
+export interface SentMessage {
   readonly from: number
   readonly to: number
   readonly seq: number
@@ -148,7 +148,7 @@ export interface FlightPlan {
 }
 
 /** An operation on one in-flight message, identified by its sender and sequence number. */
-export type Touch = { readonly from: number; readonly seq: number } & (
+export type MessageOperation = { readonly from: number; readonly seq: number } & (
   | { readonly does: 'drop' }
   | { readonly does: 'delay'; readonly ticks: number }
   | { readonly does: 'deliver' }
@@ -183,12 +183,12 @@ export function transportField(defaultValue: (typeof TRANSPORTS)[number]) {
 }
 
 /** Whether the action affects this transport. */
-export function strikesTransport(action: Action, transport: Transport): boolean {
+export function affectsTransport(action: Action, transport: Transport): boolean {
   const { transport: selected = 'both' } = action
   return selected === 'both' || selected === `${transport}s`
 }
 
 /** Whether the fault has a duration. */
-export function isSpan(fault: Fault): boolean {
+export function hasDuration(fault: Fault): boolean {
   return fault.fields.some(({ name }) => name === FOR_TICKS.name)
 }

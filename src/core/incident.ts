@@ -1,27 +1,27 @@
 /** The scheduled events that the coordinator must apply itself: instantaneous faults and clock changes. */
 import { NEVER } from './clock.ts'
-import type { ProcessChange, Touch } from './fault.ts'
-import type { Plan } from './plan.ts'
-import { endOf, type Span } from './span.ts'
+import type { MessageOperation, ProcessChange } from './fault.ts'
+import type { FaultSchedule } from './plan.ts'
+import { type ActiveFault, actionEndTick } from './span.ts'
 
 /** A change to a process or to an in-flight message. */
-export interface Incident {
+export interface ScheduledEvent {
   readonly at: number
   /** The fault's kind. */
   readonly kind: string
   readonly change: ProcessChange | null
-  readonly touch: Touch | null
+  readonly touch: MessageOperation | null
 }
 
 /** A tick at which a node must be woken because a clock fault starts or ends. */
-export interface ClockTurn {
+export interface ClockChange {
   readonly at: number
   readonly node: number
 }
 
 /** Returns the process and message events, in action order. */
-export function incidentsOf({ activeFaults }: Plan): readonly Incident[] {
-  return activeFaults.flatMap(({ action, fault }): readonly Incident[] => {
+export function scheduledEventsOf({ activeFaults }: FaultSchedule): readonly ScheduledEvent[] {
+  return activeFaults.flatMap(({ action, fault }): readonly ScheduledEvent[] => {
     const { at, kind } = action
     if (fault.question === 'life') return [{ at, kind, change: fault.change(action), touch: null }]
     if (fault.question === 'flight') return [{ at, kind, change: null, touch: fault.touch(action) }]
@@ -30,23 +30,23 @@ export function incidentsOf({ activeFaults }: Plan): readonly Incident[] {
 }
 
 /** Returns the clock changes, in tick order. */
-export function clockTurnsOf({ activeFaults }: Plan): readonly ClockTurn[] {
+export function clockChangesOf({ activeFaults }: FaultSchedule): readonly ClockChange[] {
   return activeFaults.flatMap(changesOf).sort((a, b) => a.at - b.at)
 }
 
 /** Returns the tick at which a node that is frozen at `tick` resumes by itself, or NEVER. */
-export function thawTick({ activeFaults }: Plan, node: number, tick: number): number {
+export function thawTick({ activeFaults }: FaultSchedule, node: number, tick: number): number {
   const last = activeFaults.findLast((span) => span.from < tick && isFreezeOf(span, node))
-  return last ? endOf(last.action, last.fault) : NEVER
+  return last ? actionEndTick(last.action, last.fault) : NEVER
 }
 
-function changesOf({ action, fault, from, until }: Span): readonly ClockTurn[] {
+function changesOf({ action, fault, from, until }: ActiveFault): readonly ClockChange[] {
   if (fault.question !== 'clock' || until <= from) return []
   const node = fault.node(action)
   return [from, until].filter((tick) => tick < NEVER).map((at) => ({ at, node }))
 }
 
-function isFreezeOf({ action, fault }: Span, node: number): boolean {
+function isFreezeOf({ action, fault }: ActiveFault, node: number): boolean {
   if (fault.question !== 'life') return false
   const change = fault.change(action)
   return change.does === 'freeze' && change.node === node

@@ -1,7 +1,7 @@
 /** Message latency, and its bounds under a scenario's faults. */
-import { throwOnce } from './dice.ts'
+import { drawOnce } from './dice.ts'
 import type { Scenario } from './scenario.ts'
-import type { Span } from './span.ts'
+import type { ActiveFault } from './span.ts'
 
 /** In ticks. */
 export interface LatencyBounds {
@@ -23,11 +23,11 @@ export function latencyTicks(
 ): number {
   const { latencyMinTicks: min, latencyMaxTicks: max } = params
   if (min === max) return min
-  return min + throwOnce(max - min + 1, seed, from, tick, 'latency', to ^ (seq << 14))
+  return min + drawOnce(max - min + 1, seed, from, tick, 'latency', to ^ (seq << 14))
 }
 
 /** Returns the latency bounds, taking all scheduled link faults into account. */
-export function latencyBounds({ params }: Scenario, spans: readonly Span[]): LatencyBounds {
+export function latencyBounds({ params }: Scenario, spans: readonly ActiveFault[]): LatencyBounds {
   const baseMax = params.latencyMaxTicks
   let min = params.latencyMinTicks
   let max = baseMax

@@ -25,7 +25,7 @@ export function parseMembers(text: string, nodes: number): readonly number[] | n
 }
 
 /** Formats members, given in any order, in canonical form. */
-export function writeMembers(members: Iterable<number>): string {
+export function formatMembers(members: Iterable<number>): string {
   const sorted = [...new Set(members)].sort((a, b) => a - b)
   const parts: string[] = []
   for (let i = 0; i < sorted.length; ) {
@@ -42,14 +42,14 @@ export function writeMembers(members: Iterable<number>): string {
 /** Cache of parsed sets: the same few are checked for every message. */
 const cache = new Map<string, ReadonlySet<number>>()
 const MAX_CACHED = 256
-const MOST_MEMBERS = 100_000
+const MAX_MEMBERS = 100_000
 
 /** Whether a validated member set includes the member. The empty set string includes all. */
-export function isAmong(text: string, member: number): boolean {
+export function inMemberSet(text: string, member: number): boolean {
   if (text === '') return true
   let members = cache.get(text)
   if (members === undefined) {
-    members = new Set(parseMembers(text, MOST_MEMBERS))
+    members = new Set(parseMembers(text, MAX_MEMBERS))
     if (cache.size >= MAX_CACHED) cache.clear()
     cache.set(text, members)
   }

@@ -4,7 +4,7 @@
  * gossips to another, which infects it if the sender has the heartbeat, the receiver is healthy and lacks it,
  * and the message arrives. A member that still lacks it after T_fail reports a false positive.
  */
-export interface Gossipers {
+export interface GossipModel {
   readonly members: number
   /** How many members have failed: they are gossiped to but never gossip. */
   readonly failed?: number
@@ -13,7 +13,7 @@ export interface Gossipers {
 }
 
 /** The recurrence stops below this probability. */
-export const SMALLEST_MISTAKE = 1e-15
+export const MIN_FALSE_POSITIVE = 1e-15
 /** Terms below this do not affect the result, and much smaller (subnormal) ones would be slow. */
 const NEGLIGIBLE = 1e-40
 
@@ -21,24 +21,24 @@ const NEGLIGIBLE = 1e-40
  * Returns an upper bound on the probability that some healthy member lacks a heartbeat after `gossips`
  * messages (a round has one per member). Capped at 1, and 0 below MIN_FALSE_POSITIVE.
  */
-export function mistakeProbability(gossipers: Gossipers, gossips: number): number {
+export function falsePositiveBound(gossipers: GossipModel, gossips: number): number {
   const spread = startSpread(gossipers)
-  for (let gossip = 0; gossip < gossips && spread.mistake >= SMALLEST_MISTAKE; gossip++) spread.gossip()
-  return spread.mistake < SMALLEST_MISTAKE ? 0 : Math.min(1, spread.mistake)
+  for (let gossip = 0; gossip < gossips && spread.mistake >= MIN_FALSE_POSITIVE; gossip++) spread.gossip()
+  return spread.mistake < MIN_FALSE_POSITIVE ? 0 : Math.min(1, spread.mistake)
 }
 
 /** The false positive probability after `rounds` rounds with the given fanout and no failed members. */
-export function gossipMistake(members: number, fanout: number, rounds: number): number {
-  return mistakeProbability({ members }, Math.floor(members * fanout * rounds))
+export function falsePositiveAfterRounds(members: number, fanout: number, rounds: number): number {
+  return falsePositiveBound({ members }, Math.floor(members * fanout * rounds))
 }
 
 /**
  * Returns how many gossip messages bring the probability down to `wanted`, or at most to MIN_FALSE_POSITIVE.
  */
-export function gossipsNeeded(gossipers: Gossipers, wanted: number): number {
+export function gossipsNeeded(gossipers: GossipModel, wanted: number): number {
   const spread = startSpread(gossipers)
   let gossips = 0
-  for (; spread.mistake > Math.max(wanted, SMALLEST_MISTAKE); gossips++) spread.gossip()
+  for (; spread.mistake > Math.max(wanted, MIN_FALSE_POSITIVE); gossips++) spread.gossip()
   return gossips
 }
 
@@ -47,7 +47,7 @@ interface Spread {
   gossip(): void
 }
 
-function startSpread({ members, failed = 0, arrival = 1 }: Gossipers): Spread {
+function startSpread({ members, failed = 0, arrival = 1 }: GossipModel): Spread {
   const healthy = members - failed
   if (healthy < 2) return { mistake: 0, gossip: nothing }
   /** The probability that one gossip takes the infected count from k to k + 1 (equation 1). */

@@ -1,6 +1,6 @@
-import { clockAt, firstTickAfter, NEVER, type Pace } from './clock.ts'
+import { clockAt, firstTickAfter, NEVER, type TimeBase } from './clock.ts'
 import type { NodeClock } from './node-clock.ts'
-import type { Span } from './span.ts'
+import type { ActiveFault } from './span.ts'
 
 /** A clock for measuring durations. */
 export type MonotonicClock = Pick<NodeClock, 'at' | 'tickAfter'>
@@ -18,7 +18,11 @@ const TRUE_SPEED = 1000
  * Creates a node's monotonic clock, which can drift but cannot be set and never goes back. As in real failure
  * detectors, timeouts measured with it are unaffected by a step of the wall clock.
  */
-export function createMonotonicClock(spans: readonly Span[], node: number, pace: Pace): MonotonicClock {
+export function createMonotonicClock(
+  spans: readonly ActiveFault[],
+  node: number,
+  pace: TimeBase,
+): MonotonicClock {
   const drifts = spans.flatMap(({ fault, action, from, until }) =>
     fault.question === 'clock' && fault.node(action) === node && fault.drift && until > from
       ? [{ from, until, ppt: fault.drift(action) }]

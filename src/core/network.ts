@@ -2,14 +2,14 @@
  * Applies link faults to a message. The faults are part of the scenario, so the sender's host decides the
  * outcome at send time. Among the active faults of one type, the first applicable one in action order wins.
  */
-import type { ActionSpan } from './action.ts'
-import { type Dice, openDice } from './dice.ts'
-import { LINK_COPY, reasonOf } from './event.ts'
-import { type Fault, type FlightPlan, strikesTransport } from './fault.ts'
+import type { ActionInterval } from './action.ts'
+import { createRng, type Rng } from './dice.ts'
+import { faultReasonCode, LINK_COPY } from './event.ts'
+import { affectsTransport, type Fault, type SentMessage } from './fault.ts'
 import { latencyTicks } from './latency.ts'
 import type { Transport } from './protocol.ts'
 import type { Scenario } from './scenario.ts'
-import type { Span } from './span.ts'
+import type { ActiveFault } from './span.ts'
 
 /** What happens to a message in transit. */
 export interface Transit {
@@ -20,7 +20,7 @@ export interface Transit {
   /** The latency of its duplicate, or −1 if there is none. */
   readonly copyTicks: number
   /** The RNG that picks the bit to flip, if the message is corrupted. */
-  readonly garbling: Dice | null
+  readonly garbling: Rng | null
 }
 
 /** Decides the outcome of each message. */
@@ -33,17 +33,17 @@ type FaultOfType<Q extends FaultType> = Fault & { readonly question: Q }
 
 /** An active fault, narrowed to one type. */
 interface ActiveOfType<Q extends FaultType> {
-  readonly span: Span
+  readonly span: ActiveFault
   readonly fault: FaultOfType<Q>
 }
 
 /** Opening a stream costs one extra one-way latency. */
 export const HANDSHAKE = 1
 /** A stream retransmits lost data, and gives up after this many attempts. */
-const MOST_TRIES = 6
+const MAX_TRIES = 6
 
 /** Creates the network that all nodes of a scenario share. */
-export function createNetwork(scenario: Scenario, spans: readonly Span[]): Network {
+export function createNetwork(scenario: Scenario, spans: readonly ActiveFault[]): Network {
   const { seed } = scenario
   const passages = activeOfType(spans, 'passage')
   const delays = activeOfType(spans, 'delay')
@@ -60,12 +60,11 @@ export function createNetwork(scenario: Scenario, spans: readonly Span[]): Netwo
       }),
     }
 
-  const ticksOf = (flight: FlightPlan): number =>
-    firstApplicable(delays, flight, ({ fault, span }, dice) => fault.ticks(span, flight, dice)) ??
-    flight.ticks
-  const copyTicksOf = (flight: FlightPlan): number => {
-    const isDoubled = firstApplicable(copies, flight, ({ fault, span }, dice) =>
-      fault.doubles(span, flight, dice) ? true : null,
+  const ticksOf = (flight: SentMessage): number =>
+    firstApplicable(delays, flight, ({ fault, span }, rng) => fault.ticks(span, flight, rng)) ?? flight.ticks
+  const copyTicksOf = (flight: SentMessage): number => {
+    const isDoubled = firstApplicable(copies, flight, ({ fault, span }, rng) =>
+      fault.doubles(span, flight, rng) ? true : null,
     )
     if (isDoubled === null) return -1
     const seq = flight.seq + LINK_COPY
@@ -77,14 +76,14 @@ export function createNetwork(scenario: Scenario, spans: readonly Span[]): Netwo
   }
 
   /** A stream retransmits, so loss only delays it. It needs both directions and fails if either is cut. */
-  const streamTransit = (flight: FlightPlan): Transit => {
+  const streamTransit = (flight: SentMessage): Transit => {
     const oneWayTicks = ticksOf(flight)
     // The handshake's reply travels in the reverse direction.
     let ticks = oneWayTicks + HANDSHAKE * ticksOf({ ...flight, from: flight.to, to: flight.from })
     for (const { span } of passages) {
-      const losses = isActiveFor(span, flight) ? lossesOfStream(span, flight) : 0
+      const losses = isActiveFor(span, flight) ? streamRetransmissions(span, flight) : 0
       if (losses === Number.POSITIVE_INFINITY)
-        return { ticks, lost: reasonOf(span.fault.kind), copyTicks: -1, garbling: null }
+        return { ticks, lost: faultReasonCode(span.fault.kind), copyTicks: -1, garbling: null }
       ticks += losses * oneWayTicks
     }
     return { ticks, lost: -1, copyTicks: -1, garbling: null }
@@ -104,12 +103,12 @@ export function createNetwork(scenario: Scenario, spans: readonly Span[]): Netwo
       }
       if (transport === 'stream') return streamTransit(flight)
       const ticks = ticksOf(flight)
-      const lost = firstApplicable(passages, flight, ({ fault, span }, dice) =>
-        fault.passes(span, flight, dice) ? null : reasonOf(fault.kind),
+      const lost = firstApplicable(passages, flight, ({ fault, span }, rng) =>
+        fault.passes(span, flight, rng) ? null : faultReasonCode(fault.kind),
       )
       if (lost !== null) return { ticks, lost, copyTicks: -1, garbling: null }
-      const garbling = firstApplicable(contents, flight, ({ fault, span }, dice) =>
-        fault.garbles(span, flight, dice) ? dice : null,
+      const garbling = firstApplicable(contents, flight, ({ fault, span }, rng) =>
+        fault.garbles(span, flight, rng) ? rng : null,
       )
       return { ticks, lost: -1, copyTicks: copyTicksOf(flight), garbling }
     },
@@ -119,14 +118,14 @@ export function createNetwork(scenario: Scenario, spans: readonly Span[]): Netwo
 /**
  * Returns how many retransmissions a fault causes on a stream, in both directions; Infinity if it blocks it.
  */
-export function lossesOfStream(span: Span, flight: FlightPlan): number {
+export function streamRetransmissions(span: ActiveFault, flight: SentMessage): number {
   const { fault } = span
   if (fault.question !== 'passage') return 0
   let all = 0
   for (const way of [flight, { ...flight, from: flight.to, to: flight.from }]) {
-    const dice = diceOf(span, way)
+    const rng = faultRng(span, way)
     let losses = 0
-    while (!fault.passes(span, way, dice)) if (++losses === MOST_TRIES) return Number.POSITIVE_INFINITY
+    while (!fault.passes(span, way, rng)) if (++losses === MAX_TRIES) return Number.POSITIVE_INFINITY
     all += losses
   }
   return all
@@ -135,17 +134,17 @@ export function lossesOfStream(span: Span, flight: FlightPlan): number {
 /** Returns the first non-null result among the faults that are active for the message. */
 function firstApplicable<Q extends FaultType, T>(
   candidates: readonly ActiveOfType<Q>[],
-  flight: FlightPlan,
-  evaluate: (one: ActiveOfType<Q>, dice: Dice) => T | null,
+  flight: SentMessage,
+  evaluate: (one: ActiveOfType<Q>, rng: Rng) => T | null,
 ): T | null {
   for (const one of candidates) {
-    const result = isActiveFor(one.span, flight) ? evaluate(one, diceOf(one.span, flight)) : null
+    const result = isActiveFor(one.span, flight) ? evaluate(one, faultRng(one.span, flight)) : null
     if (result !== null) return result
   }
   return null
 }
 
-function activeOfType<Q extends FaultType>(spans: readonly Span[], question: Q): ActiveOfType<Q>[] {
+function activeOfType<Q extends FaultType>(spans: readonly ActiveFault[], question: Q): ActiveOfType<Q>[] {
   return spans.flatMap((span) =>
     span.fault.question === question && span.until > span.from
       ? [{ span, fault: span.fault as FaultOfType<Q> }]
@@ -153,11 +152,11 @@ function activeOfType<Q extends FaultType>(spans: readonly Span[], question: Q):
   )
 }
 
-function isActiveFor({ action, from, until }: ActionSpan, { sentTick, transport }: FlightPlan): boolean {
-  return sentTick >= from && sentTick < until && strikesTransport(action, transport)
+function isActiveFor({ action, from, until }: ActionInterval, { sentTick, transport }: SentMessage): boolean {
+  return sentTick >= from && sentTick < until && affectsTransport(action, transport)
 }
 
 /** Returns the RNG for one fault and one message, independent of all other faults and messages. */
-export function diceOf({ fault, key }: Span, { seed, from, to, seq, sentTick }: FlightPlan): Dice {
-  return openDice(seed, from, sentTick, fault.kind, key ^ to ^ (seq << 14))
+export function faultRng({ fault, key }: ActiveFault, { seed, from, to, seq, sentTick }: SentMessage): Rng {
+  return createRng(seed, from, sentTick, fault.kind, key ^ to ^ (seq << 14))
 }

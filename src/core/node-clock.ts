@@ -1,7 +1,7 @@
 /** A node's wall clock and monotonic clock, with the scenario's clock faults applied. */
 
-import { clockAt, firstTickAfter, NEVER, type Pace } from './clock.ts'
-import type { Span } from './span.ts'
+import { clockAt, firstTickAfter, NEVER, type TimeBase } from './clock.ts'
+import type { ActiveFault } from './span.ts'
 
 /** A node's wall clock, in whole ms. */
 export interface NodeClock {
@@ -21,7 +21,7 @@ export interface NodeClock {
 }
 
 /** Creates a node's wall clock from the scenario's faults. */
-export function createNodeClock(spans: readonly Span[], node: number, pace: Pace): NodeClock {
+export function createNodeClock(spans: readonly ActiveFault[], node: number, pace: TimeBase): NodeClock {
   const clockFaults = spans.filter(
     ({ fault, action, from, until }) =>
       fault.question === 'clock' && fault.node(action) === node && until > from,

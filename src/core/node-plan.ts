@@ -2,13 +2,13 @@
 import type { MonotonicClock } from './monotonic-clock.ts'
 import { createNetwork, type Network } from './network.ts'
 import type { NodeClock } from './node-clock.ts'
-import type { Plan } from './plan.ts'
-import type { Stride } from './stride.ts'
+import type { FaultSchedule } from './plan.ts'
+import type { Slowdown } from './stride.ts'
 
-export interface NodePlan {
+export interface NodeSchedule {
   readonly clock: NodeClock
   readonly monotonic: MonotonicClock
-  readonly slowdown: Stride | null
+  readonly slowdown: Slowdown | null
   readonly network: Network
   /** The node's initial contacts: the first few other nodes that are present from the start. */
   readonly seeds: readonly number[]
@@ -17,7 +17,7 @@ export interface NodePlan {
 }
 
 /** Returns the node's part of the schedule. */
-export function nodePlanOf(schedule: Plan, node: number): NodePlan {
+export function nodeScheduleOf(schedule: FaultSchedule, node: number): NodeSchedule {
   const { scenario, activeFaults, absent } = schedule
   return {
     clock: schedule.clockOf(node),
@@ -30,7 +30,7 @@ export function nodePlanOf(schedule: Plan, node: number): NodePlan {
 }
 
 /** Returns the node's initial contacts. */
-export function seedsOf({ scenario, absent }: Plan, node: number): readonly number[] {
+export function seedsOf({ scenario, absent }: FaultSchedule, node: number): readonly number[] {
   const { nodes, params } = scenario
   const first: number[] = []
   for (let member = 0; first.length < params.seeds && member < nodes; member++)

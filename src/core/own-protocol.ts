@@ -4,66 +4,66 @@
  */
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT } from './belief.ts'
 import { CLUSTER_PARAMETERS } from './cluster-parameters.ts'
-import { number, readWhole } from './parameter.ts'
-import { bad, good, inBrief, type Result } from './problem.ts'
+import { number, readInteger } from './parameter.ts'
+import { abbreviateValue, err, ok, type Result } from './problem.ts'
 import { type Declaration, findProtocol } from './protocol.ts'
 
 /** The protocol name of a custom protocol in a scenario. */
-export const OWN = 'own'
+export const CUSTOM_PROTOCOL = 'own'
 
 /** An integer parameter. */
-export interface OwnSetting {
+export interface CustomSetting {
   readonly name: string
   readonly default: number
   readonly minimum: number
   readonly maximum: number
 }
 
-export interface OwnDeclaration {
+export interface CustomDeclaration {
   /** What its member lists hold. */
   readonly stamp: 'timestamp' | 'heartbeat'
-  readonly settings: readonly OwnSetting[]
+  readonly settings: readonly CustomSetting[]
   /** The names of its message kinds. */
   readonly messages: readonly string[]
 }
 
-export const MOST_SETTINGS = 12
-export const MOST_KINDS = 8
+export const MAX_SETTINGS = 12
+export const MAX_KINDS = 8
 const MAX_SETTING_VALUE = 1_000_000_000
 const NAME = /^[a-z]\w{0,29}$/i
 
-const cache = new WeakMap<OwnDeclaration, Declaration>()
+const cache = new WeakMap<CustomDeclaration, Declaration>()
 
 /** Returns the declaration of the scenario's protocol, built-in or custom. */
-export function declarationIn<Found extends Declaration>(
-  scenario: { readonly protocol: string; readonly code?: { readonly declares?: OwnDeclaration } },
+export function scenarioDeclaration<Found extends Declaration>(
+  scenario: { readonly protocol: string; readonly code?: { readonly declares?: CustomDeclaration } },
   registry: { readonly protocols: readonly Found[] },
 ): Found | Declaration {
   const declares = scenario.code?.declares
-  if (scenario.protocol !== OWN || declares === undefined) return findProtocol(scenario, registry)
-  return declarationOf(declares)
+  if (scenario.protocol !== CUSTOM_PROTOCOL || declares === undefined) return findProtocol(scenario, registry)
+  return customDeclarationOf(declares)
 }
 
 /** Converts a custom declaration to an ordinary one. Memoised, so the result has a stable identity. */
-export function declarationOf(declares: OwnDeclaration): Declaration {
+export function customDeclarationOf(declares: CustomDeclaration): Declaration {
   const declaration = cache.get(declares) ?? declare(declares)
   cache.set(declares, declaration)
   return declaration
 }
 
 /** Validates an untrusted custom declaration. */
-export function readOwn(raw: unknown): Result<OwnDeclaration> {
+export function readCustomDeclaration(raw: unknown): Result<CustomDeclaration> {
   const {
     stamp = 'timestamp',
     settings = [],
     messages = [],
     ...rest
-  } = Object(raw) as Partial<OwnDeclaration>
+  } = Object(raw) as Partial<CustomDeclaration>
   const isWellFormed = Object.keys(rest).length === 0 && (stamp === 'timestamp' || stamp === 'heartbeat')
-  const isSmall = settings.length <= MOST_SETTINGS && messages.length <= MOST_KINDS
+  const isSmall = settings.length <= MAX_SETTINGS && messages.length <= MAX_KINDS
   if (!isWellFormed || !isSmall || !Array.isArray(settings) || !Array.isArray(messages))
-    return bad('not-a-scenario')
-  const read: OwnSetting[] = []
+    return err('not-a-scenario')
+  const read: CustomSetting[] = []
   for (const one of settings) {
     const setting = readSetting(Object(one))
     if (!setting.ok) return setting
@@ -71,17 +71,17 @@ export function readOwn(raw: unknown): Result<OwnDeclaration> {
   }
   const shared = CLUSTER_PARAMETERS.map(({ name }) => name)
   const invalid = invalidName([...shared, ...read.map(({ name }) => name)]) ?? invalidName(messages)
-  return invalid === null ? good({ stamp, settings: read, messages }) : bad('not-a-name', { name: invalid })
+  return invalid === null ? ok({ stamp, settings: read, messages }) : err('not-a-name', { name: invalid })
 }
 
-function readSetting({ name, ...given }: Partial<OwnSetting>): Result<OwnSetting> {
-  const minimum = readWhole('minimum', given.minimum ?? 0, 0, MAX_SETTING_VALUE)
+function readSetting({ name, ...given }: Partial<CustomSetting>): Result<CustomSetting> {
+  const minimum = readInteger('minimum', given.minimum ?? 0, 0, MAX_SETTING_VALUE)
   if (!minimum.ok) return minimum
-  const maximum = readWhole('maximum', given.maximum ?? MAX_SETTING_VALUE, minimum.value, MAX_SETTING_VALUE)
+  const maximum = readInteger('maximum', given.maximum ?? MAX_SETTING_VALUE, minimum.value, MAX_SETTING_VALUE)
   if (!maximum.ok) return maximum
-  const defaultValue = readWhole('default', given.default ?? minimum.value, minimum.value, maximum.value)
+  const defaultValue = readInteger('default', given.default ?? minimum.value, minimum.value, maximum.value)
   if (!defaultValue.ok) return defaultValue
-  return good({
+  return ok({
     name: String(name),
     default: defaultValue.value,
     minimum: minimum.value,
@@ -94,15 +94,15 @@ function invalidName(names: readonly unknown[]): string | null {
   const invalid = names.find(
     (name, i) => typeof name !== 'string' || !NAME.test(name) || names.indexOf(name) < i,
   )
-  return invalid === undefined ? null : inBrief(invalid)
+  return invalid === undefined ? null : abbreviateValue(invalid)
 }
 
-function declare({ stamp, settings, messages }: OwnDeclaration): Declaration {
+function declare({ stamp, settings, messages }: CustomDeclaration): Declaration {
   return {
-    name: OWN,
+    name: CUSTOM_PROTOCOL,
     stamp,
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
-    check: good,
+    check: ok,
     answers: () => true,
     parameters: settings.map(({ name, ...bounds }) => number(name, { unit: 'count', ...bounds })),
     messageKinds: messages.map((name) => ({

@@ -1,7 +1,7 @@
 /** Parameter declarations and their validation. */
 
-import { parseMembers, writeMembers } from './members.ts'
-import { bad, good, type Result } from './problem.ts'
+import { formatMembers, parseMembers } from './members.ts'
+import { err, ok, type Result } from './problem.ts'
 
 /**
  * A parameter is declared once. The declaration drives its form field, validation, default and encoding in
@@ -58,7 +58,7 @@ export type ParameterValue = number | string | boolean
 export type Params = Readonly<Record<string, ParameterValue>>
 
 /** The values of declared parameters, by name. */
-export type Read<Parameters extends readonly Parameter[]> = {
+export type ParameterValues<Parameters extends readonly Parameter[]> = {
   readonly [P in Parameters[number] as P['name']]: ValueOf<P>
 }
 
@@ -99,20 +99,20 @@ export function readParams<Parameters extends readonly Parameter[]>(
   declared: Parameters,
   given: Readonly<Record<string, unknown>>,
   isFirst = false,
-): Result<Read<Parameters>> {
+): Result<ParameterValues<Parameters>> {
   const unknown = Object.keys(given).find((name) => !declared.some((parameter) => parameter.name === name))
-  if (unknown !== undefined) return bad('unknown-parameter', { name: unknown })
+  if (unknown !== undefined) return err('unknown-parameter', { name: unknown })
   const params: Record<string, ParameterValue> = {}
   for (const parameter of declared) {
     const result = Object.hasOwn(given, parameter.name)
       ? readValue(parameter, given[parameter.name])
-      : good((isFirst && parameter.first?.(params)) || defaultOf(parameter, params))
+      : ok((isFirst && parameter.first?.(params)) || defaultOf(parameter, params))
     if (!result.ok) return result
     params[parameter.name] = result.value
   }
   // A copied object is several times faster to read than one built key by key. The cast is safe because the
   // loop validated every declared name.
-  return good({ ...params } as Read<Parameters>)
+  return ok({ ...params } as ParameterValues<Parameters>)
 }
 
 /** Returns the typed value of a parameter, which must be among the validated `params`. */
@@ -121,10 +121,10 @@ export function valueIn<P extends Parameter>(params: Params, { name }: P): Value
 }
 
 /** Whether `params` has a valid value for each declared parameter, even if it was read with another list. */
-export function isReadBy<Parameters extends readonly Parameter[]>(
+export function satisfiesParameters<Parameters extends readonly Parameter[]>(
   params: Params,
   declared: Parameters,
-): params is Params & Read<Parameters> {
+): params is Params & ParameterValues<Parameters> {
   return declared.every((parameter) => readValue(parameter, params[parameter.name]).ok)
 }
 
@@ -133,13 +133,13 @@ export function readValue(parameter: Parameter, value: unknown): Result<Paramete
   const { name } = parameter
   switch (parameter.kind) {
     case 'number':
-      return readWhole(name, value, parameter.minimum, parameter.maximum)
+      return readInteger(name, value, parameter.minimum, parameter.maximum)
     case 'choice':
       return typeof value === 'string' && parameter.choices.includes(value)
-        ? good(value)
-        : bad('not-a-choice', { name, choices: parameter.choices.join(', ') })
+        ? ok(value)
+        : err('not-a-choice', { name, choices: parameter.choices.join(', ') })
     case 'switch':
-      return typeof value === 'boolean' ? good(value) : bad('not-a-switch', { name })
+      return typeof value === 'boolean' ? ok(value) : err('not-a-switch', { name })
     case 'members':
       return readMembers(parameter, value)
   }
@@ -151,18 +151,18 @@ const MAX_MEMBER_SET_LENGTH = 100_000
 function readMembers({ name, nodes, proper }: MembersParameter, value: unknown): Result<string> {
   const members =
     typeof value === 'string' && value.length <= MAX_MEMBER_SET_LENGTH ? parseMembers(value, nodes) : null
-  if (members === null) return bad('not-members', { name, maximum: nodes - 1 })
-  if (proper && (members.length === 0 || members.length === nodes)) return bad('not-some', { name })
+  if (members === null) return err('not-members', { name, maximum: nodes - 1 })
+  if (proper && (members.length === 0 || members.length === nodes)) return err('not-some', { name })
   // The full set is written as the empty string.
-  return good(members.length === nodes ? '' : writeMembers(members))
+  return ok(members.length === nodes ? '' : formatMembers(members))
 }
 
 /** Validates an integer within inclusive bounds. */
-export function readWhole(name: string, value: unknown, minimum: number, maximum: number): Result<number> {
-  if (typeof value !== 'number' || Number.isNaN(value)) return bad('not-a-number', { name })
-  if (value < minimum || value > maximum) return bad('out-of-range', { name, value, minimum, maximum })
-  if (!Number.isInteger(value)) return bad('not-whole', { name, value })
-  return good(value)
+export function readInteger(name: string, value: unknown, minimum: number, maximum: number): Result<number> {
+  if (typeof value !== 'number' || Number.isNaN(value)) return err('not-a-number', { name })
+  if (value < minimum || value > maximum) return err('out-of-range', { name, value, minimum, maximum })
+  if (!Number.isInteger(value)) return err('not-whole', { name, value })
+  return ok(value)
 }
 
 /** Returns a parameter's default, given the earlier parameters. */

@@ -1,5 +1,5 @@
 /** The parameters of the φ accrual formula in phi.ts. */
-import { choice, number, type Params, type Read, type ValueOf, valueIn } from './parameter.ts'
+import { choice, number, type ParameterValues, type Params, type ValueOf, valueIn } from './parameter.ts'
 
 export const FORM = choice('form', ['pekko', 'cassandra', 'chitchat'], { default: 'pekko' })
 export type PhiForm = ValueOf<typeof FORM>
@@ -39,7 +39,7 @@ export const PHI_BOUNDS = [
 
 /** All that φ depends on besides the intervals. */
 export const PHI_PARAMETERS = [FORM, ...PHI_BOUNDS]
-export type PhiRules = Read<typeof PHI_PARAMETERS>
+export type PhiRules = ParameterValues<typeof PHI_PARAMETERS>
 
 function isPekko(earlier: Params): boolean {
   return valueIn(earlier, FORM) === 'pekko'

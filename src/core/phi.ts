@@ -27,15 +27,15 @@ export function phiOf(elapsedMs: number, mean: number, sd: number, rules: PhiRul
 }
 
 /** Scales φ to the unit of the threshold. */
-export function weighed(phi: number, form: PhiForm): number {
+export function scaledPhi(phi: number, form: PhiForm): number {
   return form === 'cassandra' ? CASSANDRA_FACTOR * phi : phi
 }
 
 /** Whether this φ marks the member as failed. */
-export function isGone(phi: number | null, { form, threshold }: PhiRules): boolean {
+export function exceedsPhiThreshold(phi: number | null, { form, threshold }: PhiRules): boolean {
   // chitchat treats a member as dead until it has seen an interval; the others start out trusting it.
   if (phi === null) return form === 'chitchat'
-  return form === 'pekko' ? phi >= threshold : weighed(phi, form) > threshold
+  return form === 'pekko' ? phi >= threshold : scaledPhi(phi, form) > threshold
 }
 
 /** φ of a normal distribution, by the logistic approximation that Akka and Pekko use. */

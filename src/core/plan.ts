@@ -3,22 +3,22 @@
  * once and shared by the nodes, the coordinator and the views that show upcoming faults.
  */
 import { absentNodes } from './absent.ts'
-import type { Pace } from './clock.ts'
+import type { TimeBase } from './clock.ts'
 import type { Fault } from './fault.ts'
 import { type LatencyBounds, latencyBounds } from './latency.ts'
 import { createMonotonicClock, type MonotonicClock } from './monotonic-clock.ts'
 import { createNodeClock, type NodeClock } from './node-clock.ts'
 import type { Scenario } from './scenario.ts'
-import { type Span, spansOf } from './span.ts'
-import { createStride, type Stride } from './stride.ts'
+import { type ActiveFault, activeFaultsOf } from './span.ts'
+import { createSlowdown, type Slowdown } from './stride.ts'
 
-export interface Plan {
+export interface FaultSchedule {
   readonly scenario: Scenario
   /** The fault registry. */
   readonly faults: readonly Fault[]
-  readonly timeBase: Pace
+  readonly timeBase: TimeBase
   /** Every action with its start and end, in action order. */
-  readonly activeFaults: readonly Span[]
+  readonly activeFaults: readonly ActiveFault[]
   /** The nodes that are absent at the start. */
   readonly absent: ReadonlySet<number>
   /** Latency bounds, not counting actions on single messages. */
@@ -30,16 +30,16 @@ export interface Plan {
   /** Returns the node's monotonic clock. */
   monotonicOf(node: number): MonotonicClock
   /** Returns the node's slowdown, or null if it is never slow. */
-  slowdownOf(node: number): Stride | null
+  slowdownOf(node: number): Slowdown | null
 }
 
-const MOST_FLIGHT_ROUNDS = 256
+const MAX_FLIGHT_ROUNDS = 256
 const NOBODY = -1
 
-const cache = new WeakMap<Scenario, Plan>()
+const cache = new WeakMap<Scenario, FaultSchedule>()
 
 /** Returns the schedule of a validated scenario. Memoised per scenario and fault registry. */
-export function planOf(scenario: Scenario, faults: readonly Fault[]): Plan {
+export function scheduleOf(scenario: Scenario, faults: readonly Fault[]): FaultSchedule {
   const found = cache.get(scenario)
   if (found?.faults === faults) return found
   const schedule = createSchedule(scenario, faults)
@@ -47,10 +47,10 @@ export function planOf(scenario: Scenario, faults: readonly Fault[]): Plan {
   return schedule
 }
 
-function createSchedule(scenario: Scenario, faults: readonly Fault[]): Plan {
+function createSchedule(scenario: Scenario, faults: readonly Fault[]): FaultSchedule {
   const { params, actions } = scenario
-  const timeBase: Pace = params
-  const activeFaults = spansOf(actions, faults)
+  const timeBase: TimeBase = params
+  const activeFaults = activeFaultsOf(actions, faults)
   const absent = absentNodes(actions, faults)
   const latency = latencyBounds(scenario, activeFaults)
   const clocks: NodeClock[] = []
@@ -70,7 +70,7 @@ function createSchedule(scenario: Scenario, faults: readonly Fault[]): Plan {
     monotonics[slot] ??= createMonotonicClock(activeFaults, node, timeBase)
     return monotonics[slot]
   }
-  const slowdownOf = (node: number): Stride | null => createStride(activeFaults, node)
+  const slowdownOf = (node: number): Slowdown | null => createSlowdown(activeFaults, node)
   return {
     scenario,
     faults,
@@ -79,7 +79,7 @@ function createSchedule(scenario: Scenario, faults: readonly Fault[]): Plan {
     absent,
     latency,
     flightRounds: Math.min(
-      MOST_FLIGHT_ROUNDS,
+      MAX_FLIGHT_ROUNDS,
       1 + Math.ceil((latency.max + ticksAdded(activeFaults)) / timeBase.ticksPerRound),
     ),
     clockOf,
@@ -89,7 +89,7 @@ function createSchedule(scenario: Scenario, faults: readonly Fault[]): Plan {
 }
 
 /** The total delay that actions on single messages add, in ticks. */
-function ticksAdded(spans: readonly Span[]): number {
+function ticksAdded(spans: readonly ActiveFault[]): number {
   let ticks = 0
   for (const { action, fault } of spans) {
     const touch = fault.question === 'flight' ? fault.touch(action) : null

@@ -2,12 +2,12 @@
  * Validation errors and the Result type. An error is a value, not an exception: the locales turn its `code`
  * and `values` into a sentence.
  */
-export interface Problem {
-  readonly code: ProblemCode
+export interface InputError {
+  readonly code: InputErrorCode
   readonly values: Readonly<Record<string, string | number>>
 }
 
-export type ProblemCode =
+export type InputErrorCode =
   | 'not-a-scenario'
   | 'unknown-version'
   | 'unknown-key'
@@ -47,13 +47,16 @@ export type ProblemCode =
 /** A value or a validation error. */
 export type Result<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: Problem }
+  | { readonly ok: false; readonly problem: InputError }
 
-export function good<T>(value: T): Result<T> {
+export function ok<T>(value: T): Result<T> {
   return { ok: true, value }
 }
 
-export function bad(code: ProblemCode, values: Problem['values'] = {}): { ok: false; problem: Problem } {
+export function err(
+  code: InputErrorCode,
+  values: InputError['values'] = {},
+): { ok: false; problem: InputError } {
   return { ok: false, problem: { code, values } }
 }
 
@@ -61,6 +64,6 @@ export function bad(code: ProblemCode, values: Problem['values'] = {}): { ok: fa
  * Shortens an untrusted value for an error message. Objects are not stringified, since their `toString` could
  * do anything.
  */
-export function inBrief(value: unknown): string {
+export function abbreviateValue(value: unknown): string {
   return typeof value === 'object' ? 'object' : String(value).slice(0, 40)
 }

@@ -1,11 +1,11 @@
 /** The interface that every protocol implements, and the environment and messages that it works with. */
 
-import { isDoubt, LIVE, type Members } from './belief.ts'
+import { isSuspectedOrFailed, LIVE, type Members } from './belief.ts'
 import type { ScenarioParams, SettingsOf } from './cluster-parameters.ts'
-import type { Dice } from './dice.ts'
+import type { Rng } from './dice.ts'
 import type { MessageEntry, SuspicionTimer } from './inspection.ts'
 import type { Parameter, Params } from './parameter.ts'
-import type { Problem, Result } from './problem.ts'
+import type { InputError, Result } from './problem.ts'
 
 type AnyParameters = readonly Parameter[]
 
@@ -55,14 +55,14 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   /** Validates constraints between parameters. */
   check(params: SettingsOf<Parameters>): Result<SettingsOf<Parameters>>
   /** Returns the timing assumption that these settings violate, if any. It is only a warning. */
-  premise?(params: SettingsOf<Parameters>): Problem | null
+  premise?(params: SettingsOf<Parameters>): InputError | null
   /**
    * Whether handling a message can send one or bring `sendTick` forward. If not, the coordinator can use a
    * longer lookahead.
    */
   answers(params: SettingsOf<Parameters>): boolean
   /** The inputs of the false positive formula, or null if it does not apply. */
-  mistake?(params: SettingsOf<Parameters>): Gossiping | null
+  mistake?(params: SettingsOf<Parameters>): GossipTiming | null
 }
 
 /**
@@ -80,11 +80,11 @@ export function findProtocol<Found extends Declaration>(
 
 /** Whether the protocol detects failures at all. If not, no detection results are shown. */
 export function detectsFailures({ beliefs }: Pick<Declaration, 'beliefs'>): boolean {
-  return beliefs.some(isDoubt)
+  return beliefs.some(isSuspectedOrFailed)
 }
 
 /** Each node gossips to `fanout` others per round, and a member times out after `rounds` rounds. */
-export interface Gossiping {
+export interface GossipTiming {
   readonly fanout: number
   readonly rounds: number
 }
@@ -127,11 +127,11 @@ export interface Protocol<State extends NodeState, Parameters extends AnyParamet
   /** Projects the state onto the member list that all views and checks read. */
   members(state: State, env: Env<SettingsOf<Parameters>>): Members
   /** The same for one member, for protocols whose full projection is expensive. */
-  glance?(state: State, member: number, env: Env<SettingsOf<Parameters>>): Glance
+  glance?(state: State, member: number, env: Env<SettingsOf<Parameters>>): MemberSummary
 }
 
 /** A node's view of one member. */
-export interface Glance {
+export interface MemberSummary {
   readonly belief: number
   readonly stamp: number
   /** How many members the node believes live, itself included. */
@@ -204,7 +204,7 @@ export interface Env<Settings = ScenarioParams> {
   /** The same for the monotonic clock. */
   tickAfterMonotonic(ms: number): number
   /** Returns the RNG for a purpose, at this node and tick. */
-  dice(purpose: string): Dice
+  rng(purpose: string): Rng
   /** Copies a list for sending. Provided only if it is faster than `slice`. */
   copyOf?(list: Float64Array): Float64Array
 }
@@ -238,7 +238,7 @@ export interface Message extends Outgoing {
 }
 
 /** Summarises one member from a full member list. */
-export function glanceIn({ beliefs, stamps }: Members, member: number): Glance {
+export function summarizeMember({ beliefs, stamps }: Members, member: number): MemberSummary {
   let live = 0
   for (const belief of beliefs) if (belief === LIVE) live++
   return { belief: beliefs[member] as number, stamp: stamps[member] as number, live }

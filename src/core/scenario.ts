@@ -6,9 +6,9 @@ import { parametersOf, type ScenarioParams } from './cluster-parameters.ts'
 import { type Code, readCode } from './code.ts'
 import { MAXIMUM_MEMBERS } from './event.ts'
 import type { Fault } from './fault.ts'
-import { declarationOf, OWN } from './own-protocol.ts'
-import { defaultOf, type Parameter, type ParameterValue, readParams, readWhole } from './parameter.ts'
-import { bad, good, inBrief, type Result } from './problem.ts'
+import { CUSTOM_PROTOCOL, customDeclarationOf } from './own-protocol.ts'
+import { defaultOf, type Parameter, type ParameterValue, readInteger, readParams } from './parameter.ts'
+import { abbreviateValue, err, ok, type Result } from './problem.ts'
 import type { Declaration } from './protocol.ts'
 
 export type { Action } from './action.ts'
@@ -43,29 +43,29 @@ const KEYS = ['version', 'protocol', 'nodes', 'seed', 'params', 'actions', 'code
  * edition.
  */
 export function readScenario(raw: unknown, registry: Registry, isFirst = false): Result<Scenario> {
-  if (!isRecord(raw)) return bad('not-a-scenario')
+  if (!isRecord(raw)) return err('not-a-scenario')
   const unknown = Object.keys(raw).find((key) => !KEYS.includes(key))
-  if (unknown !== undefined) return bad('unknown-key', { name: unknown })
-  if (own(raw, 'version', 1) !== 1) return bad('unknown-version', { value: inBrief(raw.version) })
+  if (unknown !== undefined) return err('unknown-key', { name: unknown })
+  if (own(raw, 'version', 1) !== 1) return err('unknown-version', { value: abbreviateValue(raw.version) })
   const code = raw.code === undefined ? undefined : readCode(raw.code)
   if (code?.ok === false) return code
   const name = own(raw, 'protocol', registry.protocols[0]?.name)
   const protocol = knownProtocol(name, code?.value, registry)
-  if (protocol === undefined) return bad('unknown-protocol', { value: inBrief(name) })
+  if (protocol === undefined) return err('unknown-protocol', { value: abbreviateValue(name) })
   const max = Math.min(registry.maximumNodes, MAXIMUM_MEMBERS)
-  const nodes = readWhole('nodes', own(raw, 'nodes', DEFAULT_NODES), 1, max)
+  const nodes = readInteger('nodes', own(raw, 'nodes', DEFAULT_NODES), 1, max)
   if (!nodes.ok) return nodes
-  const seed = readWhole('seed', own(raw, 'seed', DEFAULT_SEED), 0, 4294967295)
+  const seed = readInteger('seed', own(raw, 'seed', DEFAULT_SEED), 0, 4294967295)
   if (!seed.ok) return seed
   const given = own(raw, 'params', {})
-  if (!isRecord(given)) return bad('not-a-scenario')
+  if (!isRecord(given)) return err('not-a-scenario')
   const params = readParams(parametersOf(protocol), given, isFirst)
   if (!params.ok) return params
   const checked = checkParams(params.value, protocol)
   if (!checked.ok) return checked
   const actions = readActions(own(raw, 'actions', []), registry.faults, nodes.value)
   if (!actions.ok) return actions
-  return good({
+  return ok({
     version: 1,
     protocol: protocol.name,
     nodes: nodes.value,
@@ -93,19 +93,19 @@ export function readAction(raw: unknown, context: ActionContext): Result<Action>
   const fault = faults.find((candidate) => candidate.kind === own(raw, 'kind', ''))
   if (fault === undefined) return unknownAction(own(raw, 'kind', ''), faults)
   const { at: givenAt, kind: _, ...fields } = raw
-  const at = readWhole('at', givenAt ?? now, 0, NEVER - 1)
+  const at = readInteger('at', givenAt ?? now, 0, NEVER - 1)
   if (!at.ok) return at
   const missing = fault.fields.find((field) => isTargetField(field) && !Object.hasOwn(fields, field.name))
-  if (missing !== undefined) return bad('missing', { name: missing.name })
+  if (missing !== undefined) return err('missing', { name: missing.name })
   const bounded = fault.fields.map((field) => boundField(field, fault, context))
   const params = readParams(bounded, fields)
   if (!params.ok) return params
   const [one, other] = fault.apart ?? []
-  if (one && other && params.value[one] === params.value[other]) return bad('to-itself', { name: one })
+  if (one && other && params.value[one] === params.value[other]) return err('to-itself', { name: one })
   const [low, high] = fault.ordered ?? []
   if (low && high && Number(params.value[low]) > Number(params.value[high]))
-    return bad('out-of-order', { low, high })
-  return good({ ...params.value, at: at.value, kind: fault.kind })
+    return err('out-of-order', { low, high })
+  return ok({ ...params.value, at: at.value, kind: fault.kind })
 }
 
 /** Returns the scenario with the action added after those of the same tick. The action may add a node. */
@@ -118,7 +118,7 @@ export function withAction(scenario: Scenario, action: Action): Scenario {
  * Returns the scenario without default values, for links. It round-trips as long as the defaults of version 1
  * never change, which a test checks.
  */
-export function leanScenario(scenario: Scenario, registry: Registry): object {
+export function withoutDefaults(scenario: Scenario, registry: Registry): object {
   const protocol = knownProtocol(scenario.protocol, scenario.code, registry)
   if (protocol === undefined) return scenario
   const params: Record<string, ParameterValue> = {}
@@ -137,7 +137,7 @@ function knownProtocol(
   code: Code | undefined,
   { protocols }: Registry,
 ): Declaration | undefined {
-  if (code?.declares) return name === OWN ? declarationOf(code.declares) : undefined
+  if (code?.declares) return name === CUSTOM_PROTOCOL ? customDeclarationOf(code.declares) : undefined
   return protocols.find((candidate) => candidate.name === name)
 }
 
@@ -150,21 +150,21 @@ function actionWithoutDefaults(action: Action, faults: readonly Fault[]): object
 }
 
 function readActions(raw: unknown, faults: readonly Fault[], nodes: number): Result<readonly Action[]> {
-  if (!Array.isArray(raw)) return bad('not-a-scenario')
+  if (!Array.isArray(raw)) return err('not-a-scenario')
   if (raw.length > MAXIMUM_ACTIONS)
-    return bad('too-many-actions', { value: raw.length, maximum: MAXIMUM_ACTIONS })
+    return err('too-many-actions', { value: raw.length, maximum: MAXIMUM_ACTIONS })
   const actions: Action[] = []
   for (const item of raw) {
     const action = readAction(item, { faults, nodes })
     if (!action.ok) return action
     actions.push(action.value)
   }
-  return good(inOrder(actions))
+  return ok(inOrder(actions))
 }
 
 function checkParams(params: ScenarioParams, protocol: Declaration): Result<ScenarioParams> {
   if (params.latencyMinTicks > params.latencyMaxTicks)
-    return bad('out-of-order', { low: 'latencyMinTicks', high: 'latencyMaxTicks' })
+    return err('out-of-order', { low: 'latencyMinTicks', high: 'latencyMaxTicks' })
   return protocol.check(params)
 }
 
@@ -186,7 +186,10 @@ function boundField(
 }
 
 function unknownAction(value: unknown, faults: readonly Fault[]): Result<Action> {
-  return bad('unknown-action', { value: inBrief(value), kinds: faults.map(({ kind }) => kind).join(', ') })
+  return err('unknown-action', {
+    value: abbreviateValue(value),
+    kinds: faults.map(({ kind }) => kind).join(', '),
+  })
 }
 
 function inOrder(actions: readonly Action[]): readonly Action[] {

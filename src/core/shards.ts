@@ -4,12 +4,12 @@
  */
 
 /** Above this many nodes, a worker per node takes too long to start. */
-const MOST_WORKERS = 64
+const MAX_WORKERS = 64
 const SHARDS = 4
 
 /** Returns the default number of workers: one per node, or a few shards for a large cluster. */
 export function workersFor(nodes: number): number {
-  return nodes > MOST_WORKERS ? SHARDS : nodes
+  return nodes > MAX_WORKERS ? SHARDS : nodes
 }
 
 /** Returns the name of the worker that hosts the node by default. */
@@ -30,12 +30,12 @@ export interface NodeRange {
 }
 
 /** Returns the nodes that a shard hosts. */
-export function rangeOf(shard: number, nodes: number, shards: number): NodeRange {
+export function shardRange(shard: number, nodes: number, shards: number): NodeRange {
   return { first: Math.ceil((shard * nodes) / shards), end: Math.ceil(((shard + 1) * nodes) / shards) }
 }
 
 /** Returns a shard's display name, such as "n3" or "n0–n63". */
 export function shardName(shard: number, nodes: number, shards: number): string {
-  const { first, end } = rangeOf(shard, nodes, shards)
+  const { first, end } = shardRange(shard, nodes, shards)
   return first === end - 1 ? `n${first}` : `n${first}–n${end - 1}`
 }

@@ -1,19 +1,19 @@
 /** Resolves actions into active faults, each with a start tick and an end tick. */
 
-import type { Action, ActionSpan } from './action.ts'
+import type { Action, ActionInterval } from './action.ts'
 import { NEVER } from './clock.ts'
-import { textKey } from './dice.ts'
-import { type Fault, FOR_TICKS, isSpan } from './fault.ts'
+import { hashString } from './dice.ts'
+import { type Fault, FOR_TICKS, hasDuration } from './fault.ts'
 import { valueIn } from './parameter.ts'
 
 /** An action, its fault and the ticks in which it is active. */
-export interface Span extends ActionSpan {
+export interface ActiveFault extends ActionInterval {
   readonly fault: Fault
 }
 
 /** Returns the active fault of each action, in action order. */
-export function spansOf(actions: readonly Action[], faults: readonly Fault[]): readonly Span[] {
-  type Draft = { -readonly [key in keyof Span]: Span[key] }
+export function activeFaultsOf(actions: readonly Action[], faults: readonly Fault[]): readonly ActiveFault[] {
+  type Draft = { -readonly [key in keyof ActiveFault]: ActiveFault[key] }
   const spans: Draft[] = []
   /** The faults that have not ended yet. */
   let open: Draft[] = []
@@ -31,8 +31,8 @@ export function spansOf(actions: readonly Action[], faults: readonly Fault[]): r
     const name = nameOf(action, fault)
     const before = occurrences.get(name) ?? 0
     occurrences.set(name, before + 1)
-    const until = endOf(action, fault)
-    const span = { action, fault, from: action.at, until, key: textKey(`${name} ${before}`) }
+    const until = actionEndTick(action, fault)
+    const span = { action, fault, from: action.at, until, key: hashString(`${name} ${before}`) }
     spans.push(span)
     if (until > action.at) open.push(span)
   }
@@ -40,8 +40,8 @@ export function spansOf(actions: readonly Action[], faults: readonly Fault[]): r
 }
 
 /** Returns the tick at which an action ends unless another ends it first. */
-export function endOf(action: Action, fault: Fault): number {
-  if (!isSpan(fault)) return action.at
+export function actionEndTick(action: Action, fault: Fault): number {
+  if (!hasDuration(fault)) return action.at
   const forTicks = valueIn(action, FOR_TICKS)
   return forTicks === 0 ? NEVER : Math.min(NEVER, action.at + forTicks)
 }

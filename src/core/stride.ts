@@ -1,12 +1,12 @@
 /** Slow nodes, which run only on some ticks. */
 
-import type { Span } from './span.ts'
+import type { ActiveFault } from './span.ts'
 
 /** Returns the first tick at or after `tick` on which the node runs. */
-export type Stride = (tick: number) => number
+export type Slowdown = (tick: number) => number
 
 /** Creates a node's slowdown from the `slow` faults, or returns null if it has none. */
-export function createStride(spans: readonly Span[], node: number): Stride | null {
+export function createSlowdown(spans: readonly ActiveFault[], node: number): Slowdown | null {
   const slow: { readonly from: number; readonly until: number; readonly every: number }[] = []
   for (const { fault, action, from, until } of spans)
     if (fault.question === 'pace' && fault.node(action) === node && until > from)

@@ -13,7 +13,7 @@ export const EXCHANGES = ['push', 'pull', 'push-pull'] as const
 export type Exchange = (typeof EXCHANGES)[number]
 
 /** The gossip mode: direction, and partners per round. */
-export interface Manner {
+export interface GossipMode {
   readonly exchange: Exchange
   readonly fanout: number
 }

@@ -13,6 +13,6 @@ export function tickIn(ms: number, env: Env): number {
 }
 
 /** Returns how many ticks the clock needs to advance by `ms`; at least 1. */
-export function ticksOf(ms: number, env: Env): number {
+export function durationTicks(ms: number, env: Env): number {
   return Math.max(1, tickIn(ms, env) - env.tick)
 }

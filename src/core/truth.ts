@@ -1,6 +1,6 @@
 /** A node's actual state, and whether a belief about it is correct. */
 
-import { isDoubt, isGivenUp, LIVE, SUSPECT, UNKNOWN } from './belief.ts'
+import { isDeadOrRemoved, isSuspectedOrFailed, LIVE, SUSPECT, UNKNOWN } from './belief.ts'
 import type { ProcessChange } from './fault.ts'
 
 /** A node's actual state. A frozen node exists but cannot respond. */
@@ -19,13 +19,13 @@ export type Verdict = 'right' | 'behind' | 'false-alarm' | 'none'
  * | frozen | behind  | behind | right       | right       | false alarm   |
  * | down   | none    | behind | right       | behind      | right         |
  */
-export function verdictOn(truth: Truth, belief: number): Verdict {
+export function classifyBelief(truth: Truth, belief: number): Verdict {
   if (truth === 'down') {
     if (belief === UNKNOWN) return 'none'
     return belief === LIVE || belief === SUSPECT ? 'behind' : 'right'
   }
   if (belief === UNKNOWN) return 'behind'
-  if (truth === 'frozen' ? isGivenUp(belief) : isDoubt(belief)) return 'false-alarm'
+  if (truth === 'frozen' ? isDeadOrRemoved(belief) : isSuspectedOrFailed(belief)) return 'false-alarm'
   return truth === 'frozen' && belief === LIVE ? 'behind' : 'right'
 }
 

@@ -31,7 +31,7 @@ export function contains(box: Box, { x, y }: Point): boolean {
 }
 
 /** Moves the box as little as possible so that it lies inside an area anchored at the origin. */
-export function keptInside(box: Box, area: Size): Box {
+export function clampBox(box: Box, area: Size): Box {
   return { ...box, x: clamp(box.x, 0, area.width - box.width), y: clamp(box.y, 0, area.height - box.height) }
 }
 

@@ -3,8 +3,8 @@ import { paintStrokes, paintTriangles } from './batches.ts'
 import { paintEnvelope } from './envelope.ts'
 import type { Palette } from './palette.ts'
 import type { Arc, Circle, Cross, Envelope, Label, Line, Rect, Scene, Shape } from './shape.ts'
-import { stroke } from './stroke.ts'
-import { paintSwarm, SMALL_SIZE } from './swarm.ts'
+import { setStroke } from './stroke.ts'
+import { paintSmallEnvelopes, SMALL_SIZE } from './swarm.ts'
 
 /** Paints the scene without clearing first. Coordinates are CSS pixels; `scale` is the device pixel ratio. */
 export function paintScene(
@@ -19,7 +19,7 @@ export function paintScene(
   for (const shape of scene)
     if (shape.shape === 'envelope' && shape.size < SMALL_SIZE) small.push(shape)
     else paintShape(context, shape, palette)
-  if (small.length > 0) paintSwarm(context, small, palette)
+  if (small.length > 0) paintSmallEnvelopes(context, small, palette)
 }
 
 export function clearCanvas(context: CanvasRenderingContext2D): void {
@@ -60,7 +60,7 @@ function paintShape(context: CanvasRenderingContext2D, shape: Shape, palette: Pa
 }
 
 function paintLine(context: CanvasRenderingContext2D, line: Line, palette: Palette): void {
-  stroke(context, palette[line.ink], line.width, line.dash ?? [])
+  setStroke(context, palette[line.ink], line.width, line.dash ?? [])
   context.globalAlpha = line.opacity
   context.beginPath()
   context.moveTo(line.x1, line.y1)
@@ -83,7 +83,7 @@ function paintRect(context: CanvasRenderingContext2D, rect: Rect, palette: Palet
     context.globalAlpha = 1
   }
   if (ink) {
-    stroke(context, palette[ink], rect.line, rect.dash ?? [])
+    setStroke(context, palette[ink], rect.line, rect.dash ?? [])
     if (radius) context.stroke()
     else context.strokeRect(x, y, width, height)
   }
@@ -97,13 +97,13 @@ function paintCircle(context: CanvasRenderingContext2D, circle: Circle, palette:
     context.fill()
   }
   if (circle.ink) {
-    stroke(context, palette[circle.ink], circle.width, circle.dash)
+    setStroke(context, palette[circle.ink], circle.width, circle.dash)
     context.stroke()
   }
 }
 
 function paintArc(context: CanvasRenderingContext2D, arc: Arc, palette: Palette): void {
-  stroke(context, palette[arc.ink], arc.width, arc.dash)
+  setStroke(context, palette[arc.ink], arc.width, arc.dash)
   context.beginPath()
   context.arc(arc.x, arc.y, arc.r, (arc.from - 0.25) * 2 * Math.PI, (arc.to - 0.25) * 2 * Math.PI)
   context.stroke()
@@ -121,7 +121,7 @@ function paintLabel(context: CanvasRenderingContext2D, label: Label, palette: Pa
 
 function paintCross(context: CanvasRenderingContext2D, cross: Cross, palette: Palette): void {
   const { x, y, size } = cross
-  stroke(context, palette[cross.ink], cross.width, [])
+  setStroke(context, palette[cross.ink], cross.width, [])
   context.globalAlpha = cross.opacity
   context.beginPath()
   context.moveTo(x - size, y - size)

@@ -2,7 +2,7 @@
 const MAX_PIXEL_RATIO = 2
 
 /** Returns the device pixel ratio to draw at. */
-export function densityNow(): number {
+export function pixelRatio(): number {
   return Math.min(devicePixelRatio, MAX_PIXEL_RATIO)
 }
 
@@ -10,7 +10,7 @@ export function densityNow(): number {
  * Calls `changed` when the pixel ratio changes (zoom, or a move to another screen). Polls once per frame,
  * because no event reports this in every browser. Returns a function that stops watching.
  */
-export function watchDensity(changed: () => void): () => void {
+export function watchPixelRatio(changed: () => void): () => void {
   let last = devicePixelRatio
   const poll = (): void => {
     frame = requestAnimationFrame(poll)

@@ -4,10 +4,10 @@
  */
 import type { Palette } from './palette.ts'
 import type { Envelope } from './shape.ts'
-import { stroke } from './stroke.ts'
+import { setStroke } from './stroke.ts'
 
 /** The radius of a request's disc, relative to an envelope's size. */
-export const ROUND_ASK = 0.85
+export const REQUEST_RADIUS_RATIO = 0.85
 
 /** Paints one message that is large enough to show its flap or letter. */
 export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envelope, palette: Palette): void {
@@ -15,7 +15,7 @@ export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envel
   context.save()
   context.transform(dx, dy, -dy, dx, x, y)
   if (tail > 0) {
-    stroke(context, palette[ink], size * 0.3, [])
+    setStroke(context, palette[ink], size * 0.3, [])
     context.globalAlpha = 0.3
     context.beginPath()
     context.moveTo(-size - tail, 0)
@@ -26,7 +26,7 @@ export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envel
   const w = size
   const h = size * 0.7
   context.fillStyle = palette[ink]
-  stroke(context, palette[ink], Math.max(1, size * 0.16), [])
+  setStroke(context, palette[ink], Math.max(1, size * 0.16), [])
   context.beginPath()
   if (look === 'answer') {
     // A reply is an arrowhead, pointing back at the requester.
@@ -37,7 +37,7 @@ export function paintEnvelope(context: CanvasRenderingContext2D, envelope: Envel
     context.closePath()
   } else if (look === 'ask') {
     // A disc, because any other shape looks like an envelope once rotated.
-    context.arc(0, 0, size * ROUND_ASK, 0, 2 * Math.PI)
+    context.arc(0, 0, size * REQUEST_RADIUS_RATIO, 0, 2 * Math.PI)
   } else context.rect(-w, -h, 2 * w, 2 * h)
   context.fill()
   context.stroke()

@@ -6,7 +6,7 @@ import type { Scene } from './shape.ts'
  * An offscreen canvas that caches a view's static background, so that a frame copies it instead of repainting
  * hundreds of shapes.
  */
-export interface Ground {
+export interface BackgroundCache {
   /** In device pixels. */
   resize(width: number, height: number): void
   /** Forces the next `paint` to redraw, even if the scene is the same. */
@@ -15,7 +15,7 @@ export interface Ground {
   paint(scene: Scene, palette: Palette, scale: number): HTMLCanvasElement
 }
 
-export function createGround(): Ground {
+export function createBackgroundCache(): BackgroundCache {
   const canvas = document.createElement('canvas')
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
   let painted: Scene | null = null

@@ -1,8 +1,8 @@
-import { emsOf } from './text-width.ts'
+import { widthInEms } from './text-width.ts'
 
 const LABEL_REM = 0.8125
 
 /** Estimates the width of a timeline label, in pixels. */
 export function labelWidth(text: string): number {
-  return emsOf(text) * LABEL_REM * Number.parseFloat(getComputedStyle(document.documentElement).fontSize)
+  return widthInEms(text) * LABEL_REM * Number.parseFloat(getComputedStyle(document.documentElement).fontSize)
 }

@@ -8,7 +8,7 @@ export type Palette = Readonly<Record<Ink, string>> & {
 }
 
 /** The CSS variable behind each ink. */
-export const VARIABLES: Readonly<Record<Ink, string>> = {
+export const INK_VARIABLES: Readonly<Record<Ink, string>> = {
   ink: '--ink',
   soft: '--soft',
   line: '--edge',
@@ -37,7 +37,7 @@ export const VARIABLES: Readonly<Record<Ink, string>> = {
 
 /** The inks as `var()` references, for inline SVG. */
 export const THEME_INKS = Object.fromEntries(
-  Object.entries(VARIABLES).map(([ink, variable]) => [ink, `var(${variable})`]),
+  Object.entries(INK_VARIABLES).map(([ink, variable]) => [ink, `var(${variable})`]),
 ) as Readonly<Record<Ink, string>>
 
 const DEFAULT_FONT_PX = 16
@@ -45,7 +45,7 @@ const DEFAULT_FONT_PX = 16
 /** Reads the theme's colours and font from an element's computed style. */
 export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element)
-  const inks = Object.entries(VARIABLES).map(([ink, variable]) => [
+  const inks = Object.entries(INK_VARIABLES).map(([ink, variable]) => [
     ink,
     style.getPropertyValue(variable).trim(),
   ])

@@ -2,7 +2,7 @@
 import type { Box } from './box.ts'
 import type { Point } from './point.ts'
 import type { Ink, Label, Rect, Shape } from './shape.ts'
-import { emsOf } from './text-width.ts'
+import { widthInEms } from './text-width.ts'
 
 export interface TextStyle {
   readonly size: number
@@ -34,7 +34,7 @@ const BASELINE = 0.36
 
 /** An upper estimate of a text's width. */
 export function textWidth(text: string, size: number, bold = false): number {
-  return emsOf(text) * size * (bold ? BOLD_WIDTH : REGULAR_WIDTH)
+  return widthInEms(text) * size * (bold ? BOLD_WIDTH : REGULAR_WIDTH)
 }
 
 /** Estimates a label's bounding box. */
@@ -112,7 +112,7 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
 }
 
 /** Wraps text to `width`, breaking at spaces or between CJK characters. */
-export function wrap(text: string, size: number, width: number): string[] {
+export function wrapText(text: string, size: number, width: number): string[] {
   const lines: string[] = []
   let line = ''
   for (const [piece] of text.matchAll(/[\u2e80-\uffff][，。：；）]?|[^ \u2e80-\uffff]+ ?| /g)) {

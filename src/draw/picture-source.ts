@@ -4,7 +4,7 @@ import type { Scene } from './shape.ts'
 import type { Size } from './size.ts'
 
 /** The last painted scene, with what is needed to render it again in another format. */
-export interface Painted {
+export interface PaintedScene {
   readonly scene: Scene
   readonly palette: Palette
   readonly size: Size
@@ -15,7 +15,7 @@ export interface Painted {
 /** An exportable view. Views register one while they are visible. */
 export interface PictureSource {
   /** Returns null before the first paint. */
-  painted(): Painted | null
+  painted(): PaintedScene | null
   /** The canvas with the whole image. Omitted if part of the view is DOM text. */
   readonly canvas?: HTMLCanvasElement
 }
@@ -23,7 +23,7 @@ export interface PictureSource {
 const sources: PictureSource[] = []
 
 /** Makes `source` the current one. Returns a function that unregisters it. */
-export function offerPicture(source: PictureSource): () => void {
+export function registerPictureSource(source: PictureSource): () => void {
   sources.push(source)
   return () => {
     sources.splice(sources.indexOf(source), 1)
@@ -31,6 +31,6 @@ export function offerPicture(source: PictureSource): () => void {
 }
 
 /** Returns the most recently registered source, or null. */
-export function currentPicture(): PictureSource | null {
+export function currentPictureSource(): PictureSource | null {
   return sources.at(-1) ?? null
 }

@@ -1,5 +1,5 @@
 /** Sets the context's stroke style. */
-export function stroke(
+export function setStroke(
   context: CanvasRenderingContext2D,
   colour: string,
   width: number,

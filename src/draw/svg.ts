@@ -1,6 +1,6 @@
 /** A scene as SVG: a document for export and golden tests, or elements for the page. */
 
-import { ROUND_ASK } from './envelope.ts'
+import { REQUEST_RADIUS_RATIO } from './envelope.ts'
 import type { Palette } from './palette.ts'
 import type { Arc, Envelope, Ink, Scene, Shape, Strokes, Triangles } from './shape.ts'
 import type { Size } from './size.ts'
@@ -143,7 +143,7 @@ function envelopeElements(envelope: Envelope, inks: Inks): SvgElement[] {
 function outlineOf(look: Envelope['look'], w: number, h: number): string {
   if (look === 'answer')
     return `M${round(w)},0L${round(-w)},${round(h)}L${round(-w * 0.5)},0L${round(-w)},${round(-h)}Z`
-  const r = round(w * ROUND_ASK)
+  const r = round(w * REQUEST_RADIUS_RATIO)
   if (look === 'ask') return `M-${r},0A${r},${r},0,0,1,${r},0A${r},${r},0,0,1,-${r},0Z`
   return `M${round(-w)},${round(-h)}h${round(2 * w)}v${round(2 * h)}h${round(-2 * w)}Z`
 }

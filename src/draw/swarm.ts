@@ -3,7 +3,7 @@
  * 256-node cluster has about 1,000 in flight, too many to paint one by one.
  */
 
-import { ROUND_ASK } from './envelope.ts'
+import { REQUEST_RADIUS_RATIO } from './envelope.ts'
 import type { Palette } from './palette.ts'
 import type { Envelope } from './shape.ts'
 
@@ -11,7 +11,7 @@ import type { Envelope } from './shape.ts'
 export const SMALL_SIZE = 5
 
 /** Paints all trails, then all bodies, grouped by style. */
-export function paintSwarm(
+export function paintSmallEnvelopes(
   context: CanvasRenderingContext2D,
   envelopes: readonly Envelope[],
   palette: Palette,
@@ -75,7 +75,7 @@ function addOutline(
   const w = size + outset
   const h = size * 0.7 + outset
   if (look === 'ask') {
-    const r = size * ROUND_ASK + outset
+    const r = size * REQUEST_RADIUS_RATIO + outset
     context.moveTo(x + r, y)
     context.arc(x, y, r, 0, 2 * Math.PI)
     return

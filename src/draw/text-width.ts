@@ -6,7 +6,7 @@ const LATIN_EM = 0.58
 const FIRST_WIDE_LETTER = 0x2e80
 
 /** Estimates the width of a text, in ems. */
-export function emsOf(text: string): number {
+export function widthInEms(text: string): number {
   let ems = 0
   for (const letter of text) ems += (letter.codePointAt(0) ?? 0) >= FIRST_WIDE_LETTER ? 1 : LATIN_EM
   return ems

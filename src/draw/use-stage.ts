@@ -1,10 +1,10 @@
 /** Keeps a canvas renderer in step with its container's size and the theme. */
 import { type RefObject, useEffect } from 'react'
-import { densityNow, watchDensity } from './density.ts'
+import { pixelRatio, watchPixelRatio } from './density.ts'
 import type { Size } from './size.ts'
 
 /** The notifications that a canvas renderer receives. */
-export interface StagedPicture {
+export interface CanvasRenderer {
   /** `size` is the container's, in CSS pixels; `scale` is the device pixel ratio. */
   resize(size: Size, scale: number): void
   /** Called when the theme's colours or font size change. */
@@ -12,21 +12,21 @@ export interface StagedPicture {
 }
 
 /** Notifies the renderer of size, pixel ratio and theme changes while it is mounted. */
-export function useStage(
+export function useCanvasHost(
   stage: RefObject<HTMLElement | null>,
-  picture: RefObject<StagedPicture | null>,
+  picture: RefObject<CanvasRenderer | null>,
 ): void {
   useEffect(() => {
     const box = stage.current
     if (!box) return
     const measure = (): void => {
       const size = { width: Math.max(box.clientWidth, 1), height: Math.max(box.clientHeight, 1) }
-      picture.current?.resize(size, densityNow())
+      picture.current?.resize(size, pixelRatio())
     }
     const repaint = (): void => picture.current?.repaintTheme()
     const sizes = new ResizeObserver(measure)
     sizes.observe(box)
-    const stopDensity = watchDensity(measure)
+    const stopDensity = watchPixelRatio(measure)
     const theme = new MutationObserver(repaint)
     // Presentation mode changes the font size.
     const attributeFilter = ['data-theme', 'data-present']

@@ -4,7 +4,7 @@ import { number } from '../core/parameter.ts'
 
 const MAX_OFFSET_MS = 1_000_000_000
 
-export const CLOCKS: readonly Fault[] = [
+export const CLOCK_FAULTS: readonly Fault[] = [
   // Sets the wall clock ahead of the true time, or behind it if negative.
   fault({
     kind: 'offset',

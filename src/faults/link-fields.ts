@@ -1,8 +1,8 @@
 /** Fields shared by the network faults, and tests for the messages that they affect. */
-import type { Dice } from '../core/dice.ts'
-import type { FlightPlan } from '../core/fault.ts'
-import { isAmong } from '../core/members.ts'
-import { memberSet, type NumberParameter, number, type Read } from '../core/parameter.ts'
+import type { Rng } from '../core/dice.ts'
+import type { SentMessage } from '../core/fault.ts'
+import { inMemberSet } from '../core/members.ts'
+import { memberSet, type NumberParameter, number, type ParameterValues } from '../core/parameter.ts'
 
 /** The affected senders and receivers. Both default to all members. */
 export const LINK_FIELDS = [memberSet('from'), memberSet('to')]
@@ -25,19 +25,19 @@ export function ticksField<Name extends string>(
 }
 
 /** Whether the message travels on one of the action's links. */
-export function goesBy({ from, to }: Read<typeof LINK_FIELDS>, flight: FlightPlan): boolean {
-  return isAmong(from, flight.from) && isAmong(to, flight.to)
+export function usesLink({ from, to }: ParameterValues<typeof LINK_FIELDS>, flight: SentMessage): boolean {
+  return inMemberSet(from, flight.from) && inMemberSet(to, flight.to)
 }
 
 /** Whether the message crosses between the action's members and the rest. */
-export function crosses({ members }: { readonly members: string }, flight: FlightPlan): boolean {
-  return isAmong(members, flight.from) !== isAmong(members, flight.to)
+export function crossesBoundary({ members }: { readonly members: string }, flight: SentMessage): boolean {
+  return inMemberSet(members, flight.from) !== inMemberSet(members, flight.to)
 }
 
 /** Draws ticks from an inclusive range. A range of one value does not consume a random number. */
 export function ticksWithin(
   { minTicks, maxTicks }: { readonly minTicks: number; readonly maxTicks: number },
-  dice: Dice,
+  rng: Rng,
 ): number {
-  return maxTicks === minTicks ? minTicks : minTicks + dice.below(maxTicks - minTicks + 1)
+  return maxTicks === minTicks ? minTicks : minTicks + rng.below(maxTicks - minTicks + 1)
 }

@@ -1,15 +1,15 @@
 /** Link faults: loss, latency, reordering, duplication, corruption and cuts. */
 import { type Fault, FOR_TICKS, fault, memberField, transportField } from '../core/fault.ts'
-import { goesBy, LINK_FIELDS, percentField, ticksField, ticksWithin } from './link-fields.ts'
+import { LINK_FIELDS, percentField, ticksField, ticksWithin, usesLink } from './link-fields.ts'
 
-export const LINKS: readonly Fault[] = [
+export const LINK_FAULTS: readonly Fault[] = [
   // Drops a percentage of messages. Streams retransmit, so they are only delayed.
   fault({
     kind: 'loss',
     strikes: 'link',
     fields: [...LINK_FIELDS, percentField(10), FOR_TICKS, transportField('datagrams')],
     question: 'passage',
-    passes: ({ action }, flight, dice) => !goesBy(action, flight) || dice.below(100) >= action.percent,
+    passes: ({ action }, flight, rng) => !usesLink(action, flight) || rng.below(100) >= action.percent,
   }),
   // Replaces the scenario's latency with a fixed value or a range.
   fault({
@@ -18,7 +18,7 @@ export const LINKS: readonly Fault[] = [
     fields: [...LINK_FIELDS, ticksField('minTicks', 10), ticksField('maxTicks', 10), FOR_TICKS],
     ordered: ['minTicks', 'maxTicks'],
     question: 'delay',
-    ticks: ({ action }, flight, dice) => (goesBy(action, flight) ? ticksWithin(action, dice) : null),
+    ticks: ({ action }, flight, rng) => (usesLink(action, flight) ? ticksWithin(action, rng) : null),
     least: ({ minTicks }) => minTicks,
     most: ({ maxTicks }, max) => Math.max(maxTicks, max),
   }),
@@ -28,8 +28,8 @@ export const LINKS: readonly Fault[] = [
     strikes: 'link',
     fields: [...LINK_FIELDS, percentField(5), ticksField('ticks', 100), FOR_TICKS],
     question: 'delay',
-    ticks: ({ action }, flight, dice) =>
-      goesBy(action, flight) && dice.below(100) < action.percent ? action.ticks : null,
+    ticks: ({ action }, flight, rng) =>
+      usesLink(action, flight) && rng.below(100) < action.percent ? action.ticks : null,
     least: ({ ticks }) => ticks,
     most: ({ ticks }, max) => Math.max(ticks, max),
   }),
@@ -39,10 +39,10 @@ export const LINKS: readonly Fault[] = [
     strikes: 'link',
     fields: [...LINK_FIELDS, percentField(25), ticksField('ticks', 20), FOR_TICKS],
     question: 'delay',
-    ticks({ action }, flight, dice) {
-      if (flight.transport === 'stream' || !goesBy(action, flight)) return null
-      if (dice.below(100) >= action.percent) return null
-      return flight.ticks + 1 + dice.below(action.ticks)
+    ticks({ action }, flight, rng) {
+      if (flight.transport === 'stream' || !usesLink(action, flight)) return null
+      if (rng.below(100) >= action.percent) return null
+      return flight.ticks + 1 + rng.below(action.ticks)
     },
     // It never lowers the latency.
     least: () => Number.POSITIVE_INFINITY,
@@ -54,7 +54,7 @@ export const LINKS: readonly Fault[] = [
     strikes: 'link',
     fields: [...LINK_FIELDS, percentField(10), FOR_TICKS],
     question: 'copies',
-    doubles: ({ action }, flight, dice) => goesBy(action, flight) && dice.below(100) < action.percent,
+    doubles: ({ action }, flight, rng) => usesLink(action, flight) && rng.below(100) < action.percent,
   }),
   // Flips one bit of one stamp in a percentage of datagrams.
   fault({
@@ -62,7 +62,7 @@ export const LINKS: readonly Fault[] = [
     strikes: 'link',
     fields: [...LINK_FIELDS, percentField(1), FOR_TICKS],
     question: 'content',
-    garbles: ({ action }, flight, dice) => goesBy(action, flight) && dice.below(100) < action.percent,
+    garbles: ({ action }, flight, rng) => usesLink(action, flight) && rng.below(100) < action.percent,
   }),
   // Cuts the link between two nodes in both directions.
   fault({

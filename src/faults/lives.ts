@@ -3,7 +3,7 @@ import type { Action } from '../core/action.ts'
 import { type Fault, FOR_TICKS, fault, memberField, NODE_FIELD } from '../core/fault.ts'
 import { choice, number, onOrOff } from '../core/parameter.ts'
 
-export const LIVES: readonly Fault[] = [
+export const PROCESS_FAULTS: readonly Fault[] = [
   // Ends the process at once: its worker is terminated and messages in flight to it are lost.
   fault({
     kind: 'kill',

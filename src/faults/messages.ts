@@ -8,7 +8,7 @@ const MESSAGE_FIELDS = [
   number('seq', { unit: 'message', default: 0, minimum: 0, maximum: 4294967295 }),
 ]
 
-export const MESSAGES: readonly Fault[] = [
+export const MESSAGE_FAULTS: readonly Fault[] = [
   fault({
     kind: 'drop',
     strikes: 'message',

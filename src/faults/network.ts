@@ -1,24 +1,24 @@
 /** Cluster-wide network faults, and the heal that ends all network faults. */
-import { openDice } from '../core/dice.ts'
+import { createRng } from '../core/dice.ts'
 import { type Fault, FOR_TICKS, fault, transportField } from '../core/fault.ts'
-import { crosses, percentField, SIDE_FIELD, ticksField, ticksWithin } from './link-fields.ts'
+import { crossesBoundary, percentField, SIDE_FIELD, ticksField, ticksWithin } from './link-fields.ts'
 
 /** The fault types that `heal` ends. */
-export const LINK_QUESTIONS: ReadonlySet<Fault['question']> = new Set([
+export const NETWORK_FAULT_TYPES: ReadonlySet<Fault['question']> = new Set([
   'passage',
   'delay',
   'copies',
   'content',
 ])
 
-export const NETWORK: readonly Fault[] = [
+export const NETWORK_FAULTS: readonly Fault[] = [
   // Blocks all traffic between some members and the rest. Two partitions make up to four groups.
   fault({
     kind: 'partition',
     strikes: 'cluster',
     fields: [SIDE_FIELD, FOR_TICKS, transportField('both')],
     question: 'passage',
-    passes: ({ action }, flight) => !crosses(action, flight),
+    passes: ({ action }, flight) => !crossesBoundary(action, flight),
   }),
   // Ends every network fault.
   fault({
@@ -26,7 +26,7 @@ export const NETWORK: readonly Fault[] = [
     strikes: 'cluster',
     fields: [],
     question: 'none',
-    ends: (_action, _earlier, of) => LINK_QUESTIONS.has(of.question),
+    ends: (_action, _earlier, of) => NETWORK_FAULT_TYPES.has(of.question),
   }),
   // Puts some members in a remote region, with high latency to and from the rest.
   fault({
@@ -35,7 +35,7 @@ export const NETWORK: readonly Fault[] = [
     fields: [SIDE_FIELD, ticksField('minTicks', 20), ticksField('maxTicks', 30), FOR_TICKS],
     ordered: ['minTicks', 'maxTicks'],
     question: 'delay',
-    ticks: ({ action }, flight, dice) => (crosses(action, flight) ? ticksWithin(action, dice) : null),
+    ticks: ({ action }, flight, rng) => (crossesBoundary(action, flight) ? ticksWithin(action, rng) : null),
     least: ({ minTicks }) => minTicks,
     most: ({ maxTicks }, max) => Math.max(maxTicks, max),
   }),
@@ -51,11 +51,11 @@ export const NETWORK: readonly Fault[] = [
     passes({ action: { percent, forTicks }, from, key }, flight) {
       // Key the RNG by link, not by message, so that all messages agree on whether it is cut.
       const [low, high] = flight.from < flight.to ? [flight.from, flight.to] : [flight.to, flight.from]
-      const dice = openDice(flight.seed, low, from, 'swizzle', key ^ high)
-      if (dice.below(100) >= percent) return true
+      const rng = createRng(flight.seed, low, from, 'swizzle', key ^ high)
+      if (rng.below(100) >= percent) return true
       const half = Math.floor(forTicks / 2)
-      const cutTick = from + dice.below(half)
-      const healTick = from + half + dice.below(forTicks - half)
+      const cutTick = from + rng.below(half)
+      const healTick = from + half + rng.below(forTicks - half)
       return flight.sentTick < cutTick || flight.sentTick >= healTick
     },
   }),

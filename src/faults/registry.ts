@@ -1,9 +1,15 @@
 import type { Fault } from '../core/fault.ts'
-import { CLOCKS } from './clocks.ts'
-import { LINKS } from './links.ts'
-import { LIVES } from './lives.ts'
-import { MESSAGES } from './messages.ts'
-import { NETWORK } from './network.ts'
+import { CLOCK_FAULTS } from './clocks.ts'
+import { LINK_FAULTS } from './links.ts'
+import { PROCESS_FAULTS } from './lives.ts'
+import { MESSAGE_FAULTS } from './messages.ts'
+import { NETWORK_FAULTS } from './network.ts'
 
 /** The fault registry. */
-export const FAULTS: readonly Fault[] = [...LIVES, ...CLOCKS, ...LINKS, ...NETWORK, ...MESSAGES]
+export const FAULTS: readonly Fault[] = [
+  ...PROCESS_FAULTS,
+  ...CLOCK_FAULTS,
+  ...LINK_FAULTS,
+  ...NETWORK_FAULTS,
+  ...MESSAGE_FAULTS,
+]

@@ -1,4 +1,4 @@
-import { packComplaint, unpackComplaint } from '../core/complaint.ts'
+import { packDiagnostic, unpackDiagnostic } from '../core/complaint.ts'
 import type { Protocol } from '../core/protocol.ts'
 
 /** The source location of an error that does not come from the node's own script. */
@@ -12,14 +12,14 @@ type AnyProtocol = Protocol<any>
  * that makes it throw crashes the node as a script error would: with a diagnostic, at the same point on every
  * engine, while the other nodes continue.
  */
-export function amongTexts(protocol: AnyProtocol): AnyProtocol {
+export function guardMixedCluster(protocol: AnyProtocol): AnyProtocol {
   const guard = <Given extends readonly unknown[], Answer>(handler: (...args: Given) => Answer) => {
     return (...args: Given): Answer => {
       try {
         return handler(...args)
       } catch (error) {
-        if (unpackComplaint(String(error)) !== null) throw error
-        throw new Error(packComplaint({ code: 'no-sense', ...NO_LOCATION }))
+        if (unpackDiagnostic(String(error)) !== null) throw error
+        throw new Error(packDiagnostic({ code: 'no-sense', ...NO_LOCATION }))
       }
     }
   }

@@ -2,33 +2,33 @@
  * Selects the protocol that a node runs: the scenario's built-in protocol, or a script that the scenario
  * carries.
  */
-import { textOf } from '../core/code.ts'
-import { declarationIn } from '../core/own-protocol.ts'
+import { scriptForNode } from '../core/code.ts'
+import { scenarioDeclaration } from '../core/own-protocol.ts'
 import { findProtocol, type Protocol } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { amongTexts } from './among-texts.ts'
-import type { FleetRegistry } from './registry.ts'
+import { guardMixedCluster } from './among-texts.ts'
+import type { EngineRegistry } from './registry.ts'
 
 /**
  * Returns the protocol that a node runs.
  * @throws if the node's script does not compile; the message is a packed diagnostic.
  */
-export function behaviourOf(
+export function protocolForNode(
   scenario: Scenario,
   node: number,
-  registry: Pick<FleetRegistry, 'protocols' | 'compile'>,
+  registry: Pick<EngineRegistry, 'protocols' | 'compile'>,
   // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own opaque state.
 ): Protocol<any> {
-  const text = textOf(scenario, node)
+  const text = scriptForNode(scenario, node)
   if (text === undefined) {
     const protocol = findProtocol(scenario, registry)
-    return scenario.code ? amongTexts(protocol) : protocol
+    return scenario.code ? guardMixedCluster(protocol) : protocol
   }
   if (registry.compile === undefined) throw new Error('nobody here knows the language of the text')
-  return registry.compile(text, declarationIn(scenario, registry))
+  return registry.compile(text, scenarioDeclaration(scenario, registry))
 }
 
 /** Whether handling a message can send one. Always true with a script, whose behaviour is unknown. */
-export function answersIn(scenario: Scenario, registry: Pick<FleetRegistry, 'protocols'>): boolean {
+export function canReplyIn(scenario: Scenario, registry: Pick<EngineRegistry, 'protocols'>): boolean {
   return scenario.code !== undefined || findProtocol(scenario, registry).answers(scenario.params)
 }

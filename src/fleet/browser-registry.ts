@@ -2,7 +2,7 @@
 import type { Registry } from '../core/scenario.ts'
 import { FAULTS } from '../faults/registry.ts'
 import { DECLARATIONS, PROTOCOLS } from '../protocols/registry.ts'
-import type { FleetRegistry } from './registry.ts'
+import type { EngineRegistry } from './registry.ts'
 
 /** Workers are expensive, so the node count is limited. */
 const MAXIMUM_WORKERS = 256
@@ -15,7 +15,7 @@ export const PAGE_REGISTRY: Registry = {
 }
 
 /** The implementations that workers run. The script compiler is loaded separately by `withScriptCompiler`. */
-export const WORKER_REGISTRY: FleetRegistry = {
+export const WORKER_REGISTRY: EngineRegistry = {
   protocols: PROTOCOLS,
   faults: FAULTS,
   maximumNodes: MAXIMUM_WORKERS,

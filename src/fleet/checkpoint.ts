@@ -1,11 +1,11 @@
 /** Snapshots of the whole engine, from which past rounds can be replayed. */
 import type { NodeState } from '../core/protocol.ts'
-import type { ConductorSnapshot } from './conductor/conductor.ts'
+import type { CoordinatorSnapshot } from './conductor/conductor.ts'
 import type { HostSnapshot } from './node/host.ts'
 
 /** The engine's state between two rounds, as plain data. */
 export interface Checkpoint {
-  readonly conductor: ConductorSnapshot
+  readonly coordinator: CoordinatorSnapshot
   /** By node; null where the node is down. */
   readonly hosts: readonly (HostSnapshot | null)[]
   /** By node: the final state of its previous process, or null. Never mutated. */
@@ -24,7 +24,7 @@ const BYTES_PER_PAIR = 40
 const BYTES_PER_NODE = 2000
 
 /** Returns the snapshots of the nodes that are up, by node. */
-export function hostsOf({ hosts }: Pick<Checkpoint, 'hosts'>): ReadonlyMap<number, HostSnapshot> {
+export function liveHostSnapshots({ hosts }: Pick<Checkpoint, 'hosts'>): ReadonlyMap<number, HostSnapshot> {
   return new Map(hosts.flatMap((snapshot, node) => (snapshot === null ? [] : [[node, snapshot]])))
 }
 
@@ -49,9 +49,9 @@ export function createCheckpoints(nodes: number): Checkpoints {
       if (stored.length > capacity)
         stored = stored.filter((_, i) => i === 0 || i > stored.length / 2 || i % 2 === 0)
     },
-    nearest: (tick) => stored.findLast((checkpoint) => checkpoint.conductor.now <= tick),
+    nearest: (tick) => stored.findLast((checkpoint) => checkpoint.coordinator.now <= tick),
     cut(tick) {
-      stored = stored.filter((checkpoint) => checkpoint.conductor.now <= tick)
+      stored = stored.filter((checkpoint) => checkpoint.coordinator.now <= tick)
     },
   }
 }

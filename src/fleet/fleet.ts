@@ -4,7 +4,7 @@ import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from './conductor/ledger.ts'
 
 /** Runs the nodes of one scenario. The trace is the same in workers and on one thread. */
-export interface Fleet {
+export interface Engine {
   /**
    * Settles the remaining rounds before `round` and returns them. `calmly` runs slower and leaves the page's
    * thread time to draw, for rounds that nobody is waiting for.
@@ -32,7 +32,7 @@ export interface Crash {
 }
 
 /** Events that the engine reports to its owner. */
-export interface FleetListener {
+export interface EngineListener {
   /**
    * The run continues as if the crash had been scheduled. The owner adds it to the scenario unless it
    * `recurs`.

@@ -2,7 +2,7 @@
  * Replays past rounds from a checkpoint on one thread: to recover evicted rounds, to fork, and to collect the
  * details that the trace leaves out.
  */
-import { textOf } from '../core/code.ts'
+import { scriptForNode } from '../core/code.ts'
 import {
   type MessageEntry,
   type MessageVersion,
@@ -11,43 +11,43 @@ import {
   stampEntries,
   type TimerVersion,
 } from '../core/inspection.ts'
-import { planOf } from '../core/plan.ts'
+import { scheduleOf } from '../core/plan.ts'
 import type { Message } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Checkpoints } from './checkpoint.ts'
-import { createLocalFleet, type LocalFleet } from './local.ts'
-import { garbleStamp } from './node/garble.ts'
-import type { FleetRegistry } from './registry.ts'
+import { createLocalEngine, type LocalEngine } from './local.ts'
+import { corruptStamp } from './node/garble.ts'
+import type { EngineRegistry } from './registry.ts'
 
-type AnyProtocol = FleetRegistry['protocols'][number]
+type AnyProtocol = EngineRegistry['protocols'][number]
 
 /** Returns the details of a round. Consecutive rounds continue one replay; any other starts from a checkpoint. */
 export type Inspector = (scenario: Scenario, round: number) => RoundDetails
 
-export function createInspector(registry: FleetRegistry, checkpoints: Checkpoints): Inspector {
-  let replay: { readonly scenario: Scenario; readonly fleet: LocalFleet; tick: number } | null = null
+export function createInspector(registry: EngineRegistry, checkpoints: Checkpoints): Inspector {
+  let replay: { readonly scenario: Scenario; readonly engine: LocalEngine; tick: number } | null = null
   let onSend: ((message: Message) => void) | null = null
 
-  const seek = (scenario: Scenario, startTick: number, endTick: number): LocalFleet => {
+  const seek = (scenario: Scenario, startTick: number, endTick: number): LocalEngine => {
     const from = checkpoints.nearest(startTick)
     if (
       replay?.scenario !== scenario ||
       replay.tick > startTick ||
-      replay.tick < (from?.conductor.now ?? 0)
+      replay.tick < (from?.coordinator.now ?? 0)
     ) {
       const overhear = (message: Message): void => onSend?.(message)
-      const fleet = createLocalFleet({ scenario, registry, records: false, from, overhear })
-      replay = { scenario, fleet, tick: 0 }
+      const engine = createLocalEngine({ scenario, registry, records: false, from, overhear })
+      replay = { scenario, engine, tick: 0 }
     }
-    replay.fleet.run(startTick)
+    replay.engine.run(startTick)
     replay.tick = endTick
-    return replay.fleet
+    return replay.engine
   }
 
   return (scenario, round) => {
     const startTick = round * scenario.params.ticksPerRound
     const endTick = startTick + scenario.params.ticksPerRound
-    const fleet = seek(scenario, startTick, endTick)
+    const engine = seek(scenario, startTick, endTick)
     // A protocol declared by the user is not in the registry.
     const protocol = registry.protocols.find(({ name }) => name === scenario.protocol) ?? null
     const messages: MessageVersion[] = []
@@ -55,13 +55,13 @@ export function createInspector(registry: FleetRegistry, checkpoints: Checkpoint
       const entries = packEntries(entriesOf(message, protocol, scenario))
       messages.push({ from: message.from, seq: message.seq, tick, entries })
     }
-    const timers = createTimerLog(fleet, protocol, scenario)
+    const timers = createTimerLog(engine, protocol, scenario)
 
     onSend = (message) => record(message, message.sentTick)
     timers.sample(startTick - 1)
     for (let tick = startTick; tick < endTick; tick++) {
-      for (const message of flippedAt(tick, fleet, protocol, scenario, registry)) record(message, tick)
-      fleet.run(tick + 1)
+      for (const message of flippedAt(tick, engine, protocol, scenario, registry)) record(message, tick)
+      engine.run(tick + 1)
       timers.sample(tick)
     }
     onSend = null
@@ -94,19 +94,19 @@ function entriesOf(
 /** The in-flight messages in which a fault is about to flip a bit, as they will be afterwards. */
 function flippedAt(
   tick: number,
-  fleet: LocalFleet,
+  engine: LocalEngine,
   protocol: AnyProtocol | null,
   scenario: Scenario,
-  { faults }: FleetRegistry,
+  { faults }: EngineRegistry,
 ): Message[] {
   const flipped: Message[] = []
-  for (const { fault, action } of planOf(scenario, faults).activeFaults) {
+  for (const { fault, action } of scheduleOf(scenario, faults).activeFaults) {
     const touch = fault.question === 'flight' && action.at === tick ? fault.touch(action) : null
     if (touch?.does !== 'flip') continue
-    const inFlight = [...fleet.hosts.flatMap((host) => host?.snapshot().inbox ?? []), ...flipped]
+    const inFlight = [...engine.hosts.flatMap((host) => host?.snapshot().inbox ?? []), ...flipped]
     const message = inFlight.findLast(({ from, seq }) => from === touch.from && seq === touch.seq)
     if (message === undefined || message.transport === 'stream') continue
-    flipped.push({ ...message, body: garbleStamp(protocol ?? {}, message.body, touch.subject, touch.bit) })
+    flipped.push({ ...message, body: corruptStamp(protocol ?? {}, message.body, touch.subject, touch.bit) })
   }
   return flipped
 }
@@ -117,15 +117,15 @@ interface TimerLog {
   sample(tick: number): void
 }
 
-function createTimerLog(fleet: LocalFleet, protocol: AnyProtocol | null, scenario: Scenario): TimerLog {
+function createTimerLog(engine: LocalEngine, protocol: AnyProtocol | null, scenario: Scenario): TimerLog {
   const versions: TimerVersion[] = []
   const latest = new Map<number, TimerVersion>()
   return {
     versions,
     sample(tick) {
-      for (const [observer, host] of fleet.hosts.entries()) {
+      for (const [observer, host] of engine.hosts.entries()) {
         // A node that runs a script keeps its state in the script's own variables.
-        if (!host || textOf(scenario, observer) !== undefined) continue
+        if (!host || scriptForNode(scenario, observer) !== undefined) continue
         for (const { member, startTick, deadlineTick } of protocol?.timers?.(host.memory()) ?? []) {
           const pair = observer * scenario.nodes + member
           const known = latest.get(pair)

@@ -1,13 +1,16 @@
 /** Loads the script compiler on demand. */
 import type { Scenario } from '../core/scenario.ts'
-import type { FleetRegistry } from './registry.ts'
+import type { EngineRegistry } from './registry.ts'
 
 /**
  * Returns the registry, with the compiler added if the scenario carries a script. Few scenarios do, and the
  * compiler is larger than everything else that a worker loads.
  */
-export async function withLanguage(scenario: Scenario, registry: FleetRegistry): Promise<FleetRegistry> {
+export async function withScriptCompiler(
+  scenario: Scenario,
+  registry: EngineRegistry,
+): Promise<EngineRegistry> {
   if (!scenario.code) return registry
-  const { tell } = await import('../code/told.ts')
-  return { ...registry, compile: tell }
+  const { compileProtocol } = await import('../code/told.ts')
+  return { ...registry, compile: compileProtocol }
 }

@@ -2,40 +2,40 @@
 import type { Scenario } from '../core/scenario.ts'
 import { CHECKPOINT_ROUNDS, createCheckpoints } from './checkpoint.ts'
 import type { Chunk } from './conductor/ledger.ts'
-import type { Fleet } from './fleet.ts'
+import type { Engine } from './fleet.ts'
 import { createInspector } from './inspector.ts'
-import { createLocalFleet } from './local.ts'
-import { recallRounds } from './recall.ts'
-import type { FleetRegistry } from './registry.ts'
+import { createLocalEngine } from './local.ts'
+import { replayRounds } from './recall.ts'
+import type { EngineRegistry } from './registry.ts'
 
-export function createLocalRun(scenario: Scenario, registry: FleetRegistry): Fleet {
+export function createLocalRun(scenario: Scenario, registry: EngineRegistry): Engine {
   const ticksPerRound = scenario.params.ticksPerRound
   const checkpoints = createCheckpoints(scenario.nodes)
   const inspect = createInspector(registry, checkpoints)
   let current = scenario
-  let fleet = createLocalFleet({ scenario, registry })
+  let engine = createLocalEngine({ scenario, registry })
   let settled = 0
   return {
     async advance(round) {
       const chunks: Chunk[] = []
       while (settled < round) {
-        if (settled % CHECKPOINT_ROUNDS === 0) checkpoints.add(fleet.checkpoint())
+        if (settled % CHECKPOINT_ROUNDS === 0) checkpoints.add(engine.checkpoint())
         settled++
-        chunks.push(...fleet.run(settled * ticksPerRound))
+        chunks.push(...engine.run(settled * ticksPerRound))
       }
       return chunks
     },
     async fork(next, tick) {
       current = next
-      const from = tick >= settled * ticksPerRound ? fleet.checkpoint() : checkpoints.nearest(tick)
-      if (from === undefined) fleet = createLocalFleet({ scenario: next, registry })
-      else fleet = createLocalFleet({ scenario: next, registry, from })
-      settled = (from?.conductor.now ?? 0) / ticksPerRound
+      const from = tick >= settled * ticksPerRound ? engine.checkpoint() : checkpoints.nearest(tick)
+      if (from === undefined) engine = createLocalEngine({ scenario: next, registry })
+      else engine = createLocalEngine({ scenario: next, registry, from })
+      settled = (from?.coordinator.now ?? 0) / ticksPerRound
       checkpoints.cut(settled * ticksPerRound - 1)
       return settled
     },
     recall: async (from, to) =>
-      recallRounds(current, registry, checkpoints.nearest(from * ticksPerRound), from, to),
+      replayRounds(current, registry, checkpoints.nearest(from * ticksPerRound), from, to),
     inspect: async (round) => inspect(current, round),
     dispose() {
       // There is nothing to release.

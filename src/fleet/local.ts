@@ -1,18 +1,18 @@
 /** The traced engine on one thread: for tests, the command line and runtimes without workers. */
-import { unpackComplaint } from '../core/complaint.ts'
+import { unpackDiagnostic } from '../core/complaint.ts'
 import type { NodeState } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { answersIn } from './behaviour.ts'
-import { type Checkpoint, hostsOf } from './checkpoint.ts'
-import { type Conductor, type ConductorSnapshot, createConductor } from './conductor/conductor.ts'
+import { canReplyIn } from './behaviour.ts'
+import { type Checkpoint, liveHostSnapshots } from './checkpoint.ts'
+import { type Coordinator, type CoordinatorSnapshot, createCoordinator } from './conductor/conductor.ts'
 import type { Chunk } from './conductor/ledger.ts'
 import type { Crash } from './fleet.ts'
-import type { Host, Report } from './node/host.ts'
-import type { NodeRecord } from './node/node-record.ts'
-import type { FleetRegistry } from './registry.ts'
+import type { Host, HostReport } from './node/host.ts'
+import type { NodeRecorder } from './node/node-record.ts'
+import type { EngineRegistry } from './registry.ts'
 import { createShard, type ShardOptions } from './shard/shard.ts'
 
-export interface LocalFleet {
+export interface LocalEngine {
   /** Settles all ticks before `tick` and returns the completed rounds. */
   run(tick: number): Chunk[]
   /** The hosts by node; null where the node is down. */
@@ -30,27 +30,27 @@ export interface LocalFleet {
 
 export interface LocalOptions extends Pick<ShardOptions, 'overhear'> {
   readonly scenario: Scenario
-  readonly registry: FleetRegistry
+  readonly registry: EngineRegistry
   /** Whether to record events. Defaults to true. */
   readonly records?: boolean
   /** Returns a custom recorder for a node's events. */
-  recordOf?(node: number): NodeRecord
+  recordOf?(node: number): NodeRecorder
   readonly from?: Checkpoint
 }
 
 /** Creates a synchronous engine. */
-export function createLocalFleet(options: LocalOptions): LocalFleet {
+export function createLocalEngine(options: LocalOptions): LocalEngine {
   const { scenario, registry, records = true, recordOf, overhear, from } = options
-  const answers = answersIn(scenario, registry)
-  const coordinate = (next: Scenario, snapshot?: ConductorSnapshot): Conductor =>
-    createConductor({ scenario: next, faults: registry.faults, answers, from: snapshot })
-  let conductor = coordinate(scenario, from?.conductor)
+  const answers = canReplyIn(scenario, registry)
+  const coordinate = (next: Scenario, snapshot?: CoordinatorSnapshot): Coordinator =>
+    createCoordinator({ scenario: next, faults: registry.faults, answers, from: snapshot })
+  let coordinator = coordinate(scenario, from?.coordinator)
   const shard = createShard({ scenario, registry, records, recordOf, overhear })
   const memories = [...(from?.memories ?? shard.hosts.map(() => null))]
   const end = (node: number): void => {
     memories[node] = shard.end(node) ?? memories[node] ?? null
   }
-  if (from) shard.restore(hostsOf(from))
+  if (from) shard.restore(liveHostSnapshots(from))
 
   const crashes: Crash[] = []
   /**
@@ -64,9 +64,9 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
       return action()
     } catch (error) {
       const message = String(error)
-      if (unpackComplaint(message) === null) throw error
-      crashes.push({ nodes: [node], tick: conductor.now, message, recurs: true })
-      conductor.markCrashed([node])
+      if (unpackDiagnostic(message) === null) throw error
+      crashes.push({ nodes: [node], tick: coordinator.now, message, recurs: true })
+      coordinator.markCrashed([node])
       shard.end(node)
       memories[node] = memory
       return null
@@ -74,9 +74,9 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
   }
 
   /** The current window's reports, whose messages have not been delivered yet. */
-  let reports: Report[] = []
+  let reports: HostReport[] = []
   const settleWindow = (limit: number): boolean => {
-    const window = conductor.plan(limit)
+    const window = coordinator.plan(limit)
     if (window === null) return false
     for (const { node } of window.downs) end(node)
     const crashCount = crashes.length
@@ -89,7 +89,7 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
     }
     for (const { node, leaves } of window.opens) if (leaves) end(node)
     for (const { messages } of reports) for (const message of messages) shard.receive(message)
-    conductor.settle(window, reports)
+    coordinator.settle(window, reports)
     reports = []
     return true
   }
@@ -102,21 +102,21 @@ export function createLocalFleet(options: LocalOptions): LocalFleet {
       while (settleWindow(tick)) {
         // The loop condition does the work.
       }
-      for (const host of shard.hosts) host?.elapse(conductor.lastTick(host.node))
-      return conductor.takeChunks()
+      for (const host of shard.hosts) host?.elapse(coordinator.lastTick(host.node))
+      return coordinator.takeChunks()
     },
     *bodies() {
       for (const host of shard.hosts) if (host) yield* host.bodies()
       for (const { messages } of reports) for (const { body } of messages) yield body
     },
     checkpoint: () => ({
-      conductor: conductor.snapshot(),
+      coordinator: coordinator.snapshot(),
       hosts: shard.hosts.map((host) => host && structuredClone(host.snapshot())),
       memories: [...memories],
     }),
     follow(next) {
       shard.follow(next)
-      conductor = coordinate(next, conductor.now > 0 ? conductor.snapshot() : undefined)
+      coordinator = coordinate(next, coordinator.now > 0 ? coordinator.snapshot() : undefined)
     },
   }
 }

@@ -13,18 +13,18 @@ export function packPosting(to: number, lost: number, isCopy: boolean, isStream 
   return to | ((lost + 1) << LOST_SHIFT) | (isCopy ? COPY : 0) | (isStream ? STREAM : 0)
 }
 
-export function receiverOf(posting: number): number {
+export function postingReceiver(posting: number): number {
   return posting & RECEIVER
 }
 
-export function lostOf(posting: number): number {
+export function postingDropReason(posting: number): number {
   return ((posting >>> LOST_SHIFT) & LOST) - 1
 }
 
-export function isCopy(posting: number): boolean {
+export function isDuplicatePosting(posting: number): boolean {
   return (posting & COPY) !== 0
 }
 
-export function isStream(posting: number): boolean {
+export function isStreamPosting(posting: number): boolean {
   return (posting & STREAM) !== 0
 }

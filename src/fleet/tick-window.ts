@@ -1,22 +1,22 @@
 /** The plain data that the coordinator and the nodes exchange: windows and reports. */
-import type { Guise } from '../core/fault.ts'
+import type { ClaimedIdentity } from '../core/fault.ts'
 
 /** One window. `downs`, `starts` and `opens` are carried out in that order. */
 export interface TickWindow {
   readonly from: number
   /** Exclusive. Equal to `from` when a node only leaves or runs an operator command. */
   readonly until: number
-  readonly downs: readonly Down[]
-  readonly starts: readonly Start[]
-  readonly opens: readonly Opening[]
+  readonly downs: readonly ProcessEnd[]
+  readonly starts: readonly StartOrder[]
+  readonly opens: readonly NodeOpening[]
 }
 
-export interface Down {
+export interface ProcessEnd {
   readonly node: number
   readonly crash: boolean
 }
 
-export interface Start {
+export interface StartOrder {
   readonly node: number
   readonly tick: number
   readonly firstSeq: number
@@ -25,11 +25,11 @@ export interface Start {
   /** The only member that it knows. Defaults to its seeds. */
   readonly through?: number
   /** The wrong name or address that it uses. */
-  readonly guise?: Guise
+  readonly guise?: ClaimedIdentity
 }
 
 /** Instructs a node to run the window's ticks. */
-export interface Opening {
+export interface NodeOpening {
   readonly node: number
   /** The node resumes from a pause and runs its timers first. */
   readonly thawed?: boolean
@@ -54,7 +54,7 @@ export type InboxChange =
   | { readonly does: 'flip'; readonly subject: number; readonly bit: number }
 
 /** The part of a host's report that the coordinator needs. It contains no message bodies. */
-export interface Account {
+export interface WindowReport {
   readonly node: number
   /** A (`packPosting` word, due tick) pair for each message and duplicate, in order. */
   readonly posted: ArrayLike<number>

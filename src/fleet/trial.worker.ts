@@ -1,15 +1,15 @@
 /** Worker entry point that runs whole scenarios on one thread, one after another. */
 import './thread/bare-thread.ts'
 import { WORKER_REGISTRY } from './browser-registry.ts'
-import { withLanguage } from './language.ts'
-import { createLocalFleet } from './local.ts'
+import { withScriptCompiler } from './language.ts'
+import { createLocalEngine } from './local.ts'
 import type { Trial } from './thread/wire.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
 self.onmessage = ({ data: { scenario, rounds } }: MessageEvent<Trial>) =>
-  withLanguage(scenario, WORKER_REGISTRY)
-    .then((registry) => createLocalFleet({ scenario, registry }).run(rounds * scenario.params.ticksPerRound))
+  withScriptCompiler(scenario, WORKER_REGISTRY)
+    .then((registry) => createLocalEngine({ scenario, registry }).run(rounds * scenario.params.ticksPerRound))
     .then(
       (chunks) =>
         self.postMessage(

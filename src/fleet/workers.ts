@@ -5,12 +5,12 @@
 import { NO_DETAILS } from '../core/inspection.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from './conductor/ledger.ts'
-import type { Fleet, FleetListener } from './fleet.ts'
-import conductorScript from './mesh/conductor.worker.ts?worker&url'
+import type { Engine, EngineListener } from './fleet.ts'
+import coordinatorScript from './mesh/conductor.worker.ts?worker&url'
 import { shardScriptOf } from './shard/shard-scripts.ts'
-import { portable, startWorker } from './thread/script-url.ts'
+import { absoluteScript, startWorker } from './thread/script-url.ts'
 import { createWatchdog } from './thread/watchdog.ts'
-import type { ConductorAnswer, FromConductor, ToConductor } from './thread/wire.ts'
+import type { CoordinatorResponse, FromCoordinator, ToCoordinator } from './thread/wire.ts'
 
 /** A coordinator that sends no heartbeat for this long has failed to start or is lost. */
 const HEARTBEAT_TIMEOUT_MS = 30_000
@@ -19,16 +19,19 @@ const HEARTBEAT_TIMEOUT_MS = 30_000
  * Starts a coordinator for a validated scenario. The node workers start with the first round. `shards`
  * overrides their default number and does not affect the result.
  */
-export function createWorkerFleet(scenario: Scenario, listener: FleetListener, shards?: number): Fleet {
-  const worker = startWorker(conductorScript, 'conductor')
+export function createWorkerEngine(scenario: Scenario, listener: EngineListener, shards?: number): Engine {
+  const worker = startWorker(coordinatorScript, 'conductor')
   /** Pending calls by id. They receive null if the engine is lost. */
-  const calls = new Map<number, (response: ConductorAnswer | null) => void>()
+  const calls = new Map<number, (response: CoordinatorResponse | null) => void>()
   let nextCall = 0
   let lost = false
 
-  const post = (message: ToConductor): void => worker.postMessage(message)
+  const post = (message: ToCoordinator): void => worker.postMessage(message)
   /** Sends a request. Resolves to `fallback` if the engine is lost. */
-  const request = <T extends ConductorAnswer>(make: (call: number) => ToConductor, fallback: T): Promise<T> =>
+  const request = <T extends CoordinatorResponse>(
+    make: (call: number) => ToCoordinator,
+    fallback: T,
+  ): Promise<T> =>
     new Promise((resolve) => {
       if (lost) {
         resolve(fallback)
@@ -55,7 +58,7 @@ export function createWorkerFleet(scenario: Scenario, listener: FleetListener, s
   watchdog.feed()
   // The back/forward cache can keep a page's workers alive, and browsers limit their number.
   addEventListener('pagehide', end)
-  worker.onmessage = ({ data }: MessageEvent<FromConductor>) => {
+  worker.onmessage = ({ data }: MessageEvent<FromCoordinator>) => {
     watchdog.feed()
     if (data.type === 'crashed') listener.crashed(data.crash)
     else if (data.type === 'failed') fail(data.message)
@@ -65,7 +68,7 @@ export function createWorkerFleet(scenario: Scenario, listener: FleetListener, s
     }
   }
   worker.onerror = (event) => fail(event.message)
-  post({ type: 'begin', scenario, shards, script: portable(shardScriptOf(scenario)) })
+  post({ type: 'begin', scenario, shards, script: absoluteScript(shardScriptOf(scenario)) })
 
   return {
     advance: (round, calmly = false) =>

@@ -2,13 +2,18 @@
 import type { Params } from '../core/parameter.ts'
 import type { Result } from '../core/problem.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
-import { createLeanFleet, isLean, type LeanFleet, type LeanOptions } from '../fleet/lean/lean.ts'
-import { createLocalFleet } from '../fleet/local.ts'
+import {
+  createFastEngine,
+  type FastEngine,
+  type FastEngineOptions,
+  supportsFastEngine,
+} from '../fleet/lean/lean.ts'
+import { createLocalEngine } from '../fleet/local.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { timestamps } from '../protocols/timestamps.ts'
 
 /** The largest cluster that is copied for each trial. Larger ones run all their trials in one run. */
-export const MOST_COPIED = 2048
+export const MAX_COPIED_NODES = 2048
 
 /** Returns a timestamps scenario with a latency of one tick and, by default, no actions. */
 export function quietScenario(
@@ -28,16 +33,16 @@ export function quietScenario(
 }
 
 /** Creates an engine that records no trace: the fast engine if it supports the scenario. */
-export function openCluster(options: Omit<LeanOptions, 'registry'>): LeanFleet {
+export function createUntracedEngine(options: Omit<FastEngineOptions, 'registry'>): FastEngine {
   const all = { ...options, registry: LOCAL_REGISTRY }
-  return isLean(options.scenario, LOCAL_REGISTRY)
-    ? createLeanFleet(all)
-    : createLocalFleet({ ...all, records: false })
+  return supportsFastEngine(options.scenario, LOCAL_REGISTRY)
+    ? createFastEngine(all)
+    : createLocalEngine({ ...all, records: false })
 }
 
 /** Counts the ordered pairs in which the observer does not believe the subject to be live. */
-export function countUnbelieved(fleet: Pick<LeanFleet, 'hosts'>): number {
+export function countNonLivePairs(engine: Pick<FastEngine, 'hosts'>): number {
   let unbelieved = 0
-  for (const host of fleet.hosts) if (host) unbelieved += fleet.hosts.length - host.glance(0).live
+  for (const host of engine.hosts) if (host) unbelieved += engine.hosts.length - host.glance(0).live
   return unbelieved
 }

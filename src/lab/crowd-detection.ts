@@ -3,20 +3,20 @@
  * members, too few to noticeably reduce the probing by the rest. Beliefs are sampled once per period, after
  * its probes have ended.
  */
-import { isDoubt, isGivenUp } from '../core/belief.ts'
-import { openDice } from '../core/dice.ts'
+import { isDeadOrRemoved, isSuspectedOrFailed } from '../core/belief.ts'
+import { createRng } from '../core/dice.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { createCrowdFleet } from '../fleet/crowd/crowd-fleet.ts'
-import type { LeanFleet } from '../fleet/lean/lean.ts'
+import { createCrowdEngine } from '../fleet/crowd/crowd-fleet.ts'
+import type { FastEngine } from '../fleet/lean/lean.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { believersOf, type DeathTicks, type Detection, detectionOf, knowsDeath } from './detection.ts'
+import { believersOf, type Detection, type DetectionTicks, declaresDead, detectionOf } from './detection.ts'
 import type { OnProgress } from './progress.ts'
-import type { Quiet } from './quiet.ts'
+import type { SteadyState } from './quiet.ts'
 import { rounded } from './statistics.ts'
 
-export interface CrowdReport {
+export interface LargeClusterReport {
   readonly found: readonly Detection[]
-  readonly quiet: Pick<Quiet, 'messages' | 'bytes'>
+  readonly quiet: Pick<SteadyState, 'messages' | 'bytes'>
 }
 
 /** The warm-up ends after this many rounds even if the cluster has not converged. */
@@ -30,22 +30,22 @@ interface Death {
   readonly victim: number
   /** The nodes that believed the victim live at the last sample before the kill. Empty until then. */
   believers: readonly number[]
-  readonly found: { -readonly [Name in keyof DeathTicks]: DeathTicks[Name] }
+  readonly found: { -readonly [Name in keyof DetectionTicks]: DetectionTicks[Name] }
 }
 
 /** Measures the traffic of a healthy cluster for `quietRounds`, then runs the detection trials. */
-export function detectInCrowd(
+export function detectInLargeCluster(
   scenario: Scenario,
   { trials, rounds, quietRounds }: { trials: number; rounds: number; quietRounds: number },
   onProgress?: OnProgress,
-): CrowdReport {
+): LargeClusterReport {
   const maxPerRun = Math.max(1, Math.floor(scenario.nodes / MEMBERS_PER_TRIAL))
   const cluster = createConvergedCluster(scenario)
   const quiet = cluster.watchQuiet(quietRounds)
   const found = cluster.kill(Math.min(trials, maxPerRun), rounds)
   for (let block = 1; found.length < trials; block++) {
     onProgress?.(found.length, trials)
-    const seed = openDice(scenario.seed, block, 0, 'block').next()
+    const seed = createRng(scenario.seed, block, 0, 'block').next()
     found.push(
       ...createConvergedCluster({ ...scenario, seed }).kill(
         Math.min(trials - found.length, maxPerRun),
@@ -61,7 +61,7 @@ function createConvergedCluster(scenario: Scenario) {
   const { nodes, seed } = scenario
   const { ticksPerRound } = scenario.params
   const counted = { sent: 0, received: 0, sentBytes: 0, receivedBytes: 0 }
-  const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY, ({ bytes }, isLost) => {
+  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY, ({ bytes }, isLost) => {
     counted.sent++
     counted.sentBytes += bytes
     if (isLost) return
@@ -69,12 +69,12 @@ function createConvergedCluster(scenario: Scenario) {
     counted.receivedBytes += bytes
   })
   let round = 0
-  const next = (): void => fleet.run(++round * ticksPerRound + 1)
+  const next = (): void => engine.run(++round * ticksPerRound + 1)
   do next()
-  while (liveCounts(fleet).some((live) => live < nodes) && round < WARM_UP_ROUNDS)
+  while (liveCounts(engine).some((live) => live < nodes) && round < WARM_UP_ROUNDS)
 
   return {
-    watchQuiet(rounds: number): CrowdReport['quiet'] {
+    watchQuiet(rounds: number): LargeClusterReport['quiet'] {
       Object.assign(counted, { sent: 0, received: 0, sentBytes: 0, receivedBytes: 0 })
       for (let i = 0; i < rounds; i++) next()
       const periods = nodes * rounds
@@ -89,17 +89,17 @@ function createConvergedCluster(scenario: Scenario) {
     kill(trials: number, rounds: number): Detection[] {
       const deaths = scheduleKills((round + 1) * ticksPerRound, trials, scenario)
       const kills = deaths.map(({ tick, victim }) => ({ at: tick, kind: 'kill', node: victim }))
-      fleet.follow({ ...scenario, actions: [...scenario.actions, ...kills] })
+      engine.follow({ ...scenario, actions: [...scenario.actions, ...kills] })
       const isOver = ({ found, tick }: Death): boolean =>
-        (knowsDeath(scenario) ? found.allDead : found.allDoubt) !== null ||
+        (declaresDead(scenario) ? found.allDead : found.allDoubt) !== null ||
         (round - rounds) * ticksPerRound > tick
       for (let open = deaths; open.length > 0; open = open.filter((death) => !isOver(death))) {
         for (const death of open)
           if (Math.ceil(death.tick / ticksPerRound) === round + 1)
-            death.believers = believersOf(fleet, death.victim)
+            death.believers = believersOf(engine, death.victim)
         next()
         for (const death of open)
-          if (death.tick < round * ticksPerRound) recordDetection(fleet, death, round * ticksPerRound)
+          if (death.tick < round * ticksPerRound) recordDetection(engine, death, round * ticksPerRound)
       }
       return deaths.map(({ tick, found }) => detectionOf(found, tick, scenario))
     },
@@ -107,12 +107,12 @@ function createConvergedCluster(scenario: Scenario) {
 
   /** Picks distinct victims and random kill times, sorted by time. */
   function scheduleKills(firstTick: number, trials: number, { params }: Scenario): Death[] {
-    const dice = openDice(seed, 0, firstTick, 'trial')
+    const rng = createRng(seed, 0, firstTick, 'trial')
     const window = Math.ceil((trials * MEMBERS_PER_KILL) / nodes) * params.ticksPerRound
     const apart = Math.floor(nodes / trials)
     return Array.from({ length: trials }, (_, trial) => ({
-      tick: firstTick + dice.below(window),
-      victim: trial * apart + dice.below(apart),
+      tick: firstTick + rng.below(window),
+      victim: trial * apart + rng.below(apart),
       believers: [],
       found: { firstDoubt: null, allDoubt: null, firstDead: null, allDead: null },
     })).sort((a, b) => a.tick - b.tick)
@@ -120,17 +120,17 @@ function createConvergedCluster(scenario: Scenario) {
 }
 
 /** Returns, for each node, how many members it believes live (0 if it is down). */
-function liveCounts({ hosts }: LeanFleet): number[] {
+function liveCounts({ hosts }: FastEngine): number[] {
   return hosts.map((host) => host?.glance(0).live ?? 0)
 }
 
 /** Records the detection stages that a failure has reached by `tick`. */
-function recordDetection({ hosts }: LeanFleet, { victim, believers, found }: Death, tick: number): void {
+function recordDetection({ hosts }: FastEngine, { victim, believers, found }: Death, tick: number): void {
   const beliefs = believers.flatMap((node) => hosts[node]?.glance(victim).belief ?? [])
   // If no node believed the victim live, there is nothing to detect.
   if (beliefs.length === 0) return
-  if (beliefs.some(isDoubt)) found.firstDoubt ??= tick
-  if (beliefs.every(isDoubt)) found.allDoubt ??= tick
-  if (beliefs.some(isGivenUp)) found.firstDead ??= tick
-  if (beliefs.every(isGivenUp)) found.allDead ??= tick
+  if (beliefs.some(isSuspectedOrFailed)) found.firstDoubt ??= tick
+  if (beliefs.every(isSuspectedOrFailed)) found.allDoubt ??= tick
+  if (beliefs.some(isDeadOrRemoved)) found.firstDead ??= tick
+  if (beliefs.every(isDeadOrRemoved)) found.allDead ??= tick
 }

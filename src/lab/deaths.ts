@@ -1,9 +1,9 @@
 /** Collects the failures of a run from its events: when each was detected, plus the false positives. */
 import { REASONS } from '../core/event.ts'
 import type { Frame } from '../trace/frame.ts'
-import type { News, Staged } from '../trace/questions/news.ts'
-import { type NewsState, readNews } from '../trace/questions/news-fold.ts'
-import { type DoubtStage, STAGES, tallyOf } from '../trace/questions/news-tally.ts'
+import type { ClusterEvent, Staged } from '../trace/questions/news.ts'
+import { type EventLogState, readClusterEvents } from '../trace/questions/news-fold.ts'
+import { DETECTION_STAGES, type DetectionStage, tallyOf } from '../trace/questions/news-tally.ts'
 
 /** A process that stopped, and when the others detected it. A tick is −1 if the stage was not reached. */
 export interface Death {
@@ -30,12 +30,12 @@ export interface DeathWatch {
 
 /** Creates a watch that tracks failures from the given frame onwards. */
 export function createDeathWatch(first: Frame): DeathWatch {
-  const state: NewsState = { items: [], tally: tallyOf(first, []) }
+  const state: EventLogState = { items: [], tally: tallyOf(first, []) }
   const open = new Map<number, Death>()
   let deaths: Death[] = []
   let falseAlarms = 0
 
-  const record = (item: News): void => {
+  const record = (item: ClusterEvent): void => {
     if (item.kind === 'agreed') return
     const death = open.get(item.node)
     if (item.kind === 'false-alarm') falseAlarms++
@@ -63,7 +63,7 @@ export function createDeathWatch(first: Frame): DeathWatch {
       return falseAlarms
     },
     read(words) {
-      readNews(state, words)
+      readClusterEvents(state, words)
       for (const item of state.items) record(item)
       state.items.length = 0
     },
@@ -71,7 +71,7 @@ export function createDeathWatch(first: Frame): DeathWatch {
 }
 
 const TICKS: Readonly<
-  Record<DoubtStage, 'firstSuspicionTick' | 'allSuspicionTick' | 'firstDeadTick' | 'allDeadTick'>
+  Record<DetectionStage, 'firstSuspicionTick' | 'allSuspicionTick' | 'firstDeadTick' | 'allDeadTick'>
 > = {
   'first-noticed': 'firstSuspicionTick',
   'all-noticed': 'allSuspicionTick',
@@ -81,7 +81,7 @@ const TICKS: Readonly<
 
 /** Records the tick at which each detection stage was first reached. */
 function recordStages(death: Death, { tick, stages }: Staged & { readonly tick: number }): void {
-  STAGES.forEach((stage, at) => {
+  DETECTION_STAGES.forEach((stage, at) => {
     const name = TICKS[stage]
     if ((stages & (1 << at)) !== 0 && death[name] < 0) death[name] = tick
   })

@@ -1,7 +1,7 @@
 /** Validation errors as sentences for the command and the library. Unlike the page, they name fields by their JSON keys. */
-import type { Problem, ProblemCode } from '../core/problem.ts'
+import type { InputError, InputErrorCode } from '../core/problem.ts'
 
-const SENTENCES: Partial<Record<ProblemCode, (values: Problem['values']) => string>> = {
+const SENTENCES: Partial<Record<InputErrorCode, (values: InputError['values']) => string>> = {
   'not-a-scenario': () =>
     'A scenario must be an object such as { "nodes": 12, "params": {}, "actions": [] }.',
   'not-json': ({ line }) => (line === undefined ? 'This is not valid JSON.' : `Line ${line} is not valid.`),
@@ -29,6 +29,6 @@ const SENTENCES: Partial<Record<ProblemCode, (values: Problem['values']) => stri
   'too-long': ({ maximum }) => `The text is longer than the limit of ${maximum} characters.`,
 }
 
-export function describeProblem({ code, values }: Problem): string {
+export function describeProblem({ code, values }: InputError): string {
   return SENTENCES[code]?.(values) ?? `The input is not valid (${code}).`
 }

@@ -1,16 +1,16 @@
 /** The `detect` experiment: failure detection time, network load and false positive rate. */
-import { openDice } from '../core/dice.ts'
+import { createRng } from '../core/dice.ts'
 import type { Params } from '../core/parameter.ts'
-import { good, type Result } from '../core/problem.ts'
+import { ok, type Result } from '../core/problem.ts'
 import { detectsFailures, findProtocol, type NodeState, type Protocol } from '../core/protocol.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
-import { fitsCrowd } from '../fleet/crowd/crowd-fleet.ts'
+import { hasCompactVariant } from '../fleet/crowd/crowd-fleet.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { MOST_COPIED } from './cluster.ts'
-import { type CrowdReport, detectInCrowd } from './crowd-detection.ts'
+import { MAX_COPIED_NODES } from './cluster.ts'
+import { detectInLargeCluster, type LargeClusterReport } from './crowd-detection.ts'
 import { type Detection, detectMany, warmUp } from './detection.ts'
 import { type OnProgress, runTrials } from './progress.ts'
-import { measureQuiet, type Quiet } from './quiet.ts'
+import { measureSteadyState, type SteadyState } from './quiet.ts'
 import { type Summary, summarize } from './statistics.ts'
 
 /** Times are in periods since the kill, which happens at a random moment. Null means never. */
@@ -35,8 +35,8 @@ export interface DetectReport {
   readonly falseAlarmsPerNodeHour: number | null
   /** Like the above, for members declared dead or removed. Most suspects refute in time. */
   readonly falseDeathsPerNodeHour: number | null
-  readonly messagesPerNodePeriod: Quiet['messages']
-  readonly bytesPerNodePeriod: Quiet['bytes']
+  readonly messagesPerNodePeriod: SteadyState['messages']
+  readonly bytesPerNodePeriod: SteadyState['bytes']
 }
 
 /** A fine time base, in which a message takes a hundredth of a period. */
@@ -67,19 +67,19 @@ export function detect(
 ): Result<DetectReport & { readonly loss: number }> {
   const { protocol, nodes, trials, seed, loss, params: given } = options
   const base = { protocol: protocol.name, nodes, seed }
-  const isLarge = nodes > MOST_COPIED && fitsCrowd(protocol.name)
+  const isLarge = nodes > MAX_COPIED_NODES && hasCompactVariant(protocol.name)
   const params = { ...NETWORK, ...protocol.measured, ...(isLarge && startAcquainted(protocol)), ...given }
   const registry = isLarge ? CROWD_REGISTRY : LOCAL_REGISTRY
   const scenario = readScenario({ ...base, params, actions: lossActions(loss) }, registry)
   if (!scenario.ok) return scenario
   if (isLarge) {
-    const { found, quiet } = detectInCrowd(scenario.value, options, onProgress)
-    return good({ ...reportOf(scenario.value, trials, found, quiet), loss })
+    const { found, quiet } = detectInLargeCluster(scenario.value, options, onProgress)
+    return ok({ ...reportOf(scenario.value, trials, found, quiet), loss })
   }
   // The cluster forms with all of the protocol's mechanisms on, and before any message is lost.
   const before = readScenario({ ...base, params: { ...NETWORK, ...given } }, LOCAL_REGISTRY)
   if (!before.ok) return before
-  return good({ ...measureDetection(scenario.value, before.value, options, onProgress), loss })
+  return ok({ ...measureDetection(scenario.value, before.value, options, onProgress), loss })
 }
 
 /** Runs the trials. The cluster is warmed up under the scenario `before`. */
@@ -94,19 +94,19 @@ function measureDetection(
   const detects = detectsFailures(findProtocol(scenario, LOCAL_REGISTRY))
   const runBlock = (block: number): Detection[] => {
     const first = block * TRIALS_PER_CLUSTER
-    const seed = openDice(before.seed, block, 0, 'block').next()
+    const seed = createRng(before.seed, block, 0, 'block').next()
     const from = block === 0 ? warm : warmUp({ ...before, seed })
     return detectMany(scenario, from, Math.min(TRIALS_PER_CLUSTER, trials - first), rounds, first)
   }
   const found = runTrials(detects ? Math.ceil(trials / TRIALS_PER_CLUSTER) : 0, runBlock, onProgress).flat()
-  return reportOf(scenario, trials, found, measureQuiet(scenario, warm, quietRounds))
+  return reportOf(scenario, trials, found, measureSteadyState(scenario, warm, quietRounds))
 }
 
 function reportOf(
   { protocol, nodes, seed, params }: Scenario,
   trials: number,
   found: readonly Detection[],
-  quiet: CrowdReport['quiet'] & Partial<Quiet>,
+  quiet: LargeClusterReport['quiet'] & Partial<SteadyState>,
 ): DetectReport {
   return {
     protocol,

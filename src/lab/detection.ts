@@ -1,14 +1,14 @@
 /** Runs detection trials: kills one member of a cluster and times how the others detect it. */
 
-import { isDoubt, isGivenUp, LIVE, UNKNOWN } from '../core/belief.ts'
-import { type Dice, openDice } from '../core/dice.ts'
+import { isDeadOrRemoved, isSuspectedOrFailed, LIVE, UNKNOWN } from '../core/belief.ts'
+import { createRng, type Rng } from '../core/dice.ts'
 import { findProtocol } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Checkpoint } from '../fleet/checkpoint.ts'
-import type { LeanFleet } from '../fleet/lean/lean.ts'
-import { createLocalFleet } from '../fleet/local.ts'
+import type { FastEngine } from '../fleet/lean/lean.ts'
+import { createLocalEngine } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { countUnbelieved, openCluster } from './cluster.ts'
+import { countNonLivePairs, createUntracedEngine } from './cluster.ts'
 
 /** Detection times in periods since the kill. Null if the stage was not reached before the timeout. */
 export interface Detection {
@@ -31,19 +31,19 @@ const WARM_UP_ROUNDS = 400
 /** Extra rounds that let the last updates from the warm-up die out. */
 const DRAIN_ROUNDS = 60
 /** The kill is delayed by a random number of rounds, up to the node count or this limit. */
-const MOST_ROUNDS_APART = 64
+const MAX_ROUNDS_APART = 64
 /** Each trial is reseeded, and the nodes need this many rounds to move to their new phases. */
 const SETTLING_ROUNDS = 2
 
 /** Returns a checkpoint, between two rounds, of a cluster that has converged (if it can) and is idle. */
 export function warmUp(scenario: Scenario): Checkpoint {
   const ticksPerRound = scenario.params.ticksPerRound
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
   let round = 0
-  do fleet.run(++round * ticksPerRound)
-  while (countUnbelieved(fleet) > 0 && round < WARM_UP_ROUNDS)
-  fleet.run((round + DRAIN_ROUNDS) * ticksPerRound)
-  return fleet.checkpoint()
+  do engine.run(++round * ticksPerRound)
+  while (countNonLivePairs(engine) > 0 && round < WARM_UP_ROUNDS)
+  engine.run((round + DRAIN_ROUNDS) * ticksPerRound)
+  return engine.checkpoint()
 }
 
 /** Runs independent trials, numbered from `first`, from one warmed-up checkpoint. */
@@ -55,25 +55,25 @@ export function detectMany(
   first = 0,
 ): Detection[] {
   return Array.from({ length: trials }, (_, i) =>
-    detectOnce(scenario, warm, openDice(scenario.seed, first + i, 0, 'trial'), rounds),
+    detectOnce(scenario, warm, createRng(scenario.seed, first + i, 0, 'trial'), rounds),
   )
 }
 
 /** Kills a random member at a random moment and waits up to `rounds` for detection. */
-function detectOnce(scenario: Scenario, from: Checkpoint, dice: Dice, rounds: number): Detection {
+function detectOnce(scenario: Scenario, from: Checkpoint, rng: Rng, rounds: number): Detection {
   const { nodes, params } = scenario
   const { ticksPerRound } = params
-  const victim = dice.below(nodes)
+  const victim = rng.below(nodes)
   // All trials start from the same state, so let them diverge before the kill.
-  const delayRounds = SETTLING_ROUNDS + dice.below(Math.min(nodes, MOST_ROUNDS_APART))
-  const killTick = from.conductor.now + delayRounds * ticksPerRound + dice.below(ticksPerRound)
+  const delayRounds = SETTLING_ROUNDS + rng.below(Math.min(nodes, MAX_ROUNDS_APART))
+  const killTick = from.coordinator.now + delayRounds * ticksPerRound + rng.below(ticksPerRound)
   const actions = [...scenario.actions, { at: killTick, kind: 'kill', node: victim }]
-  const fleet = openCluster({ scenario: { ...scenario, seed: dice.next(), actions }, from })
-  return detectionOf(watchDeath(fleet, scenario, killTick, victim, rounds), killTick, scenario)
+  const engine = createUntracedEngine({ scenario: { ...scenario, seed: rng.next(), actions }, from })
+  return detectionOf(runUntilDetected(engine, scenario, killTick, victim, rounds), killTick, scenario)
 }
 
 /** Converts detection ticks to periods since the kill. */
-export function detectionOf(ticks: DeathTicks, killTick: number, scenario: Scenario): Detection {
+export function detectionOf(ticks: DetectionTicks, killTick: number, scenario: Scenario): Detection {
   const { firstDoubt, allDoubt, firstDead, allDead } = ticks
   const { ticksPerRound } = scenario.params
   const periods = (tick: number | null): number | null =>
@@ -86,12 +86,12 @@ export function detectionOf(ticks: DeathTicks, killTick: number, scenario: Scena
     allSuspicion: periods(allDoubt),
     firstDead: periods(firstDead),
     allDead: periods(allDead),
-    isOver: (knowsDeath(scenario) ? allDead : allDoubt) !== null,
+    isOver: (declaresDead(scenario) ? allDead : allDoubt) !== null,
   }
 }
 
 /** The tick of each detection stage. Null if the stage was not reached before the timeout. */
-export interface DeathTicks {
+export interface DetectionTicks {
   readonly firstDoubt: number | null
   readonly allDoubt: number | null
   readonly firstDead: number | null
@@ -99,17 +99,17 @@ export interface DeathTicks {
 }
 
 /** Runs the engine to the kill, then until every node that believed the victim live has detected it. */
-export function watchDeath(
-  fleet: LeanFleet,
+export function runUntilDetected(
+  engine: FastEngine,
   scenario: Scenario,
   killTick: number,
   victim: number,
   rounds: number,
-): DeathTicks {
-  fleet.run(killTick)
-  const believers = believersOf(fleet, victim)
-  const end = knowsDeath(scenario) ? 'allDead' : 'allDoubt'
-  const ticks: { -readonly [Name in keyof DeathTicks]: DeathTicks[Name] } = {
+): DetectionTicks {
+  engine.run(killTick)
+  const believers = believersOf(engine, victim)
+  const end = declaresDead(scenario) ? 'allDead' : 'allDoubt'
+  const ticks: { -readonly [Name in keyof DetectionTicks]: DetectionTicks[Name] } = {
     firstDoubt: null,
     allDoubt: null,
     firstDead: null,
@@ -119,25 +119,25 @@ export function watchDeath(
   if (believers.length === 0) return ticks
   const lastTick = killTick + rounds * scenario.params.ticksPerRound
   for (let tick = killTick; ticks[end] === null && tick < lastTick; tick++) {
-    fleet.run(tick + 1)
-    const observed = believers.map((node) => fleet.hosts[node]?.members().beliefs[victim] ?? UNKNOWN)
-    if (observed.some(isDoubt)) ticks.firstDoubt ??= tick
-    if (observed.every(isDoubt)) ticks.allDoubt ??= tick
-    if (observed.some(isGivenUp)) ticks.firstDead ??= tick
-    if (observed.every(isGivenUp)) ticks.allDead ??= tick
+    engine.run(tick + 1)
+    const observed = believers.map((node) => engine.hosts[node]?.members().beliefs[victim] ?? UNKNOWN)
+    if (observed.some(isSuspectedOrFailed)) ticks.firstDoubt ??= tick
+    if (observed.every(isSuspectedOrFailed)) ticks.allDoubt ??= tick
+    if (observed.some(isDeadOrRemoved)) ticks.firstDead ??= tick
+    if (observed.every(isDeadOrRemoved)) ticks.allDead ??= tick
   }
   return ticks
 }
 
 /** Whether the protocol declares members dead on its own, rather than only suspecting them. */
-export function knowsDeath(scenario: Scenario): boolean {
+export function declaresDead(scenario: Scenario): boolean {
   const { beliefs, keepsDead = false } = findProtocol(scenario, LOCAL_REGISTRY)
-  return beliefs.some(isGivenUp) && !keepsDead
+  return beliefs.some(isDeadOrRemoved) && !keepsDead
 }
 
 /** Returns the nodes that can detect the failure: all others that believe the victim live. */
-export function believersOf(fleet: LeanFleet, victim: number): number[] {
-  return fleet.hosts.flatMap((host, node) =>
+export function believersOf(engine: FastEngine, victim: number): number[] {
+  return engine.hosts.flatMap((host, node) =>
     node !== victim && host?.glance(victim).belief === LIVE ? [node] : [],
   )
 }

@@ -1,13 +1,13 @@
 /** The `follow` command: steps through one handler call of a node, line by line in the protocol's script. */
-import { type FollowedInvocation, followCall } from '../code/follow.ts'
-import { overhear } from '../code/overhear.ts'
+import { type ReplayedCall, replayCall } from '../code/follow.ts'
+import { interceptCalls } from '../code/overhear.ts'
 import { compile } from '../code/program.ts'
-import { codeProtocol } from '../code/protocol.ts'
-import type { TeachingText } from '../code/texts/registry.ts'
+import { scriptProtocol } from '../code/protocol.ts'
+import type { ProtocolListing } from '../code/texts/registry.ts'
 import type { Value } from '../code/value.ts'
 import { findProtocol } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { createLocalFleet } from '../fleet/local.ts'
+import { createLocalEngine } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 
 /** A running node is called again within this many rounds. */
@@ -16,28 +16,28 @@ const TIMEOUT_ROUNDS = 100
 /** Traces the node's first call at or after `tick` through the protocol's script. Null if it is never called. */
 export function followNode(
   scenario: Scenario,
-  { text }: TeachingText,
+  { text }: ProtocolListing,
   node: number,
   tick: number,
 ): object | null {
   const protocol = findProtocol(scenario, LOCAL_REGISTRY)
   const compiled = compile(text, protocol)
   if (!compiled.ok) throw new Error(`the script of ${protocol.name} does not compile`)
-  const found: FollowedInvocation[] = []
-  const instrumented = overhear(codeProtocol(compiled.program, protocol), (call, state, env) => {
+  const found: ReplayedCall[] = []
+  const instrumented = interceptCalls(scriptProtocol(compiled.program, protocol), (call, state, env) => {
     if (found.length === 0 && env.self === node && env.tick >= tick)
-      found.push(followCall(text, protocol, call, structuredClone(state), env))
+      found.push(replayCall(text, protocol, call, structuredClone(state), env))
   })
-  const fleet = createLocalFleet({ scenario, registry: { ...LOCAL_REGISTRY, protocols: [instrumented] } })
+  const engine = createLocalEngine({ scenario, registry: { ...LOCAL_REGISTRY, protocols: [instrumented] } })
   for (let round = 0; found.length === 0 && round < TIMEOUT_ROUNDS; round++)
-    fleet.run(tick + round * scenario.params.ticksPerRound + 1)
+    engine.run(tick + round * scenario.params.ticksPerRound + 1)
   const [followed] = found
   return followed ? formatSteps(followed, text) : null
 }
 
 /** Formats the steps for JSON output in a terminal. */
-function formatSteps({ steps, isWhole, complaint }: FollowedInvocation, text: string): object {
-  const lines = steps.map(({ line, start, end, locals, answer, changes, dice, sent }) => ({
+function formatSteps({ steps, isWhole, complaint }: ReplayedCall, text: string): object {
+  const lines = steps.map(({ line, start, end, locals, answer, changes, rng, sent }) => ({
     line,
     code: text.slice(start, end),
     ...(answer !== undefined && { answer: toJson(answer) }),
@@ -45,7 +45,7 @@ function formatSteps({ steps, isWhole, complaint }: FollowedInvocation, text: st
       locals: Object.fromEntries(locals.map(({ name, value }) => [name, toJson(value)])),
     }),
     ...(changes.length > 0 && { changes: changes.map(({ path, after }) => [path, toJson(after ?? null)]) }),
-    ...(dice.length > 0 && { dice }),
+    ...(rng.length > 0 && { rng }),
     ...(sent.length > 0 && { sentTo: sent.map(({ to }) => to) }),
   }))
   return { steps: lines, isWhole, complaint }

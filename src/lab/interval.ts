@@ -1,7 +1,7 @@
 /** Two-sided 90 % confidence intervals for means and for counts of rare events. */
 import { rounded } from './statistics.ts'
 
-export interface Interval {
+export interface ConfidenceInterval {
   readonly low: number
   readonly high: number
 }
@@ -15,7 +15,7 @@ const Z = 1.6448536269514722
 const RULE_OF_THREE = 3
 
 /** Returns the 90 % confidence interval of a mean (Student's t), or null for a single sample. */
-export function intervalOfMean(mean: number, sd: number, count: number): Interval | null {
+export function intervalOfMean(mean: number, sd: number, count: number): ConfidenceInterval | null {
   if (count < 2) return null
   const halfWidth = (studentQuantile(count - 1) * sd) / Math.sqrt(count)
   return { low: rounded(mean - halfWidth), high: rounded(mean + halfWidth) }
@@ -25,7 +25,7 @@ export function intervalOfMean(mean: number, sd: number, count: number): Interva
  * Returns the 90 % confidence interval of the mean count of rare events per trial. Independent events are
  * Poisson. Bursts are allowed for by dividing the count by the variance-to-mean ratio.
  */
-export function intervalOfCounts(counts: readonly number[]): Interval {
+export function intervalOfCounts(counts: readonly number[]): ConfidenceInterval {
   const all = counts.length
   const total = counts.reduce((sum, count) => sum + count, 0)
   if (total === 0) return { low: 0, high: rounded(RULE_OF_THREE / all) }

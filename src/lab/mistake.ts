@@ -2,10 +2,10 @@
  * The `mistake` command: the T_fail needed for a given false positive probability, by the recursion of van
  * Renesse, Minsky and Hayden (1998).
  */
-import { type Gossipers, gossipsNeeded, mistakeProbability } from '../core/mistake.ts'
+import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../core/mistake.ts'
 import { rounded } from './statistics.ts'
 
-export interface MistakeReport {
+export interface FalsePositiveReport {
   readonly nodes: number
   readonly failed: number
   readonly loss: number
@@ -19,16 +19,16 @@ export interface MistakeReport {
 const WANTED = ['1e-2', '1e-3', '1e-6', '1e-9'] as const
 
 /** Computes the report for a cluster in which each member gossips to one peer per round. */
-export function reportMistake(
+export function reportFalsePositives(
   nodes: number,
   failed: number,
   loss: number,
   tfailRounds: number,
-): MistakeReport {
-  const gossipers: Gossipers = { members: nodes, failed, arrival: (100 - loss) / 100 }
+): FalsePositiveReport {
+  const gossipers: GossipModel = { members: nodes, failed, arrival: (100 - loss) / 100 }
   const roundsNeeded = Object.fromEntries(
     WANTED.map((wanted) => [wanted, rounded(gossipsNeeded(gossipers, Number(wanted)) / nodes)]),
   )
-  const likely = mistakeProbability(gossipers, nodes * tfailRounds)
+  const likely = falsePositiveBound(gossipers, nodes * tfailRounds)
   return { nodes, failed, loss, tfailRounds, mistake: likely, roundsNeeded }
 }

@@ -1,11 +1,11 @@
 /** Measures the traffic and the false positives of a cluster in which no node fails. */
 import type { Scenario } from '../core/scenario.ts'
 import type { Checkpoint } from '../fleet/checkpoint.ts'
-import { openCluster } from './cluster.ts'
+import { createUntracedEngine } from './cluster.ts'
 import { rounded } from './statistics.ts'
-import { createCounter, type Tally } from './tally.ts'
+import { type ClusterCounts, createCounter } from './tally.ts'
 
-export interface Quiet {
+export interface SteadyState {
   /** The length of the measurement. */
   readonly rounds: number
   /** Changes from live to suspected or worse, per node and hour of virtual time. */
@@ -20,7 +20,7 @@ export interface Quiet {
 const MS_PER_HOUR = 3_600_000
 
 /** Runs a warmed-up cluster for `rounds` and returns its traffic and false positive rates. */
-export function measureQuiet(scenario: Scenario, warm: Checkpoint, rounds: number): Quiet {
+export function measureSteadyState(scenario: Scenario, warm: Checkpoint, rounds: number): SteadyState {
   const { nodes, params } = scenario
   const totals = watchQuiet(scenario, warm)(rounds)
   const periods = nodes * rounds
@@ -38,12 +38,12 @@ export function measureQuiet(scenario: Scenario, warm: Checkpoint, rounds: numbe
  * Starts a cluster, optionally from a checkpoint. The returned function runs more rounds and returns their
  * counts.
  */
-function watchQuiet(scenario: Scenario, from?: Checkpoint): (rounds: number) => Tally {
+function watchQuiet(scenario: Scenario, from?: Checkpoint): (rounds: number) => ClusterCounts {
   const { nodes, params } = scenario
-  let tick = from?.conductor.now ?? 0
+  let tick = from?.coordinator.now ?? 0
   // Messages already in flight are not counted.
   const { recordOf, take } = createCounter(nodes, tick)
-  const cluster = openCluster({ scenario, recordOf, ...(from ? { from } : {}) })
+  const cluster = createUntracedEngine({ scenario, recordOf, ...(from ? { from } : {}) })
   return (rounds) => {
     tick += rounds * params.ticksPerRound
     cluster.run(tick)

@@ -1,10 +1,10 @@
-import { bad, good, type Result } from '../core/problem.ts'
+import { err, ok, type Result } from '../core/problem.ts'
 
 /** Parses untrusted JSON. Never throws. */
 export function readJson(text: string): Result<unknown> {
   try {
-    return good(JSON.parse(text))
+    return ok(JSON.parse(text))
   } catch {
-    return bad('not-json')
+    return err('not-json')
   }
 }

@@ -2,9 +2,9 @@
  * The `rumour` experiment: residue, traffic and delay of rumour mongering, as in the tables of Demers et al.
  * (1987). Each trial runs a new cluster until the rumour dies out.
  */
-import { openDice } from '../core/dice.ts'
+import { createRng } from '../core/dice.ts'
 import type { Params } from '../core/parameter.ts'
-import { good, type Result } from '../core/problem.ts'
+import { ok, type Result } from '../core/problem.ts'
 import { readScenario } from '../core/scenario.ts'
 import { CROWD_REGISTRY } from '../fleet/registry.ts'
 import { rumour as protocol } from '../protocols/rumour.ts'
@@ -44,12 +44,12 @@ export function measureRumour(
   if (!scenario.ok) return scenario
   const ends = runTrials(
     trials,
-    (trial) => watchRumour({ ...scenario.value, seed: openDice(seed, trial, 0, 'trial').next() }),
+    (trial) => watchRumour({ ...scenario.value, seed: createRng(seed, trial, 0, 'trial').next() }),
     onProgress,
   ).filter((end) => end !== null)
   const { exchange, feedback, interest, k } = scenario.value.params
   const over = (of: (end: RumourEnd) => number): Summary => summarize(Float64Array.from(ends, of))
-  return good({
+  return ok({
     nodes,
     exchange,
     feedback,

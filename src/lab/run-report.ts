@@ -1,6 +1,6 @@
 import { absentNodes } from '../core/absent.ts'
-import { type Pace, roundOf } from '../core/clock.ts'
-import { type Digest, digestHex, EMPTY_DIGEST, RULES } from '../core/digest.ts'
+import { roundOf, type TimeBase } from '../core/clock.ts'
+import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../core/digest.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from '../fleet/conductor/ledger.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
@@ -64,7 +64,7 @@ export function createReporter(scenario: Scenario) {
       }
     },
     report: (rounds: number): RunReport => ({
-      rules: RULES,
+      rules: RULES_EDITION,
       protocol,
       nodes,
       seed,
@@ -105,7 +105,7 @@ function count(
   })
 }
 
-function reportDeath(death: Death, timeBase: Pace): DeathReport {
+function reportDeath(death: Death, timeBase: TimeBase): DeathReport {
   const round = (tick: number): number | null => (tick < 0 ? null : roundOf(tick, timeBase))
   return {
     node: death.node,

@@ -1,7 +1,7 @@
 /** Runs one scenario for a number of rounds. */
 import type { Scenario } from '../core/scenario.ts'
-import { createLocalFleet } from '../fleet/local.ts'
-import { type FleetRegistry, LOCAL_REGISTRY } from '../fleet/registry.ts'
+import { createLocalEngine } from '../fleet/local.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../fleet/registry.ts'
 import type { OnProgress } from './progress.ts'
 import { createReporter, type RunReport } from './run-report.ts'
 
@@ -9,7 +9,7 @@ export const DEFAULT_ROUNDS = 200
 export const MAX_ROUNDS = 1_000_000
 
 interface RunOptions {
-  readonly registry?: FleetRegistry
+  readonly registry?: EngineRegistry
   readonly onProgress?: OnProgress
 }
 
@@ -19,10 +19,10 @@ export function runScenario(
   rounds: number,
   { registry = LOCAL_REGISTRY, onProgress }: RunOptions = {},
 ): RunReport {
-  const fleet = createLocalFleet({ scenario, registry })
+  const engine = createLocalEngine({ scenario, registry })
   const { read, report } = createReporter(scenario)
   for (let round = 1; round <= rounds; round++) {
-    read(fleet.run(round * scenario.params.ticksPerRound))
+    read(engine.run(round * scenario.params.ticksPerRound))
     onProgress?.(round, rounds)
   }
   return report(rounds)

@@ -3,16 +3,16 @@
  * beforehand, and T_fail is so long that no entry goes stale.
  */
 
-import { openDice } from '../core/dice.ts'
+import { createRng } from '../core/dice.ts'
 import type { Params } from '../core/parameter.ts'
-import { good, type Result } from '../core/problem.ts'
+import { ok, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Checkpoint } from '../fleet/checkpoint.ts'
-import { createCrowdFleet } from '../fleet/crowd/crowd-fleet.ts'
-import type { LeanFleet } from '../fleet/lean/lean.ts'
-import { createLocalFleet } from '../fleet/local.ts'
+import { createCrowdEngine } from '../fleet/crowd/crowd-fleet.ts'
+import type { FastEngine } from '../fleet/lean/lean.ts'
+import { createLocalEngine } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { countUnbelieved, MOST_COPIED, openCluster, quietScenario } from './cluster.ts'
+import { countNonLivePairs, createUntracedEngine, MAX_COPIED_NODES, quietScenario } from './cluster.ts'
 import { type OnProgress, runTrials } from './progress.ts'
 import { type Summary, summarize } from './statistics.ts'
 
@@ -48,7 +48,7 @@ export function measureSpread(
   const rounds = spreadTrials(scenario.value, trials, onProgress)
   const { exchange, fanout, snapshot, stagger } = scenario.value.params
   const report = { nodes, spread: overrides.spread, exchange, fanout, snapshot, stagger, trials, seed }
-  return good({ ...report, ...summarize(rounds) } as SpreadReport)
+  return ok({ ...report, ...summarize(rounds) } as SpreadReport)
 }
 
 /** Returns the scenario for the trials. */
@@ -60,10 +60,10 @@ export function spreadScenario(nodes: number, seed: number, overrides: Params): 
 /** Returns the rounds that each trial took. No entry may go stale in the scenario. */
 export function spreadTrials(scenario: Scenario, trials: number, onProgress?: OnProgress): Float64Array {
   const { nodes, seed } = scenario
-  if (nodes > MOST_COPIED) return spreadInLargeCluster(scenario, trials, onProgress)
+  if (nodes > MAX_COPIED_NODES) return spreadInLargeCluster(scenario, trials, onProgress)
   const warm = warmUp(scenario)
   const runTrial = (trial: number): number =>
-    spreadOnce(scenario, warm, openDice(seed, trial, 0, 'trial').next(), trial % nodes)
+    spreadOnce(scenario, warm, createRng(seed, trial, 0, 'trial').next(), trial % nodes)
   return Float64Array.from(runTrials(trials, runTrial, onProgress))
 }
 
@@ -73,11 +73,11 @@ export function spreadTrials(scenario: Scenario, trials: number, onProgress?: On
  */
 function spreadInLargeCluster(scenario: Scenario, trials: number, onProgress?: OnProgress): Float64Array {
   const { nodes, params } = scenario
-  const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
+  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
   let round = 0
-  const next = (): void => fleet.run(++round * params.ticksPerRound)
+  const next = (): void => engine.run(++round * params.ticksPerRound)
   const minOf = (origin: number, of: 'live' | 'stamp'): number =>
-    fleet.hosts.reduce(
+    engine.hosts.reduce(
       (least, host) => Math.min(least, host?.glance(origin)[of] ?? 0),
       Number.POSITIVE_INFINITY,
     )
@@ -86,7 +86,7 @@ function spreadInLargeCluster(scenario: Scenario, trials: number, onProgress?: O
     const origin = trial % nodes
     const before = round
     next()
-    const newMs = fleet.hosts[origin]?.glance(origin).stamp ?? 0
+    const newMs = engine.hosts[origin]?.glance(origin).stamp ?? 0
     while (minOf(origin, 'stamp') < newMs) next()
     return round - before
   }
@@ -96,11 +96,11 @@ function spreadInLargeCluster(scenario: Scenario, trials: number, onProgress?: O
 /** Returns a checkpoint, between two rounds, of a converged cluster. */
 function warmUp(scenario: Scenario): Checkpoint {
   const ticksPerRound = scenario.params.ticksPerRound
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
   let round = 0
-  do fleet.run(++round * ticksPerRound)
-  while (countUnbelieved(fleet) > 0)
-  return fleet.checkpoint()
+  do engine.run(++round * ticksPerRound)
+  while (countNonLivePairs(engine) > 0)
+  return engine.checkpoint()
 }
 
 /**
@@ -109,27 +109,27 @@ function warmUp(scenario: Scenario): Checkpoint {
  */
 function spreadOnce(scenario: Scenario, warm: Checkpoint, seed: number, origin: number): number {
   const { ticksPerRound, stagger } = scenario.params
-  const fleet = openCluster({ scenario: { ...scenario, seed }, from: warm })
-  let tick = warm.conductor.now + ticksPerRound
-  fleet.run(tick)
-  const oldMs = timestampAt(fleet, origin, origin)
-  do fleet.run(++tick)
-  while (timestampAt(fleet, origin, origin) === oldMs)
-  const newMs = timestampAt(fleet, origin, origin)
+  const engine = createUntracedEngine({ scenario: { ...scenario, seed }, from: warm })
+  let tick = warm.coordinator.now + ticksPerRound
+  engine.run(tick)
+  const oldMs = timestampAt(engine, origin, origin)
+  do engine.run(++tick)
+  while (timestampAt(engine, origin, origin) === oldMs)
+  const newMs = timestampAt(engine, origin, origin)
   // Without staggering, time is counted in whole rounds.
   const step = stagger ? 1 : ticksPerRound
   const startTick = tick
   for (let node = 0; node < scenario.nodes; node++)
-    while (timestampAt(fleet, node, origin) < newMs) {
+    while (timestampAt(engine, node, origin) < newMs) {
       tick += step
-      fleet.run(tick)
+      engine.run(tick)
     }
   return (tick - startTick) / ticksPerRound
 }
 
 /** Returns the observer's timestamp for a member. No node stops in this experiment. */
-function timestampAt(fleet: LeanFleet, observer: number, subject: number): number {
-  const stampMs = fleet.hosts[observer]?.members().stamps[subject]
+function timestampAt(engine: FastEngine, observer: number, subject: number): number {
+  const stampMs = engine.hosts[observer]?.members().stamps[subject]
   if (stampMs === undefined) throw new Error(`n${observer} has stopped and cannot receive the timestamp`)
   return stampMs
 }

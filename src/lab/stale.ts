@@ -2,11 +2,11 @@
  * The `stale` experiment: how often a healthy member is marked stale when T_fail is short for the cluster
  * size.
  */
-import { good, type Result } from '../core/problem.ts'
+import { ok, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { createCrowdFleet } from '../fleet/crowd/crowd-fleet.ts'
+import { createCrowdEngine } from '../fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { countUnbelieved, MOST_COPIED, openCluster, quietScenario } from './cluster.ts'
+import { countNonLivePairs, createUntracedEngine, MAX_COPIED_NODES, quietScenario } from './cluster.ts'
 import type { OnProgress } from './progress.ts'
 import { rounded } from './statistics.ts'
 
@@ -46,18 +46,20 @@ export function measureStaleness(
   if (!scenario.ok) return scenario
   const pairs = nodes * (nodes - 1) * rounds
   const share = rounded(countStale(scenario.value, rounds, onProgress) / pairs)
-  return good({ nodes, tfailRounds, rounds, seed, loss, share })
+  return ok({ nodes, tfailRounds, rounds, seed, loss, share })
 }
 
 function countStale(scenario: Scenario, rounds: number, onProgress?: OnProgress): number {
-  const fleet =
-    scenario.nodes > MOST_COPIED ? createCrowdFleet(scenario, LOCAL_REGISTRY) : openCluster({ scenario })
+  const engine =
+    scenario.nodes > MAX_COPIED_NODES
+      ? createCrowdEngine(scenario, LOCAL_REGISTRY)
+      : createUntracedEngine({ scenario })
   let count = 0
   for (let round = WARM_UP_ROUNDS; round < WARM_UP_ROUNDS + rounds; round++) {
     // Sample after the round's first tick: entries have expired, and no message has arrived yet. Unknown
     // members count as removed.
-    fleet.run(round * TICKS_PER_ROUND + 1)
-    count += countUnbelieved(fleet)
+    engine.run(round * TICKS_PER_ROUND + 1)
+    count += countNonLivePairs(engine)
     onProgress?.(round - WARM_UP_ROUNDS + 1, rounds)
   }
   return count

@@ -1,8 +1,8 @@
-import { isDoubt, isGivenUp, LIVE, type Members, UNKNOWN } from '../core/belief.ts'
-import type { NodeRecord } from '../fleet/node/node-record.ts'
+import { isDeadOrRemoved, isSuspectedOrFailed, LIVE, type Members, UNKNOWN } from '../core/belief.ts'
+import type { NodeRecorder } from '../fleet/node/node-record.ts'
 
 /** Counts over a whole cluster. */
-export interface Tally {
+export interface ClusterCounts {
   readonly sent: number
   readonly sentBytes: number
   readonly received: number
@@ -19,12 +19,12 @@ export interface Tally {
 
 export interface Counter {
   /** Returns a recorder that counts a node's events instead of tracing them. */
-  recordOf(node: number): NodeRecord
+  recordOf(node: number): NodeRecorder
   /** Returns the counts since the last call and resets them. */
-  take(): Tally
+  take(): ClusterCounts
 }
 
-const ZERO_TALLY: Tally = {
+const ZERO_TALLY: ClusterCounts = {
   sent: 0,
   sentBytes: 0,
   received: 0,
@@ -39,12 +39,12 @@ const ZERO_TALLY: Tally = {
  * Creates a counter for a cluster. Received messages count only if they were sent at or after tick `since`.
  */
 export function createCounter(nodes: number, since: number): Counter {
-  let tally: { -readonly [Name in keyof Tally]: number } = { ...ZERO_TALLY }
+  let tally: { -readonly [Name in keyof ClusterCounts]: number } = { ...ZERO_TALLY }
   /** By member: how many nodes suspect it, and how many have declared it dead or removed it. */
   const suspecters = new Int32Array(nodes)
   const declarers = new Int32Array(nodes)
 
-  const recordOf = (node: number): NodeRecord => {
+  const recordOf = (node: number): NodeRecorder => {
     const previous = new Uint8Array(nodes)
     const compare = ({ beliefs }: Members): void => {
       for (let subject = 0; subject < nodes; subject++) {
@@ -52,11 +52,12 @@ export function createCounter(nodes: number, since: number): Counter {
         const to = beliefs[subject] as number
         if (from === to || subject === node) continue
         previous[subject] = to
-        if (from === LIVE && isDoubt(to)) tally.alarms++
-        if (from !== UNKNOWN && !isGivenUp(from) && isGivenUp(to)) tally.deaths++
-        if (isDoubt(from) !== isDoubt(to)) tally.suspected += adjustCount(suspecters, subject, isDoubt(to))
-        if (isGivenUp(from) !== isGivenUp(to))
-          tally.declaredDead += adjustCount(declarers, subject, isGivenUp(to))
+        if (from === LIVE && isSuspectedOrFailed(to)) tally.alarms++
+        if (from !== UNKNOWN && !isDeadOrRemoved(from) && isDeadOrRemoved(to)) tally.deaths++
+        if (isSuspectedOrFailed(from) !== isSuspectedOrFailed(to))
+          tally.suspected += adjustCount(suspecters, subject, isSuspectedOrFailed(to))
+        if (isDeadOrRemoved(from) !== isDeadOrRemoved(to))
+          tally.declaredDead += adjustCount(declarers, subject, isDeadOrRemoved(to))
       }
     }
     return {

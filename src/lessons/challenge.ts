@@ -3,18 +3,18 @@
  */
 import { frameAt } from '../trace/derived.ts'
 import type { Frame } from '../trace/frame.ts'
-import type { Experiment, Figures, Played } from './lesson.ts'
+import type { Figures, LessonSetup, ScenarioTrace } from './lesson.ts'
 
-export interface Challenge extends Experiment {
+export interface Challenge extends LessonSetup {
   readonly name: string
   /** The number of actions that suffices; 0 if changing the settings is enough. */
   readonly par: number
   /** Returns the goal's tick, or null while the run is not heading towards it. */
-  goal(played: Played): Goal | null
+  goal(played: ScenarioTrace): Goal | null
   /** Parameters of a control run, in which the same actions must not reach the goal. */
   readonly controlParams?: Readonly<Record<string, boolean | number | string>>
   /** Progress figures, for the placeholders in the challenge's text. */
-  figures?(played: Played): Figures
+  figures?(played: ScenarioTrace): Figures
 }
 
 /** The tick at which the goal was reached, or will be if nothing changes. */
@@ -24,7 +24,7 @@ export interface Goal {
 }
 
 /** Returns a goal reached at `tick`, or null if `tick` is null. */
-export function reachedAt(tick: number | null): Goal | null {
+export function goalReachedAt(tick: number | null): Goal | null {
   return tick === null ? null : { tick, isReached: true }
 }
 
@@ -32,8 +32,8 @@ export function reachedAt(tick: number | null): Goal | null {
  * Finds the first streak of `rounds` consecutive rounds at whose end `holds` is true, and returns its last tick. An
  * unfinished streak gives the projected tick. Returns null if there is no streak.
  */
-export function lasting(
-  { trace }: Played,
+export function goalAfterStreak(
+  { trace }: ScenarioTrace,
   rounds: number,
   holds: (frame: Frame) => boolean,
   fromRound = 1,

@@ -2,43 +2,51 @@
  * Trace queries that lessons and challenges share: when an event happened, who suspects whom, and how far a rumour
  * has spread.
  */
-import { isDoubt } from '../core/belief.ts'
+import { isSuspectedOrFailed } from '../core/belief.ts'
 import { clockAt } from '../core/clock.ts'
 import { frameAt } from '../trace/derived.ts'
 import { isRunning } from '../trace/frame.ts'
-import type { News } from '../trace/questions/news.ts'
-import { newsOf } from '../trace/questions/news-fold.ts'
-import type { Figure, Played } from './lesson.ts'
+import type { ClusterEvent } from '../trace/questions/news.ts'
+import { clusterEventsOf } from '../trace/questions/news-fold.ts'
+import type { Figure, ScenarioTrace } from './lesson.ts'
 
 /** Creates a `Question.end` that returns a fixed tick once the trace has reached it. */
-export function atTick(tick: number): (played: Played) => number | null {
+export function endAtTick(tick: number): (played: ScenarioTrace) => number | null {
   return ({ trace }) => (trace.rounds * trace.ticksPerRound >= tick ? tick : null)
 }
 
 /** Returns the tick just after the first event of this kind about `node`, or null if there is none yet. */
-export function newsAbout({ trace }: Played, kind: News['kind'], node: number): number | null {
-  const found = newsOf(trace).find((item) => item.kind === kind && 'node' in item && item.node === node)
+export function tickAfterEvent(
+  { trace }: ScenarioTrace,
+  kind: ClusterEvent['kind'],
+  node: number,
+): number | null {
+  const found = clusterEventsOf(trace).find(
+    (item) => item.kind === kind && 'node' in item && item.node === node,
+  )
   return found ? found.tick + 1 : null
 }
 
 /** Returns the tick just after the cluster first converged at or after `from`, or null if it has not yet. */
-export function agreedAfter({ trace }: Played, from: number): number | null {
-  const found = newsOf(trace).find(({ kind, tick }) => kind === 'agreed' && tick >= from)
+export function tickAfterConvergence({ trace }: ScenarioTrace, from: number): number | null {
+  const found = clusterEventsOf(trace).find(({ kind, tick }) => kind === 'agreed' && tick >= from)
   return found ? found.tick + 1 : null
 }
 
 /** Counts the false positives in the tick range [from, to). */
-export function alarmsBetween({ trace }: Played, from: number, to: number): number {
-  return newsOf(trace).filter(({ kind, tick }) => kind === 'false-alarm' && tick >= from && tick < to).length
+export function countFalsePositivesBetween({ trace }: ScenarioTrace, from: number, to: number): number {
+  return clusterEventsOf(trace).filter(
+    ({ kind, tick }) => kind === 'false-alarm' && tick >= from && tick < to,
+  ).length
 }
 
 /** Returns the virtual time between two ticks, in milliseconds. */
-export function between({ scenario }: Played, from: number, to: number): Figure {
+export function durationBetween({ scenario }: ScenarioTrace, from: number, to: number): Figure {
   return { value: clockAt(to, scenario.params) - clockAt(from, scenario.params), unit: 'ms' }
 }
 
-/** Counts the running nodes that suspect `subject` at `tick`, in the sense of `isDoubt`. */
-export function doubtersOf({ trace }: Played, subject: number, tick: number): number {
+/** Counts the running nodes that suspect `subject` at `tick`, in the sense of `isSuspectedOrFailed`. */
+export function countSuspecting({ trace }: ScenarioTrace, subject: number, tick: number): number {
   const frame = frameAt(trace, tick)
   return frame.up.reduce(
     (count, _, observer) =>
@@ -49,7 +57,7 @@ export function doubtersOf({ trace }: Played, subject: number, tick: number): nu
 }
 
 /** Counts the members that `observer` suspects at `tick`. */
-export function doubtedBy({ trace }: Played, observer: number, tick: number): number {
+export function countSuspectedBy({ trace }: ScenarioTrace, observer: number, tick: number): number {
   const frame = frameAt(trace, tick)
   return frame.up.reduce(
     (count, _, subject) => count + Number(observer !== subject && suspects(frame, observer, subject)),
@@ -62,5 +70,5 @@ function suspects(
   observer: number,
   subject: number,
 ): boolean {
-  return isDoubt(beliefs[observer * nodes + subject] as number)
+  return isSuspectedOrFailed(beliefs[observer * nodes + subject] as number)
 }

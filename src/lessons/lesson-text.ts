@@ -2,22 +2,22 @@
 import type { Figures, FigureUnit } from './lesson.ts'
 
 /** A lesson's text in every language. */
-export type LessonTexts = Readonly<Record<'en' | 'zh', LessonWords>>
+export type LessonTranslations = Readonly<Record<'en' | 'zh', LessonText>>
 
 /** A lesson's text in one language. A name in braces, such as {rounds}, is a placeholder for a figure of the run. */
-export interface LessonWords {
+export interface LessonText {
   /** In the order of the lesson's questions. */
-  readonly questions: readonly QuestionWords[]
+  readonly questions: readonly QuestionText[]
   /** The closing exercise ("Your turn"). */
   readonly turn: string
 }
 
-export interface QuestionWords {
+export interface QuestionText {
   /** The background that the question needs. */
   readonly scene: string
   readonly question: string
   /** Only for a multiple-choice question. */
-  readonly choices?: readonly ChoiceWords[]
+  readonly choices?: readonly ChoiceText[]
   /** Only for an ordering question: the events, shuffled. */
   readonly events?: readonly string[]
   /** The result of the run. */
@@ -28,7 +28,7 @@ export interface QuestionWords {
   readonly source: string
 }
 
-export interface ChoiceWords {
+export interface ChoiceText {
   readonly answer: string
   /** Feedback for a student who picked this answer. */
   readonly reply: string
@@ -40,7 +40,7 @@ interface UnitMessages {
 }
 
 /** Replaces each placeholder with its formatted figure. Unknown placeholders are left as they are. */
-export function say(text: string, figures: Figures, { lessons }: UnitMessages): string {
+export function fillFigures(text: string, figures: Figures, { lessons }: UnitMessages): string {
   return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => {
     const figure = Object.hasOwn(figures, name) ? figures[name] : undefined
     return figure ? lessons.units[figure.unit](figure.value) : placeholder

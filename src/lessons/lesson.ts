@@ -10,20 +10,20 @@ import type { Trace } from '../trace/trace.ts'
 export interface Lesson {
   readonly questions: readonly Question[]
   /** The closing exercise ("Your turn"), which the student runs freely. */
-  readonly turn: Experiment
+  readonly turn: LessonSetup
 }
 
 /** A scenario and how to display it. */
-export interface Experiment {
+export interface LessonSetup {
   /** An unvalidated scenario. Omitted fields take their defaults. */
   readonly scenario: object
-  readonly looks: LessonLooks
+  readonly viewState: LessonViewState
   /** Playback speed. */
   readonly roundsPerSecond: number
 }
 
 /** The view state to open with. Omitted fields take their defaults. */
-export interface LessonLooks {
+export interface LessonViewState {
   readonly view: string
   readonly beside?: string
   readonly followed?: { readonly member: number; readonly stamp: number }
@@ -31,22 +31,22 @@ export interface LessonLooks {
   readonly focus?: number
 }
 
-export interface Question extends Experiment {
+export interface Question extends LessonSetup {
   /** The tick at which the run waits for the student's guess. */
   readonly askedTick: number
   /** The answer is known by this round, whatever the seed. */
   readonly lastRound: number
-  readonly form: Form
+  readonly form: AnswerForm
   /** Returns the tick just after the event in question, or null if the trace does not contain it yet. */
-  end(played: Played): number | null
+  end(played: ScenarioTrace): number | null
   /** Returns the actual answer as of `tick`, encoded for the question's form. */
-  answer(played: Played, tick: number): Answer
+  answer(played: ScenarioTrace, tick: number): Answer
   /** Whether a partial answer can be shown while the run is still playing. */
   readonly showsPartialAnswer?: boolean
   /** Returns the values for the placeholders in the text. */
-  figures(played: Played, tick: number): Figures
+  figures(played: ScenarioTrace, tick: number): Figures
   /** Returns the node to select when the answer is revealed. */
-  markedNode?(played: Played, tick: number): number | null
+  markedNode?(played: ScenarioTrace, tick: number): number | null
   /** What the lesson claims about any run. Tests check it against a hundred seeds. */
   readonly claim: Claim
 }
@@ -58,7 +58,7 @@ export interface Claim {
 }
 
 /** A scenario and its trace so far. */
-export interface Played {
+export interface ScenarioTrace {
   readonly scenario: Scenario
   readonly trace: Trace
 }
@@ -67,10 +67,10 @@ export interface Played {
 export type Answer = readonly number[]
 
 /** The kind of input with which a question is answered. */
-export type Form = CurveForm | NumberForm | ChoiceForm | NodesForm | OrderForm
+export type AnswerForm = CurveForm | NumberForm | ChoiceForm | NodesForm | OrderForm
 
 /** Returns whether an answer is complete for its form. Null and empty answers are not. */
-export function isWhole(form: Form, answer: Answer | null): answer is Answer {
+export function isCompleteAnswer(form: AnswerForm, answer: Answer | null): answer is Answer {
   return answer !== null && answer.length > 0 && (form.kind !== 'order' || answer.length === form.events)
 }
 

@@ -10,7 +10,7 @@ export interface Task {
 }
 
 /** The protocol whose script the tasks modify. */
-export const TASKS_OF = 'timestamps'
+export const TASK_PROTOCOL = 'timestamps'
 
 /** Ordered from the most obvious bug to the most subtle. */
 export const TASKS: readonly Task[] = [
@@ -35,6 +35,6 @@ export const TASKS: readonly Task[] = [
 ]
 
 /** Returns the script with the task's bug planted in it. */
-export function withMistake(text: string, { right, wrong }: Task): string {
+export function plantBug(text: string, { right, wrong }: Task): string {
   return text.replace(right, () => wrong)
 }

@@ -1,9 +1,9 @@
 /** Adapts a public protocol definition to the engine's interface, which is larger and free to change. */
 import { ABSENT, BELIEFS, DEAD, LIVE, type Members, REMOVED, STALE, SUSPECT } from '../core/belief.ts'
 import { CLUSTER_PARAMETERS } from '../core/cluster-parameters.ts'
-import { type Dice, openDice } from '../core/dice.ts'
-import { number, type Parameter, readWhole } from '../core/parameter.ts'
-import { good } from '../core/problem.ts'
+import { createRng, type Rng } from '../core/dice.ts'
+import { number, type Parameter, readInteger } from '../core/parameter.ts'
+import { ok } from '../core/problem.ts'
 import type { Env, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { orThrow } from './input.ts'
 import type { NodeContext, OutgoingMessage, ProtocolDefinition } from './protocol-definition.ts'
@@ -24,7 +24,7 @@ export function adaptProtocol(definition: AnyDefinition): Protocol<AdaptedState>
     stamp: 'heartbeat',
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
     messageKinds: [{ name: 'message', shape: 'letter', letter: 'M', isOwn: true }],
-    check: good,
+    check: ok,
     answers: () => true,
     // The engine cannot tell where a body keeps its timestamps.
     garble: (body) => body,
@@ -58,7 +58,7 @@ function toParameter(name: string, value: number): Parameter {
   const [minimum, maximum] = [0, Number.MAX_SAFE_INTEGER]
   return number(name, {
     unit: 'count',
-    default: orThrow(readWhole(name, value, minimum, maximum)),
+    default: orThrow(readInteger(name, value, minimum, maximum)),
     minimum,
     maximum,
   })
@@ -66,7 +66,7 @@ function toParameter(name: string, value: number): Parameter {
 
 /** Each callback draws from a random stream of its own, so that two messages in one tick get different numbers. */
 function contextOf(env: Env, purpose: string, from = 0, seq = 0): NodeContext<string> {
-  let rng: Dice | undefined
+  let rng: Rng | undefined
   return {
     id: env.self,
     nodes: env.nodes,
@@ -74,8 +74,8 @@ function contextOf(env: Env, purpose: string, from = 0, seq = 0): NodeContext<st
     params: env.params as NodeContext<string>['params'],
     timeMs: env.monotonicMs,
     random(count) {
-      orThrow(readWhole('The argument of random()', count, 1, 2 ** 32))
-      rng ??= openDice(env.dice(purpose).next(), from, seq, purpose)
+      orThrow(readInteger('The argument of random()', count, 1, 2 ** 32))
+      rng ??= createRng(env.rng(purpose).next(), from, seq, purpose)
       return rng.below(count)
     },
   }

@@ -1,9 +1,9 @@
-import { OWN } from '../core/own-protocol.ts'
-import { type FleetRegistry, LOCAL_REGISTRY } from '../fleet/registry.ts'
+import { CUSTOM_PROTOCOL } from '../core/own-protocol.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { type AnyDefinition, adaptProtocol } from './adapt-protocol.ts'
 import type { ProtocolDefinition } from './protocol-definition.ts'
 
-const registered = new Map<string, FleetRegistry['protocols'][number]>()
+const registered = new Map<string, EngineRegistry['protocols'][number]>()
 
 /**
  * Lets scenarios name a protocol of your own. Registering a name again replaces it for later simulations.
@@ -14,7 +14,7 @@ export function registerProtocol<State, Body, Param extends string = never>(
 ): void {
   const name: unknown = definition?.name
   if (typeof name !== 'string' || name === '') throw new Error('A protocol needs a name.')
-  if (name === OWN || LOCAL_REGISTRY.protocols.some((builtIn) => builtIn.name === name))
+  if (name === CUSTOM_PROTOCOL || LOCAL_REGISTRY.protocols.some((builtIn) => builtIn.name === name))
     throw new Error(`"${name}" is the name of a built-in protocol. Choose another.`)
   for (const method of ['start', 'onRound', 'onMessage', 'members'] as const)
     if (typeof definition[method] !== 'function')
@@ -23,6 +23,6 @@ export function registerProtocol<State, Body, Param extends string = never>(
 }
 
 /** The built-in protocols and those registered so far. */
-export function currentRegistry(): FleetRegistry {
+export function currentRegistry(): EngineRegistry {
   return { ...LOCAL_REGISTRY, protocols: [...LOCAL_REGISTRY.protocols, ...registered.values()] }
 }

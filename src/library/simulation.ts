@@ -1,8 +1,8 @@
 import { absentNodes } from '../core/absent.ts'
-import { readWhole } from '../core/parameter.ts'
+import { readInteger } from '../core/parameter.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
-import { createLocalFleet } from '../fleet/local.ts'
-import type { FleetRegistry } from '../fleet/registry.ts'
+import { createLocalEngine } from '../fleet/local.ts'
+import type { EngineRegistry } from '../fleet/registry.ts'
 import { DEFAULT_ROUNDS, MAX_ROUNDS, runScenario } from '../lab/run.ts'
 import { createReporter, type RunReport } from '../lab/run-report.ts'
 import { divergence } from '../run/divergence.ts'
@@ -40,7 +40,7 @@ export interface SimulationFrame extends PlainFrame {
 export function simulate(scenario: ScenarioInput, options: { readonly rounds?: number } = {}): RunReport {
   if (typeof options !== 'object' || options === null)
     throw new Error('The options must be an object such as { rounds: 100 }.')
-  const rounds = orThrow(readWhole('rounds', options.rounds ?? DEFAULT_ROUNDS, 1, MAX_ROUNDS))
+  const rounds = orThrow(readInteger('rounds', options.rounds ?? DEFAULT_ROUNDS, 1, MAX_ROUNDS))
   const registry = currentRegistry()
   return runScenario(orThrow(readScenario(scenario, registry)), rounds, { registry })
 }
@@ -59,7 +59,7 @@ export function createSimulation(input: ScenarioInput = {}): Simulation {
     get scenario() {
       return structuredClone(scenario)
     },
-    step: (rounds = 1) => run.advance(orThrow(readWhole('rounds', rounds, 0, MAX_ROUNDS))),
+    step: (rounds = 1) => run.advance(orThrow(readInteger('rounds', rounds, 0, MAX_ROUNDS))),
     act(action) {
       const now = run.frame.tick
       const next = orThrow(withEdits(scenario, [{ old: null, next: action }], now, registry)).scenario
@@ -81,8 +81,8 @@ export function createSimulation(input: ScenarioInput = {}): Simulation {
   }
 }
 
-function startRun(scenario: Scenario, registry: FleetRegistry) {
-  const engine = createLocalFleet({ scenario, registry })
+function startRun(scenario: Scenario, registry: EngineRegistry) {
+  const engine = createLocalEngine({ scenario, registry })
   const reporter = createReporter(scenario)
   const frame = emptyFrame(scenario.nodes, 0, absentNodes(scenario.actions, registry.faults))
   const advance = (rounds: number): void => {

@@ -1,19 +1,19 @@
 /** Types that the message files of all languages share: the texts of a parameter, a protocol, a fault and so on. */
 import type { Action } from '../core/action.ts'
-import type { Pace } from '../core/clock.ts'
+import type { TimeBase } from '../core/clock.ts'
 import type { Format } from './format.ts'
 
 /** Texts keyed by the name under which a thing is registered. */
 export type ByName<Text> = Readonly<Record<string, Text>>
 
 /** The texts of a parameter, or of a field of an action. */
-export interface ParameterWords {
+export interface ParameterText {
   readonly label: string
   /** What it does, in one line. */
   readonly hint: string
 }
 
-export interface ProtocolWords {
+export interface ProtocolText {
   /** What it does, in one sentence. */
   readonly sentence: string
   /** Author and year, or the system. */
@@ -23,7 +23,7 @@ export interface ProtocolWords {
   readonly presets?: ByName<string>
 }
 
-export interface FaultWords {
+export interface FaultText {
   /** The label of the button that injects it. */
   readonly name: string
   /** A shorter label, for narrow buttons. */
@@ -33,7 +33,7 @@ export interface FaultWords {
   /** What to watch for, in one line. */
   readonly expect: string
   /** Returns a short label for one action of this kind, including its target. */
-  of(action: Action, pace: Pace): string
+  of(action: Action, pace: TimeBase): string
 }
 
 export interface FaultFormat extends Format {
@@ -42,12 +42,12 @@ export interface FaultFormat extends Format {
 }
 
 /** A fault as a message file writes it. Without `of`, an action's label is the fault's name and its target. */
-export interface FaultEntry extends Omit<FaultWords, 'of'> {
+export interface FaultEntry extends Omit<FaultText, 'of'> {
   of?(action: Action, format: FaultFormat): string
 }
 
 /** A glossary entry. */
-export interface TermWords {
+export interface GlossaryEntry {
   readonly word: string
   /** A regular expression that finds the term in a sentence. */
   readonly finds: string
@@ -55,7 +55,7 @@ export interface TermWords {
 }
 
 /** The tooltip of a built-in or keyword of the teaching language. */
-export interface Meaning {
+export interface ReferenceEntry {
   /** The signature or syntax. */
   readonly written: string
   readonly means: string
@@ -69,14 +69,14 @@ export interface LessonHeading {
 }
 
 /** A find-the-bug task. */
-export interface TaskWords {
+export interface TaskText {
   readonly title: string
   /** The symptom of the bug. */
   readonly seen: string
   readonly hint: string
 }
 
-export interface ChallengeWords {
+export interface ChallengeText {
   readonly title: string
   readonly goal: string
   readonly hint: string
@@ -87,7 +87,7 @@ export interface ChallengeWords {
 }
 
 /** How long after a failure the observers detected it, already formatted. */
-export interface Delays {
+export interface DetectionDelays {
   readonly first: string
   readonly median: string
   readonly last: string

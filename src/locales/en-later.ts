@@ -20,12 +20,12 @@ import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enSpread } from './en/spread.ts'
 import { en } from './en.ts'
-import { namesOf } from './label.ts'
+import { faultNames } from './label.ts'
 
 const { format } = en
 const faultWords = enFaults(format)
 
-export const enLater = {
+export const enLazy = {
   ...en,
   ...enNode(format),
   ...enEvents(format),
@@ -40,7 +40,7 @@ export const enLater = {
   /** By kind. */
   faultWords,
   faultFields: enFaultFields,
-  faults: namesOf(faultWords),
+  faults: faultNames(faultWords),
   acting: enFaultMenu(format),
   exports: enExportNames,
   recording: enSharing(format),
@@ -63,4 +63,4 @@ export const enLater = {
   ownText: enScriptTests(format),
 }
 
-export type Messages = typeof enLater
+export type Messages = typeof enLazy

@@ -1,12 +1,12 @@
 /** Builds the labels of scheduled faults, such as "Kill n3", from a language's fault table. */
 import type { Action } from '../core/action.ts'
 import { clockAt } from '../core/clock.ts'
-import type { ByName, FaultEntry, FaultWords } from './declared-words.ts'
+import type { ByName, FaultEntry, FaultText } from './declared-words.ts'
 import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'
 
 /** Returns the name of the node in an action's field, or "?" if the field holds no node. */
-export function named(node: unknown): string {
+export function nodeLabel(node: unknown): string {
   return typeof node === 'number' ? nodeName(node) : '?'
 }
 
@@ -15,7 +15,7 @@ export function withLabels(
   faults: ByName<FaultEntry>,
   targetLabel: (action: Action) => string,
   format: Format,
-): ByName<FaultWords> {
+): ByName<FaultText> {
   return Object.fromEntries(
     Object.entries(faults).map(([kind, { of, ...texts }]) => [
       kind,

@@ -73,7 +73,7 @@ const SUPERSCRIPTS = '⁰¹²³⁴⁵⁶⁷⁸⁹'
 const MIN_PERCENT = 0.001
 
 /** Formats a probability as a percentage, or as a power of ten if it is tiny: "12 %", "0.46 %", "3·10⁻⁵". */
-export function probabilityIn({ number }: Format, probability: number): string {
+export function formatProbability({ number }: Format, probability: number): string {
   if (probability >= MIN_PERCENT) return `${number(Number((100 * probability).toPrecision(2)))}\u00a0%`
   const [digits, power] = probability.toExponential(0).split('e-') as [string, string]
   return `${digits}·10⁻${[...power].map((digit) => SUPERSCRIPTS[Number(digit)]).join('')}`

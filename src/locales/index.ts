@@ -18,14 +18,14 @@ export async function loadMessages(language: Language): Promise<Messages> {
 const loaded = new Map<Language, Messages>()
 
 /** Loads all messages, including those of lazily loaded features; rejects if the download fails. */
-export async function loadLaterMessages(language: Language): Promise<Messages> {
+export async function loadAllMessages(language: Language): Promise<Messages> {
   const messages =
-    language === 'zh' ? (await import('./zh-later.ts')).zhLater : (await import('./en-later.ts')).enLater
+    language === 'zh' ? (await import('./zh-later.ts')).zhLazy : (await import('./en-later.ts')).enLazy
   loaded.set(language, messages)
   return messages
 }
 
 /** Returns all messages if they have been loaded, otherwise null. */
-export function laterMessages(language: Language): Messages | null {
+export function getAllMessages(language: Language): Messages | null {
   return loaded.get(language) ?? null
 }

@@ -11,7 +11,7 @@ export function nodeAddress(node: number): string {
 }
 
 /** Returns the two nodes if an action targets exactly the link between them, in both directions; otherwise null. */
-export function pairOf(from: unknown, to: unknown): readonly number[] | null {
+export function linkEndpoints(from: unknown, to: unknown): readonly number[] | null {
   if (typeof from !== 'string' || from !== to || !/^\d+,\d+$/.test(from)) return null
   return from.split(',').map(Number)
 }

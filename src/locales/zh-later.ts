@@ -1,7 +1,7 @@
 /** All Chinese messages: those of the opening page plus those of the lazily loaded features. */
 
 import type { Messages } from './en-later.ts'
-import { namesOf } from './label.ts'
+import { faultNames } from './label.ts'
 import { zhChallenges } from './zh/challenges.ts'
 import { zhCodeErrors } from './zh/code-errors.ts'
 import { zhBuiltins, zhKeywords } from './zh/code-reference.ts'
@@ -26,7 +26,7 @@ import { zh } from './zh.ts'
 const { format } = zh
 const faultWords = zhFaults(format)
 
-export const zhLater: Messages = {
+export const zhLazy: Messages = {
   ...zh,
   ...zhNode(format),
   ...zhEvents(format),
@@ -40,7 +40,7 @@ export const zhLater: Messages = {
   ...zhTimeout(format),
   faultWords,
   faultFields: zhFaultFields,
-  faults: namesOf(faultWords),
+  faults: faultNames(faultWords),
   acting: zhFaultMenu(format),
   exports: zhExportNames,
   recording: zhSharing(format),

@@ -14,20 +14,20 @@
  * other stale, and so do the two ends of a cut link, even if all other nodes see both.
  */
 import { LIVE, STALE } from '../core/belief.ts'
-import { silencePremise } from '../core/premise.ts'
-import { good } from '../core/problem.ts'
+import { checkTimeoutAssumption } from '../core/premise.ts'
+import { ok } from '../core/problem.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { BASELINE_PARAMETERS } from './baseline.ts'
 import {
-  type Beating,
-  beat,
-  countOf,
-  dismiss,
-  hear,
-  planBeat,
-  resumeBeating,
-  startBeating,
-  sweep,
+  type HeartbeatState,
+  incrementHeartbeat,
+  markLeft,
+  mergeCounter,
+  resumeHeartbeats,
+  scheduleHeartbeat,
+  singleCounterList,
+  startHeartbeats,
+  sweepCounters,
 } from './parts/counters.ts'
 
 const BEAT = 0
@@ -45,29 +45,29 @@ export const allToAllDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
     { name: 'farewell', shape: 'letter', letter: 'F' },
   ],
 
-  check: good,
-  premise: silencePremise,
+  check: ok,
+  premise: checkTimeoutAssumption,
   answers: () => false,
 }
 
-export const allToAll: Protocol<Beating, typeof BASELINE_PARAMETERS> = {
+export const allToAll: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {
   ...allToAllDeclaration,
 
-  start: (env) => startBeating(env, env.generation()),
-  resume: (memory, env) => resumeBeating(memory, env, env.generation()),
+  start: (env) => startHeartbeats(env, env.generation()),
+  resume: (memory, env) => resumeHeartbeats(memory, env, env.generation()),
 
   onTick(state, env) {
-    if (env.monotonicMs > state.deadlineMs) sweep(state, env.params, env)
+    if (env.monotonicMs > state.deadlineMs) sweepCounters(state, env.params, env)
     const outgoing = env.tick >= state.roundTick ? beginRound(state, env) : []
-    planBeat(state, env)
+    scheduleHeartbeat(state, env)
     return outgoing
   },
 
   onMessage(state, { from, kind, body }, env) {
     const count = (body as Float64Array)[from] as number
-    hear(state, from, count, env.params, env)
-    if (kind === FAREWELL) dismiss(state, from, count, env.params, env)
-    planBeat(state, env)
+    mergeCounter(state, from, count, env.params, env)
+    if (kind === FAREWELL) markLeft(state, from, count, env.params, env)
+    scheduleHeartbeat(state, env)
     return []
   },
 
@@ -76,13 +76,13 @@ export const allToAll: Protocol<Beating, typeof BASELINE_PARAMETERS> = {
   members: (state) => state,
 }
 
-function beginRound(state: Beating, env: Env): Outgoing[] {
-  beat(state, env)
+function beginRound(state: HeartbeatState, env: Env): Outgoing[] {
+  incrementHeartbeat(state, env)
   return toOthers(state, BEAT, env)
 }
 
-function toOthers(state: Beating, kind: number, env: Env): Outgoing[] {
-  const body = countOf(env.self, state)
+function toOthers(state: HeartbeatState, kind: number, env: Env): Outgoing[] {
+  const body = singleCounterList(env.self, state)
   const others = [...state.stamps.keys()].filter((member) => member !== env.self)
   return others.map((to) => ({ to, kind, body, bytes: BEAT_BYTES }))
 }

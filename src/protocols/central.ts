@@ -13,20 +13,20 @@
  */
 import { ABSENT, DEAD, LIVE, STALE } from '../core/belief.ts'
 import { stampEntries } from '../core/inspection.ts'
-import { silencePremise } from '../core/premise.ts'
-import { good } from '../core/problem.ts'
+import { checkTimeoutAssumption } from '../core/premise.ts'
+import { ok } from '../core/problem.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { BASELINE_PARAMETERS, type BaselineEnv } from './baseline.ts'
 import {
-  type Beating,
-  beat,
-  countOf,
-  dismiss,
-  hear,
-  planBeat,
-  resumeBeating,
-  startBeating,
-  sweep,
+  type HeartbeatState,
+  incrementHeartbeat,
+  markLeft,
+  mergeCounter,
+  resumeHeartbeats,
+  scheduleHeartbeat,
+  singleCounterList,
+  startHeartbeats,
+  sweepCounters,
 } from './parts/counters.ts'
 
 /** The monitor's node index. */
@@ -48,33 +48,33 @@ export const centralDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
     { name: 'farewell', shape: 'letter', letter: 'F' },
   ],
 
-  check: good,
-  premise: silencePremise,
+  check: ok,
+  premise: checkTimeoutAssumption,
   answers: () => true,
 }
 
-export const central: Protocol<Beating, typeof BASELINE_PARAMETERS> = {
+export const central: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {
   ...centralDeclaration,
 
-  start: (env) => startBeating(env, env.generation()),
+  start: (env) => startHeartbeats(env, env.generation()),
 
-  resume: (memory, env) => resumeBeating(memory, env, env.generation()),
+  resume: (memory, env) => resumeHeartbeats(memory, env, env.generation()),
 
   onTick(state, env) {
     // Only the monitor receives heartbeats, so only it has a deadline.
     if (env.monotonicMs > state.deadlineMs) declareDead(state, env)
     const outgoing = env.tick >= state.roundTick ? beginRound(state, env) : []
-    planBeat(state, env)
+    scheduleHeartbeat(state, env)
     return outgoing
   },
 
   onMessage(state, { from, kind, body }, env) {
     const list = body as Float64Array
     if (kind === REPLY) adoptList(state, list, env)
-    else hear(state, from, list[from] as number, env.params, env)
-    if (kind === FAREWELL && dismiss(state, from, list[from] as number, env.params, env))
+    else mergeCounter(state, from, list[from] as number, env.params, env)
+    if (kind === FAREWELL && markLeft(state, from, list[from] as number, env.params, env))
       state.beliefs[from] = DEAD
-    planBeat(state, env)
+    scheduleHeartbeat(state, env)
     return kind === REQUEST ? [reply(state, from)] : []
   },
 
@@ -92,25 +92,25 @@ export const central: Protocol<Beating, typeof BASELINE_PARAMETERS> = {
 }
 
 /** Declares the timed-out members dead. */
-function declareDead(state: Beating, env: BaselineEnv): void {
-  sweep(state, env.params, env)
+function declareDead(state: HeartbeatState, env: BaselineEnv): void {
+  sweepCounters(state, env.params, env)
   state.beliefs.forEach((belief, member) => {
     if (belief === STALE) state.beliefs[member] = DEAD
   })
 }
 
-function beginRound(state: Beating, env: Env): Outgoing[] {
-  beat(state, env)
+function beginRound(state: HeartbeatState, env: Env): Outgoing[] {
+  incrementHeartbeat(state, env)
   return env.self === MONITOR ? [] : [call(state, REQUEST, env)]
 }
 
 /** Sends the node's counter to the monitor. */
-function call(state: Beating, kind: number, { self }: Env): Outgoing {
-  return { to: MONITOR, kind, body: countOf(self, state), bytes: BEAT_BYTES }
+function call(state: HeartbeatState, kind: number, { self }: Env): Outgoing {
+  return { to: MONITOR, kind, body: singleCounterList(self, state), bytes: BEAT_BYTES }
 }
 
 /** The monitor's reply: all counters, followed by its beliefs. */
-function reply({ stamps, beliefs }: Beating, to: number): Outgoing {
+function reply({ stamps, beliefs }: HeartbeatState, to: number): Outgoing {
   const nodes = stamps.length
   const body = new Float64Array(2 * nodes)
   body.set(stamps)
@@ -120,7 +120,7 @@ function reply({ stamps, beliefs }: Beating, to: number): Outgoing {
 }
 
 /** Adopts the monitor's list, except the node's own entry. A reordered, older list is ignored. */
-function adoptList(state: Beating, list: Float64Array, { self }: Env): void {
+function adoptList(state: HeartbeatState, list: Float64Array, { self }: Env): void {
   const { stamps, beliefs } = state
   const nodes = stamps.length
   if ((list[MONITOR] as number) < (stamps[MONITOR] as number)) return

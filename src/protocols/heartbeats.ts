@@ -22,12 +22,20 @@
 import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
 import type { SettingsOf } from '../core/cluster-parameters.ts'
 import { number, onOrOff, type Params, valueIn } from '../core/parameter.ts'
-import { silencePremise } from '../core/premise.ts'
-import { bad, good } from '../core/problem.ts'
+import { checkTimeoutAssumption } from '../core/premise.ts'
+import { err, ok } from '../core/problem.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
-import { type Beating, beat, hear, planBeat, resumeBeating, startBeating, sweep } from './parts/counters.ts'
+import {
+  type HeartbeatState,
+  incrementHeartbeat,
+  mergeCounter,
+  resumeHeartbeats,
+  scheduleHeartbeat,
+  startHeartbeats,
+  sweepCounters,
+} from './parts/counters.ts'
 import { MAX_FUTURE } from './parts/future.ts'
-import { callable, pickPartners } from './parts/partners.ts'
+import { gossipCandidates, pickPartners } from './parts/partners.ts'
 
 const BYTES_PER_ENTRY = 8
 
@@ -65,27 +73,27 @@ export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
 
   check(params) {
     return params.tCleanupMs < params.tFailMs
-      ? bad('out-of-order', { low: 'tFailMs', high: 'tCleanupMs' })
-      : good(params)
+      ? err('out-of-order', { low: 'tFailMs', high: 'tCleanupMs' })
+      : ok(params)
   },
 
-  premise: silencePremise,
+  premise: checkTimeoutAssumption,
   answers: () => false,
 
   mistake: ({ fanout, tFailMs, roundMs }) => ({ fanout, rounds: tFailMs / roundMs }),
 }
 
-export const heartbeats: Protocol<Beating, typeof PARAMETERS> = {
+export const heartbeats: Protocol<HeartbeatState, typeof PARAMETERS> = {
   ...heartbeatsDeclaration,
 
-  start: (env) => startBeating(env, firstCount(env)),
-  resume: (memory, env) => resumeBeating(memory, env, firstCount(env)),
+  start: (env) => startHeartbeats(env, firstCount(env)),
+  resume: (memory, env) => resumeHeartbeats(memory, env, firstCount(env)),
 
   onTick(state, env) {
     const settings = env.params
-    if (env.monotonicMs > state.deadlineMs) sweep(state, settings, env)
+    if (env.monotonicMs > state.deadlineMs) sweepCounters(state, settings, env)
     const outgoing = env.tick >= state.roundTick ? beginRound(state, settings, env) : []
-    planBeat(state, env)
+    scheduleHeartbeat(state, env)
     return outgoing
   },
 
@@ -93,8 +101,8 @@ export const heartbeats: Protocol<Beating, typeof PARAMETERS> = {
     const settings = env.params
     const list = message.body as Float64Array
     for (let member = 0; member < list.length; member++)
-      hear(state, member, list[member] as number, settings, env)
-    planBeat(state, env)
+      mergeCounter(state, member, list[member] as number, settings, env)
+    scheduleHeartbeat(state, env)
     return []
   },
 
@@ -106,16 +114,16 @@ function firstCount(env: Env<Settings>): number {
 }
 
 /** Increments the node's heartbeat and gossips its list. */
-function beginRound(state: Beating, settings: Settings, env: Env): Outgoing[] {
+function beginRound(state: HeartbeatState, settings: Settings, env: Env): Outgoing[] {
   const { stamps, beliefs } = state
-  beat(state, env)
+  incrementHeartbeat(state, env)
   const body = env.copyOf?.(stamps) ?? stamps.slice()
   let entries = 0
   for (let member = 0; member < body.length; member++) {
     if (settings.withhold && beliefs[member] !== LIVE) body[member] = ABSENT
     if (body[member] !== ABSENT) entries++
   }
-  return pickPartners(callable(beliefs, env), settings.fanout, env).map((to) => ({
+  return pickPartners(gossipCandidates(beliefs, env), settings.fanout, env).map((to) => ({
     to,
     kind: 0,
     body,

@@ -27,19 +27,26 @@
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
 import { pickSome } from '../core/dice.ts'
 import { stampEntries } from '../core/inspection.ts'
-import { isGone } from '../core/phi.ts'
-import { bad, good } from '../core/problem.ts'
+import { exceedsPhiThreshold } from '../core/phi.ts'
+import { err, ok } from '../core/problem.ts'
 import type { Declaration, Outgoing, Protocol } from '../core/protocol.ts'
-import { type Arrivals, arrive, forgetIntervals, meanMs, phiAt, sdMs } from './parts/arrivals.ts'
-import { newestStamp } from './parts/future.ts'
-import { callable, pickPartners } from './parts/partners.ts'
-import { mayAccuse } from './parts/pause.ts'
-import { forgetInTime, isOfRemoved, isQuarantined, isRemoved, noteGone, remove } from './phi/gone.ts'
+import { type Arrivals, clearIntervals, meanMs, phiAt, recordArrival, sdMs } from './parts/arrivals.ts'
+import { maxAcceptedStamp } from './parts/future.ts'
+import { gossipCandidates, pickPartners } from './parts/partners.ts'
+import { mayConvict } from './parts/pause.ts'
+import {
+  applyTombstone,
+  convict,
+  forgetAfterGrace,
+  isQuarantined,
+  isRemoved,
+  isTombstoned,
+} from './phi/gone.ts'
 import { PHI_SETTINGS } from './phi/settings.ts'
-import { freshState, type PhiEnv, type PhiState } from './phi/state.ts'
+import { initialPhiState, type PhiEnv, type PhiState } from './phi/state.ts'
 import {
   BEAT,
-  beats,
+  directHeartbeats,
   ECHO,
   ECHO_REPLY,
   echoTo,
@@ -73,10 +80,10 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
     { name: 'chitchat', params: { form: 'chitchat', roundMs: 1000, fanout: 3, window: 1000 } },
   ],
 
-  check: good,
+  check: ok,
   premise: ({ form, maxIntervalMs, roundMs }) =>
     form !== 'pekko' && maxIntervalMs < roundMs
-      ? bad('intervals-too-long', { name: 'maxIntervalMs', neededMs: roundMs }).problem
+      ? err('intervals-too-long', { name: 'maxIntervalMs', neededMs: roundMs }).problem
       : null,
   removes: ({ form }) => form === 'cassandra',
   answers: ({ exchange, form }) => exchange === 'push-pull' || form === 'cassandra',
@@ -91,7 +98,7 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
 export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
   ...phiDeclaration,
 
-  start: freshState,
+  start: initialPhiState,
 
   resume(memory, env) {
     // The downtime does not count as anyone's silence.
@@ -133,12 +140,12 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
       applyRemovals(state, list, env)
       return []
     }
-    const newest = newestStamp(env.params, env)
+    const newest = maxAcceptedStamp(env.params, env)
     const replies: Outgoing[] = []
     let isOutdated = false
     for (let member = 0; member < list.length; member++) {
       const count = list[member] as number
-      if (isOfRemoved(state, member, count)) {
+      if (isTombstoned(state, member, count)) {
         isOutdated = true
         continue
       }
@@ -153,20 +160,20 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
       if (form === 'cassandra' && state.beliefs[member] !== LIVE) replies.push(echoTo(member, ECHO))
     }
     // Ignore the leave message if a newer process is known.
-    if (kind === FAREWELL && list[from] === state.stamps[from]) noteGone(state, from, env)
+    if (kind === FAREWELL && list[from] === state.stamps[from]) convict(state, from, env)
     if (isOutdated) replies.push(removalsFor(from, state))
     return kind === REQUEST ? [...replies, listFor(from, REPLY, state, env)] : replies
   },
 
   onLeave(state, env) {
     if (env.params.form === 'chitchat') return []
-    return beats(state, env).map((beat) => ({ ...beat, kind: FAREWELL }))
+    return directHeartbeats(state, env).map((beat) => ({ ...beat, kind: FAREWELL }))
   },
 
   onRemove(state, member, env) {
     // Cassandra tells the operator to decommission a member that is up.
     if (env.params.form === 'cassandra' && state.beliefs[member] === STALE)
-      remove(state, member, Math.max(env.generation(), state.stamps[member] as number), env)
+      applyTombstone(state, member, Math.max(env.generation(), state.stamps[member] as number), env)
     return []
   },
 
@@ -189,25 +196,25 @@ function recordHeartbeat(state: PhiState, member: number, count: number, env: Ph
   const arrivals = state.arrivals[member] as Arrivals
   const isFirst = state.stamps[member] === ABSENT
   state.stamps[member] = count
-  if (!isFirst || env.params.form !== 'chitchat') arrive(arrivals, env.monotonicMs, env.params)
+  if (!isFirst || env.params.form !== 'chitchat') recordArrival(arrivals, env.monotonicMs, env.params)
   evaluatePhi(state, member, env)
   updateNotes(state, member, env)
 }
 
 /** Applies gossiped removals, except the node's own. */
 function applyRemovals(state: PhiState, removals: Float64Array, env: PhiEnv): void {
-  const newest = newestStamp(env.params, env)
+  const newest = maxAcceptedStamp(env.params, env)
   removals.forEach((upTo, member) => {
-    if (member !== env.self && upTo <= newest) remove(state, member, upTo, env)
+    if (member !== env.self && upTo <= newest) applyTombstone(state, member, upTo, env)
   })
 }
 
 function evaluatePhi(state: PhiState, member: number, env: PhiEnv): void {
   const { form } = env.params
   const arrivals = state.arrivals[member] as Arrivals
-  if (isGone(phiAt(arrivals, env.monotonicMs, env.params), env.params)) {
-    if (form === 'chitchat') forgetIntervals(arrivals)
-    noteGone(state, member, env)
+  if (exceedsPhiThreshold(phiAt(arrivals, env.monotonicMs, env.params), env.params)) {
+    if (form === 'chitchat') clearIntervals(arrivals)
+    convict(state, member, env)
   }
   // In Cassandra only an echo reply makes a member live.
   else if (form !== 'cassandra') state.beliefs[member] = LIVE
@@ -223,13 +230,13 @@ function updateNotes({ arrivals, notes }: PhiState, member: number, { params }: 
 /** Evaluates φ for all members, unless the node itself was just paused. */
 function checkMembers(state: PhiState, env: PhiEnv): void {
   const { form, roundMs } = env.params
-  const canConvict = mayAccuse(state, env.monotonicMs, MAX_LOCAL_PAUSE_ROUNDS * roundMs)
+  const canConvict = mayConvict(state, env.monotonicMs, MAX_LOCAL_PAUSE_ROUNDS * roundMs)
   if (form !== 'chitchat' && !canConvict) return
   for (let member = 0; member < state.stamps.length; member++) {
     if (member === env.self || state.stamps[member] === ABSENT) continue
     // Only an arrival can bring a failed member back.
     if (state.beliefs[member] === LIVE) evaluatePhi(state, member, env)
-    forgetInTime(state, member, env)
+    forgetAfterGrace(state, member, env)
     updateNotes(state, member, env)
   }
 }
@@ -238,15 +245,15 @@ function sendRound(state: PhiState, env: PhiEnv): Outgoing[] {
   const { carrier, exchange, fanout } = env.params
   const kind = exchange === 'push' ? LIST : REQUEST
   // A removed member no longer counts as a seed.
-  const callees = callable(state.beliefs, env).filter((member) => !isRemoved(state, member))
+  const callees = gossipCandidates(state.beliefs, env).filter((member) => !isRemoved(state, member))
   const partners = pickPartners(callees, fanout, env)
   const lists = [...partners, ...pickFailed(state, env)].map((to) => listFor(to, kind, state, env))
-  return carrier === 'direct' ? [...lists, ...beats(state, env)] : lists
+  return carrier === 'direct' ? [...lists, ...directHeartbeats(state, env)] : lists
 }
 
 /** Sometimes picks a failed member, more often the more there are, so that a partition can heal. */
 function pickFailed({ beliefs }: PhiState, env: PhiEnv): readonly number[] {
   const failed = [...beliefs.keys()].filter((member) => beliefs[member] === STALE)
   const live = beliefs.reduce((sum, belief) => sum + (belief === LIVE ? 1 : 0), 0)
-  return env.dice('gone').below(live + 1) < failed.length ? pickSome(failed, 1, env.dice('which')) : []
+  return env.rng('gone').below(live + 1) < failed.length ? pickSome(failed, 1, env.rng('which')) : []
 }

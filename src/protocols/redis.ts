@@ -23,26 +23,26 @@
  * timeouts of its FAIL; that a node that reached no one within its first timeout ever retries.
  */
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
-import { good } from '../core/problem.ts'
+import { ok } from '../core/problem.ts'
 import type { Declaration, Message, Outgoing, Protocol } from '../core/protocol.ts'
-import { forget, isBanned } from './redis/forget.ts'
-import { hearAgain, lookAfterLinks, lookTicks, pingSomebody } from './redis/links.ts'
+import { forgetNode, isBlacklisted } from './redis/forget.ts'
+import { clusterCron, cronTicks, pingRandomNode, recordTraffic } from './redis/links.ts'
 import {
+  addClusterNode,
   CALLED,
-  enlist,
-  freshState,
+  initialRedisState,
   isListed,
+  loadNodesConf,
   REDIS_PARAMETERS,
   type RedisEnv,
   type RedisState,
-  recallNodes,
   TO_MEET,
 } from './redis/state.ts'
-import { acquit, condemn, hearReport } from './redis/vote.ts'
+import { applyFailureReport, clearFailureIfNeeded, markFailing } from './redis/vote.ts'
 import {
   FAIL,
   type GossipEntry,
-  heartbeat,
+  heartbeatMessage,
   MEET,
   PONG,
   REDIS_MESSAGES,
@@ -64,7 +64,7 @@ export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
     { name: 'standard', params: {} },
     { name: 'impatient', params: { nodeTimeoutMs: 2000 } },
   ],
-  check: good,
+  check: ok,
   answers: () => true,
   removes: () => true,
 }
@@ -72,8 +72,8 @@ export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
 export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
   ...redisDeclaration,
 
-  start: freshState,
-  resume: recallNodes,
+  start: initialRedisState,
+  resume: loadNodesConf,
 
   onTick(state, env) {
     // Redis reads its sockets before it runs its timers, so a paused node first handles what has queued.
@@ -84,30 +84,30 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
     const outgoing: Outgoing[] = []
     if (env.tick >= state.roundTick) {
       state.roundTick = env.nextRoundTick
-      outgoing.push(...pingSomebody(state, env))
+      outgoing.push(...pingRandomNode(state, env))
     }
-    outgoing.push(...lookAfterLinks(state, env))
+    outgoing.push(...clusterCron(state, env))
     Object.assign(state, { isBehind: false, cronMs: env.clockMs })
-    scheduleWake(state, env.tick + lookTicks(env))
+    scheduleWake(state, env.tick + cronTicks(env))
     return outgoing
   },
 
   onMessage(state, message, env) {
     const { sender, epoch, entries } = message.body as RedisBody
     const replies =
-      message.kind === PONG || message.kind === FAIL ? [] : [heartbeat(state, sender, PONG, env)]
+      message.kind === PONG || message.kind === FAIL ? [] : [heartbeatMessage(state, sender, PONG, env)]
     if (!isListed(state, sender)) {
       handleHandshake(state, message, env)
       return replies
     }
     if (message.kind === PONG) recordPong(state, sender, env)
-    hearAgain(state, sender, env)
+    recordTraffic(state, sender, env)
     state.stamps[sender] = Math.max(epoch, state.stamps[sender] as number)
     return [...replies, ...entries.flatMap((entry) => processGossipEntry(state, sender, entry, message, env))]
   },
 
   onRemove(state, member, env) {
-    if (isListed(state, member)) forget(state, member, env)
+    if (isListed(state, member)) forgetNode(state, member, env)
     return []
   },
 
@@ -131,7 +131,7 @@ function handleHandshake(state: RedisState, { kind, body }: Message, env: RedisE
   const { sender } = body as RedisBody
   if (kind === MEET && state.met[sender] === 0) state.met[sender] = CALLED
   if (kind !== PONG || state.met[sender] === 0) return
-  enlist(state, sender, LIVE)
+  addClusterNode(state, sender, LIVE)
   recordPong(state, sender, env)
 }
 
@@ -139,7 +139,7 @@ function handleHandshake(state: RedisState, { kind, body }: Message, env: RedisE
 function recordPong(state: RedisState, member: number, env: RedisEnv): void {
   state.answeredMs[member] = env.clockMs
   state.pingedMs[member] = Number.NEGATIVE_INFINITY
-  acquit(state, member, env)
+  clearFailureIfNeeded(state, member, env)
 }
 
 /** Processes one gossip entry from a known member. */
@@ -152,11 +152,11 @@ function processGossipEntry(
 ): Outgoing[] {
   if (member === env.self) return []
   if (!isListed(state, member)) {
-    if (kind !== FAIL && !isBanned(state, member, env)) enlist(state, member, belief)
+    if (kind !== FAIL && !isBlacklisted(state, member, env)) addClusterNode(state, member, belief)
     return []
   }
   if (kind === FAIL) {
-    if (state.beliefs[member] !== DEAD) condemn(state, member, env)
+    if (state.beliefs[member] !== DEAD) markFailing(state, member, env)
     return []
   }
   const fails = belief !== LIVE
@@ -165,12 +165,12 @@ function processGossipEntry(
   // A member that just answered another node need not be pinged so soon.
   if (isTrusted && answeredMs <= env.clockMs + TOLERANCE_MS)
     state.answeredMs[member] = Math.max(answeredMs, state.answeredMs[member] as number)
-  return hearReport(state, member, by, fails, env)
+  return applyFailureReport(state, member, by, fails, env)
 }
 
 function isLate({ cronMs }: RedisState, env: RedisEnv): boolean {
   const { roundMs, ticksPerRound } = env.params
-  return env.clockMs - cronMs > (2 * lookTicks(env) * roundMs) / ticksPerRound
+  return env.clockMs - cronMs > (2 * cronTicks(env) * roundMs) / ticksPerRound
 }
 
 function scheduleWake(state: RedisState, tick: number): void {

@@ -19,14 +19,19 @@
  * an operator rejoins it.
  */
 import { ABSENT, DEAD, LIVE } from '../core/belief.ts'
-import { silencePremise } from '../core/premise.ts'
-import { good } from '../core/problem.ts'
+import { checkTimeoutAssumption } from '../core/premise.ts'
+import { ok } from '../core/problem.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { BASELINE_PARAMETERS, type BaselineEnv } from './baseline.ts'
-import { type Beating, beat, resumeBeating, startBeating } from './parts/counters.ts'
-import { newestStamp } from './parts/future.ts'
+import {
+  type HeartbeatState,
+  incrementHeartbeat,
+  resumeHeartbeats,
+  startHeartbeats,
+} from './parts/counters.ts'
+import { maxAcceptedStamp } from './parts/future.ts'
 
-export interface RingState extends Beating {
+export interface RingState extends HeartbeatState {
   /** Whether to send a hello to everyone in the next round. */
   greets: boolean
   /** The predecessor, or the node itself if it believes that no one else is left. */
@@ -53,8 +58,8 @@ export const ringDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
     { name: 'back', shape: 'letter', letter: 'K' },
   ],
 
-  check: good,
-  premise: silencePremise,
+  check: ok,
+  premise: checkTimeoutAssumption,
   answers: () => true,
 }
 
@@ -63,7 +68,7 @@ export const ring: Protocol<RingState, typeof BASELINE_PARAMETERS> = {
 
   start(env) {
     const state: RingState = {
-      ...startBeating(env, env.generation()),
+      ...startHeartbeats(env, env.generation()),
       greets: true,
       watched: env.self,
     }
@@ -74,7 +79,7 @@ export const ring: Protocol<RingState, typeof BASELINE_PARAMETERS> = {
   },
 
   resume(memory, env) {
-    const state = resumeBeating(memory, env, env.generation())
+    const state = resumeHeartbeats(memory, env, env.generation())
     state.greets = true
     scheduleWake(state, env)
     return state
@@ -144,7 +149,7 @@ function declareGone(state: RingState, env: BaselineEnv): Outgoing[] {
 
 function beginRound(state: RingState, env: Env): Outgoing[] {
   const { self } = env
-  beat(state, env)
+  incrementHeartbeat(state, env)
   if (state.greets) {
     state.greets = false
     return toEveryone(state, HELLO, self, env)
@@ -161,7 +166,7 @@ function handle(state: RingState, { from, kind, body }: Message, env: BaselineEn
     if (list[env.nodes + member] !== MENTIONED) continue
     // A node that hears of its own death refutes it with a hello.
     if (member === env.self) state.greets ||= kind === GONE
-    else if ((list[member] as number) <= newestStamp(env.params, env))
+    else if ((list[member] as number) <= maxAcceptedStamp(env.params, env))
       believe(state, member, list[member] as number, kind === GONE ? DEAD : LIVE)
   }
   return []
@@ -183,7 +188,7 @@ function handleHeartbeat(
   env: BaselineEnv,
 ): Outgoing[] {
   const { stamps, beliefs } = state
-  if (!(count > (stamps[from] as number)) || count > newestStamp(env.params, env)) return []
+  if (!(count > (stamps[from] as number)) || count > maxAcceptedStamp(env.params, env)) return []
   const wasLive = beliefs[from] === LIVE
   believe(state, from, count, LIVE)
   if (from === state.watched) state.deadlineMs = env.monotonicMs + env.params.tFailMs

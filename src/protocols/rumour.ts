@@ -19,7 +19,7 @@ import { ABSENT, LIVE, type Members } from '../core/belief.ts'
 import { NEVER } from '../core/clock.ts'
 import type { SettingsOf } from '../core/cluster-parameters.ts'
 import { choice, number, onOrOff } from '../core/parameter.ts'
-import { good } from '../core/problem.ts'
+import { ok } from '../core/problem.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 
 export interface RumourState extends NodeState {
@@ -83,7 +83,7 @@ export const rumourDeclaration: Declaration<typeof PARAMETERS> = {
     { name: 'table3', params: { exchange: 'pull', feedback: true, interest: 'counter' } },
   ],
 
-  check: good,
+  check: ok,
   // A newly infected node starts sending in its next round, earlier than its `sendTick` had said.
   answers: () => true,
   kindsUnder: ({ exchange, feedback }) => [
@@ -179,14 +179,13 @@ function updateInterest(state: RumourState, { interest, k }: Settings, env: Env)
   state.useless = false
   if (phase !== INFECTIVE || !(useful || useless)) return
   state.misses = useful ? 0 : state.misses + 1
-  const losesInterest =
-    interest === 'counter' ? state.misses >= k : !useful && env.dice('coin').below(k) === 0
+  const losesInterest = interest === 'counter' ? state.misses >= k : !useful && env.rng('coin').below(k) === 0
   if (losesInterest) state.phase = LOST_INTEREST
 }
 
 function contact(state: RumourState, settings: Settings, env: Env): Outgoing[] {
   if (env.nodes < 2) return []
-  const drawn = env.dice('partner').below(env.nodes - 1)
+  const drawn = env.rng('partner').below(env.nodes - 1)
   const other = drawn < env.self ? drawn : drawn + 1
   if (settings.exchange === 'pull') return [{ to: other, kind: REQUEST, body: NOTHING, bytes: SHORT_BYTES }]
   return isSpreading(state, settings, env) ? [sendRumour(state, other, settings)] : []

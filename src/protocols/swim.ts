@@ -31,41 +31,40 @@
  */
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
 import { NEVER } from '../core/clock.ts'
-import { bad, good } from '../core/problem.ts'
+import { err, ok } from '../core/problem.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
-import { tickIn, ticksOf } from '../core/timer.ts'
-import { begin } from './swim/begin.ts'
+import { durationTicks, tickIn } from '../core/timer.ts'
+import { startMember } from './swim/begin.ts'
 import { at } from './swim/by-member.ts'
-import { answer, callAt, join, merge, pushPull } from './swim/exchange.ts'
+import { joinSeed, mergeRemoteState, pushPull, pushPullReply, pushPullRequest } from './swim/exchange.ts'
 import { forceLeave } from './swim/force-leave.ts'
-import { gossip, strikeFrom } from './swim/gossip.ts'
+import { gossip, nextTickerTick } from './swim/gossip.ts'
 import { pushPullScale, retransmitLimit } from './swim/limits.ts'
-import { membersOf } from './swim/namesakes.ts'
-import { hear } from './swim/news.ts'
-import { probePremise } from './swim/premise.ts'
+import { membersByNode } from './swim/namesakes.ts'
+import { applyUpdate } from './swim/news.ts'
+import { checkProbeTiming } from './swim/premise.ts'
 import { SWIM_PRESETS } from './swim/presets.ts'
-import { beginProbe, goOn, succeed } from './swim/probe.ts'
-import { recall } from './swim/recall.ts'
+import { advanceProbe, beginProbe, completeProbe } from './swim/probe.ts'
+import { restoreMembers } from './swim/recall.ts'
 import { reconnect } from './swim/reconnect.ts'
-import { help, passAck, sendNacks } from './swim/relay.ts'
-import { isThere } from './swim/roll.ts'
+import { forwardAck, handlePingReq, sendNacks } from './swim/relay.ts'
+import { isAliveOrSuspect } from './swim/roll.ts'
 import { SWIM_PARAMETERS, type SwimSettings } from './swim/settings.ts'
-import { freshState, nodeAt, type PlainState, type SwimState, sizeOf } from './swim/state.ts'
+import { initialSwimState, memberCount, nodeAt, type PlainState, type SwimState } from './swim/state.ts'
 import { dueAt, firstDeadline } from './swim/suspicion.ts'
-import { accusationOf, aliveOf } from './swim/update.ts'
-import { answerVote, closeVote, countVote } from './swim/vote.ts'
+import { accusationUpdate, aliveUpdate } from './swim/update.ts'
+import { answerConflictQuery, closeVote, countVote } from './swim/vote.ts'
 import {
   ACK,
   ANYWHERE,
-  andThen,
   byStream,
+  concatMessages,
   entriesIn,
   GOSSIP,
   garble,
-  laden,
-  letterTo,
+  messageTo,
   NACK,
-  NOTHING,
+  NO_MESSAGES,
   PING,
   PING_REQ,
   PUSH_PULL,
@@ -73,6 +72,7 @@ import {
   SWIM_MESSAGES,
   type SwimBody,
   VOTE,
+  withPiggyback,
 } from './swim/wire.ts'
 
 export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
@@ -90,11 +90,11 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
 
   check(params) {
     return params.probeTimeoutMs > params.roundMs
-      ? bad('out-of-order', { low: 'probeTimeoutMs', high: 'roundMs' })
-      : good(params)
+      ? err('out-of-order', { low: 'probeTimeoutMs', high: 'roundMs' })
+      : ok(params)
   },
 
-  premise: probePremise,
+  premise: checkProbeTiming,
 
   kindsUnder: ({ indirectChecks, awareness, dialect }) => {
     const asked = indirectChecks === 0 ? [] : awareness ? [PING_REQ, NACK] : [PING_REQ]
@@ -118,17 +118,17 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
       Object.assign(state, { wakeTick: NEVER, sendTick: NEVER })
       return []
     }
-    let outgoing = andThen(expire(state, settings, env), gossipIfDue(state, settings, env))
+    let outgoing = concatMessages(expire(state, settings, env), gossipIfDue(state, settings, env))
     const { probe } = state
-    if (probe !== null) outgoing = andThen(outgoing, goOn(state, probe, settings, env))
+    if (probe !== null) outgoing = concatMessages(outgoing, advanceProbe(state, probe, settings, env))
     if (env.tick >= state.roundTick) {
       state.isDue = true
       state.roundTick = env.nextRoundTick
-      outgoing = andThen(outgoing, join(state, settings, env))
+      outgoing = concatMessages(outgoing, joinSeed(state, settings, env))
     }
     if (state.isDue && state.probe === null) {
       state.isDue = false
-      outgoing = andThen(outgoing, beginProbe(state, settings, env))
+      outgoing = concatMessages(outgoing, beginProbe(state, settings, env))
     }
     scheduleWake(state, settings, env)
     state.wakeTick = Math.max(state.wakeTick, env.tick + 1)
@@ -143,10 +143,12 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
     if (state.quitTick !== undefined) return []
     if (address >= 0 && address !== at(state.addresses, env.self)) return []
     let outgoing = handleMessage(state, message, settings, env)
-    if (message.kind === PUSH_PULL || message.kind === PUSH_PULL_REPLY) merge(state, body, settings, env)
-    else for (const update of updates) hear(state, update, settings, env)
+    if (message.kind === PUSH_PULL || message.kind === PUSH_PULL_REPLY)
+      mergeRemoteState(state, body, settings, env)
+    else for (const update of updates) applyUpdate(state, update, settings, env)
     for (const update of updates)
-      if (update.word === 'whose') outgoing = andThen(outgoing, answerVote(state, update, settings, env))
+      if (update.word === 'whose')
+        outgoing = concatMessages(outgoing, answerConflictQuery(state, update, settings, env))
     scheduleWake(state, settings, env)
     return toOthers(outgoing, env)
   },
@@ -155,9 +157,9 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
     const settings = env.params
     const { self } = env
     state.isLeaving = true
-    hear(state, accusationOf('dead', self, at(state.incarnations, self), self), settings, env)
+    applyUpdate(state, accusationUpdate('dead', self, at(state.incarnations, self), self), settings, env)
     // The leave update is sent as often as any other, and then the process exits.
-    const limit = retransmitLimit(settings.retransmitMult, sizeOf(state), settings)
+    const limit = retransmitLimit(settings.retransmitMult, memberCount(state), settings)
     return toOthers(gossip(state, limit, settings, env), env)
   },
 
@@ -166,7 +168,7 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
     return []
   },
 
-  onJoin: (state, through, env) => [callAt(state, through, ANYWHERE, env.params, env)],
+  onJoin: (state, through, env) => [pushPullRequest(state, through, ANYWHERE, env.params, env)],
 
   garble: (body, subject, bit) => garble(body as SwimBody, subject, bit),
 
@@ -182,17 +184,17 @@ export function swimWith<State extends SwimState>(
 ) {
   return {
     ...rules,
-    start: (env: Env<SwimSettings>) => begin(stateFor(env), env),
+    start: (env: Env<SwimSettings>) => startMember(stateFor(env), env),
     resume(memory: SwimState, env: Env<SwimSettings>) {
-      const state = begin(stateFor(env), env)
-      recall(state, memory, env.params, env)
+      const state = startMember(stateFor(env), env)
+      restoreMembers(state, memory, env.params, env)
       return state
     },
     members,
   }
 }
 
-export const swim = swimWith<PlainState>(freshState, membersOf)
+export const swim = swimWith<PlainState>(initialSwimState, membersByNode)
 
 /** Handles the message itself. The reply is built before its piggybacked updates are applied. */
 function handleMessage(
@@ -206,32 +208,34 @@ function handleMessage(
   switch (kind) {
     case PING:
       // The ping was meant for an earlier process with another name.
-      if (body.target !== env.self) return NOTHING
+      if (body.target !== env.self) return NO_MESSAGES
       admitSender(state, from, body, settings, env)
       if (message.transport === 'stream')
-        return [byStream(letterTo(state, from, ACK, { ping: body.ping }, [], settings))]
-      return [laden(state, replyTo(message), ACK, { ping: body.ping }, settings)]
+        return [byStream(messageTo(state, from, ACK, { ping: body.ping }, [], settings))]
+      return [withPiggyback(state, replyTo(message), ACK, { ping: body.ping }, settings)]
     case PING_REQ:
-      return body.target === env.self ? NOTHING : help(state, replyTo(message), body, settings, env)
+      return body.target === env.self
+        ? NO_MESSAGES
+        : handlePingReq(state, replyTo(message), body, settings, env)
     case ACK: {
-      if (state.probe?.ping !== body.ping) return passAck(state, body.ping, settings, env)
+      if (state.probe?.ping !== body.ping) return forwardAck(state, body.ping, settings, env)
       if (message.transport === 'stream') {
         state.probe.isReached = true
-        return NOTHING
+        return NO_MESSAGES
       }
-      succeed(state, settings, env)
-      return NOTHING
+      completeProbe(state, settings, env)
+      return NO_MESSAGES
     }
     case NACK:
       if (state.probe?.ping === body.ping) state.probe.nacks++
-      return NOTHING
+      return NO_MESSAGES
     case VOTE:
       countVote(state, body.ping, body.target, env)
-      return NOTHING
+      return NO_MESSAGES
     case PUSH_PULL:
-      return [answer(state, from, settings, env)]
+      return [pushPullReply(state, from, settings, env)]
     default:
-      return NOTHING
+      return NO_MESSAGES
   }
 }
 
@@ -251,8 +255,8 @@ function replyTo({ from, body }: Message): number {
 /** In the paper's dialect, a ping from an unlisted member adds it. */
 function admitSender(state: SwimState, from: number, body: SwimBody, settings: SwimSettings, env: Env): void {
   if (settings.dialect !== 'paper') return
-  if (isThere(at(state.statuses, from))) return
-  hear(state, aliveOf(from, body.incarnation, body.sender, 0), settings, env)
+  if (isAliveOrSuspect(at(state.statuses, from))) return
+  applyUpdate(state, aliveUpdate(from, body.incarnation, body.sender, 0), settings, env)
 }
 
 /** Runs all expired timers except the probe's. */
@@ -260,18 +264,18 @@ function expire(state: SwimState, settings: SwimSettings, env: Env): readonly Ou
   const { tick, self } = env
   for (const member of dueAt(state.suspicions, tick)) {
     const incarnation = at(state.incarnations, member)
-    hear(state, accusationOf('dead', member, incarnation, self), settings, env)
+    applyUpdate(state, accusationUpdate('dead', member, incarnation, self), settings, env)
   }
-  const outgoing = andThen(sendNacks(state, settings, env), reconnect(state, settings, env))
+  const outgoing = concatMessages(sendNacks(state, settings, env), reconnect(state, settings, env))
   if (settings.pushPullMs === 0 || tick < state.pushPullTick) return outgoing
-  state.pushPullTick = tickIn(settings.pushPullMs * pushPullScale(sizeOf(state)), env)
-  return andThen(outgoing, pushPull(state, settings, env))
+  state.pushPullTick = tickIn(settings.pushPullMs * pushPullScale(memberCount(state)), env)
+  return concatMessages(outgoing, pushPull(state, settings, env))
 }
 
 function gossipIfDue(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { gossipIntervalMs, gossipNodes } = settings
-  if (gossipIntervalMs === 0 || env.tick < state.gossipTick) return NOTHING
-  state.gossipTick = strikeFrom(state.gossipTick, ticksOf(gossipIntervalMs, env), env.tick + 1)
+  if (gossipIntervalMs === 0 || env.tick < state.gossipTick) return NO_MESSAGES
+  state.gossipTick = nextTickerTick(state.gossipTick, durationTicks(gossipIntervalMs, env), env.tick + 1)
   return gossip(state, gossipNodes, settings, env)
 }
 
@@ -289,7 +293,11 @@ function scheduleWake(state: SwimState, settings: SwimSettings, env: Env): void 
   if (settings.pushPullMs > 0) first = Math.min(first, state.pushPullTick)
   if (settings.gossipIntervalMs > 0 && queue.updates.length > 0) {
     // The ticker was not advanced while the queue was empty.
-    state.gossipTick = strikeFrom(state.gossipTick, ticksOf(settings.gossipIntervalMs, env), env.tick)
+    state.gossipTick = nextTickerTick(
+      state.gossipTick,
+      durationTicks(settings.gossipIntervalMs, env),
+      env.tick,
+    )
     first = Math.min(first, state.gossipTick)
   }
   // A pending period starts its probe as soon as the previous one ends.

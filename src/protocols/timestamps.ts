@@ -21,11 +21,11 @@
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
 import type { SettingsOf } from '../core/cluster-parameters.ts'
 import { choice, number, onOrOff, valueIn } from '../core/parameter.ts'
-import { silencePremise } from '../core/premise.ts'
-import { bad, good } from '../core/problem.ts'
+import { checkTimeoutAssumption } from '../core/premise.ts'
+import { err, ok } from '../core/problem.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
-import { MAX_FUTURE, newestStamp } from './parts/future.ts'
-import { callable, pickOthers, pickPartners } from './parts/partners.ts'
+import { MAX_FUTURE, maxAcceptedStamp } from './parts/future.ts'
+import { gossipCandidates, pickAnyPartners, pickPartners } from './parts/partners.ts'
 
 export interface TimestampsState extends NodeState {
   /** The tick of the node's next round. */
@@ -90,11 +90,11 @@ export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
 
   check(params) {
     return params.tCleanupMs < params.tFailMs
-      ? bad('out-of-order', { low: 'tFailMs', high: 'tCleanupMs' })
-      : good(params)
+      ? err('out-of-order', { low: 'tFailMs', high: 'tCleanupMs' })
+      : ok(params)
   },
 
-  premise: silencePremise,
+  premise: checkTimeoutAssumption,
   kindsUnder: (params) => (params.exchange === 'push' ? [PUSH] : [REQUEST, REPLY]),
   answers: (params) => params.exchange !== 'push',
 
@@ -185,7 +185,7 @@ export function merge(
   const { tFailMs } = settings
   const { self, clockMs } = env
   const oldestMs = clockMs - tFailMs
-  const newestMs = newestStamp(settings, env)
+  const newestMs = maxAcceptedStamp(settings, env)
   for (let member = 0; member < stamps.length; member++) {
     const stampMs = list[member] as number
     if (stampMs > (stamps[member] as number) && stampMs >= oldestMs && stampMs <= newestMs) {
@@ -215,8 +215,8 @@ function callOthers(state: TimestampsState, settings: TimestampsSettings, env: E
 }
 
 function chooseCalled(state: TimestampsState, settings: TimestampsSettings, env: Env): readonly number[] {
-  if (state.live === env.nodes && settings.spread === 'gossip') return pickOthers(settings.fanout, env)
-  const candidates = callable(state.beliefs, env)
+  if (state.live === env.nodes && settings.spread === 'gossip') return pickAnyPartners(settings.fanout, env)
+  const candidates = gossipCandidates(state.beliefs, env)
   const everyone = settings.spread === 'broadcast' && candidates.length > 0
   return everyone ? candidates : pickPartners(candidates, settings.fanout, env)
 }

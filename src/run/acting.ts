@@ -2,17 +2,17 @@
  * Applies edits and undo to a run's schedule. Every edit changes the scenario, and the recording is
  * recomputed from the first tick that differs.
  */
-import { good, type Result } from '../core/problem.ts'
+import { ok, type Result } from '../core/problem.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
-import { type Branch, roomFor, rootBranch } from './branches.ts'
+import { type Branch, checkBranchLimit, rootBranch } from './branches.ts'
 import { firstDifference } from './divergence.ts'
 import { type ActionEdit, withEdits } from './edit.ts'
-import type { RunParts } from './parts.ts'
+import type { CommandContext } from './parts.ts'
 import { afterRevision, type Comparison, comparisonOf, readComparison } from './twin/comparison.ts'
-import { type ScheduleChange, withoutLast } from './undo.ts'
+import { popUndoStep, type ScheduleChange } from './undo.ts'
 
 /** The schedule operations. They must be called from the command queue. */
-export interface Acting {
+export interface ScheduleEditor {
   /** Applies the edits and returns the actions that they added. */
   perform(edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>>
   /** Sets the comparison run, or removes it with null. */
@@ -21,7 +21,14 @@ export interface Acting {
   undo(): Promise<void>
 }
 
-export function createActing({ registry, store, looks, recorder, switcher, reportError }: RunParts): Acting {
+export function createScheduleEditor({
+  registry,
+  store,
+  viewState,
+  recorder,
+  switcher,
+  reportError,
+}: CommandContext): ScheduleEditor {
   const { cursor } = recorder
   /**
    * Switches to another scenario. If the old one was already viewed past the change, it is kept as a branch.
@@ -46,7 +53,7 @@ export function createActing({ registry, store, looks, recorder, switcher, repor
 
   /** A fault on a node makes that node the focus member. */
   const focusOn = ({ node }: Action): void => {
-    if (typeof node === 'number') looks.set({ focus: node === looks.get().selected ? null : node })
+    if (typeof node === 'number') viewState.set({ focus: node === viewState.get().selected ? null : node })
   }
 
   const comparisonIn = (twin: object | null): Comparison | null =>
@@ -57,43 +64,45 @@ export function createActing({ registry, store, looks, recorder, switcher, repor
       const { scenario, branches } = store.get()
       const edited = withEdits(scenario, edits, cursor.nowTick, registry)
       if (!edited.ok) return reportError(edited)
-      const capacity = roomFor(branches)
+      const capacity = checkBranchLimit(branches)
       if (!capacity.ok) return reportError(capacity)
       const { added, scenario: after } = edited.value
       const change = changeOf(edits, added)
       if (change) {
         switcher.pushUndo(change)
-        const comparison = comparisonIn(looks.get().twin)
+        const comparison = comparisonIn(viewState.get().twin)
         if (comparison)
-          looks.set({ twin: afterRevision(comparison, { before: scenario, after, edits, added }, registry) })
+          viewState.set({
+            twin: afterRevision(comparison, { before: scenario, after, edits, added }, registry),
+          })
         await switchScenario(after, change)
         if (change.kind === 'act') focusOn(change.action)
       }
-      return good(added)
+      return ok(added)
     },
     compare(twin) {
       switcher.pushUndo(null)
-      looks.set({ twin })
+      viewState.set({ twin })
     },
     async undo() {
       const { history, branch, branches, scenario } = store.get()
       const step = history.at(-1)
       if (step === undefined) return
       const earlier = comparisonIn(step.twin)
-      looks.set({ twin: earlier && comparisonOf(earlier, comparisonIn(looks.get().twin) ?? earlier) })
+      viewState.set({ twin: earlier && comparisonOf(earlier, comparisonIn(viewState.get().twin) ?? earlier) })
       if (step.branch === branch && step.scenario === scenario) {
         store.set({ history: history.slice(0, -1) })
         return
       }
       if (step.branch !== branch || step.change === null) {
         await switcher.switchTo(step.branch)
-        store.set({ history: withoutLast(history, branch, branch) })
+        store.set({ history: popUndoStep(history, branch, branch) })
         return
       }
-      if (!reportError(roomFor(branches)).ok) return
+      if (!reportError(checkBranchLimit(branches)).ok) return
       const { kind, action } = step.change
       await switchScenario(step.scenario, { action, kind: kind === 'act' ? 'removal' : 'edit' })
-      store.set({ history: withoutLast(history, branch, store.get().branch) })
+      store.set({ history: popUndoStep(history, branch, store.get().branch) })
       await cursor.moveTo(step.cursorTick)
     },
   }

@@ -2,7 +2,7 @@
 import type { Result } from '../core/problem.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
 import { updateBranch } from './branches.ts'
-import type { RunParts } from './parts.ts'
+import type { CommandContext } from './parts.ts'
 
 export interface BranchCommands {
   /** Validates and opens an untrusted scenario. */
@@ -22,7 +22,7 @@ export interface BranchCommands {
 }
 
 /** Creates the commands. Loading and switching cancel any long seek in progress. */
-export function createBranchCommands(parts: RunParts): BranchCommands {
+export function createBranchCommands(parts: CommandContext): BranchCommands {
   const { registry, store, recorder, switcher, reportError } = parts
   const enqueue = <T>(work: () => Promise<T>): Promise<T> => {
     recorder.cursor.cancelSeek()

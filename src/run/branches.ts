@@ -2,7 +2,7 @@
  * Branches and the undo history. Acting in the past creates a branch and keeps the old one. A branch stores
  * only a scenario and a position, since the rest can be recomputed.
  */
-import { bad, good, type Result } from '../core/problem.ts'
+import { err, ok, type Result } from '../core/problem.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
 
 /** How an action created a branch: it was added, replaced another, or was removed. */
@@ -28,9 +28,9 @@ export interface Branch {
 export const MAXIMUM_BRANCHES = 1000
 
 /** Checks that `more` further branches fit. A file with more than the maximum could not be opened again. */
-export function roomFor(branches: readonly Branch[], more = 1): Result<number> {
+export function checkBranchLimit(branches: readonly Branch[], more = 1): Result<number> {
   const count = branches.length + more
-  return count > MAXIMUM_BRANCHES ? bad('too-many-branches', { maximum: MAXIMUM_BRANCHES }) : good(count)
+  return count > MAXIMUM_BRANCHES ? err('too-many-branches', { maximum: MAXIMUM_BRANCHES }) : ok(count)
 }
 
 /** Creates a branch without a parent. */
@@ -56,7 +56,7 @@ export function updateBranch(
 }
 
 /** Shifts all ids by `offset`, to append the tree to other branches. */
-export function renumbered(branches: readonly Branch[], offset: number): readonly Branch[] {
+export function renumberBranches(branches: readonly Branch[], offset: number): readonly Branch[] {
   return branches.map((branch) => ({
     ...branch,
     id: branch.id + offset,

@@ -1,5 +1,5 @@
 /** The page's cache of message contents and suspicion timers, fetched from the engine a round at a time. */
-import { HAND_COPY } from '../core/event.ts'
+import { MANUAL_COPY } from '../core/event.ts'
 import {
   type MessageEntry,
   type MessageVersion,
@@ -7,9 +7,9 @@ import {
   type TimerVersion,
   unpackEntries,
 } from '../core/inspection.ts'
-import { dropFirst } from '../trace/derived.ts'
+import { evictOldest } from '../trace/derived.ts'
 import { messageKey } from '../trace/message-name.ts'
-import type { Flight } from '../trace/questions/flight.ts'
+import type { InFlightMessage } from '../trace/questions/flight.ts'
 import type { Trace } from '../trace/trace.ts'
 
 /** Reads never wait: what is missing is requested, and `version` changes when it arrives. */
@@ -18,7 +18,7 @@ export interface Details {
   /** How many rounds the cache holds. A reader that needs more at once would fetch forever. */
   readonly capacity: number
   /** What a message carries at a position; null while that is being fetched. */
-  contentOf(flight: Flight, position: number): readonly MessageEntry[] | null
+  contentOf(flight: InFlightMessage, position: number): readonly MessageEntry[] | null
   /** An observer's latest suspicion timer for a member; null if it has none, or while that is being fetched. */
   timerOf(observer: number, member: number, position: number): TimerVersion | null
   /** Fetches a round that will be needed soon. */
@@ -63,7 +63,7 @@ export function createDetails(
         messages: groupBy(messages, ({ from, seq }) => messageKey(nodes, from, seq)),
         timers: groupBy(timers, ({ observer, member }) => observer * nodes + member),
       })
-      dropFirst(rounds, capacity)
+      evictOldest(rounds, capacity)
     })
     return null
   }
@@ -82,7 +82,7 @@ export function createDetails(
       unpacked.set(found, entries)
       return entries
     }
-    return seq >= HAND_COPY ? contentOf({ ...flight, seq: seq - HAND_COPY }, bornTick + 1) : []
+    return seq >= MANUAL_COPY ? contentOf({ ...flight, seq: seq - MANUAL_COPY }, bornTick + 1) : []
   }
 
   return {

@@ -1,10 +1,10 @@
 /** Finds the tick at which two scenarios diverge. What was computed before it is valid for both. */
 import { absentNodes } from '../core/absent.ts'
 import { NEVER } from '../core/clock.ts'
-import { type Fault, isSpan } from '../core/fault.ts'
+import { type Fault, hasDuration } from '../core/fault.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
-import { endOf } from '../core/span.ts'
-import { keyOf } from './same.ts'
+import { actionEndTick } from '../core/span.ts'
+import { recordKey } from './same.ts'
 
 /**
  * Returns the first tick at which two scenarios differ: null if they are equal, −1 if they share no
@@ -22,16 +22,16 @@ export function firstDifference(a: Scenario, b: Scenario, faults: readonly Fault
   for (let i = 0; i < shorter; i++) {
     const one = a.actions[i] as Action
     const other = b.actions[i] as Action
-    if (keyOf(one) === keyOf(other)) continue
+    if (recordKey(one) === recordKey(other)) continue
     // Faults that differ only in duration are equal until the earlier one ends.
     const fault = faults.find(({ kind }) => kind === one.kind)
     const lasts =
       fault &&
-      isSpan(fault) &&
+      hasDuration(fault) &&
       !fault.unfolds &&
-      keyOf({ ...one, forTicks: 0 }) === keyOf({ ...other, forTicks: 0 })
+      recordKey({ ...one, forTicks: 0 }) === recordKey({ ...other, forTicks: 0 })
     if (!lasts) return Math.min(first, one.at, other.at)
-    first = Math.min(first, endOf(one, fault), endOf(other, fault))
+    first = Math.min(first, actionEndTick(one, fault), actionEndTick(other, fault))
   }
   const next = a.actions[shorter] ?? b.actions[shorter]
   first = Math.min(first, next?.at ?? NEVER)

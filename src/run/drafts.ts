@@ -17,7 +17,7 @@ export function readDraft(origin: string): string | null {
 }
 
 /** Saves a draft, or deletes it with null. */
-export function keepDraft(origin: string, text: string | null): void {
+export function saveDraft(origin: string, text: string | null): void {
   const { [origin]: _, ...others } = readDrafts()
   const drafts = Object.entries(text === null ? others : { ...others, [origin]: text })
   const isForeign = ([began]: readonly [string, string]): boolean => began.includes('\n')
@@ -36,8 +36,8 @@ export function keepDraft(origin: string, text: string | null): void {
  */
 export function settleDraft(protocol: string, origin: string, text: string): void {
   if (origin === protocol) return
-  if (readDraft(protocol) === origin) keepDraft(protocol, text)
-  keepDraft(origin, null)
+  if (readDraft(protocol) === origin) saveDraft(protocol, text)
+  saveDraft(origin, null)
 }
 
 function readDrafts(): Drafts {

@@ -1,9 +1,9 @@
 /**
  * Adds, replaces and removes a scenario's scheduled actions. All edits are validated before any takes effect.
  */
-import { absentNodes, bringsNode } from '../core/absent.ts'
+import { absentNodes, canAddNode } from '../core/absent.ts'
 import type { Fault } from '../core/fault.ts'
-import { bad, good, type Result } from '../core/problem.ts'
+import { err, ok, type Result } from '../core/problem.ts'
 import {
   type Action,
   MAXIMUM_ACTIONS,
@@ -39,7 +39,7 @@ export function withEdits(
   let next: Scenario = { ...scenario, actions: kept }
   const added: Action[] = []
   for (const edit of edits) {
-    if (edit.old !== null && !scenario.actions.includes(edit.old)) return bad('no-such-action')
+    if (edit.old !== null && !scenario.actions.includes(edit.old)) return err('no-such-action')
     if (edit.old !== null && edit.next === null) continue
     const read = readAction(edit.next, { faults, nodes: next.nodes, now, maxNodes: maximumNodes })
     if (!read.ok) return read
@@ -48,10 +48,10 @@ export function withEdits(
     next = withAction(next, action)
   }
   if (next.actions.length > MAXIMUM_ACTIONS)
-    return bad('too-many-actions', { value: next.actions.length, maximum: MAXIMUM_ACTIONS })
-  const pruned = withoutUnborn(scenario, next, faults)
+    return err('too-many-actions', { value: next.actions.length, maximum: MAXIMUM_ACTIONS })
+  const pruned = pruneLateJoiners(scenario, next, faults)
   const error = checkLateJoiners(scenario, pruned, faults)
-  return error ?? good({ scenario: pruned, added })
+  return error ?? ok({ scenario: pruned, added })
 }
 
 /** A join by a node that was present from the start must not turn it into a late joiner. */
@@ -62,14 +62,14 @@ function keepInitialMember(action: Action, { nodes, actions }: Scenario, faults:
 }
 
 /** Removes trailing late joiners whose join was deleted, along with their actions. */
-export function withoutUnborn(before: Scenario, after: Scenario, faults: readonly Fault[]): Scenario {
+export function pruneLateJoiners(before: Scenario, after: Scenario, faults: readonly Fault[]): Scenario {
   const late = absentNodes(before.actions, faults)
   const joins = (node: number): boolean =>
     after.actions.some((action) => {
       const fault = faults.find(({ kind }) => kind === action.kind)
       if (fault?.question !== 'life') return false
       const change = fault.change(action)
-      return bringsNode(change) && change.node === node
+      return canAddNode(change) && change.node === node
     })
   let { nodes } = after
   while (late.has(nodes - 1) && !joins(nodes - 1)) nodes--
@@ -92,8 +92,8 @@ function checkLateJoiners(
   const lateBefore = absentNodes(before.actions, faults)
   const lateAfter = absentNodes(after.actions, faults)
   for (let node = 0; node < Math.min(before.nodes, after.nodes); node++) {
-    if (lateAfter.has(node) && !lateBefore.has(node)) return bad('already-there', { node })
-    if (lateBefore.has(node) && !lateAfter.has(node)) return bad('not-there-yet', { node })
+    if (lateAfter.has(node) && !lateBefore.has(node)) return err('already-there', { node })
+    if (lateBefore.has(node) && !lateAfter.has(node)) return err('not-there-yet', { node })
   }
   return null
 }

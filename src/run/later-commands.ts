@@ -3,6 +3,6 @@
  * events. They load as one chunk afterwards.
  */
 
-export { createActing } from './acting.ts'
+export { createScheduleEditor } from './acting.ts'
 export { writeExport } from './exports/write-export.ts'
 export { backToNews, goToNews, nextMessage } from './player/search.ts'

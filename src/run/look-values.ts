@@ -52,7 +52,7 @@ export function readView(raw: unknown): string | undefined {
 const MAX_HIDDEN_NAMES = 32
 
 /** Validates a list of hidden items and removes duplicates. */
-export function readSigns(raw: unknown): readonly string[] | undefined {
+export function readHiddenNames(raw: unknown): readonly string[] | undefined {
   if (!Array.isArray(raw) || raw.length > MAX_HIDDEN_NAMES) return undefined
   return [...new Set(raw.filter((name) => typeof name === 'string' && /^[a-z][a-z -]{0,39}$/.test(name)))]
 }

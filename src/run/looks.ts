@@ -11,10 +11,10 @@ import {
   readCaption,
   readClickerStep,
   readFollowed,
+  readHiddenNames,
   readLanguage,
   readNode,
   readPair,
-  readSigns,
   readSwitch,
   readTick,
   readTwin,
@@ -45,13 +45,13 @@ const TABLE = {
   /** The node whose member list is shown in place of the actual state, or null. */
   observer: field<number | null>({ initial: null, read: readNode, stays: false }),
   /** The legend items that are hidden. */
-  muted: field<readonly string[]>({ initial: [], read: readSigns, stays: true }),
+  muted: field<readonly string[]>({ initial: [], read: readHiddenNames, stays: true }),
   /** The stamp whose spread is being followed. */
   followed: field<Followed | null>({ initial: null, read: readFollowed, stays: false }),
   /** The presenter's caption. */
   caption: field<string | null>({ initial: null, read: readCaption, stays: false }),
   /** The names of the hidden parts of the page. */
-  hide: field<readonly string[]>({ initial: [], read: readSigns, stays: true }),
+  hide: field<readonly string[]>({ initial: [], read: readHiddenNames, stays: true }),
   /** Presentation mode: only the view, in large type. */
   present: field({ initial: false, read: readSwitch, stays: true }),
   /** The language that the link asks for; null leaves it to the reader. */
@@ -64,23 +64,23 @@ const TABLE = {
   twin: field<object | null>({ initial: null, read: readTwin, stays: true }),
   /** The highlighted line of the call at the cursor; null means the first that ran. */
   step: field<CallStep | null>({ initial: null, read: readCallStep, stays: false }),
-  /** The member whose entry is highlighted in every list, if that is not the selected node; see `focusOf`. */
+  /** The member whose entry is highlighted in every list, if that is not the selected node; see `focusMember`. */
   focus: field<number | null>({ initial: null, read: readNode, stays: false }),
 }
 
 type FieldName = keyof typeof TABLE
 
 /** Immutable plain data. */
-export type Looks = { readonly [Name in FieldName]: (typeof TABLE)[Name]['initial'] }
+export type ViewState = { readonly [Name in FieldName]: (typeof TABLE)[Name]['initial'] }
 
-const FIELDS: { readonly [Name in FieldName]: Field<Looks[Name]> } = TABLE
+const FIELDS: { readonly [Name in FieldName]: Field<ViewState[Name]> } = TABLE
 const NAMES = Object.keys(TABLE) as FieldName[]
 
-export interface LooksStore extends Watched<Looks> {
+export interface ViewStateStore extends Watched<ViewState> {
   /** Merges a change, and clears fields that conflict with it. */
-  set(change: Partial<Looks>): void
+  set(change: Partial<ViewState>): void
   /** Applies the view state of a link or file. Omitted fields return to their defaults. */
-  open(looks: Partial<Looks>): void
+  open(viewState: Partial<ViewState>): void
   /** Resets the fields that refer to nodes beyond `nodes`. */
   fit(nodes: number): void
   /** Resets the fields that belong to the run being closed. */
@@ -88,15 +88,15 @@ export interface LooksStore extends Watched<Looks> {
 }
 
 /** Creates the store. `page` overrides the defaults. */
-export function createLooks(page: Partial<Looks> = {}): LooksStore {
-  const first = normalize({ ...(collect((name) => FIELDS[name].initial) as Looks), ...page })
+export function createViewState(page: Partial<ViewState> = {}): ViewStateStore {
+  const first = normalize({ ...(collect((name) => FIELDS[name].initial) as ViewState), ...page })
   const store = createStore(first)
-  const set = (change: Partial<Looks>): void => store.set(normalize({ ...store.get(), ...change }))
+  const set = (change: Partial<ViewState>): void => store.set(normalize({ ...store.get(), ...change }))
   return {
     get: store.get,
     watch: store.watch,
     set: (change) => set({ ...refocus(store.get(), change), ...change }),
-    open: (looks) => set({ ...first, ...looks }),
+    open: (viewState) => set({ ...first, ...viewState }),
     fit(nodes) {
       const now = store.get()
       set(collect((name) => (FIELDS[name].read(now[name], nodes) === undefined ? first[name] : undefined)))
@@ -106,44 +106,46 @@ export function createLooks(page: Partial<Looks> = {}): LooksStore {
 }
 
 /** Reads the view state from untrusted input, omitting invalid fields. */
-export function readLooks(raw: object, nodes: number): Partial<Looks> {
+export function readViewState(raw: object, nodes: number): Partial<ViewState> {
   const given = raw as Partial<Record<FieldName, unknown>>
   return collect((name) => FIELDS[name].read(given[name], nodes))
 }
 
 /** Omits the fields that have their default value, for links. */
-export function leanLooks(looks: Partial<Looks>): Partial<Looks> {
+export function compactViewState(viewState: Partial<ViewState>): Partial<ViewState> {
   const isDefault = (name: FieldName): boolean =>
-    JSON.stringify(looks[name]) === JSON.stringify(FIELDS[name].initial)
-  return collect((name) => (isDefault(name) ? undefined : looks[name]))
+    JSON.stringify(viewState[name]) === JSON.stringify(FIELDS[name].initial)
+  return collect((name) => (isDefault(name) ? undefined : viewState[name]))
 }
 
 /** Selecting or following a node moves the focus to it, and it stays there when the node is deselected. */
-function refocus({ selected, focus }: Looks, change: Partial<Looks>): Partial<Looks> {
+function refocus({ selected, focus }: ViewState, change: Partial<ViewState>): Partial<ViewState> {
   if (change.followed) return { focus: change.followed.member === selected ? null : change.followed.member }
   if (change.selected === undefined || change.selected === selected) return {}
   return { focus: change.selected === null ? (focus ?? selected) : null }
 }
 
 /** Ensures that the two views differ and that the pair's observer is the selected node. */
-function normalize(looks: Looks): Looks {
-  const { view, beside, selected, pair } = looks
+function normalize(viewState: ViewState): ViewState {
+  const { view, beside, selected, pair } = viewState
   return {
-    ...looks,
+    ...viewState,
     beside: beside === view ? null : beside,
     pair: pair?.observer === selected ? pair : null,
   }
 }
 
 /** Builds an object from `read`'s result for each field, omitting undefined. */
-function collect(read: <Name extends FieldName>(name: Name) => Looks[Name] | undefined): Partial<Looks> {
-  const looks: { -readonly [Name in FieldName]?: Looks[Name] } = {}
+function collect(
+  read: <Name extends FieldName>(name: Name) => ViewState[Name] | undefined,
+): Partial<ViewState> {
+  const viewState: { -readonly [Name in FieldName]?: ViewState[Name] } = {}
   const put = <Name extends FieldName>(name: Name): void => {
     const value = read(name)
-    if (value !== undefined) looks[name] = value
+    if (value !== undefined) viewState[name] = value
   }
   for (const name of NAMES) put(name)
-  return looks
+  return viewState
 }
 
 function field<T>(definition: Field<T>): Field<T> {

@@ -1,6 +1,6 @@
 /** Runs variants of a scenario, with other seeds or settings, in the background. */
-import { declarationIn } from '../core/own-protocol.ts'
-import { planOf } from '../core/plan.ts'
+import { scenarioDeclaration } from '../core/own-protocol.ts'
+import { scheduleOf } from '../core/plan.ts'
 import type { Registry, Scenario } from '../core/scenario.ts'
 import { startTrials } from '../fleet/trials.ts'
 import { createTrace, type Trace } from '../trace/trace.ts'
@@ -39,8 +39,8 @@ export function runOthers(
       const trace = createTrace({
         nodes: scenario.nodes,
         ticksPerRound: scenario.params.ticksPerRound,
-        notes: declarationIn(scenario, registry).notes?.length,
-        absent: planOf(scenario, registry.faults).absent,
+        notes: scenarioDeclaration(scenario, registry).notes?.length,
+        absent: scheduleOf(scenario, registry.faults).absent,
       })
       for (const chunk of chunks) trace.append(chunk)
       onRun({ scenario, trace })

@@ -13,7 +13,7 @@ export function readOwnCode(): Code | null {
 }
 
 /** Saves the user's protocol: its script and declaration. */
-export function keepOwnCode(code: Code): void {
+export function saveOwnCode(code: Code): void {
   try {
     localStorage.setItem(PROTOCOL_KEY, JSON.stringify(code))
   } catch {

@@ -1,17 +1,17 @@
 /** Manages the current recording: starts a new one, or rewrites it from where the scenario changed. */
 import { type Registry, type Scenario, withAction } from '../core/scenario.ts'
 import type { Crash } from '../fleet/fleet.ts'
-import type { LooksStore } from './looks.ts'
+import type { ViewStateStore } from './looks.ts'
 import { type Cursor, createCursor } from './player/cursor.ts'
-import { createRecording, type Recording, type StartFleet } from './recording.ts'
+import { createRecording, type Recording, type StartEngine } from './recording.ts'
 import type { RunState } from './state.ts'
 import type { Store } from './store.ts'
 
 export interface RecorderOptions {
   readonly store: Store<RunState>
-  readonly looks: LooksStore
+  readonly viewState: ViewStateStore
   readonly registry: Registry
-  readonly startFleet: StartFleet
+  readonly startEngine: StartEngine
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes: number | undefined
 }
@@ -25,7 +25,7 @@ export interface Recorder {
 }
 
 /** Starts recording the store's scenario. */
-export function createRecorder({ store, looks, ...options }: RecorderOptions): Recorder {
+export function createRecorder({ store, viewState, ...options }: RecorderOptions): Recorder {
   const recordCrash = (crash: Crash): void => {
     let { scenario, crashes } = store.get()
     if (!crash.recurs)
@@ -62,7 +62,7 @@ export function createRecorder({ store, looks, ...options }: RecorderOptions): R
     const larger = start(scenario, early)
     await larger.settle(Math.max(1, round))
     cursor.recording.dispose()
-    looks.fit(scenario.nodes)
+    viewState.fit(scenario.nodes)
     cursor.continueIn(larger, seenTick)
     store.set({ scenario, problem: null })
     early.forEach(recordCrash)

@@ -2,11 +2,11 @@
  * A recording connects a trace to the engine that writes it. It settles rounds on demand, replays evicted
  * ones, and rewrites the trace when the scenario changes.
  */
-import { declarationIn } from '../core/own-protocol.ts'
-import { planOf } from '../core/plan.ts'
+import { scenarioDeclaration } from '../core/own-protocol.ts'
+import { scheduleOf } from '../core/plan.ts'
 import type { Registry, Scenario } from '../core/scenario.ts'
-import type { Fleet, FleetListener } from '../fleet/fleet.ts'
-import type { News } from '../trace/questions/news.ts'
+import type { Engine, EngineListener } from '../fleet/fleet.ts'
+import type { ClusterEvent } from '../trace/questions/news.ts'
 import { createTrace, type RoundSpan, type Trace, type TraceChunk } from '../trace/trace.ts'
 import { createDetails, type Details } from './details.ts'
 
@@ -15,7 +15,7 @@ export interface Recording {
   /** Message contents and timers. */
   readonly details: Details
   /** The events so far. */
-  readonly events: readonly News[]
+  readonly events: readonly ClusterEvent[]
   /**
    * Settles the rounds before `round` in batches, notifying after each. Stops early if `wanted` returns
    * false.
@@ -33,7 +33,7 @@ export interface Recording {
   dispose(): void
 }
 
-export type StartFleet = (scenario: Scenario, listener: FleetListener) => Fleet
+export type StartEngine = (scenario: Scenario, listener: EngineListener) => Engine
 
 /** Rounds per request, so that a long seek shows progress and can be cancelled. */
 const BATCH_ROUNDS = 32
@@ -41,8 +41,8 @@ const BATCH_ROUNDS = 32
 export interface RecordingOptions {
   readonly scenario: Scenario
   readonly registry: Registry
-  readonly startFleet: StartFleet
-  readonly listener: FleetListener
+  readonly startEngine: StartEngine
+  readonly listener: EngineListener
   /** Called whenever the trace has changed. */
   onChange(): void
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
@@ -52,8 +52,8 @@ export interface RecordingOptions {
 /** Starts an engine with an empty trace. */
 export function createRecording(options: RecordingOptions): Recording {
   const { scenario, registry, listener, onChange } = options
-  const protocol = declarationIn(scenario, registry)
-  let plan = planOf(scenario, registry.faults)
+  const protocol = scenarioDeclaration(scenario, registry)
+  let plan = scheduleOf(scenario, registry.faults)
   const trace = createTrace({
     nodes: scenario.nodes,
     ticksPerRound: scenario.params.ticksPerRound,
@@ -62,10 +62,10 @@ export function createRecording(options: RecordingOptions): Recording {
     budgetBytes: options.budgetBytes,
   })
   /** Read the events from the first round on, before a small budget can evict any. */
-  let readEvents: () => readonly News[] = () => []
+  let readEvents: () => readonly ClusterEvent[] = () => []
   const eventsLoaded = import('../trace/questions/run-news.ts').then(
-    ({ createRunNews }) => {
-      const read = createRunNews(trace, protocol)
+    ({ createRunEventReader }) => {
+      const read = createRunEventReader(trace, protocol)
       readEvents = () => read(plan)
       readEvents()
     },
@@ -73,7 +73,7 @@ export function createRecording(options: RecordingOptions): Recording {
     () => undefined,
   )
   let disposed = false
-  const fleet = options.startFleet(scenario, {
+  const engine = options.startEngine(scenario, {
     crashed(crash) {
       details.cut(Math.floor(crash.tick / trace.ticksPerRound))
       listener.crashed(crash)
@@ -91,7 +91,7 @@ export function createRecording(options: RecordingOptions): Recording {
   }
   const settle = async (round: number, wanted: () => boolean = () => true, calmly = false): Promise<void> => {
     while (!disposed && trace.rounds < round && wanted()) {
-      const chunks = await fleet.advance(Math.min(round, trace.rounds + BATCH_ROUNDS), calmly)
+      const chunks = await engine.advance(Math.min(round, trace.rounds + BATCH_ROUNDS), calmly)
       await eventsLoaded
       if (disposed) return
       append(chunks)
@@ -102,7 +102,7 @@ export function createRecording(options: RecordingOptions): Recording {
   const replay = async (span: RoundSpan, wanted: () => boolean = () => true): Promise<boolean> => {
     let same = true
     for (let missing = trace.missing(span); missing !== null && same; missing = trace.missing(span)) {
-      const chunks = await fleet.recall(missing.from, Math.min(missing.to, missing.from + BATCH_ROUNDS))
+      const chunks = await engine.recall(missing.from, Math.min(missing.to, missing.from + BATCH_ROUNDS))
       if (disposed || !wanted()) return same
       same = trace.recall(chunks, span)
       onChange()
@@ -110,7 +110,7 @@ export function createRecording(options: RecordingOptions): Recording {
     return same
   }
 
-  const details = createDetails(trace, (round) => fleet.inspect(round))
+  const details = createDetails(trace, (round) => engine.inspect(round))
 
   return {
     trace,
@@ -124,12 +124,12 @@ export function createRecording(options: RecordingOptions): Recording {
     ensureInMemory: (round, wanted, last = round) =>
       replay({ from: round - 1 - plan.flightRounds, to: last + 1 }, wanted),
     async fork(next, tick, round) {
-      plan = planOf(next, registry.faults)
-      const from = await fleet.fork(next, tick)
+      plan = scheduleOf(next, registry.faults)
+      const from = await engine.fork(next, tick)
       if (disposed) return
       await replay({ from, to: from })
       // Recompute the shown rounds before cutting the trace, so that there is always something to draw.
-      const chunks = await fleet.advance(Math.max(round, from))
+      const chunks = await engine.advance(Math.max(round, from))
       if (disposed) return
       trace.cut(from)
       details.cut(from)
@@ -137,7 +137,7 @@ export function createRecording(options: RecordingOptions): Recording {
     },
     dispose() {
       disposed = true
-      fleet.dispose()
+      engine.dispose()
     },
   }
 }

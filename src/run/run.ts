@@ -2,16 +2,16 @@
  * The session: one run as the page sees it. It owns the scenario, the cursor and the view state, and every
  * user action goes through it.
  */
-import type { Plan } from '../core/plan.ts'
+import type { FaultSchedule } from '../core/plan.ts'
 import type { Result } from '../core/problem.ts'
 import type { Declaration } from '../core/protocol.ts'
 import type { Registry } from '../core/scenario.ts'
 import type { Frame } from '../trace/frame.ts'
-import type { News } from '../trace/questions/news.ts'
+import type { ClusterEvent } from '../trace/questions/news.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { BranchCommands } from './branch-commands.ts'
 import type { Details } from './details.ts'
-import type { LooksStore } from './looks.ts'
+import type { ViewStateStore } from './looks.ts'
 import type { Player } from './player/player.ts'
 import type { ScheduleCommands } from './schedule-commands.ts'
 import type { ShareCommands } from './share/share-commands.ts'
@@ -27,7 +27,7 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   /** Moves the cursor. */
   readonly player: Player
   /** The selection, the current view and other display state. */
-  readonly looks: LooksStore
+  readonly viewState: ViewStateStore
   /** The nodes' protocol. A load may replace it. */
   readonly protocol: Declaration
   /** A load replaces the trace. */
@@ -35,13 +35,13 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   /** Message contents and timers. A load replaces them. */
   readonly details: Details
   /** The events of all settled rounds, which may extend past the cursor. */
-  readonly events: readonly News[]
+  readonly events: readonly ClusterEvent[]
   /** The frame at the drawn position. It is mutated in place, so do not retain it. */
   readonly frame: Frame
   /** The drawn position, which may be fractional. */
   readonly shownTick: number
   /** The scenario's schedule. A new object whenever the scenario changes. */
-  readonly plan: Plan
+  readonly plan: FaultSchedule
   /** Shows the result's error, if any, and returns the result. */
   reportError<T>(result: Result<T>): Result<T>
   /** Clears the error being shown. */

@@ -1,9 +1,9 @@
 /** The commands that change the schedule. Each is queued and forms one undo step. */
-import { good, type Result } from '../core/problem.ts'
+import { ok, type Result } from '../core/problem.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
-import type { Acting } from './acting.ts'
+import type { ScheduleEditor } from './acting.ts'
 import type { ActionEdit } from './edit.ts'
-import type { RunParts } from './parts.ts'
+import type { CommandContext } from './parts.ts'
 
 export interface ScheduleCommands {
   /** Schedules an action, at the current tick unless it has its own. */
@@ -28,17 +28,18 @@ export interface ScheduleCommands {
 /** Stands in for an index that matches no action. */
 export const NO_ACTION: Action = { at: -1, kind: '' }
 
-export function createScheduleCommands(parts: RunParts): ScheduleCommands {
+export function createScheduleCommands(parts: CommandContext): ScheduleCommands {
   const { store, recorder, enqueue } = parts
   const { cursor } = recorder
-  const loadEditor = async (): Promise<Acting> => (await import('./later-commands.ts')).createActing(parts)
+  const loadEditor = async (): Promise<ScheduleEditor> =>
+    (await import('./later-commands.ts')).createScheduleEditor(parts)
   const act = async (raw: unknown): Promise<Result<Action>> => {
     const done = await (await loadEditor()).perform([{ old: null, next: raw }])
-    return done.ok ? good(done.value[0] as Action) : done
+    return done.ok ? ok(done.value[0] as Action) : done
   }
   const revise = async (edits: readonly ActionEdit[]): Promise<Result<Scenario>> => {
     const done = await (await loadEditor()).perform(edits)
-    return done.ok ? good(store.get().scenario) : done
+    return done.ok ? ok(store.get().scenario) : done
   }
   return {
     act: (raw) => enqueue(() => act(raw)),

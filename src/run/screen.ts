@@ -1,23 +1,30 @@
 /** Switches which branch is on the page. A branch that is left remembers its position. */
 import { NEVER } from '../core/clock.ts'
 import type { Fault } from '../core/fault.ts'
-import { good, type Result } from '../core/problem.ts'
+import { ok, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { type Branch, isUntouched, renumbered, roomFor, rootBranch, updateBranch } from './branches.ts'
-import type { LooksStore } from './looks.ts'
+import {
+  type Branch,
+  checkBranchLimit,
+  isUntouched,
+  renumberBranches,
+  rootBranch,
+  updateBranch,
+} from './branches.ts'
+import type { ViewStateStore } from './looks.ts'
 import type { Recorder } from './recorder.ts'
 import type { RunState } from './state.ts'
 import type { Store } from './store.ts'
-import { type ScheduleChange, withStep } from './undo.ts'
+import { pushUndoStep, type ScheduleChange } from './undo.ts'
 
-export interface ScreenOptions {
+export interface BranchSwitcherOptions {
   readonly store: Store<RunState>
-  readonly looks: LooksStore
+  readonly viewState: ViewStateStore
   readonly recorder: Recorder
   readonly faults: readonly Fault[]
 }
 
-export interface Screen {
+export interface BranchSwitcher {
   /** Returns the branches, with the current one brought up to date. */
   savedBranches(): readonly Branch[]
   /** Pushes an undo step before a change. Pass null before switching branches. */
@@ -33,7 +40,12 @@ export interface Screen {
   openBranches(saved: readonly Branch[], shown: number, instead?: boolean): Result<Branch>
 }
 
-export function createScreen({ store, looks, recorder, faults }: ScreenOptions): Screen {
+export function createBranchSwitcher({
+  store,
+  viewState,
+  recorder,
+  faults,
+}: BranchSwitcherOptions): BranchSwitcher {
   const { cursor } = recorder
 
   /** Shows a branch from its start. */
@@ -42,7 +54,7 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     branches: readonly Branch[],
     previous: number | null,
   ): void => {
-    looks.leave()
+    viewState.leave()
     const opened = { branches, branch: id, previous, scenario }
     store.set({ ...opened, status: 'starting', crashes: [], problem: null })
     recorder.begin(scenario, seenTick)
@@ -58,8 +70,8 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     return store.get().history.length === 0 && isUntouched(branches) ? [] : branches
   }
   const pushUndo = (change: ScheduleChange | null): void => {
-    const now = { ...store.get(), ...cursor.store.get(), ...looks.get() }
-    store.set({ history: withStep(now, change) })
+    const now = { ...store.get(), ...cursor.store.get(), ...viewState.get() }
+    store.set({ history: pushUndoStep(now, change) })
   }
   /** Opens a branch alongside the kept ones and records which one it replaced. */
   const openBeside = (kept: readonly Branch[], branch: Branch, branches: readonly Branch[]): void => {
@@ -88,21 +100,21 @@ export function createScreen({ store, looks, recorder, faults }: ScreenOptions):
     },
     async openScenario(scenario) {
       const kept = keptBranches()
-      const capacity = roomFor(kept)
+      const capacity = checkBranchLimit(kept)
       if (!capacity.ok) return capacity
       const branch = rootBranch(kept.length, scenario)
       openBeside(kept, branch, [...kept, branch])
       await cursor.recording.settle(1)
-      return good(scenario)
+      return ok(scenario)
     },
     openBranches(saved, shown, instead = false) {
       const kept = instead && store.get().history.length === 0 ? [] : keptBranches()
-      const capacity = roomFor(kept, saved.length)
+      const capacity = checkBranchLimit(kept, saved.length)
       if (!capacity.ok) return capacity
-      const branches = [...kept, ...renumbered(saved, kept.length)]
+      const branches = [...kept, ...renumberBranches(saved, kept.length)]
       const branch = branches[kept.length + shown] as Branch
       openBeside(kept, branch, branches)
-      return good(branch)
+      return ok(branch)
     },
   }
 }

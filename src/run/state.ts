@@ -1,5 +1,5 @@
 /** The session's state: the current scenario, the branches and the undo history. */
-import type { Problem } from '../core/problem.ts'
+import type { InputError } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Crash } from '../fleet/fleet.ts'
 import { type Branch, rootBranch } from './branches.ts'
@@ -19,10 +19,10 @@ export interface RunState {
   readonly history: readonly UndoStep[]
   readonly crashes: readonly Crash[]
   /** The last error, until a command succeeds. */
-  readonly problem: Problem | null
+  readonly problem: InputError | null
 }
 
-export function openingState(scenario: Scenario): RunState {
+export function initialRunState(scenario: Scenario): RunState {
   return {
     status: 'starting',
     scenario,

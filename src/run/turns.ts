@@ -1,10 +1,10 @@
 /** The queue that serialises all changes to a session, and the context that its commands share. */
 
 /** Queues a command. Each command can check whether it is still the latest. */
-export type InTurn = <T>(work: (isLast: () => boolean) => Promise<T>) => Promise<T>
+export type Enqueue = <T>(work: (isLast: () => boolean) => Promise<T>) => Promise<T>
 
 /** Creates a queue. A command that fails does not block the next. */
-export function createTurns(): InTurn {
+export function createCommandQueue(): Enqueue {
   let last: Promise<unknown> = Promise.resolve()
   let count = 0
   return (work) => {

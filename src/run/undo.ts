@@ -22,7 +22,7 @@ export interface ScheduleChange {
 const MAX_UNDO_STEPS = 200
 
 /** Returns the history with a step appended that leads back to the current state. */
-export function withStep(
+export function pushUndoStep(
   run: Omit<UndoStep, 'change'> & { readonly history: readonly UndoStep[] },
   change: ScheduleChange | null,
 ): readonly UndoStep[] {
@@ -31,6 +31,6 @@ export function withStep(
 }
 
 /** Returns the history without its last step, with references to `branch` redirected to `now`. */
-export function withoutLast(history: readonly UndoStep[], branch: number, now: number): readonly UndoStep[] {
+export function popUndoStep(history: readonly UndoStep[], branch: number, now: number): readonly UndoStep[] {
   return history.slice(0, -1).map((step) => (step.branch === branch ? { ...step, branch: now } : step))
 }

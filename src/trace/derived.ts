@@ -38,13 +38,13 @@ export function perKey<Values extends readonly number[], Kept extends Derived>(
     if (cached) return cached
     const created = make(trace, ...values)
     kept.set(key, created)
-    dropFirst(kept, capacity, (first) => first.close())
+    evictOldest(kept, capacity, (first) => first.close())
     return created
   }
 }
 
 /** Evicts a map's oldest entries until it fits `capacity`. */
-export function dropFirst<Key, Kept>(
+export function evictOldest<Key, Kept>(
   kept: Map<Key, Kept>,
   capacity: number,
   onEvict: (first: Kept) => void = () => {},

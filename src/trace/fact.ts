@@ -2,16 +2,16 @@ import { type Derived, frameAt } from './derived.ts'
 import type { Frame } from './frame.ts'
 import type { Trace } from './trace.ts'
 
-export interface Fact<Value> extends Derived {
+export interface FrameValue<Value> extends Derived {
   /** Null if the position is not in memory and the value is not cached. */
   value(): Value | null
 }
 
-export function createFact<Value>(
+export function createFrameValue<Value>(
   trace: Trace,
   position: number,
   read: (frame: Frame) => Value,
-): Fact<Value> {
+): FrameValue<Value> {
   const { ticksPerRound } = trace
   const round = Math.floor(position / ticksPerRound)
   let known: { readonly value: Value } | null = null

@@ -7,7 +7,7 @@ import type { Derived } from './derived.ts'
 import type { Trace } from './trace.ts'
 
 /** A fold's initial state. */
-export interface Begun<State> {
+export interface FoldStart<State> {
   /** The first round to read into it. */
   readonly round: number
   readonly state: State
@@ -20,7 +20,7 @@ export interface FoldRules<State> {
    * Creates a state at any round from `first` to `last`, all of whose frames are available. Returns null if
    * the fold cannot start that late.
    */
-  start(first: number, last: number): Begun<State> | null
+  start(first: number, last: number): FoldStart<State> | null
   /** Folds a round's events into the state. */
   round(state: State, words: Uint32Array, round: number): void
   /** Undoes the rounds from `round` on. The frame at that round's start is available. */
@@ -43,13 +43,13 @@ const MARGIN_ROUNDS = 64
 
 /** Creates a fold. It starts at the earliest round that is in memory when it is first queried. */
 export function createFold<State>(trace: Trace, rules: FoldRules<State>): Fold<State> {
-  let current: Begun<State> | null = null
+  let current: FoldStart<State> | null = null
   /** The next round to read. */
   let read = 0
   /** Whether rounds before the start have been replayed since. */
   let hasEarlierRounds = false
 
-  const readTo = ({ state }: Begun<State>, until: number): void => {
+  const readTo = ({ state }: FoldStart<State>, until: number): void => {
     for (; read < until && trace.holds(read); read++) rules.round(state, trace.wordsOf(read), read)
   }
   const close = trace.listen({
@@ -76,7 +76,7 @@ export function createFold<State>(trace: Trace, rules: FoldRules<State>): Fold<S
     if (hasEarlierRounds && trace.heldFrom(until) < current.round) return false
     return read >= until || trace.heldTo(read) >= until
   }
-  const begin = (until: number): Begun<State> | null => {
+  const begin = (until: number): FoldStart<State> | null => {
     const first = trace.heldFrom(until)
     const next = trace.missing({ from: first, to: until }) === null ? rules.start(first, until) : null
     if (next === null) return null

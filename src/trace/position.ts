@@ -15,7 +15,7 @@ const EPSILON = 1e-6
  * Returns a listener that reports the start of each step; this defines what a step is. `node` is the actor,
  * or a lost message's receiver.
  */
-export function hearSteps(
+export function stepListener(
   begin: (kind: StepKind, tick: number, node: number, at: number) => void,
 ): EventListener {
   const pause = (tick: number, node: number, at: number): void => begin('pause', tick, node, at)
@@ -74,7 +74,7 @@ export function arrivalsIn(words: Uint32Array): Arrival[] {
     steps = []
   }
   readEvents(words, {
-    ...hearSteps(() => steps.push(null)),
+    ...stepListener(() => steps.push(null)),
     deliver: (_tick, from, seq, to) => steps.push({ from, seq, to, isLost: false }),
     drop: (_tick, from, seq, to) => steps.push({ from, seq, to, isLost: true }),
     tick(next) {
@@ -112,7 +112,7 @@ function stepStarts(words: Uint32Array, tick: number, start: number): number[] {
   readEvents(
     words,
     {
-      ...hearSteps((_kind, _tick, _node, at) => starts.push(at)),
+      ...stepListener((_kind, _tick, _node, at) => starts.push(at)),
       tick(now, at) {
         if (now === tick) return true
         end = at

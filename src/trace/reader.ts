@@ -5,16 +5,16 @@ import {
   DELIVER,
   DOWN,
   DROP,
-  detailOf,
   EVENT_WORDS,
+  eventDetail,
+  eventKind,
+  eventNode,
   FROZE,
   fromWords,
   GARBLED,
   JUDGE,
-  kindOf,
   LEARN,
   NOTE,
-  nodeOf,
   PAUSE,
   SEND,
   TICK,
@@ -92,7 +92,7 @@ export function readEvents(words: Uint32Array, listener: EventListener, span?: W
   let seq = -1
   for (let at = span?.start ?? 0; at < end; ) {
     const head = words[at] as number
-    const kind = kindOf(head)
+    const kind = eventKind(head)
     switch (kind) {
       case TICK: {
         const now = words[at + 1] as number
@@ -101,27 +101,27 @@ export function readEvents(words: Uint32Array, listener: EventListener, span?: W
         break
       }
       case DOWN:
-        down?.(tick, nodeOf(head), detailOf(head), at)
+        down?.(tick, eventNode(head), eventDetail(head), at)
         break
       case DROP:
-        drop?.(tick, words[at + 1] as number, words[at + 2] as number, nodeOf(head), detailOf(head), at)
+        drop?.(tick, words[at + 1] as number, words[at + 2] as number, eventNode(head), eventDetail(head), at)
         break
       case UP:
       case WAKE:
-        actor = nodeOf(head)
+        actor = eventNode(head)
         from = -1
         seq = -1
         if (kind === UP) up?.(tick, actor, at)
         else wake?.(tick, actor, at)
         break
       case DELIVER:
-        actor = nodeOf(head)
+        actor = eventNode(head)
         from = words[at + 1] as number
         seq = words[at + 2] as number
         deliver?.(tick, from, seq, actor, at)
         break
       case LEARN: {
-        const subject = nodeOf(head)
+        const subject = eventNode(head)
         if (about >= 0 && about !== subject) break
         learn?.(
           tick,
@@ -135,20 +135,20 @@ export function readEvents(words: Uint32Array, listener: EventListener, span?: W
         break
       }
       case JUDGE: {
-        const subject = nodeOf(head)
+        const subject = eventNode(head)
         if (about >= 0 && about !== subject) break
-        judge?.(tick, actor, subject, detailOf(head) & 15, detailOf(head) >>> 4, at)
+        judge?.(tick, actor, subject, eventDetail(head) & 15, eventDetail(head) >>> 4, at)
         break
       }
       case NOTE: {
-        const subject = nodeOf(head)
+        const subject = eventNode(head)
         if (about >= 0 && about !== subject) break
-        note?.(tick, actor, subject, detailOf(head), (words[at + 1] as number) | 0, at)
+        note?.(tick, actor, subject, eventDetail(head), (words[at + 1] as number) | 0, at)
         break
       }
       case PAUSE:
-        if (detailOf(head) === FROZE) froze?.(tick, nodeOf(head), at)
-        else goesOn?.(tick, nodeOf(head), at)
+        if (eventDetail(head) === FROZE) froze?.(tick, eventNode(head), at)
+        else goesOn?.(tick, eventNode(head), at)
         break
       case TOUCH: {
         const [sender, number, dueTick] = [
@@ -156,9 +156,9 @@ export function readEvents(words: Uint32Array, listener: EventListener, span?: W
           words[at + 2] as number,
           words[at + 3] as number,
         ]
-        if (detailOf(head) === GARBLED) garbled?.(tick, sender, number, nodeOf(head), at)
-        else if (detailOf(head) === COPIED) copied?.(tick, sender, number, nodeOf(head), dueTick, at)
-        else moved?.(tick, sender, number, nodeOf(head), dueTick, at)
+        if (eventDetail(head) === GARBLED) garbled?.(tick, sender, number, eventNode(head), at)
+        else if (eventDetail(head) === COPIED) copied?.(tick, sender, number, eventNode(head), dueTick, at)
+        else moved?.(tick, sender, number, eventNode(head), dueTick, at)
         break
       }
       case SEND:
@@ -166,11 +166,11 @@ export function readEvents(words: Uint32Array, listener: EventListener, span?: W
           tick,
           actor,
           words[at + 1] as number,
-          nodeOf(head),
+          eventNode(head),
           words[at + 2] as number,
-          detailOf(head) % BY_STREAM,
+          eventDetail(head) % BY_STREAM,
           words[at + 3] as number,
-          detailOf(head) >= BY_STREAM,
+          eventDetail(head) >= BY_STREAM,
           at,
         )
     }

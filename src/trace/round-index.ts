@@ -1,4 +1,4 @@
-import { type Derived, dropFirst } from './derived.ts'
+import { type Derived, evictOldest } from './derived.ts'
 import type { Trace } from './trace.ts'
 
 export interface RoundIndex<Entry> extends Derived {
@@ -30,7 +30,7 @@ export function createRoundIndex<Entry>(
     if (known !== undefined) return known
     const entry = read(trace.wordsOf(round))
     entries.set(round, entry)
-    dropFirst(entries, limit)
+    evictOldest(entries, limit)
     return entry
   }
   return {

@@ -5,7 +5,7 @@
 import type { Digest } from '../core/digest.ts'
 import type { RoundSpan, TraceChunk } from './chunk.ts'
 
-export interface Rounds {
+export interface RoundStore {
   /** The number of settled rounds. */
   readonly count: number
   readonly bytes: number
@@ -36,7 +36,7 @@ export interface Rounds {
 const REPLAYED_SHARE = 0.25
 
 /** Creates an empty store. `onEvict` is called for each round just before its events are dropped. */
-export function createRounds(budgetBytes: number, onEvict: (round: number) => void): Rounds {
+export function createRoundStore(budgetBytes: number, onEvict: (round: number) => void): RoundStore {
   let words: (Uint32Array | null)[] = []
   let digests = new Int32Array(256)
   let firstKept = 0

@@ -8,7 +8,7 @@ import type { RoundSpan, TraceChunk } from './chunk.ts'
 import { copyFrame, emptyFrame, type Frame, foldFrame } from './frame.ts'
 import { createKeyframes } from './keyframes.ts'
 import { wordsBefore } from './position.ts'
-import { createRounds } from './rounds.ts'
+import { createRoundStore } from './rounds.ts'
 
 export type { RoundSpan, TraceChunk } from './chunk.ts'
 
@@ -83,7 +83,7 @@ export function createTrace(options: TraceOptions): Trace {
   const emit = (what: keyof TraceListener, round: number): void => {
     for (const listener of listeners) listener[what]?.(round)
   }
-  const rounds = createRounds(budgetBytes, (round) => emit('letGo', round))
+  const rounds = createRoundStore(budgetBytes, (round) => emit('letGo', round))
   const tail = firstFrame()
   /** The start of the last round that was rewound into, since one step back is usually followed by more. */
   const near = firstFrame()

@@ -5,27 +5,27 @@ import { createRoundIndex } from './round-index.ts'
 import type { Trace } from './trace.ts'
 
 /** A point between two events: a round and a word index in it. */
-export interface WordPlace {
+export interface EventOffset {
   readonly round: number
   /** The word index within the round. */
   readonly at: number
 }
 
 /** Returns the offset of a position. */
-export function placeAt(trace: Trace, position: number): WordPlace {
+export function eventOffsetAt(trace: Trace, position: number): EventOffset {
   const round = Math.floor(position / trace.ticksPerRound)
   return { round, at: locators(trace).of(round)(position) }
 }
 
 /** Whether `a` comes before `b`. */
-export function isBefore(a: WordPlace, b: WordPlace): boolean {
+export function isOffsetBefore(a: EventOffset, b: EventOffset): boolean {
   return a.round < b.round || (a.round === b.round && a.at < b.at)
 }
 
 /** Most queries are about the same position. */
-const MOST_ROUNDS = 4
+const MAX_ROUNDS = 4
 
-const locators = perTrace((trace) => createRoundIndex(trace, createLocator, MOST_ROUNDS))
+const locators = perTrace((trace) => createRoundIndex(trace, createLocator, MAX_ROUNDS))
 
 /** Returns a function that maps positions to word indices in one round and caches the last result. */
 function createLocator(words: Uint32Array): (position: number) => number {

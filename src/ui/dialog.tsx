@@ -1,8 +1,8 @@
 import './dialog.css'
 import { type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { RoundButton } from './round-button.tsx'
-import { usePlace } from './use-place.ts'
-import { useWords } from './words.ts'
+import { useAnchoredPosition } from './use-place.ts'
+import { useMessages } from './words.ts'
 
 interface Props {
   readonly heading: string
@@ -18,7 +18,7 @@ interface Props {
 
 /** A modal dialog. Its children are mounted only while it is open, so their state resets each time. */
 export function Dialog({ heading, open, children, className, at = null, close }: Props) {
-  const { dialogs } = useWords()
+  const { dialogs } = useMessages()
   const ref = useRef<HTMLDialogElement>(null)
   const id = useId()
   useEffect(() => {
@@ -30,7 +30,7 @@ export function Dialog({ heading, open, children, className, at = null, close }:
     if (open) dialog.showModal()
     else dialog.close()
   }, [open])
-  usePlace(ref, at, open)
+  useAnchoredPosition(ref, at, open)
   const closeOnBackdropClick = (event: MouseEvent): void => {
     if (at !== null && event.target === ref.current) close()
   }

@@ -1,8 +1,8 @@
 import './explained.css'
 import { type SyntheticEvent, useId, useRef } from 'react'
-import type { TermWords } from '../locales/declared-words.ts'
-import { showTip } from './tip.ts'
-import { useWords } from './words.ts'
+import type { GlossaryEntry } from '../locales/declared-words.ts'
+import { showTooltip } from './tip.ts'
+import { useMessages } from './words.ts'
 
 interface Props {
   readonly children: string
@@ -10,14 +10,14 @@ interface Props {
 
 /** Renders text with a tooltip on the first occurrence of each glossary term. */
 export function Explained({ children: text }: Props) {
-  const { glossary } = useWords()
-  return partsOf(text, Object.values(glossary)).map(({ term, piece, at }) =>
+  const { glossary } = useMessages()
+  return splitAtTerms(text, Object.values(glossary)).map(({ term, piece, at }) =>
     term === null ? piece : <Term key={at} term={term} piece={piece} />,
   )
 }
 
 interface TermProps {
-  readonly term: TermWords
+  readonly term: GlossaryEntry
   /** The term as written in the text. */
   readonly piece: string
 }
@@ -27,7 +27,7 @@ function Term({ term, piece }: TermProps) {
   const id = useId()
   const tip = useRef<HTMLSpanElement>(null)
   const show = ({ currentTarget }: SyntheticEvent<HTMLElement>): void => {
-    if (tip.current) showTip(tip.current, currentTarget.getBoundingClientRect())
+    if (tip.current) showTooltip(tip.current, currentTarget.getBoundingClientRect())
   }
   const hide = (): void => void tip.current?.togglePopover(false)
   return (
@@ -52,13 +52,13 @@ function Term({ term, piece }: TermProps) {
 
 interface Part {
   /** Null for plain text. */
-  readonly term: TermWords | null
+  readonly term: GlossaryEntry | null
   readonly piece: string
   readonly at: number
 }
 
 /** Splits text at the first occurrence of each term. */
-export function partsOf(text: string, terms: readonly TermWords[]): readonly Part[] {
+export function splitAtTerms(text: string, terms: readonly GlossaryEntry[]): readonly Part[] {
   const found = terms
     .flatMap((term) => {
       // Match whole words only; a hyphen joins words. Chinese has no word boundaries.

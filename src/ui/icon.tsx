@@ -43,7 +43,7 @@ interface Props {
 
 /** A decorative icon. The caller provides the accessible name. */
 export function Icon({ name }: Props) {
-  return <Outline path={PATHS[name]} filled={FILLED.has(name)} />
+  return <IconSvg path={PATHS[name]} filled={FILLED.has(name)} />
 }
 
 interface OutlineProps {
@@ -53,7 +53,7 @@ interface OutlineProps {
 }
 
 /** Renders an icon's SVG. */
-export function Outline({ path, filled = false }: OutlineProps) {
+export function IconSvg({ path, filled = false }: OutlineProps) {
   return (
     <svg className={filled ? 'icon filled' : 'icon'} viewBox="0 0 24 24" aria-hidden="true">
       <path d={path} />

@@ -1,4 +1,4 @@
-import { Icon, type IconName, Outline } from './icon.tsx'
+import { Icon, type IconName, IconSvg } from './icon.tsx'
 
 /** Icons that only lazily loaded components use, kept out of the opening bundle. */
 const PATHS = {
@@ -24,17 +24,17 @@ const PATHS = {
   bit: 'M5 7.5h5v9H5zM15 7.5l2-1v10M14.5 16.5h5',
 } as const
 
-export type LaterIconName = IconName | keyof typeof PATHS
+export type LazyIconName = IconName | keyof typeof PATHS
 
 interface Props {
-  readonly name: LaterIconName
+  readonly name: LazyIconName
 }
 
 /** Renders any icon. Import it only from lazily loaded modules. */
-export function LaterIcon({ name }: Props) {
-  return isLater(name) ? <Outline path={PATHS[name]} filled={name === 'letter'} /> : <Icon name={name} />
+export function LazyIcon({ name }: Props) {
+  return isLater(name) ? <IconSvg path={PATHS[name]} filled={name === 'letter'} /> : <Icon name={name} />
 }
 
-function isLater(name: LaterIconName): name is keyof typeof PATHS {
+function isLater(name: LazyIconName): name is keyof typeof PATHS {
   return Object.hasOwn(PATHS, name)
 }

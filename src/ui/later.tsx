@@ -1,7 +1,7 @@
 /** Lazy loading of components and of the messages that they need. */
 import { type ComponentType, useEffect, useReducer, useState } from 'react'
-import { laterMessages, loadLaterMessages } from '../locales/index.ts'
-import { useWords, WordsContext } from './words.ts'
+import { getAllMessages, loadAllMessages } from '../locales/index.ts'
+import { MessagesContext, useMessages } from './words.ts'
 
 /** The loader of every lazy component, in order of registration. */
 const loaders: (() => Promise<void>)[] = []
@@ -11,7 +11,7 @@ const loaders: (() => Promise<void>)[] = []
  * to its subtree. Renders `Fallback`, or nothing, until then. If loading fails, it shows an error with a retry button
  * and the rest of the page keeps working.
  */
-export function later<Props extends object>(
+export function lazy<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   Fallback?: ComponentType,
 ): ComponentType<Props> {
@@ -20,9 +20,9 @@ export function later<Props extends object>(
     Component ??= await load()
   }
   loaders.push(loadComponent)
-  return function Later(props: Props) {
-    const { language, later: loading } = useWords()
-    const messages = laterMessages(language)
+  return function Lazy(props: Props) {
+    const { language, later: loading } = useMessages()
+    const messages = getAllMessages(language)
     const isLoaded = Component !== null && messages !== null
     const [attempt, setAttempt] = useState(0)
     const [, rerender] = useReducer((times: number) => times + 1, 0)
@@ -31,7 +31,7 @@ export function later<Props extends object>(
     useEffect(() => {
       if (isLoaded) return
       let isCurrent = true
-      Promise.all([loadComponent(), loadLaterMessages(language)]).then(
+      Promise.all([loadComponent(), loadAllMessages(language)]).then(
         () => isCurrent && rerender(),
         () => isCurrent && setFailed(true),
       )
@@ -41,9 +41,9 @@ export function later<Props extends object>(
     }, [attempt, language])
     if (Component && messages)
       return (
-        <WordsContext value={messages}>
+        <MessagesContext value={messages}>
           <Component {...props} />
-        </WordsContext>
+        </MessagesContext>
       )
     if (!failed) return Fallback ? <Fallback /> : null
     return (
@@ -67,7 +67,7 @@ export function later<Props extends object>(
  * Prefetches all lazy components, one at a time. The page calls this once it has opened. A component that fails to load
  * now is retried when it is rendered.
  */
-export async function fetchParts(): Promise<void> {
+export async function prefetchLazyComponents(): Promise<void> {
   // Loading a component can register more loaders; the loop picks them up.
   for (const loadComponent of loaders) await loadComponent().catch(() => undefined)
 }

@@ -1,8 +1,8 @@
-import { useWords } from './words.ts'
+import { useMessages } from './words.ts'
 
 /** The placeholder shown in a dialog while its content loads. */
-export function Meanwhile() {
-  const { later } = useWords()
+export function DialogLoading() {
+  const { later } = useMessages()
   return (
     <p className="dialog-meanwhile" role="status">
       {later.loading}

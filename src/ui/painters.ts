@@ -12,7 +12,7 @@ export function addPainter(paint: () => void): () => void {
 }
 
 /** Suspends painting while a large animated overlay covers the page. Returns a function that resumes it. */
-export function coverPage(): () => void {
+export function suspendPainting(): () => void {
   suspensions++
   return () => void suspensions--
 }

@@ -1,5 +1,5 @@
 /** Shows a popover below its anchor (above if it does not fit), inside the viewport. */
-export function showTip(tip: HTMLElement, { left, top, bottom }: DOMRect): void {
+export function showTooltip(tip: HTMLElement, { left, top, bottom }: DOMRect): void {
   tip.togglePopover(true)
   const { width, height } = tip.getBoundingClientRect()
   tip.style.left = `${Math.max(0, Math.min(left, innerWidth - width))}px`

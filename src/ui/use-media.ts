@@ -5,7 +5,7 @@ import { useCallback, useSyncExternalStore } from 'react'
 export const WIDE = '(min-width: 61rem)'
 
 /** Wide enough to read code in half of the space that the side panel leaves. */
-export const ROOMY = '(min-width: 110rem)'
+export const EXTRA_WIDE = '(min-width: 110rem)'
 
 /** A phone. The run's actions move next to its settings, because the view tabs need a whole row. */
 export const NARROW = '(max-width: 44rem)'
@@ -14,7 +14,7 @@ export const NARROW = '(max-width: 44rem)'
 export const NO_LANES = '(max-width: 44rem) and (max-height: 38rem)'
 
 /** Disables gliding and in-flight animations. */
-export const STILL = '(prefers-reduced-motion: reduce)'
+export const REDUCED_MOTION = '(prefers-reduced-motion: reduce)'
 
 /** Whether the media query matches. Re-renders when that changes. */
 export function useMedia(query: string): boolean {

@@ -11,7 +11,11 @@ const MARGIN_PX = 8
  * Positions an open dialog next to a point and keeps it in the viewport as it resizes. Sets `--x` and `--y`;
  * the style sheet decides whether to use them. Without a point the dialog keeps its default position.
  */
-export function usePlace(ref: RefObject<HTMLElement | null>, at: Point | null, open: boolean): void {
+export function useAnchoredPosition(
+  ref: RefObject<HTMLElement | null>,
+  at: Point | null,
+  open: boolean,
+): void {
   useLayoutEffect(() => {
     const dialog = ref.current
     if (!dialog || !open) return

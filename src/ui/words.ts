@@ -3,10 +3,10 @@ import { createContext, useContext } from 'react'
 import type { Messages } from '../locales/index.ts'
 
 /** The shell provides the messages of the opening page; each lazy component provides the full set to its subtree. */
-export const WordsContext = createContext<Messages | null>(null)
+export const MessagesContext = createContext<Messages | null>(null)
 
-export function useWords(): Messages {
-  const messages = useContext(WordsContext)
+export function useMessages(): Messages {
+  const messages = useContext(MessagesContext)
   if (messages === null) throw new Error('no messages are provided here')
   return messages
 }

@@ -14,6 +14,6 @@ export function beliefsShown(protocol: Pick<Declaration, 'beliefs'>): readonly n
   return beliefs
 }
 
-export function nameOf(belief: number): Belief {
+export function beliefName(belief: number): Belief {
   return BELIEFS[belief] ?? 'unknown'
 }

@@ -10,7 +10,7 @@ interface Message {
 }
 
 /** The other run of a comparison. */
-export interface Beside {
+export interface ComparedRun {
   readonly run: Run
   /** Returns the badge for a node about which beliefs differ in the other run, or null. */
   badgeOf(node: number): string | null
@@ -19,4 +19,4 @@ export interface Beside {
 }
 
 /** Null outside a comparison. */
-export const BesideContext = createContext<Beside | null>(null)
+export const ComparedRunContext = createContext<ComparedRun | null>(null)

@@ -6,23 +6,23 @@ import { createContext, useContext, useEffect, useMemo } from 'react'
 import type { Run } from '../run/run.ts'
 import { createStore, type Store } from '../run/store.ts'
 import { useStore } from '../ui/use-store.ts'
-import type { Sort } from './matrix/order.ts'
-import type { Pane } from './space-time/plane.ts'
+import type { MatrixSort } from './matrix/order.ts'
+import type { DiagramViewport } from './space-time/plane.ts'
 
 interface ViewOptions {
   /** How the matrix is sorted. */
-  readonly sort: Sort
+  readonly sort: MatrixSort
   /**
    * The visible range of the space-time diagram, in the primary run's ticks. Null while it follows the
    * cursor.
    */
-  readonly pane: Pane | null
+  readonly pane: DiagramViewport | null
   readonly allLanes: boolean
 }
 
 type Extents = Readonly<Record<string, number>>
 
-export interface Common {
+export interface LinkedView {
   readonly choices: Store<ViewOptions>
   /** The extent that each side needs for each scale. */
   readonly extents: Store<Extents>
@@ -32,10 +32,10 @@ export interface Common {
 }
 
 /** Null outside a comparison. */
-export const CommonContext = createContext<Common | null>(null)
+export const LinkedViewContext = createContext<LinkedView | null>(null)
 
 /** Creates the shared state for both sides of a comparison. */
-export function createCommon(first: Run | null = null): readonly [Common, Common] {
+export function createLinkedViews(first: Run | null = null): readonly [LinkedView, LinkedView] {
   const choices = createStore<ViewOptions>({ sort: 'id', pane: null, allLanes: false })
   const extents = createStore<Extents>({})
   return [
@@ -45,21 +45,21 @@ export function createCommon(first: Run | null = null): readonly [Common, Common
 }
 
 /** Returns the store of view options, which is shared in a comparison. */
-export function useChoiceStore(): Store<ViewOptions> {
-  const common = useContext(CommonContext)
-  const own = useMemo(() => createCommon()[0].choices, [])
+export function useViewOptionsStore(): Store<ViewOptions> {
+  const common = useContext(LinkedViewContext)
+  const own = useMemo(() => createLinkedViews()[0].choices, [])
   return common?.choices ?? own
 }
 
 /** Returns the run that drives the time axis: the primary run in a comparison, otherwise `run`. */
-export function useLead(run: Run): Run {
-  return useContext(CommonContext)?.first ?? run
+export function usePrimaryRun(run: Run): Run {
+  return useContext(LinkedViewContext)?.first ?? run
 }
 
 /** Returns a scale's extent: the larger of what this view and the linked view need. */
-export function useExtent(name: string, needed: number): number {
-  const common = useContext(CommonContext)
-  const own = useMemo(() => createCommon()[0].extents, [])
+export function useSharedExtent(name: string, needed: number): number {
+  const common = useContext(LinkedViewContext)
+  const own = useMemo(() => createLinkedViews()[0].extents, [])
   const extents = common?.extents ?? own
   const [mine, others] = common?.side === 'there' ? ['there', 'here'] : ['here', 'there']
   const other = useStore(extents, (all) => all[`${name} ${others}`] ?? 0)

@@ -1,8 +1,8 @@
 /** Maps faults to icons. */
 import type { Fault } from '../core/fault.ts'
-import type { LaterIconName } from '../ui/later-icon.tsx'
+import type { LazyIconName } from '../ui/later-icon.tsx'
 
-const BY_KIND: Readonly<Record<string, LaterIconName>> = {
+const BY_KIND: Readonly<Record<string, LazyIconName>> = {
   kill: 'cross',
   restart: 'reset',
   crash: 'bolt',
@@ -24,7 +24,7 @@ const BY_KIND: Readonly<Record<string, LaterIconName>> = {
 }
 
 /** Fallback icons by fault category. */
-const BY_QUESTION: Readonly<Record<Fault['question'], LaterIconName>> = {
+const BY_QUESTION: Readonly<Record<Fault['question'], LazyIconName>> = {
   life: 'bolt',
   pace: 'slow',
   clock: 'clock',
@@ -36,6 +36,6 @@ const BY_QUESTION: Readonly<Record<Fault['question'], LaterIconName>> = {
   none: 'check',
 }
 
-export function faultIcon({ kind, question }: Pick<Fault, 'kind' | 'question'>): LaterIconName {
+export function faultIcon({ kind, question }: Pick<Fault, 'kind' | 'question'>): LazyIconName {
   return (Object.hasOwn(BY_KIND, kind) ? BY_KIND[kind] : undefined) ?? BY_QUESTION[question]
 }

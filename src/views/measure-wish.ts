@@ -2,9 +2,9 @@
 import type { Variation } from '../core/change.ts'
 import { createStore } from '../run/store.ts'
 
-export interface MeasureWish {
+export interface ExperimentRequest {
   /** The variation applied to half of the runs, or null for none. */
   readonly change: Variation | null
 }
 
-export const measureWish = createStore<{ readonly wish: MeasureWish | null }>({ wish: null })
+export const experimentRequest = createStore<{ readonly wish: ExperimentRequest | null }>({ wish: null })

@@ -1,17 +1,17 @@
 /** Describes a node's actual state at the cursor. */
-import { clockAt, type Pace } from '../core/clock.ts'
+import { clockAt, type TimeBase } from '../core/clock.ts'
 import { CRASHED, LEFT, NOT_YET, QUIT } from '../core/event.ts'
 import type { Messages } from '../locales/index.ts'
 import type { Run } from '../run/run.ts'
 import type { Frame } from '../trace/frame.ts'
 
 /** Returns the run's time base, which converts between ticks, rounds and milliseconds. */
-export function paceOf(run: Run): Pace {
+export function runTimeBase(run: Run): TimeBase {
   return run.store.get().scenario.params
 }
 
 /** Describes a node's actual state: up since when, frozen for how long, or how and when it stopped. */
-export function truthInWords(frame: Frame, node: number, timeBase: Pace, words: Messages): string {
+export function describeActualState(frame: Frame, node: number, timeBase: TimeBase, words: Messages): string {
   const nowMs = clockAt(frame.tick, timeBase)
   const sinceMs = clockAt(frame.sinceTick[node] as number, timeBase)
   if (frame.frozen[node] === 1)
@@ -20,10 +20,10 @@ export function truthInWords(frame: Frame, node: number, timeBase: Pace, words: 
   const reason = frame.reason[node] as number
   return reason === NOT_YET
     ? words.truth.absent
-    : words.truth.ended(words.ends[endOf(reason)], nowMs - sinceMs)
+    : words.truth.ended(words.ends[exitReasonKey(reason)], nowMs - sinceMs)
 }
 
 /** Maps `reason`, an index into REASONS, to its message key. Defaults to "killed". */
-export function endOf(reason: number): keyof Messages['ends'] {
+export function exitReasonKey(reason: number): keyof Messages['ends'] {
   return reason === CRASHED ? 'crashed' : reason === LEFT ? 'left' : reason === QUIT ? 'quit' : 'killed'
 }

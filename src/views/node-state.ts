@@ -1,38 +1,38 @@
 /** The faults that affect a running node: clock skew, slowdown and partitions. */
-import { clockAt, type Pace } from '../core/clock.ts'
+import { clockAt, type TimeBase } from '../core/clock.ts'
 import type { Messages } from '../locales/index.ts'
 import type { Run } from '../run/run.ts'
 import { NO_SIDE } from '../trace/questions/sides.ts'
-import { paceOf, truthInWords } from './moment.ts'
-import { trueSides } from './sides.ts'
+import { describeActualState, runTimeBase } from './moment.ts'
+import { actualSides } from './sides.ts'
 
 /** Returns how far a node's clock is ahead of true time, in ms. Negative if it is behind. */
-export function aheadMsOf(run: Run, node: number, timeBase: Pace = paceOf(run)): number {
+export function clockSkewMs(run: Run, node: number, timeBase: TimeBase = runTimeBase(run)): number {
   const tick = Math.floor(run.frame.tick)
   return run.plan.clockOf(node).at(tick) - clockAt(tick, timeBase)
 }
 
 /** Describes a node's actual state and the faults that affect it. */
-export function stateInWords(run: Run, node: number, words: Messages): string {
-  const { clock, slow } = signsOf(run, node, words)
+export function describeNodeState(run: Run, node: number, words: Messages): string {
+  const { clock, slow } = nodeBadges(run, node, words)
   const { signs } = words.graph
-  const parts = [truthInWords(run.frame, node, paceOf(run), words)]
+  const parts = [describeActualState(run.frame, node, runTimeBase(run), words)]
   if (clock) parts.push(signs.clock(clock))
   if (slow) parts.push(signs.slow(slow))
-  const cutOff = cutOffFrom(run, node)
+  const cutOff = countUnreachable(run, node)
   if (cutOff > 0) parts.push(signs.cutOff(cutOff))
   return parts.join(', ')
 }
 
 /** Counts the running nodes that a partition separates from this one. */
-export function cutOffFrom(run: Run, node: number): number {
-  const sides = trueSides(run)
+export function countUnreachable(run: Run, node: number): number {
+  const sides = actualSides(run)
   if (sides[node] === NO_SIDE) return 0
   return sides.reduce((count, side) => count + Number(side !== NO_SIDE && side !== sides[node]), 0)
 }
 
 /** The short badges shown next to a node. Null where one does not apply. */
-export interface Signs {
+export interface NodeBadges {
   readonly clock: string | null
   readonly slow: string | null
   /** In a comparison, how many observers have a different belief about the node in the other run. */
@@ -40,10 +40,10 @@ export interface Signs {
 }
 
 /** Returns the clock skew and slowdown badges of a node. */
-export function signsOf(run: Run, node: number, { graph }: Messages): Signs {
+export function nodeBadges(run: Run, node: number, { graph }: Messages): NodeBadges {
   if (run.frame.up[node] !== 1) return { clock: null, slow: null }
-  const aheadMs = aheadMsOf(run, node)
-  const every = strideOf(run, node)
+  const aheadMs = clockSkewMs(run, node)
+  const every = slowdownOf(run, node)
   return {
     clock: aheadMs === 0 ? null : graph.signs.ahead(aheadMs),
     slow: every === 1 ? null : graph.signs.every(every),
@@ -51,7 +51,7 @@ export function signsOf(run: Run, node: number, { graph }: Messages): Signs {
 }
 
 /** Returns n if the node runs on one tick in n, so 1 at normal speed. */
-export function strideOf(run: Run, node: number): number {
+export function slowdownOf(run: Run, node: number): number {
   const { tick } = run.frame
   let every = 1
   for (const { fault, action, from, until } of run.plan.activeFaults)

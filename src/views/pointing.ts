@@ -3,7 +3,7 @@ import { createContext, useContext } from 'react'
 import type { Action } from '../core/scenario.ts'
 import type { Run } from '../run/run.ts'
 
-export type Target =
+export type MenuTarget =
   | { readonly kind: 'node'; readonly node: number }
   | { readonly kind: 'link'; readonly from: number; readonly to: number }
   /** An in-flight message is identified by its sender and sequence number. */
@@ -13,8 +13,8 @@ export type Target =
   /** A scheduled action. */
   | { readonly kind: 'action'; readonly action: Action }
 
-export interface Pointed {
-  readonly target: Target
+export interface MenuRequest {
+  readonly target: MenuTarget
   /** The position in viewport pixels. */
   readonly x: number
   readonly y: number
@@ -23,15 +23,15 @@ export interface Pointed {
 }
 
 /** Provided by the page. The default does nothing. */
-export const PointingContext = createContext<(request: Pointed) => void>(() => undefined)
+export const OpenMenuContext = createContext<(request: MenuRequest) => void>(() => undefined)
 
 /** Returns the function that opens the context menu. */
-export function usePointing(): (request: Pointed) => void {
-  return useContext(PointingContext)
+export function useOpenMenu(): (request: MenuRequest) => void {
+  return useContext(OpenMenuContext)
 }
 
 /** Returns an element's centre, where a menu opened by keyboard is anchored. */
-export function middleOf(element: Element): { readonly x: number; readonly y: number } {
+export function elementCentre(element: Element): { readonly x: number; readonly y: number } {
   const { left, top, width, height } = element.getBoundingClientRect()
   return { x: left + width / 2, y: top + height / 2 }
 }

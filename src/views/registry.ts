@@ -1,8 +1,8 @@
 /** The registry of views. */
 import type { ComponentType } from 'react'
-import type { Looks } from '../run/looks.ts'
+import type { ViewState } from '../run/looks.ts'
 import type { Run } from '../run/run.ts'
-import { later } from '../ui/later.tsx'
+import { lazy } from '../ui/later.tsx'
 import { GraphView } from './graph/GraphView.tsx'
 
 /** Which symbols the legend explains. Null if there are none or the view explains its own. */
@@ -13,19 +13,19 @@ export interface View {
   readonly name: string
   readonly Component: ComponentType<{ readonly run: Run }>
   /** The legend that the view needs, fixed or depending on the view state. */
-  readonly legend: LegendKind | ((looks: Pick<Looks, 'twin'>) => LegendKind)
+  readonly legend: LegendKind | ((viewState: Pick<ViewState, 'twin'>) => LegendKind)
   /** Whether the view scrolls. Otherwise it fills its container. */
   readonly scrolls: boolean
   /** Whether the view stays mounted while hidden, to keep positions that the user has set. */
   readonly keepMounted: boolean
 }
 
-const Matrix = later(async () => (await import('./matrix/MatrixView.tsx')).MatrixView)
-const SpaceTime = later(async () => (await import('./space-time/SpaceTimeView.tsx')).SpaceTimeView)
-const Spread = later(async () => (await import('./spread/SpreadView.tsx')).SpreadView)
-const Compare = later(async () => (await import('./compare/CompareView.tsx')).CompareView)
-const Code = later(async () => (await import('./code/CodeView.tsx')).CodeView)
-const Table = later(async () => (await import('./table/TableView.tsx')).TableView)
+const Matrix = lazy(async () => (await import('./matrix/MatrixView.tsx')).MatrixView)
+const SpaceTime = lazy(async () => (await import('./space-time/SpaceTimeView.tsx')).SpaceTimeView)
+const Spread = lazy(async () => (await import('./spread/SpreadView.tsx')).SpreadView)
+const Compare = lazy(async () => (await import('./compare/CompareView.tsx')).CompareView)
+const Code = lazy(async () => (await import('./code/CodeView.tsx')).CodeView)
+const Table = lazy(async () => (await import('./table/TableView.tsx')).TableView)
 
 /** All views. Every one but the first is loaded lazily. */
 export const VIEWS: readonly View[] = [
@@ -44,27 +44,27 @@ export const VIEWS: readonly View[] = [
   { name: 'table', legend: null, Component: Table, scrolls: true, keepMounted: false },
 ]
 
-export const FIRST_VIEW = VIEWS[0] as View
+export const DEFAULT_VIEW = VIEWS[0] as View
 
 /** Looks up a view by name. Falls back to the default, because links may name unknown views. */
-export function viewOf(name: string): View {
-  return VIEWS.find((view) => view.name === name) ?? FIRST_VIEW
+export function viewByName(name: string): View {
+  return VIEWS.find((view) => view.name === name) ?? DEFAULT_VIEW
 }
 
 /** Returns the second view of a split view, or null if there is none or its name is unknown. */
-export function besideOf({ view, beside }: Pick<Looks, 'view' | 'beside'>): View | null {
-  return VIEWS.find(({ name }) => name === beside && name !== viewOf(view).name) ?? null
+export function secondaryViewOf({ view, beside }: Pick<ViewState, 'view' | 'beside'>): View | null {
+  return VIEWS.find(({ name }) => name === beside && name !== viewByName(view).name) ?? null
 }
 
 /** Returns the legend that covers all visible views. */
-export function legendOf(looks: Pick<Looks, 'view' | 'beside' | 'twin'>): LegendKind {
-  const shown = [viewOf(looks.view), besideOf(looks)].map((view) =>
-    typeof view?.legend === 'function' ? view.legend(looks) : view?.legend,
+export function legendOf(viewState: Pick<ViewState, 'view' | 'beside' | 'twin'>): LegendKind {
+  const shown = [viewByName(viewState.view), secondaryViewOf(viewState)].map((view) =>
+    typeof view?.legend === 'function' ? view.legend(viewState) : view?.legend,
   )
   return shown.find((each) => each === 'all') ?? shown.find((each) => each === 'beliefs') ?? null
 }
 
 /** Returns the name of the next view, wrapping around. */
 export function viewAfter(name: string): string {
-  return (VIEWS[(VIEWS.indexOf(viewOf(name)) + 1) % VIEWS.length] as View).name
+  return (VIEWS[(VIEWS.indexOf(viewByName(name)) + 1) % VIEWS.length] as View).name
 }

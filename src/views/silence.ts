@@ -6,7 +6,7 @@ import { ABSENT, LIVE } from '../core/belief.ts'
 import type { Run } from '../run/run.ts'
 import { isRunning } from '../trace/frame.ts'
 import { isAnyCut } from '../trace/questions/cut-sides.ts'
-import { trueSides } from './sides.ts'
+import { actualSides } from './sides.ts'
 import { stampAges } from './stamp.ts'
 
 export interface Silence {
@@ -22,7 +22,7 @@ export interface Silence {
  * Returns the longest silence among observers that believe the node live although it is down or partitioned
  * from them. Null if there are none, or if the protocol does not detect failures by timeout alone.
  */
-export function silenceAbout(run: Run, node: number): Silence | null {
+export function longestSilence(run: Run, node: number): Silence | null {
   const { frame, protocol } = run
   const failMs = run.store.get().scenario.params.tFailMs
   if (!protocol.bySilence || typeof failMs !== 'number') return null
@@ -30,7 +30,7 @@ export function silenceAbout(run: Run, node: number): Silence | null {
   const runs = isRunning(frame, node)
   if (runs && !isAnyCut(run.plan, Math.floor(frame.tick))) return null
   const ageMs = stampAges(run)
-  const sides = trueSides(run)
+  const sides = actualSides(run)
   let longest: Silence | null = null
   for (let observer = 0; observer < frame.nodes; observer++) {
     const pair = observer * frame.nodes + node

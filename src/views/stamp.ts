@@ -7,12 +7,12 @@ import type { Frame } from '../trace/frame.ts'
 type StampKind = Pick<Declaration, 'stamp'>
 
 /** Formats a stamp for a table cell, as a time or a number. */
-export function stampInBrief({ stamp: kind }: StampKind, stamp: number, { format }: Messages): string {
+export function formatStamp({ stamp: kind }: StampKind, stamp: number, { format }: Messages): string {
   return kind === 'timestamp' ? format.seconds(stamp) : format.number(stamp)
 }
 
 /** Formats a stamp with its kind, for use in a sentence. */
-export function stampInWords({ stamp: kind }: StampKind, stamp: number, { stamps }: Messages): string {
+export function describeStamp({ stamp: kind }: StampKind, stamp: number, { stamps }: Messages): string {
   return stamps[kind].of(stamp)
 }
 
@@ -20,7 +20,10 @@ export function stampInWords({ stamp: kind }: StampKind, stamp: number, { stamps
  * Whether a stamp's age is meaningful. It is not for incarnation numbers, which change only on suspicion, for
  * rumours, or where a node hears from only some members.
  */
-export function ages({ stamp: kind, hearsSome }: Pick<Declaration, 'stamp' | 'hearsSome'>): boolean {
+export function hasMeaningfulAge({
+  stamp: kind,
+  hearsSome,
+}: Pick<Declaration, 'stamp' | 'hearsSome'>): boolean {
   return hearsSome !== true && (kind === 'timestamp' || kind === 'heartbeat')
 }
 

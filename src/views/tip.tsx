@@ -3,13 +3,13 @@ import './tip.css'
 import { useLayoutEffect, useRef } from 'react'
 
 /** The tooltip's anchor, in the view's pixels. */
-export interface TipPlace {
+export interface TooltipAnchor {
   readonly x: number
   readonly top: number
   readonly bottom: number
 }
 
-interface Props extends TipPlace {
+interface Props extends TooltipAnchor {
   readonly children: string
 }
 
@@ -19,7 +19,7 @@ const GAP_PX = 6
  * Shows a line of text above the anchor, or below if it does not fit. Hidden from screen readers, which get
  * the same text from the target's accessible name.
  */
-export function Tip({ x, top, bottom, children: text }: Props) {
+export function ViewTooltip({ x, top, bottom, children: text }: Props) {
   const tip = useRef<HTMLDivElement>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text determines the width.
   useLayoutEffect(() => {

@@ -83,7 +83,7 @@ function dependenciesOf(run: Run): readonly unknown[] {
   return [
     run.store.get(),
     run.player.store.get(),
-    run.looks.get(),
+    run.viewState.get(),
     frame.tick,
     trace.wordsOf(round),
     run.details.version,

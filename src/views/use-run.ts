@@ -1,6 +1,6 @@
 /** Hooks that subscribe to a slice of a run's stores. A component re-renders only when its slice changes. */
-import type { Plan } from '../core/plan.ts'
-import type { Looks } from '../run/looks.ts'
+import type { FaultSchedule } from '../core/plan.ts'
+import type { ViewState } from '../run/looks.ts'
 import type { PlayerState } from '../run/player/player-state.ts'
 import type { Run } from '../run/run.ts'
 import type { RunState } from '../run/state.ts'
@@ -12,7 +12,7 @@ export function useRun<Part>(run: Run, select: (state: RunState) => Part): Part 
 }
 
 /** Returns the schedule of the run's scenario. */
-export function usePlan(run: Run): Plan {
+export function usePlan(run: Run): FaultSchedule {
   return useStore(run.store, () => run.plan)
 }
 
@@ -22,6 +22,6 @@ export function usePlayer<Part>(run: Run, select: (state: PlayerState) => Part):
 }
 
 /** Selects from the view state. */
-export function useLooks<Part>(run: Run, select: (looks: Looks) => Part): Part {
-  return useStore(run.looks, select)
+export function useViewState<Part>(run: Run, select: (viewState: ViewState) => Part): Part {
+  return useStore(run.viewState, select)
 }

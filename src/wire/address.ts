@@ -12,18 +12,18 @@ const IPV6_BYTES = 16
 const MAPPED = '0,0,0,0,0,0,0,0,0,0,255,255'
 
 /** Formats 4 or 16 bytes as an IP address. Returns null for any other length. */
-export function hostOf(bytes: Uint8Array): string | null {
+export function ipFromBytes(bytes: Uint8Array): string | null {
   if (bytes.length === IPV4_BYTES) return bytes.join('.')
   if (bytes.length !== IPV6_BYTES) return null
   if (bytes.subarray(0, 12).join() === MAPPED) return bytes.subarray(12).join('.')
   const groups = Array.from({ length: 8 }, (_, i) =>
     (((bytes[2 * i] as number) << 8) | (bytes[2 * i + 1] as number)).toString(16),
   )
-  return canonical(groups.join(':'))
+  return canonicalIp(groups.join(':'))
 }
 
 /** Converts an IP address in canonical form to bytes. */
-export function bytesOf(host: string): Uint8Array {
+export function ipToBytes(host: string): Uint8Array {
   if (!host.includes(':')) return Uint8Array.from(host.split('.'), Number)
   const [left = [], right = []] = host.split('::').map((side) => side.split(':').filter(Boolean))
   const zeros = Array.from({ length: 8 - left.length - right.length }, () => '0')
@@ -32,13 +32,13 @@ export function bytesOf(host: string): Uint8Array {
 }
 
 /** Converts an IP address as a socket reports it to canonical form. */
-export function canonical(host: string): string {
+export function canonicalIp(host: string): string {
   const [address = ''] = host.replace(/^::ffff:(?=\d+\.)/i, '').split('%')
   return address.includes(':') ? new URL(`http://[${address}]`).hostname.slice(1, -1) : address
 }
 
 /** Parses `host:port`, or `[host]:port` for IPv6. Returns null if the text is neither. */
-export function readAddress(text: string): Address | null {
+export function parseHostPort(text: string): Address | null {
   const [, six, other, digits] = /^(?:\[([\da-f:.]+)\]|([^:[\]\s]+)):(\d{1,5})$/i.exec(text) ?? []
   const host = six ?? other
   const port = Number(digits)
@@ -46,6 +46,6 @@ export function readAddress(text: string): Address | null {
 }
 
 /** Formats an address as `host:port`, or `[host]:port` for IPv6. */
-export function writeAddress({ host, port }: Address): string {
+export function formatHostPort({ host, port }: Address): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }

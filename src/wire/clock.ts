@@ -1,5 +1,5 @@
 /** Maps real time to scenario ticks. No other code that runs a node reads a clock or sets a timer. */
-import type { Pace } from '../core/clock.ts'
+import type { TimeBase } from '../core/clock.ts'
 
 export interface RealClock {
   /** Returns the current tick. */
@@ -13,7 +13,7 @@ export interface RealClock {
 const MAX_DELAY_MS = 2_147_483_647
 
 /** Creates a clock that starts now, at tick 0. */
-export function createClock({ roundMs, ticksPerRound }: Pace): RealClock {
+export function createClock({ roundMs, ticksPerRound }: TimeBase): RealClock {
   const ms = createStopwatch()
   let timer: NodeJS.Timeout | undefined
   const wakeAt = (tick: number, action: () => void): void => {

@@ -3,16 +3,16 @@ import type { Message } from '../core/protocol.ts'
 import type { Host } from '../fleet/node/host.ts'
 import type { RealClock } from './clock.ts'
 import { SELF } from './members/book.ts'
-import type { Heard } from './translate-in.ts'
+import type { IncomingSwimMessage } from './translate-in.ts'
 
-export interface Drive {
+export interface RealTimeDriver {
   /** Queues a message for the node to handle as soon as possible. */
-  receive(from: number, incoming: Heard): void
+  receive(from: number, incoming: IncomingSwimMessage): void
   /** Makes the node announce that it is leaving, and stops it. */
   leave(): void
 }
 
-export interface DriveOptions {
+export interface DriverOptions {
   readonly host: Host
   readonly clock: RealClock
   /** The member to join through. Without one, the node waits for others to join it. */
@@ -29,7 +29,14 @@ export interface DriveOptions {
  * are not replayed: the host resumes as after a pause, overdue timers first, like a process that was stopped
  * and continued.
  */
-export function drive({ host, clock, through, deliver, afterTick, onTicksExhausted }: DriveOptions): Drive {
+export function startDriver({
+  host,
+  clock,
+  through,
+  deliver,
+  afterTick,
+  onTicksExhausted,
+}: DriverOptions): RealTimeDriver {
   /** The first tick that has not run yet. */
   let opened = 0
   let seq = 0

@@ -5,16 +5,16 @@ import type { Params } from '../core/parameter.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { swimDeclaration } from '../protocols/swim.ts'
-import { type Address, canonical, writeAddress } from './address.ts'
+import { type Address, canonicalIp, formatHostPort } from './address.ts'
 import { epochMs } from './clock.ts'
-import { checksum } from './codec/checksum.ts'
-import { greet, namesake } from './greet.ts'
-import { createBook } from './members/book.ts'
+import { crc32 } from './codec/checksum.ts'
+import { fetchClusterInfo, findNameConflict } from './greet.ts'
+import { createMemberDirectory } from './members/book.ts'
 import { INDEXES } from './members/guests.ts'
-import type { AgentNews } from './news.ts'
+import type { AgentEvent } from './news.ts'
 import { type RealNode, startNode } from './node.ts'
 import { openSockets } from './sockets/sockets.ts'
-import { fine, type SocketResult, trouble } from './sockets/trouble.ts'
+import { type SocketResult, socketErr, socketOk } from './sockets/trouble.ts'
 
 /** The names of memberlist's default configurations. */
 export const PROFILES = ['lan', 'wan', 'local'] as const
@@ -36,11 +36,11 @@ const WILDCARD_HOSTS = new Set(['0.0.0.0', '::'])
 /** Joins through a member and runs until `leave` is called. */
 export async function join(
   options: JoinOptions,
-  emit: (news: AgentNews) => void,
+  emit: (news: AgentEvent) => void,
 ): Promise<SocketResult<RealNode>> {
   const at = await resolve(options.at)
   if (!at.ok) return at
-  const greeting = await greet(at.value)
+  const greeting = await fetchClusterInfo(at.value)
   if (!greeting.ok) return greeting
   const { contact, members, localHost, user } = greeting.value
   const bind = await resolve(options.bind ?? { host: localHost, port: 0 })
@@ -55,25 +55,25 @@ export async function join(
   const { port } = sockets.value.address
   const address = { host: WILDCARD_HOSTS.has(bind.value.host) ? localHost : bind.value.host, port }
   const name = options.name ?? defaultName(port)
-  const other = namesake(members, name, address)
+  const other = findNameConflict(members, name, address)
   if (other !== undefined) {
     await sockets.value.close()
-    return trouble({ what: 'name-taken', name, address: writeAddress(other.address) })
+    return socketErr({ what: 'name-taken', name, address: formatHostPort(other.address) })
   }
 
-  const directory = createBook(name, address, greeting.value.profile)
+  const directory = createMemberDirectory(name, address, greeting.value.profile)
   const through = directory.add(contact.name)
   directory.record(through, contact.address, contact.profile)
-  emit({ event: 'joined', name, address: writeAddress(address), through: contact.name })
+  emit({ event: 'joined', name, address: formatHostPort(address), through: contact.name })
   node = startNode({
-    scenario: scenarioOf(options.profile, name),
+    scenario: realNodeScenario(options.profile, name),
     directory,
     sockets: sockets.value,
     through,
     user,
     emit,
   })
-  return fine(node)
+  return socketOk(node)
 }
 
 /** Returns the host name, reduced to what Serf accepts, followed by the port. */
@@ -85,20 +85,20 @@ function defaultName(port: number): string {
 async function resolve({ host, port }: Address): Promise<SocketResult<Address>> {
   try {
     const { address } = await lookup(host)
-    return fine({ host: canonical(address), port })
+    return socketOk({ host: canonicalIp(address), port })
   } catch {
-    return trouble({ what: 'no-host', host })
+    return socketErr({ what: 'no-host', host })
   }
 }
 
 /** Returns the scenario that the node runs. The seed differs for every node and every start. */
-export function scenarioOf(profile: JoinOptions['profile'], name: string): Scenario {
+export function realNodeScenario(profile: JoinOptions['profile'], name: string): Scenario {
   const preset = swimDeclaration.presets?.find((candidate) => candidate.name === profile)?.params
   const scenario = readScenario(
     {
       protocol: swimDeclaration.name,
       nodes: INDEXES,
-      seed: checksum(new TextEncoder().encode(`${name} ${epochMs()}`)),
+      seed: crc32(new TextEncoder().encode(`${name} ${epochMs()}`)),
       params: { ...preset, ...FINE_TIME_BASE },
     },
     LOCAL_REGISTRY,

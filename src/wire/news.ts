@@ -1,9 +1,9 @@
 /** The events that a node in a real cluster reports, derived from changes to its member list. */
 import { BELIEFS, type Belief, type Members } from '../core/belief.ts'
-import { writeAddress } from './address.ts'
-import { type Book, MEMBERS, SELF } from './members/book.ts'
+import { formatHostPort } from './address.ts'
+import { MAX_REAL_MEMBERS, type MemberDirectory, SELF } from './members/book.ts'
 
-export type AgentNews =
+export type AgentEvent =
   | {
       readonly event: 'joined'
       readonly name: string
@@ -29,8 +29,12 @@ export type AgentNews =
   | { readonly event: 'left' }
 
 /** Returns a function that emits an event for each change to the member list since its last call. */
-export function watch(members: () => Members, directory: Book, emit: (news: AgentNews) => void): () => void {
-  const reported = new Uint8Array(MEMBERS)
+export function watchMemberList(
+  members: () => Members,
+  directory: MemberDirectory,
+  emit: (news: AgentEvent) => void,
+): () => void {
+  const reported = new Uint8Array(MAX_REAL_MEMBERS)
   let incarnation = 1
   let isFull = false
   return () => {
@@ -38,7 +42,7 @@ export function watch(members: () => Members, directory: Book, emit: (news: Agen
     const own = stamps[SELF] as number
     if (own > incarnation) emit({ event: 'refuted', incarnation: own })
     incarnation = own
-    for (let member = SELF + 1; member < MEMBERS; member++) {
+    for (let member = SELF + 1; member < MAX_REAL_MEMBERS; member++) {
       if (beliefs[member] === reported[member]) continue
       const [was, belief] = [beliefName(reported, member), beliefName(beliefs, member)]
       reported[member] = beliefs[member] as number
@@ -47,7 +51,7 @@ export function watch(members: () => Members, directory: Book, emit: (news: Agen
       emit({
         event: 'belief',
         member: directory.nameOf(member),
-        address: address ? writeAddress(address) : '',
+        address: address ? formatHostPort(address) : '',
         was,
         belief,
         incarnation: Number.isFinite(stamp) ? stamp : null,
@@ -55,7 +59,7 @@ export function watch(members: () => Members, directory: Book, emit: (news: Agen
     }
     if (directory.rejected > 0 && !isFull) {
       isFull = true
-      emit({ event: 'full', members: MEMBERS })
+      emit({ event: 'full', members: MAX_REAL_MEMBERS })
     }
   }
 }

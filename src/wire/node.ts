@@ -14,31 +14,31 @@ import { readDatagram, writeDatagrams } from './codec/datagram.ts'
 import type { Part } from './codec/part.ts'
 import { type PushPull, writePushPull } from './codec/stream.ts'
 import { writePart } from './codec/write-part.ts'
-import { drive } from './drive.ts'
-import { type Book, NOBODY, SELF } from './members/book.ts'
+import { startDriver } from './drive.ts'
+import { type MemberDirectory, NO_MEMBER, SELF } from './members/book.ts'
 import { createGuests } from './members/guests.ts'
-import { type AgentNews, watch } from './news.ts'
-import { isSerf, leaveIntent, timeIn } from './serf.ts'
-import { call } from './sockets/call.ts'
-import type { Ears, Sockets } from './sockets/sockets.ts'
-import { heardIn, heardList } from './translate-in.ts'
-import { destinationOf, membersOf, partsOf, wantsChecksum } from './translate-out.ts'
+import { type AgentEvent, watchMemberList } from './news.ts'
+import { isSerf, lamportTimeIn, leaveIntent } from './serf.ts'
+import { tcpRequest } from './sockets/call.ts'
+import type { SocketHandlers, Sockets } from './sockets/sockets.ts'
+import { translateList, translateParts } from './translate-in.ts'
+import { destinationOf, toWireMembers, toWireParts, wantsChecksum } from './translate-out.ts'
 
 export interface RealNode {
-  readonly handlers: Ears
+  readonly handlers: SocketHandlers
   /** Leaves the cluster and closes the sockets. */
   leave(): Promise<void>
 }
 
 export interface RealNodeOptions {
   readonly scenario: Scenario
-  readonly directory: Book
+  readonly directory: MemberDirectory
   readonly sockets: Sockets
   /** The member to join through. Without one, the node waits for others to join it. */
   readonly through?: number
   /** The remote application's state from the first push/pull. */
   readonly user: Uint8Array
-  emit(news: AgentNews): void
+  emit(news: AgentEvent): void
 }
 
 /** The time that Serf gets to receive the leave intent before the node leaves. */
@@ -51,16 +51,16 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
   const { roundMs, ticksPerRound } = scenario.params
   const host = createHost({ scenario, faults: [], protocol: swim, node: SELF, records: false })
   const guests = createGuests()
-  let serfTime = timeIn(user)
+  let serfTime = lamportTimeIn(user)
 
   const send = (to: Address, parts: readonly Part[], checked: boolean): void => {
     for (const datagram of writeDatagrams(parts.map(writePart), checked)) sockets.send(to, datagram)
   }
   const encodeList = ({ body }: Message, join: boolean): Uint8Array =>
-    writePushPull({ join, members: membersOf((body as SwimBody).updates, directory), user: NOTHING })
+    writePushPull({ join, members: toWireMembers((body as SwimBody).updates, directory), user: NOTHING })
   const receiveList = (from: number, kind: number, { members, user: added }: PushPull): void => {
-    serfTime = Math.max(serfTime, timeIn(added))
-    driver.receive(from, heardList(kind, members, directory))
+    serfTime = Math.max(serfTime, lamportTimeIn(added))
+    driver.receive(from, translateList(kind, members, directory))
   }
   /** Member lists go over TCP, as do fallback pings after UDP gets no ack. */
   const deliver = (message: Message): void => {
@@ -73,28 +73,28 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
     if (destination === undefined) return
     if (kind === PUSH_PULL) void exchange(destination, message)
     else if (transport === 'stream') void pingByStream(destination, message)
-    else send(destination, partsOf(message, directory, guests), wantsChecksum(message, directory))
+    else send(destination, toWireParts(message, directory, guests), wantsChecksum(message, directory))
   }
   /** A failed push/pull is not retried here; the protocol schedules the next one. */
   const exchange = async (destination: Address, message: Message): Promise<void> => {
     const isJoin = (message.body as SwimBody).address === ANYWHERE
-    const reply = await call(destination, encodeList(message, isJoin))
+    const reply = await tcpRequest(destination, encodeList(message, isJoin))
     if (reply.ok && reply.value.message.kind === 'push-pull')
       receiveList(message.to, PUSH_PULL_REPLY, reply.value.message)
   }
 
   const pingByStream = async (destination: Address, message: Message): Promise<void> => {
-    const [ping] = partsOf(message, directory, guests)
-    const reply = ping && (await call(destination, writePart(ping)))
+    const [ping] = toWireParts(message, directory, guests)
+    const reply = ping && (await tcpRequest(destination, writePart(ping)))
     if (!reply?.ok || reply.value.message.kind !== 'ack') return
-    for (const incoming of heardIn([reply.value.message], directory, guests))
+    for (const incoming of translateParts([reply.value.message], directory, guests))
       driver.receive(message.to, { ...incoming, transport: 'stream' })
   }
 
   const clock = createClock({ roundMs, ticksPerRound })
-  const afterTick = watch(() => host.members(), directory, emit)
+  const afterTick = watchMemberList(() => host.members(), directory, emit)
   const onTicksExhausted = (): void => emit({ event: 'over' })
-  const driver = drive({ host, clock, through, deliver, afterTick, onTicksExhausted })
+  const driver = startDriver({ host, clock, through, deliver, afterTick, onTicksExhausted })
 
   const sendLeaveIntent = async (): Promise<void> => {
     const intent = leaveIntent(directory.nameOf(SELF), serfTime + 1)
@@ -112,8 +112,9 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
         if (!parts.ok) return
         const member = directory.memberAt(from)
         if (member === SELF) return
-        const sender = member === NOBODY ? guests.assign({ name: '', address: from, reply: null }) : member
-        for (const incoming of heardIn(parts.value, directory, guests)) driver.receive(sender, incoming)
+        const sender = member === NO_MEMBER ? guests.assign({ name: '', address: from, reply: null }) : member
+        for (const incoming of translateParts(parts.value, directory, guests))
+          driver.receive(sender, incoming)
       },
       stream(speech, from, reply) {
         if (speech.kind === 'push-pull') {

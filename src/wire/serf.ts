@@ -4,9 +4,9 @@
  * time (Lamport 1978) that must be later than every earlier message about the member.
  */
 import { decode, encode } from '@msgpack/msgpack'
-import type { Profile, User } from './codec/part.ts'
-import { endOf } from './codec/span.ts'
-import { joined } from './codec/write-part.ts'
+import type { Profile, UserMessage } from './codec/part.ts'
+import { msgpackEnd } from './codec/span.ts'
+import { concatBytes } from './codec/write-part.ts'
 
 const LEAVE = 0
 const PUSH_PULL = 2
@@ -17,7 +17,7 @@ const SERF_MIN_VERSION = 2
 const SERF_MAX_VERSION = 5
 
 /** Serf's state holds the Lamport time of each member and of its last few hundred events. */
-const MOST_VALUES = 100_000
+const MAX_VALUES = 100_000
 
 /** Whether a profile belongs to a Serf or Consul agent. */
 export function isSerf(profile: Profile | undefined): boolean {
@@ -25,13 +25,13 @@ export function isSerf(profile: Profile | undefined): boolean {
 }
 
 /** Returns empty metadata in the form that the profile's cluster expects. */
-export function metaFor(profile: Profile): Uint8Array {
+export function emptyMetaFor(profile: Profile): Uint8Array {
   return isSerf(profile) ? NO_TAGS : new Uint8Array(0)
 }
 
 /** Returns the Lamport time in Serf's push/pull state, or 0 if it cannot be read. */
-export function timeIn(user: Uint8Array): number {
-  const end = endOf(user, 1, MOST_VALUES)
+export function lamportTimeIn(user: Uint8Array): number {
+  const end = msgpackEnd(user, 1, MAX_VALUES)
   if (user[0] !== PUSH_PULL || !end.ok || end.value !== user.length) return 0
   try {
     const { LTime: time } = Object(decode(user.subarray(1), { rawStrings: true })) as { LTime?: unknown }
@@ -42,7 +42,7 @@ export function timeIn(user: Uint8Array): number {
 }
 
 /** Encodes Serf's leave intent. */
-export function leaveIntent(name: string, time: number): User {
+export function leaveIntent(name: string, time: number): UserMessage {
   const intent = encode({ LTime: time, Node: name, Prune: false })
-  return { kind: 'user', bytes: joined([Uint8Array.of(LEAVE), intent]) }
+  return { kind: 'user', bytes: concatBytes([Uint8Array.of(LEAVE), intent]) }
 }

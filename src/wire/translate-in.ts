@@ -1,14 +1,14 @@
 import type { Transport } from '../core/protocol.ts'
-import { accusationOf, aliveOf, type Update } from '../protocols/swim/update.ts'
+import { accusationUpdate, aliveUpdate, type Update } from '../protocols/swim/update.ts'
 import { ACK, ANYWHERE, GOSSIP, NACK, PING, PING_REQ, type SwimBody } from '../protocols/swim/wire.ts'
 import type { Address } from './address.ts'
 import type { Part, Profile } from './codec/part.ts'
 import type { Member } from './codec/stream.ts'
-import { type Book, NOBODY, SELF } from './members/book.ts'
+import { type MemberDirectory, NO_MEMBER, SELF } from './members/book.ts'
 import type { Guests } from './members/guests.ts'
 
 /** An incoming message in the simulator's form, with its transport. */
-export interface Heard {
+export interface IncomingSwimMessage {
   readonly kind: number
   readonly body: SwimBody
   readonly transport?: Transport
@@ -28,7 +28,11 @@ const EMPTY_BODY: SwimBody = {
  * Translates the parts of a datagram. Each ping, ping-req, ack or nack becomes a message, and the first
  * piggybacks the updates. Updates alone become a gossip message. Pings for another name are dropped.
  */
-export function heardIn(parts: readonly Part[], directory: Book, guests: Guests): readonly Heard[] {
+export function translateParts(
+  parts: readonly Part[],
+  directory: MemberDirectory,
+  guests: Guests,
+): readonly IncomingSwimMessage[] {
   const heads = parts.flatMap((part) => incomingProbe(part, directory, guests) ?? [])
   const updates = parts.flatMap((part) => partToUpdate(part, directory) ?? [])
   const [first, ...rest] = heads
@@ -37,14 +41,18 @@ export function heardIn(parts: readonly Part[], directory: Book, guests: Guests)
 }
 
 /** Translates a member list from a stream into a push/pull request or reply. */
-export function heardList(kind: number, members: readonly Member[], directory: Book): Heard {
+export function translateList(
+  kind: number,
+  members: readonly Member[],
+  directory: MemberDirectory,
+): IncomingSwimMessage {
   return {
     kind,
     body: { ...EMPTY_BODY, updates: members.flatMap((member) => entryToUpdate(member, directory) ?? []) },
   }
 }
 
-function incomingProbe(part: Part, directory: Book, guests: Guests): Heard | null {
+function incomingProbe(part: Part, directory: MemberDirectory, guests: Guests): IncomingSwimMessage | null {
   switch (part.kind) {
     case 'ping': {
       const isForUs = part.node === '' || part.node === directory.nameOf(SELF)
@@ -53,7 +61,8 @@ function incomingProbe(part: Part, directory: Book, guests: Guests): Heard | nul
     case 'indirect-ping': {
       const { seq, node, target, nack } = part
       const member = directory.find(node)
-      const index = member === NOBODY ? guests.assign({ name: node, address: target, reply: null }) : member
+      const index =
+        member === NO_MEMBER ? guests.assign({ name: node, address: target, reply: null }) : member
       return { kind: PING_REQ, body: { ...EMPTY_BODY, ping: seq, target: index, nack } }
     }
     case 'ack':
@@ -65,7 +74,7 @@ function incomingProbe(part: Part, directory: Book, guests: Guests): Heard | nul
   }
 }
 
-function partToUpdate(part: Part, directory: Book): Update | null {
+function partToUpdate(part: Part, directory: MemberDirectory): Update | null {
   switch (part.kind) {
     case 'alive':
       return aliveIn(part.node, part.incarnation, part.address, part.profile, directory)
@@ -73,8 +82,8 @@ function partToUpdate(part: Part, directory: Book): Update | null {
     case 'dead': {
       // memberlist ignores accusations against unknown members.
       const member = directory.find(part.node)
-      const from = member === NOBODY ? NOBODY : directory.add(part.from)
-      return from === NOBODY ? null : accusationOf(part.kind, member, part.incarnation, from)
+      const from = member === NO_MEMBER ? NO_MEMBER : directory.add(part.from)
+      return from === NO_MEMBER ? null : accusationUpdate(part.kind, member, part.incarnation, from)
     }
     default:
       return null
@@ -82,13 +91,13 @@ function partToUpdate(part: Part, directory: Book): Update | null {
 }
 
 /** Translates a list entry. For a suspect or dead entry, the receiver counts as the accuser. */
-function entryToUpdate(entry: Member, directory: Book): Update | null {
+function entryToUpdate(entry: Member, directory: MemberDirectory): Update | null {
   const { name, state, incarnation, address, profile } = entry
   if (state === 'alive') return aliveIn(name, incarnation, address, profile, directory)
   const member = directory.find(name)
-  if (member === NOBODY) return null
-  if (state === 'left') return accusationOf('dead', member, incarnation, member)
-  return accusationOf(state, member, incarnation, SELF)
+  if (member === NO_MEMBER) return null
+  if (state === 'left') return accusationUpdate('dead', member, incarnation, member)
+  return accusationUpdate(state, member, incarnation, SELF)
 }
 
 function aliveIn(
@@ -96,13 +105,13 @@ function aliveIn(
   incarnation: number,
   address: Address,
   profile: Profile,
-  directory: Book,
+  directory: MemberDirectory,
 ): Update | null {
   const [minVersion, maxVersion] = profile.versions
   // memberlist rejects a member with an invalid version range.
   if (minVersion !== undefined && maxVersion !== undefined && (minVersion === 0 || minVersion > maxVersion))
     return null
   const member = directory.add(name)
-  const noted = member === NOBODY ? null : directory.record(member, address, profile)
-  return noted === null ? null : aliveOf(member, incarnation, noted.address, noted.profile)
+  const noted = member === NO_MEMBER ? null : directory.record(member, address, profile)
+  return noted === null ? null : aliveUpdate(member, incarnation, noted.address, noted.profile)
 }

@@ -2,16 +2,20 @@ import type { Outgoing } from '../core/protocol.ts'
 import type { Update } from '../protocols/swim/update.ts'
 import { ACK, NACK, PING, PING_REQ, type SwimBody } from '../protocols/swim/wire.ts'
 import type { Address } from './address.ts'
-import { LARGEST, type Part, type Source } from './codec/part.ts'
+import { MAX_UINT32, type Part, type Source } from './codec/part.ts'
 import type { Member } from './codec/stream.ts'
-import { type Book, SELF } from './members/book.ts'
+import { type MemberDirectory, SELF } from './members/book.ts'
 import type { Guests } from './members/guests.ts'
 
 /** The first protocol version that supports checksums. */
 const CHECKSUM_VERSION = 5
 
 /** Translates an outgoing message into memberlist parts. */
-export function partsOf({ to, kind, body }: Outgoing, directory: Book, guests: Guests): readonly Part[] {
+export function toWireParts(
+  { to, kind, body }: Outgoing,
+  directory: MemberDirectory,
+  guests: Guests,
+): readonly Part[] {
   const { updates } = body as SwimBody
   const head = outgoingProbe(to, kind, body as SwimBody, directory, guests)
   const news = updates.flatMap((update) => updateToPart(update, directory) ?? [])
@@ -19,12 +23,16 @@ export function partsOf({ to, kind, body }: Outgoing, directory: Book, guests: G
 }
 
 /** Translates updates into the member list of a push/pull. */
-export function membersOf(updates: readonly Update[], directory: Book): readonly Member[] {
+export function toWireMembers(updates: readonly Update[], directory: MemberDirectory): readonly Member[] {
   return updates.flatMap((update) => updateToEntry(update, directory) ?? [])
 }
 
 /** Returns a message's destination, or undefined if it is unknown. */
-export function destinationOf({ to, body }: Outgoing, directory: Book, guests: Guests): Address | undefined {
+export function destinationOf(
+  { to, body }: Outgoing,
+  directory: MemberDirectory,
+  guests: Guests,
+): Address | undefined {
   const { address } = body as SwimBody
   // Prefer the address in the protocol's own list. Number 0 is the local address, never a peer's.
   const listed = address > 0 ? directory.addressAt(address) : undefined
@@ -32,7 +40,7 @@ export function destinationOf({ to, body }: Outgoing, directory: Book, guests: G
 }
 
 /** Whether the receiver supports checksums. */
-export function wantsChecksum({ to }: Outgoing, directory: Book): boolean {
+export function wantsChecksum({ to }: Outgoing, directory: MemberDirectory): boolean {
   const maxVersion = directory.profileOf(to)?.versions[1] ?? 0
   return maxVersion >= CHECKSUM_VERSION
 }
@@ -41,7 +49,7 @@ function outgoingProbe(
   to: number,
   kind: number,
   body: SwimBody,
-  directory: Book,
+  directory: MemberDirectory,
   guests: Guests,
 ): Part | null {
   const seq = toUint32(body.ping)
@@ -66,7 +74,7 @@ function outgoingProbe(
 
 function updateToPart(
   { word, member, incarnation, from, address, meta }: Update,
-  directory: Book,
+  directory: MemberDirectory,
 ): Part | null {
   // These belong to Serf's own messages, which memberlist only carries. A node in a real cluster is never
   // given those commands.
@@ -79,7 +87,10 @@ function updateToPart(
   return { kind: 'alive', ...said, address: where, profile }
 }
 
-function updateToEntry({ word, member, incarnation, from, ...said }: Update, directory: Book): Member | null {
+function updateToEntry(
+  { word, member, incarnation, from, ...said }: Update,
+  directory: MemberDirectory,
+): Member | null {
   if (word === 'left' || word === 'whose') return null
   const isAlive = word === 'alive'
   const address = isAlive ? directory.addressAt(said.address) : directory.addressOf(member)
@@ -89,12 +100,12 @@ function updateToEntry({ word, member, incarnation, from, ...said }: Update, dir
   return { name: directory.nameOf(member), address, profile, incarnation: toUint32(incarnation), state }
 }
 
-function sourceOf(directory: Book): Source | null {
+function sourceOf(directory: MemberDirectory): Source | null {
   const address = directory.addressOf(SELF)
   return address === undefined ? null : { ...address, name: directory.nameOf(SELF) }
 }
 
 /** Wraps a number to 32 bits, like Go's uint32. */
 function toUint32(value: number): number {
-  return value % (LARGEST + 1)
+  return value % (MAX_UINT32 + 1)
 }

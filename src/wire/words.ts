@@ -1,18 +1,18 @@
 /** Formats the events and errors of real clusters for the terminal. */
 import type { Belief } from '../core/belief.ts'
-import type { NoCapture } from './capture/pcap.ts'
-import type { Refusal } from './codec/refusal.ts'
-import type { AgentNews } from './news.ts'
-import type { Trouble } from './sockets/trouble.ts'
+import type { CaptureError } from './capture/pcap.ts'
+import type { DecodeError } from './codec/refusal.ts'
+import type { AgentEvent } from './news.ts'
+import type { ConnectionError } from './sockets/trouble.ts'
 
 const MAX_LENGTH = 200
 
 /** Makes untrusted text safe for a terminal: replaces control characters and limits the length. */
-export function plain(text: string): string {
+export function sanitizeForTerminal(text: string): string {
   return text.replaceAll(/[\p{C}\p{Z}]/gu, (sign) => (sign === ' ' ? sign : '\uFFFD')).slice(0, MAX_LENGTH)
 }
 
-const DECODE_ERRORS: Readonly<Record<Refusal, string>> = {
+const DECODE_ERRORS: Readonly<Record<DecodeError, string>> = {
   truncated: 'is cut off',
   malformed: 'is no message of memberlist',
   'unknown-type': 'is of a type that memberlist does not have',
@@ -23,18 +23,18 @@ const DECODE_ERRORS: Readonly<Record<Refusal, string>> = {
 }
 
 /** Describes a decoding error, as the predicate of a sentence about the bytes. */
-export function refusalInWords(why: Refusal): string {
+export function formatDecodeError(why: DecodeError): string {
   return DECODE_ERRORS[why]
 }
 
-const CAPTURES: Readonly<Record<NoCapture, string>> = {
+const CAPTURES: Readonly<Record<CaptureError, string>> = {
   'no-capture': 'is no capture: it does not begin as those of tcpdump do.',
   pcapng: 'is a capture in the newer format: save it as pcap, with "editcap -F pcap" or "tcpdump -w".',
   'link-type': 'was captured on a kind of link that is not known here: Ethernet, loopback and "any" are.',
 }
 
 /** Describes why a capture cannot be read. */
-export function captureInWords(path: string, why: NoCapture): string {
+export function formatCaptureError(path: string, why: CaptureError): string {
   return `${path} ${CAPTURES[why]}`
 }
 
@@ -50,26 +50,26 @@ const CODES: Readonly<Record<string, string>> = {
 }
 
 /** Describes a connection error in a sentence that the user can act on. */
-export function troubleInWords(trouble: Trouble): string {
+export function formatConnectionError(trouble: ConnectionError): string {
   switch (trouble.what) {
     case 'no-answer':
       return `Nobody answers at ${trouble.address}: ${CODES[trouble.code] ?? `${trouble.code}.`}`
     case 'not-understood': {
-      const hints: Partial<Record<Refusal, string>> = {
+      const hints: Partial<Record<DecodeError, string>> = {
         encrypted: ' This node has no key, and can join only a cluster that does not encrypt.',
         labelled: ' This node knows no label.',
       }
       const hint = hints[trouble.why] ?? ' Is this the port for members, and not that for clients?'
-      return `What ${trouble.address} answers ${refusalInWords(trouble.why)}.${hint}`
+      return `What ${trouble.address} answers ${formatDecodeError(trouble.why)}.${hint}`
     }
     case 'complaint':
-      return `${trouble.address} refuses: ${plain(trouble.text)}`
+      return `${trouble.address} refuses: ${sanitizeForTerminal(trouble.text)}`
     case 'no-host':
-      return `No host is called "${plain(trouble.host)}".`
+      return `No host is called "${sanitizeForTerminal(trouble.host)}".`
     case 'no-members':
       return `${trouble.address} answers, but no member of its cluster is alive.`
     case 'name-taken':
-      return `The cluster knows a member called ${plain(trouble.name)} at ${trouble.address}: choose another with --name.`
+      return `The cluster knows a member called ${sanitizeForTerminal(trouble.name)} at ${trouble.address}: choose another with --name.`
     case 'port-taken':
       return `${trouble.address} is taken by another process: choose another port with --bind.`
     case 'no-such-address':
@@ -80,12 +80,12 @@ export function troubleInWords(trouble: Trouble): string {
 }
 
 /** Describes an event. */
-export function newsInWords(news: AgentNews): string {
+export function formatAgentEvent(news: AgentEvent): string {
   switch (news.event) {
     case 'joined':
-      return `${news.name} listens at ${news.address} and joins through ${plain(news.through)}`
+      return `${news.name} listens at ${news.address} and joins through ${sanitizeForTerminal(news.through)}`
     case 'belief':
-      return `${plain(news.member)} at ${news.address} ${formatBelief(news.was, news.belief, news.incarnation)}`
+      return `${sanitizeForTerminal(news.member)} at ${news.address} ${formatBelief(news.was, news.belief, news.incarnation)}`
     case 'refuted':
       return `somebody doubted this node, which objects in incarnation ${news.incarnation}`
     case 'full':

@@ -33,7 +33,7 @@ const BARS = { readyMs: 1.5, firstMs: 1.5, earlyMs: 2, roundMs: 1.5, stepMs: 1.5
 /** The operating system gives a terminated page's threads back in its own time. */
 const REST_MS = 300
 
-export interface FleetFigure {
+export interface EngineFigure {
   readonly nodes: number
   readonly time: (typeof TIMES)[number]
   readonly oursMs: number
@@ -47,17 +47,17 @@ export interface FleetFigure {
  * Measures each size `repeats` times, prints the table and answers with its figures. A brief measurement has fewer rounds, and
  * so less of what the browser has optimised by then. `engineFlags` are for V8, to find out what limits the fleet.
  */
-export async function benchFleet(
+export async function benchEngine(
   repeats: number,
   sizes: readonly number[],
   isBrief: boolean,
   engineFlags = '',
-): Promise<readonly FleetFigure[]> {
+): Promise<readonly EngineFigure[]> {
   const site = await openSite()
   const browser = await launchBrowser(engineFlags === '' ? [] : [`--js-flags=${engineFlags}`])
   try {
     const page = await browser.newPage()
-    const figures: FleetFigure[] = []
+    const figures: EngineFigure[] = []
     const plans = PLANS.filter(({ nodes }) => sizes.includes(nodes)).map((plan) =>
       isBrief ? briefly(plan) : plan,
     )
@@ -99,14 +99,14 @@ async function sampleInTurns(page: Page, url: string, plan: Plan, repeats: numbe
   return samples
 }
 
-function figureOf(nodes: number, time: (typeof TIMES)[number], samples: Samples): FleetFigure {
+function figureOf(nodes: number, time: (typeof TIMES)[number], samples: Samples): EngineFigure {
   const middle = (name: SubjectName): number => median(samples[name].map((sample) => sample[time]))
   const [oursMs, bareMs, localMs] = [middle('ours'), middle('bare'), middle('local')]
   const ratio = oursMs / bareMs
   return { nodes, time, oursMs, bareMs, localMs, ratio, passes: ratio <= BARS[time] }
 }
 
-function printFigures(figures: readonly FleetFigure[], repeats: number): void {
+function printFigures(figures: readonly EngineFigure[], repeats: number): void {
   const head = ['', 'nodes', 'ours ms', 'bare mesh ms', 'ratio', 'bar', '', 'one thread ms']
   const rows = figures.map(({ nodes, time, oursMs, bareMs, localMs, ratio, passes }) => [
     NAMES[time],

@@ -1,8 +1,8 @@
 /** Time limits for work that would freeze the page or a node: hostile input, and the theory for the largest clusters. */
 import { readFileSync } from 'node:fs'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { parseMembers } from '../../src/core/members.ts'
-import { mistakeProbability } from '../../src/core/mistake.ts'
+import { falsePositiveBound } from '../../src/core/mistake.ts'
 import { spreadTheory } from '../../src/core/theory.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { readFragment } from '../../src/run/share/link.ts'
@@ -40,7 +40,7 @@ const slowestMs = <Input>(inputs: readonly Input[], work: (input: Input) => unkn
 
 /** Prints each time beside its limit, and returns the times in milliseconds. */
 export function benchLimits(): Record<string, number> {
-  const rng = openDice(1, 0, 0, 'limits')
+  const rng = createRng(1, 0, 0, 'limits')
   const packets = readCapture(readFileSync(`${project}test/wire/captures/serf-five-agents.pcap`))
   if (typeof packets === 'string') throw new Error(packets)
   const captured = packets.filter(({ protocol }) => protocol === 'udp').map(({ payload }) => payload)
@@ -58,7 +58,7 @@ export function benchLimits(): Record<string, number> {
     ['link of 50 MB', 1, slowestMs([`#run=${'A'.repeat(50_000_000)}`], readLink)],
     ['mean mutated datagram', 1, bestMs(() => datagrams.map((bytes) => readDatagram(bytes))) / MUTATIONS],
     ['11,000 member ranges', 100, bestMs(() => parseMembers(ranges, 16_384))],
-    ['false positive rate, 256 nodes', 40, bestMs(() => mistakeProbability({ members: 256 }, 30 * 256))],
+    ['false positive rate, 256 nodes', 40, bestMs(() => falsePositiveBound({ members: 256 }, 30 * 256))],
     [
       'spread theory, 256 nodes',
       50,

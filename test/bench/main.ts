@@ -17,7 +17,7 @@ import { benchCrowd, NODES } from './crowd/crowd.ts'
 import { benchCrowdPage } from './crowd/page.ts'
 import { benchCrowdShards } from './crowd/shards.ts'
 import { measureSwim } from './crowd/swim.ts'
-import { benchFleet } from './fleet.ts'
+import { benchEngine } from './fleet.ts'
 import { benchFrames } from './frames.ts'
 import { benchLab } from './lab/lab.ts'
 import { benchSweep } from './lab/sweep.ts'
@@ -45,8 +45,8 @@ const url = process.env.GOSSIP_URL ?? 'http://127.0.0.1:4173/'
 
 const parts: Readonly<Record<string, () => unknown>> = {
   size: () => benchSize(`${project}dist`),
-  fleet: () =>
-    benchFleet(Number(values.repeats), values.nodes.split(',').map(Number), values.brief, values.engine),
+  engine: () =>
+    benchEngine(Number(values.repeats), values.nodes.split(',').map(Number), values.brief, values.engine),
   crowd: async () => ({
     ...(await benchCrowd(Number(values.repeats))),
     page: await benchCrowdPage(url),

@@ -1,6 +1,6 @@
 /** Benchmarks a recording: seeking, acting in the past, and memory use. */
 import type { Page } from '@playwright/test'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { createTrace } from '../../src/trace/trace.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -122,7 +122,8 @@ function timeAct(page: Page, node: number): Promise<number> {
 function traceMegabytes(rounds: number): number {
   const scenario = scenarioOf({ nodes: NODES })
   const trace = createTrace({ nodes: NODES, ticksPerRound: 10 })
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY })
-  for (let round = 1; round <= rounds; round++) for (const chunk of fleet.run(round * 10)) trace.append(chunk)
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+  for (let round = 1; round <= rounds; round++)
+    for (const chunk of engine.run(round * 10)) trace.append(chunk)
   return trace.bytes / 1024 / 1024
 }

@@ -1,12 +1,12 @@
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import type { Action, Scenario } from '../../src/core/scenario.ts'
-import { drawStorm } from '../../src/core/storm.ts'
+import { randomFaults } from '../../src/core/storm.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { drawSchedule } from '../../src/lab/storm/draw.ts'
+import { generateFuzzCase } from '../../src/lab/storm/draw.ts'
 import { withEdits } from '../../src/run/edit.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { digestOf, endTick, play } from '../support/play.ts'
-import { drawTold, TEACHING_TEXTS } from '../support/told.ts'
+import { drawTold, PROTOCOL_LISTINGS } from '../support/told.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 // Node runs hundreds of such scenarios through the same worker code (test/laws). These check real workers.
@@ -36,7 +36,7 @@ test(`${SCHEDULES} storms upon clusters of any protocol do too`, async ({ page }
   await openPage(page)
   const seen = new Set<string>()
   for (let number = 0; number < SCHEDULES; number++) {
-    const { scenario, rounds } = drawSchedule(7, number, WORKER_REGISTRY)
+    const { scenario, rounds } = generateFuzzCase(7, number, WORKER_REGISTRY)
     seen.add(scenario.protocol)
     await call(page, 'load', scenario)
     await call(page, 'step', rounds)
@@ -50,7 +50,7 @@ test('so do nodes that live by a text, all of them and some, and the browser has
   page,
 }) => {
   await openPage(page)
-  for (const told of TEACHING_TEXTS)
+  for (const told of PROTOCOL_LISTINGS)
     for (let number = 0; number < TOLD; number++) {
       const { scenario, rounds } = drawTold(told, 18, number)
       const code = { text: told.text, members: number % 2 === 0 ? '' : '1-3' }
@@ -68,14 +68,14 @@ test('who acts now and in the past gets the digest of the scenario that says so 
   let acts = 0
   for (let number = 1000; number < 1000 + ACTED; number++) {
     const { scenario, rounds } = drawScenario(number)
-    const dice = openDice(number, 0, 0, 'acts')
+    const rng = createRng(number, 0, 0, 'acts')
     const end = endTick(scenario, rounds)
     await call(page, 'load', scenario)
     let acted = scenario
     for (let i = 0; i < 4; i++) {
-      await call(page, 'seek', dice.below(end))
+      await call(page, 'seek', rng.below(end))
       const { tick } = await call(page, 'state')
-      const next = drawAct(acted, tick, dice.next())
+      const next = drawAct(acted, tick, rng.next())
       if (next === null) continue
       await call(page, 'act', next.action)
       acted = next.scenario
@@ -95,7 +95,14 @@ function drawAct(
   seed: number,
 ): { action: Action; scenario: Scenario } | null {
   const { faults } = WORKER_REGISTRY
-  const [action] = drawStorm({ faults, nodes: scenario.nodes, seed, from: tick, until: tick + 1, count: 1 })
+  const [action] = randomFaults({
+    faults,
+    nodes: scenario.nodes,
+    seed,
+    from: tick,
+    until: tick + 1,
+    count: 1,
+  })
   const acted = action ? withEdits(scenario, [{ old: null, next: action }], tick, WORKER_REGISTRY) : null
   return action && acted?.ok ? { action, scenario: acted.value.scenario } : null
 }

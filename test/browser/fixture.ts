@@ -71,8 +71,8 @@ export function call<Name extends keyof Playground>(
           throw new Error(`window.playground is missing at ${location.href}`)
         await new Promise((done) => setTimeout(done, 20))
       }
-      const door = window.playground[command as keyof Playground] as (...all: unknown[]) => Promise<unknown>
-      return door(...(given as unknown[]))
+      const api = window.playground[command as keyof Playground] as (...all: unknown[]) => Promise<unknown>
+      return api(...(given as unknown[]))
     },
     [name, args] as const,
   ) as ReturnType<Playground[Name]>

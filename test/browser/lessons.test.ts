@@ -1,8 +1,8 @@
 import { LESSONS } from '../../src/app/lessons/registry.ts'
-import { REST_MS } from '../../src/app/surroundings/address.ts'
+import { URL_DEBOUNCE_MS } from '../../src/app/surroundings/address.ts'
 import type { Answer, Figures, Question } from '../../src/lessons/lesson.ts'
-import { type QuestionWords, say } from '../../src/lessons/lesson-text.ts'
-import { loadLaterMessages } from '../../src/locales/index.ts'
+import { fillFigures, type QuestionText } from '../../src/lessons/lesson-text.ts'
+import { loadAllMessages } from '../../src/locales/index.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { violations } from './axe.ts'
 import { switchToChinese } from './controls.ts'
@@ -120,15 +120,15 @@ const PLAYED: Readonly<Record<string, readonly Play[]>> = {
 for (const { name, load } of LESSONS.filter(({ name }) => !(name in PLAYED)))
   test(`the lesson "${name}" asks its questions and says what the run says`, async ({ page }) => {
     const [{ questions }, texts] = await load()
-    const words = await loadLaterMessages('en')
+    const words = await loadAllMessages('en')
     await openPage(page, `/?lesson=${name}`)
     for (const [number, question] of questions.entries()) {
-      const said = texts.en.questions[number] as QuestionWords
+      const said = texts.en.questions[number] as QuestionText
       await expect(page.locator('.lesson h2')).toHaveText(said.question)
       await page.locator('.lesson-foot .quiet').click()
       await skipRun(page)
       await expect(page.locator('.lesson-happened')).toHaveText(
-        say(said.happened, outcomeOf(question).figures, words),
+        fillFigures(said.happened, outcomeOf(question).figures, words),
       )
       await page.locator(PRIME).click()
       await expect(page.locator('.lesson-why')).toContainText(said.why)
@@ -171,7 +171,7 @@ test.describe('a lesson', () => {
         const language = number === 0 ? 'en' : 'zh'
         const [input, kind] = PLAYED[name]?.[number] ?? ['keys', 'none']
         const byTouch = input === 'touch'
-        const said = texts[language].questions[number] as QuestionWords
+        const said = texts[language].questions[number] as QuestionText
         if (number === 1) await switchToChinese(page)
         await expect(page.locator('.lesson h2')).toHaveText(said.question)
         await expect(page.locator('.lesson input, .lesson button').first()).toBeEnabled()
@@ -184,8 +184,8 @@ test.describe('a lesson', () => {
           await guess(page, question, kind === 'right' ? answer : wrongFor(question, answer), byTouch)
         await go(kind !== 'none' ? PRIME : '.lesson-foot .quiet')
         await skipRun(page)
-        const words = await loadLaterMessages(language)
-        await expect(page.locator('.lesson-happened')).toHaveText(say(said.happened, figures, words))
+        const words = await loadAllMessages(language)
+        await expect(page.locator('.lesson-happened')).toHaveText(fillFigures(said.happened, figures, words))
         if (question.form.kind === 'choice' && kind === 'wrong')
           await expect(
             page.getByText(said.choices?.[wrongFor(question, answer)[0] ?? 0]?.reply ?? ''),
@@ -301,7 +301,7 @@ test('in a presentation the keys of a clicker lead a class, and the answer waits
 test('a lesson comes from a file, and leads on to a challenge, which the run judges', async ({ page }) => {
   // Meanwhile the address of the run that was on the page would be written, if the lesson had not taken it.
   await page.route('**/lesson-panel-*.js', async (route) => {
-    await page.clock.runFor(2 * REST_MS)
+    await page.clock.runFor(2 * URL_DEBOUNCE_MS)
     await route.continue()
   })
   await page.clock.install()

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { blocksOf } from '../../src/lab/sweep/block.ts'
 import { readPlan } from '../../src/lab/sweep/plan.ts'
-import { asCsv, asJson, tableOf } from '../../src/lab/sweep/table.ts'
-import { tryBlock } from '../../src/lab/sweep/task.ts'
+import { asCsv, asJson, sweepTable } from '../../src/lab/sweep/table.ts'
+import { runSweepBlock } from '../../src/lab/sweep/task.ts'
 import { violations } from './axe.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -39,9 +39,9 @@ test('many runs are measured beside the one on the page, and a terminal finds th
   const text = await saved(page, 'Save the plan')
   const plan = readPlan(JSON.parse(text), LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  const table = tableOf(
+  const table = sweepTable(
     plan.value,
-    blocksOf(plan.value).map((block) => tryBlock(plan.value, block)),
+    blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block)),
   )
   expect(await saved(page, 'Save as CSV')).toBe(table.ok && asCsv(table.value, text))
   expect(await saved(page, 'Save as JSON')).toBe(table.ok && asJson(table.value, text))
@@ -159,9 +159,9 @@ test('a link measures its plan, with however many workers, and its picture has t
   })
   const plan = readPlan(JSON.parse(text), LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  const table = tableOf(
+  const table = sweepTable(
     plan.value,
-    blocksOf(plan.value).map((block) => tryBlock(plan.value, block)),
+    blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block)),
   )
   for (const cores of [2, 6]) {
     await page.addInitScript((count) => {

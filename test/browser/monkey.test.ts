@@ -15,11 +15,11 @@ const VISIT = 250
  * A slow machine shows less to the same number of events, and so does a lesson that the monkey has strayed into, for it
  * holds the run. Where too little was done or compared, the monkey goes on, up to here.
  */
-const MOST_EVENTS = 3 * EVENTS
+const MAX_EVENTS = 3 * EVENTS
 /** So often one looks how far the monkey has come. */
 const GLANCE = 10
 /** One thread computes no more node-rounds than these each time. */
-const MOST_NODE_ROUNDS = 12_000
+const MAX_NODE_ROUNDS = 12_000
 /** So many more rounds are run before a comparison, so that what was planned last has happened. They are not counted. */
 const MORE_ROUNDS = 10
 
@@ -62,7 +62,7 @@ function add(sum: { -readonly [key in keyof Done]: number }, { rounds, actions }
 async function compare(page: Page): Promise<Done> {
   const { tick, scenario } = await whereabouts(page)
   const ticksPerRound = scenario.params.ticksPerRound
-  const most = Math.ceil(MOST_NODE_ROUNDS / scenario.nodes)
+  const most = Math.ceil(MAX_NODE_ROUNDS / scenario.nodes)
   const reached = Math.min(Math.floor(tick / ticksPerRound), most)
   await call(page, 'seek', Math.min(reached + MORE_ROUNDS, most) * ticksPerRound)
   // A lesson lets nobody beyond the moment that it asks about.
@@ -104,7 +104,7 @@ test(`a monkey's ${EVENTS} events leave no error, no dead control, and a run tha
   let { scenario } = await whereabouts(page)
   let { round } = await call(page, 'state')
   const isEnough = (): boolean => isBusy(own) && isTelling(compared)
-  for (let number = 0; number < EVENTS || (number < MOST_EVENTS && !isEnough()); number++) {
+  for (let number = 0; number < EVENTS || (number < MAX_EVENTS && !isEnough()); number++) {
     await monkey.act(number)
     if (number % GLANCE === GLANCE - 1) {
       const now = (await call(page, 'state')).round

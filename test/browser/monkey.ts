@@ -1,6 +1,6 @@
 /** A monkey: strikes keys, clicks, drags, scrolls and touches, all by seeded dice, wherever the page lets it. */
 import type { CDPSession, Page } from '@playwright/test'
-import { type Dice, openDice } from '../../src/core/dice.ts'
+import { createRng, type Rng } from '../../src/core/dice.ts'
 
 export interface Monkey {
   /** Does the event of a number; the same number always wants the same. */
@@ -81,14 +81,14 @@ function controlsOf(page: Page): Promise<readonly Point[]> {
 /** A monkey of a seed on a page. */
 export function createMonkey(page: Page, touch: CDPSession, seed: number): Monkey {
   const size = page.viewportSize() ?? { width: 0, height: 0 }
-  const anywhere = (dice: Dice): Point => ({ x: dice.below(size.width), y: dice.below(size.height) })
+  const anywhere = (rng: Rng): Point => ({ x: rng.below(size.width), y: rng.below(size.height) })
   /** Mostly something that can be used. */
-  const somewhere = async (dice: Dice): Promise<Point> => {
-    const controls = dice.below(5) > 0 ? await controlsOf(page) : []
-    return controls[dice.below(Math.max(1, controls.length))] ?? anywhere(dice)
+  const somewhere = async (rng: Rng): Promise<Point> => {
+    const controls = rng.below(5) > 0 ? await controlsOf(page) : []
+    return controls[rng.below(Math.max(1, controls.length))] ?? anywhere(rng)
   }
   /** Whoever is struck is chosen first, once nothing is open that would lie above it. */
-  const strike = async (dice: Dice): Promise<void> => {
+  const strike = async (rng: Rng): Promise<void> => {
     for (let i = 0; i < 3; i++) await page.keyboard.press('Escape')
     // All are read at one moment: a cluster that is being replaced may have fewer nodes at the next.
     const middles = await page.locator('.graph-node').evaluateAll((nodes) =>
@@ -97,7 +97,7 @@ export function createMonkey(page: Page, touch: CDPSession, seed: number): Monke
         .filter(({ width }) => width > 0)
         .map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 })),
     )
-    const middle = middles[dice.below(Math.max(1, middles.length))]
+    const middle = middles[rng.below(Math.max(1, middles.length))]
     if (middle) await page.mouse.click(middle.x, middle.y)
     await page.keyboard.press('Delete')
   }
@@ -114,31 +114,31 @@ export function createMonkey(page: Page, touch: CDPSession, seed: number): Monke
     if (!ends) await page.keyboard.press('Escape')
     await page.mouse.up()
   }
-  const diceOf = (number: number, purpose: string): Dice =>
-    openDice(seed, number & 0x3fff, number >>> 14, purpose)
+  const rngOf = (number: number, purpose: string): Rng =>
+    createRng(seed, number & 0x3fff, number >>> 14, purpose)
   return {
     async stroll(number) {
-      const dice = diceOf(number, 'stroll')
+      const rng = rngOf(number, 'stroll')
       await page.locator('#tab-graph').click()
-      for (let i = 0; i < STROLL_STRIKES; i++) await strike(dice)
+      for (let i = 0; i < STROLL_STRIKES; i++) await strike(rng)
       for (let i = 0; i < STROLL_ROUNDS; i++) await page.keyboard.press('PageDown')
     },
     async act(number) {
-      const dice = diceOf(number, 'monkey')
-      const what = dice.below(100)
+      const rng = rngOf(number, 'monkey')
+      const what = rng.below(100)
       if (what < 36) {
-        const { x, y } = await somewhere(dice)
+        const { x, y } = await somewhere(rng)
         await page.mouse.click(x, y)
       } else if (what < 46) {
-        const { x, y } = await somewhere(dice)
+        const { x, y } = await somewhere(rng)
         await page.mouse.click(x, y, { button: 'right' })
-      } else if (what < 58) await touchAt(await somewhere(dice), 0)
-      else if (what < 61) await touchAt(anywhere(dice), LONG_MS)
-      else if (what < 69) await drag(await somewhere(dice), anywhere(dice), dice.below(4) > 0)
-      else if (what < 73) await page.mouse.wheel(dice.below(400) - 200, dice.below(800) - 400)
-      else if (what < 76) await page.mouse.dblclick((await somewhere(dice)).x, (await somewhere(dice)).y)
-      else if (what < 80) await strike(dice)
-      else await page.keyboard.press(KEYS[dice.below(KEYS.length)] as string)
+      } else if (what < 58) await touchAt(await somewhere(rng), 0)
+      else if (what < 61) await touchAt(anywhere(rng), LONG_MS)
+      else if (what < 69) await drag(await somewhere(rng), anywhere(rng), rng.below(4) > 0)
+      else if (what < 73) await page.mouse.wheel(rng.below(400) - 200, rng.below(800) - 400)
+      else if (what < 76) await page.mouse.dblclick((await somewhere(rng)).x, (await somewhere(rng)).y)
+      else if (what < 80) await strike(rng)
+      else await page.keyboard.press(KEYS[rng.below(KEYS.length)] as string)
     },
   }
 }

@@ -6,8 +6,8 @@ import { call, expect, openPage, test } from './fixture.ts'
 const refusal = (page: Page, command: string, ...args: unknown[]): Promise<string> =>
   page.evaluate(
     ([name, given]) => {
-      const door = window.playground as unknown as Record<string, (...all: unknown[]) => Promise<unknown>>
-      const done = door[name as string]?.(...(given as unknown[])) ?? Promise.resolve()
+      const api = window.playground as unknown as Record<string, (...all: unknown[]) => Promise<unknown>>
+      const done = api[name as string]?.(...(given as unknown[])) ?? Promise.resolve()
       return done.then(
         () => '',
         (error: Error) => error.message,

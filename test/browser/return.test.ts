@@ -1,5 +1,5 @@
 import { test as unwatched } from '@playwright/test'
-import { REST_MS } from '../../src/app/surroundings/address.ts'
+import { URL_DEBOUNCE_MS } from '../../src/app/surroundings/address.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -88,7 +88,7 @@ test('a link is kept while its moment is not reached, and leads there after a re
   await commands
   await page.getByRole('tab', { name: 'Matrix' }).click()
   // By then the address would have followed.
-  await page.clock.runFor(2 * REST_MS)
+  await page.clock.runFor(2 * URL_DEBOUNCE_MS)
   expect.soft(page.url()).toBe(link)
   areWorkersSlow = false
   await loadAgain(page)

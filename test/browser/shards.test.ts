@@ -1,5 +1,5 @@
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { drawSchedule } from '../../src/lab/storm/draw.ts'
+import { generateFuzzCase } from '../../src/lab/storm/draw.ts'
 import { digestOf, play } from '../support/play.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -26,7 +26,7 @@ for (const shards of [1, 2, 3, 4])
     await openPage(page)
     await expect.poll(() => page.workers().length, 'the conductor and its shards').toBe(1 + shards)
     for (let number = 0; number < STORMS; number++) {
-      const { scenario, rounds } = drawSchedule(100 + shards, number, WORKER_REGISTRY)
+      const { scenario, rounds } = generateFuzzCase(100 + shards, number, WORKER_REGISTRY)
       await call(page, 'load', scenario)
       await call(page, 'step', rounds)
       const expected = digestOf(play(scenario, rounds))

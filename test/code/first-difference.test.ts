@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { type Carried, firstDifference } from '../../src/code/first-difference.ts'
-import { followCall } from '../../src/code/follow.ts'
+import { firstDifference, type RecordedCall } from '../../src/code/first-difference.ts'
+import { replayCall } from '../../src/code/follow.ts'
 import { timestamps } from '../../src/protocols/timestamps.ts'
 import { alone } from '../support/alone.ts'
 import { HEAD } from '../support/complaints.ts'
@@ -16,9 +16,9 @@ const TOLD = [
 const WITH_REMARK = ['// A remark.', ...TOLD]
 
 /** What runs when a node starts by these lines. */
-function started(lines: readonly string[]): Carried {
+function started(lines: readonly string[]): RecordedCall {
   const text = `${HEAD}${lines.join('\n')}`
-  const { steps } = followCall(text, timestamps, { does: 'start' }, null, alone(timestamps, { nodes: 4 }).env)
+  const { steps } = replayCall(text, timestamps, { does: 'start' }, null, alone(timestamps, { nodes: 4 }).env)
   expect(steps.length).toBeGreaterThan(3)
   return { text, steps }
 }

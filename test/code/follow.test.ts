@@ -1,27 +1,27 @@
 import { describe, expect, test } from 'vitest'
-import { type FollowedInvocation, followCall, type Invocation } from '../../src/code/follow.ts'
-import { overhear } from '../../src/code/overhear.ts'
-import { type CodeState, codeProtocol } from '../../src/code/protocol.ts'
-import type { TeachingText } from '../../src/code/texts/registry.ts'
+import { type Invocation, type ReplayedCall, replayCall } from '../../src/code/follow.ts'
+import { interceptCalls } from '../../src/code/overhear.ts'
+import { type ScriptState, scriptProtocol } from '../../src/code/protocol.ts'
+import type { ProtocolListing } from '../../src/code/texts/registry.ts'
 import { type Env, findProtocol } from '../../src/core/protocol.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { timestamps } from '../../src/protocols/timestamps.ts'
 import { alone } from '../support/alone.ts'
 import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
 import { HEAD } from '../support/complaints.ts'
-import { drawTold, programOf, TEACHING_TEXTS } from '../support/told.ts'
+import { drawTold, PROTOCOL_LISTINGS, programOf } from '../support/told.ts'
 import { type Asked, type Kept, type Watched, watchCall } from './oracle.ts'
 
 interface Both {
-  readonly followed: FollowedInvocation
+  readonly followed: ReplayedCall
   readonly watched: Watched
 }
 
 /** Which functions a call of the node comes down to, by what it keeps, as the README of the language says. */
 function askedBy(
   call: Invocation,
-  { roundTick }: CodeState,
+  { roundTick }: ScriptState,
   kept: Kept,
   env: Env,
   kinds: readonly string[],
@@ -48,16 +48,16 @@ function askedBy(
 const STRIDE = IS_FULL ? 7 : 50
 
 /** Follows some of the messages and rounds of a storm, once by our interpreter and once by the engine itself. */
-function followStorm(told: TeachingText, number: number): readonly Both[] {
+function followStorm(told: ProtocolListing, number: number): readonly Both[] {
   const protocol = findProtocol(told, LOCAL_REGISTRY)
   const program = programOf(told.text, protocol)
   const kinds = protocol.messageKinds.map(({ name }) => name)
   const { scenario, rounds } = drawTold(told, 17, number)
   const both: Both[] = []
   let heard = 0
-  const listening = overhear(codeProtocol(program, protocol), (call, state, env) => {
+  const listening = interceptCalls(scriptProtocol(program, protocol), (call, state, env) => {
     if (state === null || !['tick', 'message'].includes(call.does) || heard++ % STRIDE > 0) return
-    const followed = followCall(told.text, protocol, call, structuredClone(state), env)
+    const followed = replayCall(told.text, protocol, call, structuredClone(state), env)
     const kept = structuredClone(
       Object.fromEntries(program.names.map((name, slot) => [name, state.globals[slot]])),
     )
@@ -65,7 +65,7 @@ function followStorm(told: TeachingText, number: number): readonly Both[] {
     both.push({ followed, watched: watchCall(told.text, asked, kept, env, kinds) })
   })
   const registry = { ...LOCAL_REGISTRY, protocols: [listening] }
-  createLocalFleet({ scenario, registry }).run(rounds * scenario.params.ticksPerRound)
+  createLocalEngine({ scenario, registry }).run(rounds * scenario.params.ticksPerRound)
   return both
 }
 
@@ -73,7 +73,7 @@ const recordOf = (named: readonly { readonly name: string; readonly value: unkno
   Object.fromEntries(named.map(({ name, value }) => [name, value]))
 
 describe('a replayed call', () => {
-  test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
+  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
     '%s: has the lines, the values and the messages that the engine itself comes by',
     (_, told) => {
       let calls = 0
@@ -101,7 +101,7 @@ describe('a replayed call', () => {
   test('records which step called each line’s function', () => {
     const text = `${HEAD}function start() { one(two()) }\nfunction one(a) { two() }\nfunction two() { return 3 }`
     const { env } = alone(timestamps, { nodes: 4 })
-    const { steps } = followCall(text, timestamps, { does: 'start' }, null, env)
+    const { steps } = replayCall(text, timestamps, { does: 'start' }, null, env)
     const callers = steps.map(({ routine, caller }) => [routine, steps[caller]?.routine])
     expect(callers).toEqual([
       ['', undefined],

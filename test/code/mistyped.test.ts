@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import { tell } from '../../src/code/told.ts'
-import { unpackComplaint } from '../../src/core/complaint.ts'
-import { openDice } from '../../src/core/dice.ts'
+import { compileProtocol } from '../../src/code/told.ts'
+import { unpackDiagnostic } from '../../src/core/complaint.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { findProtocol } from '../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { alone } from '../support/alone.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
-import { TEACHING_TEXTS } from '../support/told.ts'
+import { PROTOCOL_LISTINGS } from '../support/told.ts'
 import { mistype } from './mutate.ts'
 
 const TEXTS = 4000
 
 /** Lets a node live by a text for some rounds, in which it hears what it has said itself. */
-function live(text: string, protocol: Parameters<typeof tell>[1]): void {
-  const node = alone(tell(text, protocol), {
+function live(text: string, protocol: Parameters<typeof compileProtocol>[1]): void {
+  const node = alone(compileProtocol(text, protocol), {
     nodes: 4,
     seeds: [1, 2],
     clockMs: 20,
@@ -29,14 +29,14 @@ test(
   () => {
     const ends = new Map<string, number>()
     for (let number = 0; number < share(TEXTS); number++) {
-      const told = TEACHING_TEXTS[number % TEACHING_TEXTS.length]
+      const told = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
       if (told === undefined) return
-      const text = mistype(told.text, openDice(number, 0, 0, 'mistakes'))
+      const text = mistype(told.text, createRng(number, 0, 0, 'mistakes'))
       let end = 'none'
       try {
         live(text, findProtocol(told, LOCAL_REGISTRY))
       } catch (error) {
-        const complaint = unpackComplaint(String(error))
+        const complaint = unpackDiagnostic(String(error))
         if (complaint === null) throw new Error(`text ${number}: ${error}\n${text}`)
         end = complaint.code
       }

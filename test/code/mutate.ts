@@ -1,5 +1,5 @@
 /** Mutates scripts with typical mistakes. Most results still compile but behave differently. */
-import type { Dice } from '../../src/core/dice.ts'
+import type { Rng } from '../../src/core/dice.ts'
 
 const WORD = /\s+|\w+|'[^']*'|[=!]==|[<>+*/-]=|&&|\|\||\+\+|[^\w\s]/g
 const KEYWORDS = /^(const|let|function|for|of|if|else|return|continue|while)$/
@@ -29,36 +29,36 @@ const KINDS: readonly { readonly like: RegExp; readonly others: readonly string[
 ]
 
 /** The same text with one to three mistakes in it. */
-export function mistype(text: string, dice: Dice): string {
+export function mistype(text: string, rng: Rng): string {
   let changed = text
-  for (let mistakes = 1 + dice.below(3); mistakes > 0; mistakes--)
-    changed = dice.below(3) === 0 ? misplaceLine(changed, dice) : exchangeWord(changed, dice)
+  for (let mistakes = 1 + rng.below(3); mistakes > 0; mistakes--)
+    changed = rng.below(3) === 0 ? misplaceLine(changed, rng) : exchangeWord(changed, rng)
   // Now and then there is a slip that no program survives.
-  return dice.below(20) === 0 ? changed.slice(0, dice.below(changed.length)) : changed
+  return rng.below(20) === 0 ? changed.slice(0, rng.below(changed.length)) : changed
 }
 
-function exchangeWord(text: string, dice: Dice): string {
+function exchangeWord(text: string, rng: Rng): string {
   const words: readonly string[] = text.match(WORD) ?? []
-  const kind = any(KINDS, dice)
+  const kind = any(KINDS, rng)
   const places = words.flatMap((word, at) => (kind.like.test(word) && !KEYWORDS.test(word) ? [at] : []))
   if (places.length === 0) return text
-  const other = dice.below(3) === 0 ? any(kind.others, dice) : (words[any(places, dice)] as string)
-  return words.with(any(places, dice), other).join('')
+  const other = rng.below(3) === 0 ? any(kind.others, rng) : (words[any(places, rng)] as string)
+  return words.with(any(places, rng), other).join('')
 }
 
 /** A line is left out, comes twice, or stands where another was. */
-function misplaceLine(text: string, dice: Dice): string {
+function misplaceLine(text: string, rng: Rng): string {
   const lines = text.split('\n')
   const places = lines.flatMap((line, at) => (/[{}]/.test(line) ? [] : [at]))
-  const [one, other] = [any(places, dice), any(places, dice)]
+  const [one, other] = [any(places, rng), any(places, rng)]
   const line = lines[one] as string
-  const way = dice.below(3)
+  const way = rng.below(3)
   if (way === 0) lines.splice(one, 1)
   else if (way === 1) lines.splice(other, 0, line)
   else lines[other] = line
   return lines.join('\n')
 }
 
-function any<T>(list: readonly T[], dice: Dice): T {
-  return list[dice.below(list.length)] as T
+function any<T>(list: readonly T[], rng: Rng): T {
+  return list[rng.below(list.length)] as T
 }

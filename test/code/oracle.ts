@@ -4,7 +4,7 @@
  */
 import { type AnyNode, type Function as FunctionNode, parse } from 'acorn'
 import { BELIEFS } from '../../src/core/belief.ts'
-import { type Dice, pickSome } from '../../src/core/dice.ts'
+import { pickSome, type Rng } from '../../src/core/dice.ts'
 import { exp } from '../../src/core/exponential.ts'
 import { ln, log10 } from '../../src/core/logarithm.ts'
 import type { Env } from '../../src/core/protocol.ts'
@@ -162,9 +162,9 @@ export function watchCall(
   const { script, globals, functions } = mark(text.replaceAll(/^const /gm, 'let   '))
   const lines: Watched['lines'][number][] = []
   const sent: Watched['sent'][number][] = []
-  let streams = new Map<string, Dice>()
-  const dice = (purpose: string): Dice => {
-    const stream = streams.get(purpose) ?? env.dice(purpose)
+  let streams = new Map<string, Rng>()
+  const rng = (purpose: string): Rng => {
+    const stream = streams.get(purpose) ?? env.rng(purpose)
     streams.set(purpose, stream)
     return stream
   }
@@ -201,8 +201,8 @@ export function watchCall(
     join: (one: Float64Array, other: Float64Array) => Float64Array.of(...one, ...other),
     range: (count: number) => [...Array(count).keys()],
     perMember: (value: number) => new Float64Array(env.nodes).fill(value),
-    pick: (list: unknown[], count: number, purpose = 'dice') => pickSome(list, count, dice(purpose)),
-    random: (sides: number, purpose = 'dice') => dice(purpose).below(sides),
+    pick: (list: unknown[], count: number, purpose = 'dice') => pickSome(list, count, rng(purpose)),
+    random: (sides: number, purpose = 'dice') => rng(purpose).below(sides),
     send: (to: number, kind: string, body: unknown) =>
       sent.push({ to, kind: kinds.indexOf(kind), body: structuredClone(body) }),
 

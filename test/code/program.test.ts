@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compile } from '../../src/code/program.ts'
-import { enLater } from '../../src/locales/en-later.ts'
+import { enLazy } from '../../src/locales/en-later.ts'
 import { timestamps } from '../../src/protocols/timestamps.ts'
 import { alone } from '../support/alone.ts'
 import { complaintsOf, HEAD, inChinese, saidOf } from '../support/complaints.ts'
@@ -145,7 +145,7 @@ describe('errors are reported with their line, in words that a beginner can act 
 
   test('for a function body without braces', () => {
     const [complaint] = complaintsOf(`${HEAD}function start()\n  memberList[0] = 3`)
-    expect(complaint && enLater.code.complaint(complaint)).toBe(
+    expect(complaint && enLazy.code.complaint(complaint)).toBe(
       'Line 4: Write `function start() { … }` here, not `function start()`.',
     )
   })

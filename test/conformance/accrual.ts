@@ -4,19 +4,19 @@
  * arrivals.
  */
 
-import { isGone, normalCdf, phiOf } from '../../src/core/phi.ts'
+import { exceedsPhiThreshold, normalCdf, phiOf } from '../../src/core/phi.ts'
 import type { PhiForm, PhiRules } from '../../src/core/phi-parameters.ts'
 import {
   type Arrivals,
   addInterval,
-  arrive,
+  emptyArrivals,
   meanMs,
-  noArrivals,
   PRIOR_WEIGHT,
   phiAt,
+  recordArrival,
   variance,
 } from '../../src/protocols/parts/arrivals.ts'
-import { mayAccuse, type Pause } from '../../src/protocols/parts/pause.ts'
+import { type LocalPause, mayConvict } from '../../src/protocols/parts/pause.ts'
 import { collect, compareCollection, type Dead, deadIn, findDead, forgetCollected } from './collected.ts'
 import { claim, stepsOf } from './compare.ts'
 import { conformEndpoints, speaksOfEndpoints } from './endpoints.ts'
@@ -42,7 +42,7 @@ interface Case {
   /** A distribution that is given and not learned. */
   readonly given: { readonly mean: number; readonly sd: number } | null
   /** When the node looked last, and for how long it may be stopped without noticing; Cassandra's five seconds. */
-  readonly pause: Pause
+  readonly pause: LocalPause
   readonly longestPauseMs: number
   /** How long chitchat keeps its dead. */
   readonly graceMs: number
@@ -81,9 +81,9 @@ function begin({ dialect, component, initial, event }: Vector): Case {
   const graceMs = time(DAY_MS, 'deadNodeGrace', 'deadNodeGracePeriod')
   const spoken = { ...rulesOf(fields, isGiven ? rules(defaults.form, {}) : defaults, unitMs), window }
   const given = isGiven ? { mean: fields.number('mean') * unitMs, sd: fields.number('sd', 0) * unitMs } : null
-  const arrivals = noArrivals()
+  const arrivals = emptyArrivals()
   for (const key of ['heartbeats', 'arrivals'])
-    for (const at of numbersIn(fields, key)) arrive(arrivals, at * unitMs, spoken)
+    for (const at of numbersIn(fields, key)) recordArrival(arrivals, at * unitMs, spoken)
   for (const interval of numbersIn(fields, 'intervals')) addInterval(arrivals, interval * unitMs, spoken)
   const checkedMs = time(arrivals.lastMs ?? 0, 'lastInterpret', 'lastCheck')
   const pause = { checkedMs, pausedMs: time(Number.NEGATIVE_INFINITY, 'lastPause') }
@@ -151,7 +151,7 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
       const { mean, sd } = given ?? { mean: meanMs(arrivals, spoken), sd: Math.sqrt(variance(arrivals)) }
       compareNumbers(wanted, 'phi', [phiOf(elapsedMs, mean, sd, spoken)])
       if (wanted.has('cdf')) compareNumbers(wanted, 'cdf', [normalCdf(elapsedMs, mean, sd)])
-      compareAnswers(wanted, [isGone(phiOf(elapsedMs, mean, sd, spoken), spoken)])
+      compareAnswers(wanted, [exceedsPhiThreshold(phiOf(elapsedMs, mean, sd, spoken), spoken)])
       break
     }
     case 'interpret': {
@@ -160,8 +160,8 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
       const pausedMs = timeIn(fields, unitMs, -1, ['pausedFor', 'localPause', 'pause'])
       if (pausedMs >= 0) one.pause.checkedMs = (times[0] as number) - pausedMs
       const found = times.map((ms) => {
-        const isCalm = mayAccuse(one.pause, ms, one.longestPauseMs)
-        return isCalm && isGone(phiAt(arrivals, ms, spoken), spoken)
+        const isCalm = mayConvict(one.pause, ms, one.longestPauseMs)
+        return isCalm && exceedsPhiThreshold(phiAt(arrivals, ms, spoken), spoken)
       })
       compareAnswers(wanted, found)
       break
@@ -178,7 +178,8 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
       one.nowMs =
         timeIn(fields, unitMs, one.nowMs, ['at', 'now']) + fields.number('seconds', 0) * MS_PER_SECOND
       const { nowMs, dead } = one
-      if (arrivals.lastMs !== null) findDead(dead, isGone(phiAt(arrivals, nowMs, spoken), spoken), nowMs)
+      if (arrivals.lastMs !== null)
+        findDead(dead, exceedsPhiThreshold(phiAt(arrivals, nowMs, spoken), spoken), nowMs)
       break
     }
     case 'phi-at':
@@ -186,13 +187,13 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
     case 'convicted-at': {
       const found = numbersIn(fields, fields.has('now') ? 'now' : 'at').map((at) => {
         const phi = phiAt(arrivals, at * unitMs, spoken)
-        findDead(one.dead, isGone(phi, spoken), at * unitMs)
+        findDead(one.dead, exceedsPhiThreshold(phi, spoken), at * unitMs)
         return phi
       })
       compareNumbers(wanted, 'phi', found)
       compareAnswers(
         wanted,
-        found.map((phi) => isGone(phi, spoken)),
+        found.map((phi) => exceedsPhiThreshold(phi, spoken)),
       )
       break
     }
@@ -200,15 +201,15 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
     case 'heartbeat': {
       const before = JSON.stringify(arrivals.intervals)
       const atMs = fields.number('at') * unitMs
-      arrive(arrivals, atMs, spoken)
-      compareAnswers(wanted, [isGone(phiAt(arrivals, atMs, spoken), spoken)])
+      recordArrival(arrivals, atMs, spoken)
+      compareAnswers(wanted, [exceedsPhiThreshold(phiAt(arrivals, atMs, spoken), spoken)])
       for (const key of ['historyAdded', 'recorded'])
         if (wanted.has(key)) claim(wanted.take(key) === (JSON.stringify(arrivals.intervals) !== before), key)
       break
     }
     case 'heartbeats':
     case 'arrivals':
-      for (const at of numbersIn(fields, 'at')) arrive(arrivals, at * unitMs, spoken)
+      for (const at of numbersIn(fields, 'at')) recordArrival(arrivals, at * unitMs, spoken)
       break
     case 'stats':
       break
@@ -233,7 +234,7 @@ function compareRest(one: Case, wanted: Reader): void {
   for (const key of wanted.keys()) {
     const [, name, at] = /^(available|convicted)At(\d+(?:\.\d+)?)$/.exec(key) ?? []
     if (name === undefined) continue
-    const gone = isGone(phiAt(arrivals, Number(at) * unitMs, spoken), spoken)
+    const gone = exceedsPhiThreshold(phiAt(arrivals, Number(at) * unitMs, spoken), spoken)
     claim(wanted.take(key) === (name === 'convicted' ? gone : !gone), key)
   }
 }

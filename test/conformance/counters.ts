@@ -5,7 +5,7 @@
  */
 import { ABSENT, LIVE, REMOVED, STALE } from '../../src/core/belief.ts'
 import { heartbeats } from '../../src/protocols/heartbeats.ts'
-import type { Beating } from '../../src/protocols/parts/counters.ts'
+import type { HeartbeatState } from '../../src/protocols/parts/counters.ts'
 import { type Alone, alone } from '../support/alone.ts'
 import { claim, compareCalled, compareNames, compareSent, milliseconds, stepsOf } from './compare.ts'
 import { indexOf, namesIn } from './names.ts'
@@ -18,7 +18,7 @@ const NAMELESS = '?'
 
 interface Case {
   readonly names: readonly string[]
-  readonly node: Alone<Beating, typeof heartbeats.parameters>
+  readonly node: Alone<HeartbeatState, typeof heartbeats.parameters>
   /** Whom it has called since the case began, and with what at last. */
   readonly called: number[]
   sent: Float64Array | null

@@ -3,13 +3,13 @@
  * forbidden ones. The choice is random, so it is repeated with many seeds and every allowed member must be
  * picked at least once.
  */
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { pushPull } from '../../src/protocols/swim/exchange.ts'
 import { gossip } from '../../src/protocols/swim/gossip.ts'
 import { enqueue } from '../../src/protocols/swim/queue.ts'
 import type { PlainState } from '../../src/protocols/swim/state.ts'
 import { nextTarget, pickHelpers } from '../../src/protocols/swim/targets.ts'
-import { aliveOf } from '../../src/protocols/swim/update.ts'
+import { aliveUpdate } from '../../src/protocols/swim/update.ts'
 import type { Member } from '../support/member.ts'
 import { indexOf } from './names.ts'
 import { type Called, claim, type SwimCase } from './swim-case.ts'
@@ -27,7 +27,7 @@ type Call = (state: PlainState, env: Member['env'], asked: Asked) => readonly nu
 
 const CALLS: Readonly<Record<string, Call>> = {
   'gossip-tick': (state, env, { count }) => {
-    enqueue(state.queue, env.self, aliveOf(env.self, 1, 0, 0), 1)
+    enqueue(state.queue, env.self, aliveUpdate(env.self, 1, 0, 0), 1)
     return gossip(state, count, env.params, env).map(({ to }) => to)
   },
   'pushpull-tick': (state, env) => pushPull(state, env.params, env).map(({ to }) => to),
@@ -56,8 +56,8 @@ export function calledIn({ names, member, isOrdered }: SwimCase, type: string, e
   let most = 0
   for (let i = 0; i < THROWS; i++) {
     if (isTurn) state = structuredClone(member.state)
-    const dice = (purpose: string) => openDice(i, env.self, env.tick, purpose)
-    const picked = (CALLS[type] as Call)(state, { ...env, dice }, { count, except })
+    const rng = (purpose: string) => createRng(i, env.self, env.tick, purpose)
+    const picked = (CALLS[type] as Call)(state, { ...env, rng }, { count, except })
     claim(new Set(picked).size === picked.length, 'somebody is called twice at once')
     for (const to of picked) called.add(names[to] ?? '')
     most = Math.max(most, picked.length)

@@ -1,16 +1,16 @@
 /** Builds a SWIM member from a vector. Seconds become milliseconds, and names indexes. */
 
-import { patienceAmong } from '../../src/protocols/swim/limits.ts'
-import { note } from '../../src/protocols/swim/roll.ts'
+import { suspicionBounds } from '../../src/protocols/swim/limits.ts'
+import { setStatus } from '../../src/protocols/swim/roll.ts'
 import {
   ALIVE,
-  BURIED,
-  GONE,
   NOT_LISTED,
   type PlainState,
+  STATUS_DEAD,
+  STATUS_LEFT,
   SUSPECTED,
 } from '../../src/protocols/swim/state.ts'
-import { confirm, isNews, suspicionOf } from '../../src/protocols/swim/suspicion.ts'
+import { confirm, createSuspicion, isNewConfirmation } from '../../src/protocols/swim/suspicion.ts'
 import { type Member, memberOf } from '../support/member.ts'
 import { indexOf } from './names.ts'
 import { type Reader, readFields } from './vector.ts'
@@ -19,8 +19,8 @@ import { type Reader, readFields } from './vector.ts'
 const STATUSES: Readonly<Record<string, number>> = {
   alive: ALIVE,
   suspect: SUSPECTED,
-  dead: BURIED,
-  left: GONE,
+  dead: STATUS_DEAD,
+  left: STATUS_LEFT,
 }
 
 /** Everybody whom a member might call, and how many of them at once. */
@@ -128,7 +128,7 @@ function place(one: SwimCase, index: number, said: unknown, nowMs: number): void
   const status = STATUSES[fields.string('state')]
   if (status === undefined) throw new Error(`no member can be ${fields.string('state')}`)
   if (!state.order.includes(index)) state.order.push(index)
-  note(state, index, status, fields.number('inc', 0), env)
+  setStatus(state, index, status, fields.number('inc', 0), env)
   state.addresses[index] = numberOf(one, fields.take('addr'))
   state.metas[index] = numberOf(one, fields.take('meta'))
   const changedMs = fields.has('stateChangedAt') ? milliseconds(fields.number('stateChangedAt')) : nowMs
@@ -139,12 +139,13 @@ function place(one: SwimCase, index: number, said: unknown, nowMs: number): void
   // Who is suspected has been accused by somebody, whether a vector says so or not.
   const first = named ?? (status === SUSPECTED ? env.self : undefined)
   if (first === undefined) return
-  const patience = patienceAmong(state.order.length, settings)
+  const patience = suspicionBounds(state.order.length, settings)
   // Whom a vector calls a suspect is one still: where our patience would be at its end by now, it begins now.
   const then = { ...env, tick: changedMs, clockMs: changedMs }
-  const isOver = suspicionOf(index, first, patience, then).deadlineTick <= nowMs
-  let suspicion = suspicionOf(index, first, patience, isOver ? env : then)
-  for (const accuser of rest) if (isNews(suspicion, accuser)) suspicion = confirm(suspicion, accuser, env)
+  const isOver = createSuspicion(index, first, patience, then).deadlineTick <= nowMs
+  let suspicion = createSuspicion(index, first, patience, isOver ? env : then)
+  for (const accuser of rest)
+    if (isNewConfirmation(suspicion, accuser)) suspicion = confirm(suspicion, accuser, env)
   state.suspicions.set(index, suspicion)
 }
 

@@ -1,7 +1,7 @@
 /** Adapts the membership update vectors: both dialects' precedence tables, driven by real messages. */
 
-import { renewOrder } from '../../src/protocols/swim/targets.ts'
-import { accusationOf, aliveOf, type Update } from '../../src/protocols/swim/update.ts'
+import { resetProbeOrder } from '../../src/protocols/swim/targets.ts'
+import { accusationUpdate, aliveUpdate, type Update } from '../../src/protocols/swim/update.ts'
 import { ANYWHERE, GOSSIP, PUSH_PULL_REPLY } from '../../src/protocols/swim/wire.ts'
 import { swim } from '../../src/protocols/swim.ts'
 import { indexOf } from './names.ts'
@@ -60,7 +60,7 @@ function act(one: SwimCase, type: string, fields: Reader, what: string): void {
       happening(one, () => swim.onLeave?.(member.state, env))
       break
     case 'reset-nodes':
-      happening(one, () => renewOrder(member.state, member.settings, env))
+      happening(one, () => resetProbeOrder(member.state, member.settings, env))
       break
     case 'pushpull-merge': {
       const list = Object.entries(fields.object('remote')).map(([name, said]) => entryOf(one, name, said))
@@ -93,13 +93,13 @@ function updateOf(one: SwimCase, type: string, fields: Reader): Update {
       const { addresses, metas } = member.state
       const address = fields.has('addr') ? numberOf(one, fields.take('addr')) : (addresses[node] as number)
       const meta = fields.has('meta') ? numberOf(one, fields.take('meta')) : (metas[node] as number)
-      return aliveOf(node, incarnation, address, meta)
+      return aliveUpdate(node, incarnation, address, meta)
     }
     case 'suspect':
-      return accusationOf('suspect', node, incarnation, indexOf(names, from))
+      return accusationUpdate('suspect', node, incarnation, indexOf(names, from))
     case 'dead':
     case 'confirm':
-      return accusationOf('dead', node, incarnation, indexOf(names, from))
+      return accusationUpdate('dead', node, incarnation, indexOf(names, from))
     default:
       throw new Error(`no event is called ${type}`)
   }
@@ -120,12 +120,12 @@ function entryOf(one: SwimCase, name: string, said: unknown): Update {
   const other = indexOf(names, SOMEBODY)
   switch (state) {
     case 'alive':
-      return aliveOf(node, incarnation, address, meta)
+      return aliveUpdate(node, incarnation, address, meta)
     case 'suspect':
     case 'dead':
-      return accusationOf(state, node, incarnation, other)
+      return accusationUpdate(state, node, incarnation, other)
     case 'left':
-      return accusationOf('dead', node, incarnation, node)
+      return accusationUpdate('dead', node, incarnation, node)
     default:
       throw new Error(`no member can be ${state}`)
   }

@@ -1,10 +1,10 @@
 /** Adapts the vectors for SWIM's components: suspicion, limits, the broadcast queue and member selection. */
-import { patienceAmong, pushPullScale, retransmitLimit } from '../../src/protocols/swim/limits.ts'
-import { emptyQueue, enqueue, take } from '../../src/protocols/swim/queue.ts'
-import { ALIVE, BURIED, GONE, SUSPECTED } from '../../src/protocols/swim/state.ts'
-import { confirm, isNews, suspicionOf, timeoutMs } from '../../src/protocols/swim/suspicion.ts'
+import { pushPullScale, retransmitLimit, suspicionBounds } from '../../src/protocols/swim/limits.ts'
+import { emptyQueue, enqueue, takeBroadcasts } from '../../src/protocols/swim/queue.ts'
+import { ALIVE, STATUS_DEAD, STATUS_LEFT, SUSPECTED } from '../../src/protocols/swim/state.ts'
+import { confirm, createSuspicion, isNewConfirmation, timeoutMs } from '../../src/protocols/swim/suspicion.ts'
 import { pickHelpers } from '../../src/protocols/swim/targets.ts'
-import { accusationOf } from '../../src/protocols/swim/update.ts'
+import { accusationUpdate } from '../../src/protocols/swim/update.ts'
 import { ACK, ANYWHERE, GOSSIP, PING, type SwimBody } from '../../src/protocols/swim/wire.ts'
 import { knows, memberOf } from '../support/member.ts'
 import { claim, dialectOf, milliseconds, paramsOf } from './swim-case.ts'
@@ -55,10 +55,10 @@ export function conformSuspicion({ dialect, initial, event, expected }: Vector):
       const names = [fields.string('accuser'), ...asked.names('from')]
       const [accuser = 0, ...from] = names.map((name) => names.indexOf(name))
       const { env } = memberOf({ nodes: 1, params: { dialect: dialectOf(dialect) } })
-      let suspicion = suspicionOf(0, accuser, patience, { ...env, tick: 0, clockMs: 0 })
+      let suspicion = createSuspicion(0, accuser, patience, { ...env, tick: 0, clockMs: 0 })
       const now = { ...env, tick: elapsedMs, clockMs: elapsedMs }
       const news = from.map((one) => {
-        if (!isNews(suspicion, one)) return false
+        if (!isNewConfirmation(suspicion, one)) return false
         suspicion = confirm(suspicion, one, now)
         return true
       })
@@ -86,10 +86,10 @@ function deadAfterMs(dialect: string, fields: Reader, confirmations: number): nu
   claim(member.state.statuses[1] === SUSPECTED, 'a failed probe leaves no suspicion')
   const startTick = member.env.tick
   for (let i = 0; i < confirmations; i++) {
-    const updates = [accusationOf('suspect', 1, 1, nodes + i)]
+    const updates = [accusationUpdate('suspect', 1, 1, nodes + i)]
     member.hear(nodes + i, GOSSIP, { ...EMPTY, updates })
   }
-  while (member.state.statuses[1] !== BURIED) member.advance(member.state.wakeTick)
+  while (member.state.statuses[1] !== STATUS_DEAD) member.advance(member.state.wakeTick)
   return member.env.tick - startTick
 }
 
@@ -102,7 +102,7 @@ export function conformFormula({ dialect, initial, event, expected }: Vector): v
   const { settings } = memberOf({ nodes: 1, params: { ...params, dialect: dialectOf(dialect) } })
   switch (asked.string('type')) {
     case 'suspicion-timeout': {
-      const patience = nodes.map((n) => patienceAmong(n, settings))
+      const patience = nodes.map((n) => suspicionBounds(n, settings))
       const least = patience.map(({ minMs }) => minMs / 1000)
       compareNumbers(wanted, 'timeout', least)
       compareNumbers(wanted, 'min', least)
@@ -176,7 +176,7 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
     enqueue(queue, subjectOf(name), name, 0, transmits as number)
   const drain = (said: Reader): number => {
     const allowance = { overhead: said.number('overhead'), bytes: said.number('limit') }
-    return take(queue, { ...allowance, transmits: limit, count: Number.POSITIVE_INFINITY }).length
+    return takeBroadcasts(queue, { ...allowance, transmits: limit, count: Number.POSITIVE_INFINITY }).length
   }
   switch (asked.string('type')) {
     case 'enqueue-names':
@@ -237,8 +237,8 @@ export function conformTargets({ dialect, initial, event, expected }: Vector): v
 const STATUSES: Readonly<Record<string, number>> = {
   alive: ALIVE,
   suspect: SUSPECTED,
-  dead: BURIED,
-  left: GONE,
+  dead: STATUS_DEAD,
+  left: STATUS_LEFT,
 }
 
 function compareHelpers(dialect: string, fields: Reader, count: number, wanted: Reader): void {

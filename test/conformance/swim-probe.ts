@@ -2,8 +2,8 @@
 
 import { NEVER } from '../../src/core/clock.ts'
 import type { Outgoing } from '../../src/core/protocol.ts'
-import { scaled, scoreAfter } from '../../src/protocols/swim/awareness.ts'
-import { BURIED, SUSPECTED } from '../../src/protocols/swim/state.ts'
+import { scaleByHealth, scoreAfter } from '../../src/protocols/swim/awareness.ts'
+import { STATUS_DEAD, SUSPECTED } from '../../src/protocols/swim/state.ts'
 import { ACK, ANYWHERE, NACK, PING, PING_REQ, type SwimBody } from '../../src/protocols/swim/wire.ts'
 import { knows, type Member, memberOf } from '../support/member.ts'
 import { indexOf } from './names.ts'
@@ -199,7 +199,7 @@ function compareDeltas(
     score = scoreAfter(score, delta, settings)
     return score
   })
-  const timeouts = scores.map((one) => scaled(baseTimeout, one))
+  const timeouts = scores.map((one) => scaleByHealth(baseTimeout, one))
   if (wanted.has('lhm')) claim(wanted.number('lhm') === score, `the score is ${score}`)
   for (const [key, found] of [['lhmTrace', scores] as const, ['timeoutTrace', timeouts] as const])
     if (wanted.has(key))
@@ -223,6 +223,6 @@ function compareHealth(asked: Reader, score: number, params: Fields, wanted: Rea
     claim(ticks <= milliseconds(wanted.number('probeDurationAtMost')), `the probe took ${ticks} ms`)
   if (!wanted.has('targetState')) return
   const status = member.state.statuses[1]
-  const word = status === SUSPECTED ? 'suspect' : status === BURIED ? 'dead' : 'alive'
+  const word = status === SUSPECTED ? 'suspect' : status === STATUS_DEAD ? 'dead' : 'alive'
   claim(word === wanted.string('targetState'), `the target is ${word}`)
 }

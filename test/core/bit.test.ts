@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { turnBit } from '../../src/core/bit.ts'
+import { flipBit } from '../../src/core/bit.ts'
 import { CASES } from '../support/cases.ts'
 
 test('flips one bit of a number, also above bit 31', () => {
-  expect([0, 1, 2].map((bit) => turnBit(0b101, bit))).toEqual([0b100, 0b111, 0b001])
+  expect([0, 1, 2].map((bit) => flipBit(0b101, bit))).toEqual([0b100, 0b111, 0b001])
   fc.assert(
     fc.property(fc.nat(2 ** 31 - 1), fc.nat(50), (value, bit) => {
-      expect(BigInt(turnBit(value, bit))).toBe(BigInt(value) ^ (1n << BigInt(bit)))
+      expect(BigInt(flipBit(value, bit))).toBe(BigInt(value) ^ (1n << BigInt(bit)))
     }),
     { numRuns: CASES.plain },
   )

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { inTicks, withPreset, withValue } from '../../src/core/change.ts'
+import { rescaleAction, withPreset, withValue } from '../../src/core/change.ts'
 import type { Fault } from '../../src/core/fault.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 
@@ -49,7 +49,7 @@ describe('a scenario with one thing changed', () => {
 test('a rescaled action keeps its time and duration, to the nearest tick', () => {
   const frozen = { at: 25, kind: 'freeze', node: 3, forTicks: 41 }
   const freeze = LOCAL_REGISTRY.faults.find(({ kind }) => kind === 'freeze') as Fault
-  expect(inTicks(frozen, freeze, 0.5)).toEqual({
+  expect(rescaleAction(frozen, freeze, 0.5)).toEqual({
     at: 13,
     kind: 'freeze',
     node: 3,

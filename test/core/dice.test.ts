@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { openDice, pickSome, throwOnce } from '../../src/core/dice.ts'
+import { createRng, drawOnce, pickSome } from '../../src/core/dice.ts'
 
 // A change here changes every run that anybody has linked to.
 const PINNED = {
@@ -11,8 +11,8 @@ const PINNED = {
 
 /** The first values of a stream, as hexadecimal words. */
 function words(key: readonly [number, number, number, string, number?], count = 4): string[] {
-  const dice = openDice(...key)
-  return Array.from({ length: count }, () => dice.next().toString(16).padStart(8, '0'))
+  const rng = createRng(...key)
+  return Array.from({ length: count }, () => rng.next().toString(16).padStart(8, '0'))
 }
 
 /** How far counts stray from an even share, as Pearson's chi-square. */
@@ -59,25 +59,25 @@ describe('the keyed RNG', () => {
   })
 
   test('is independent of other streams', () => {
-    const dice = openDice(7, 3, 20, 'target')
-    const alone = [dice.next(), dice.next()]
-    const again = openDice(7, 3, 20, 'target')
+    const rng = createRng(7, 3, 20, 'target')
+    const alone = [rng.next(), rng.next()]
+    const again = createRng(7, 3, 20, 'target')
     const first = again.next()
-    openDice(7, 4, 20, 'target').next()
+    createRng(7, 4, 20, 'target').next()
     expect([first, again.next()]).toEqual(alone)
   })
 
   test('is uniform along a stream', () => {
-    const dice = openDice(1, 2, 3, 'target')
-    expect(chiSquare(countFaces(10, 100_000, () => dice.below(10)))).toBeLessThan(SUSPICIOUS)
+    const rng = createRng(1, 2, 3, 'target')
+    expect(chiSquare(countFaces(10, 100_000, () => rng.below(10)))).toBeLessThan(SUSPICIOUS)
   })
 
   test('is uniform across ticks, nodes and seeds, as a run uses it', () => {
     const first = (i: number): Record<string, number> => ({
-      tick: openDice(1, 2, i, 'target').below(10),
-      node: openDice(1, i, 2, 'target').below(10),
-      seed: openDice(i, 1, 2, 'target').below(10),
-      salt: openDice(1, 2, 3, 'latency', i).below(10),
+      tick: createRng(1, 2, i, 'target').below(10),
+      node: createRng(1, i, 2, 'target').below(10),
+      seed: createRng(i, 1, 2, 'target').below(10),
+      salt: createRng(1, 2, 3, 'latency', i).below(10),
     })
     for (const part of ['tick', 'node', 'seed', 'salt'])
       expect(chiSquare(countFaces(10, 20_000, (i) => first(i)[part] as number))).toBeLessThan(SUSPICIOUS)
@@ -85,8 +85,8 @@ describe('the keyed RNG', () => {
 
   test('rejects draws that would cause modulo bias', () => {
     // Three quarters of 2³²: without throwing again the lower third would come twice as often.
-    const dice = openDice(1, 2, 3, 'target')
-    const thirds = countFaces(3, 30_000, () => Math.floor(dice.below(3221225472) / 1073741824))
+    const rng = createRng(1, 2, 3, 'target')
+    const thirds = countFaces(3, 30_000, () => Math.floor(rng.below(3221225472) / 1073741824))
     expect(chiSquare(thirds)).toBeLessThan(SUSPICIOUS)
   })
 
@@ -94,15 +94,15 @@ describe('the keyed RNG', () => {
     // Of the last every fourth throw is thrown again.
     for (const count of [1, 6, 10_000, 3221225472])
       for (let tick = 0; tick < 50; tick++)
-        expect(throwOnce(count, 7, 1, tick, 'latency', 9)).toBe(
-          openDice(7, 1, tick, 'latency', 9).below(count),
+        expect(drawOnce(count, 7, 1, tick, 'latency', 9)).toBe(
+          createRng(7, 1, tick, 'latency', 9).below(count),
         )
   })
 
   test('handles the smallest and the largest bound', () => {
-    const dice = openDice(1, 2, 3, 'target')
-    expect(dice.below(1)).toBe(0)
-    const largest = Array.from({ length: 1000 }, () => dice.below(4294967296))
+    const rng = createRng(1, 2, 3, 'target')
+    expect(rng.below(1)).toBe(0)
+    const largest = Array.from({ length: 1000 }, () => rng.below(4294967296))
     expect(Math.max(...largest)).toBeGreaterThan(4_200_000_000)
   })
 })
@@ -112,44 +112,44 @@ describe('random sampling', () => {
 
   test('picks distinct items, and all of them when there are too few', () => {
     for (let tick = 0; tick < 200; tick++) {
-      const picked = pickSome(items, 3, openDice(1, 0, tick, 'target'))
+      const picked = pickSome(items, 3, createRng(1, 0, tick, 'target'))
       expect(new Set(picked).size).toBe(3)
     }
-    expect(pickSome(items, 9, openDice(1, 0, 0, 'target')).sort()).toEqual(items)
-    expect(pickSome([], 2, openDice(1, 0, 0, 'target'))).toEqual([])
+    expect(pickSome(items, 9, createRng(1, 0, 0, 'target')).sort()).toEqual(items)
+    expect(pickSome([], 2, createRng(1, 0, 0, 'target'))).toEqual([])
   })
 
   test('consumes exactly one draw per pick', () => {
-    const dice = openDice(1, 0, 0, 'target')
-    const other = openDice(1, 0, 0, 'target')
-    pickSome(items, 2, dice)
+    const rng = createRng(1, 0, 0, 'target')
+    const other = createRng(1, 0, 0, 'target')
+    pickSome(items, 2, rng)
     other.next()
     other.next()
-    expect(dice.next()).toBe(other.next())
+    expect(rng.next()).toBe(other.next())
   })
 
   test.each([3, 8, 9, 20])('picks %i as a shuffle that is written out would', (count) => {
     for (let tick = 0; tick < 50; tick++) {
       const shuffled = Array.from({ length: 20 }, (_, i) => i)
-      const dice = openDice(1, 0, tick, 'target')
+      const rng = createRng(1, 0, tick, 'target')
       for (let i = 0; i < count; i++) {
-        const j = i + dice.below(20 - i)
+        const j = i + rng.below(20 - i)
         ;[shuffled[i], shuffled[j]] = [shuffled[j] as number, shuffled[i] as number]
       }
       const sorted = Array.from({ length: 20 }, (_, i) => i)
-      expect(pickSome(sorted, count, openDice(1, 0, tick, 'target'))).toEqual(shuffled.slice(0, count))
+      expect(pickSome(sorted, count, createRng(1, 0, tick, 'target'))).toEqual(shuffled.slice(0, count))
     }
   })
 
   test('does not mutate the items', () => {
-    pickSome(items, 3, openDice(1, 0, 0, 'target'))
+    pickSome(items, 3, createRng(1, 0, 0, 'target'))
     expect(items).toEqual(['a', 'b', 'c', 'd', 'e'])
   })
 
   test('picks every pair equally often', () => {
     const counts = new Map<string, number>()
     for (let tick = 0; tick < 20_000; tick++) {
-      const pair = pickSome(items, 2, openDice(1, 0, tick, 'target'))
+      const pair = pickSome(items, 2, createRng(1, 0, tick, 'target'))
         .sort()
         .join('')
       counts.set(pair, (counts.get(pair) ?? 0) + 1)

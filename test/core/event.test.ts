@@ -7,17 +7,18 @@ import {
   DELIVER,
   DOWN,
   DROP,
-  detailOf,
+  eventDetail,
+  eventKind,
+  eventNode,
   FROZE,
+  faultReasonCode,
   fromWords,
   GARBLED,
-  GOES_ON,
   GONE,
   headWord,
   highWord,
   JUDGE,
   KILLED,
-  kindOf,
   LEARN,
   LEFT,
   lowWord,
@@ -25,11 +26,10 @@ import {
   MOVED,
   NOT_YET,
   NOTE,
-  nodeOf,
   PAUSE,
   REASONS,
+  RESUMED,
   reasonName,
-  reasonOf,
   SEND,
   TICK,
   TOUCH,
@@ -45,7 +45,7 @@ describe('an event', () => {
     fc.assert(
       fc.property(parts, ([kind, node, detail]) => {
         const head = headWord(kind, node, detail)
-        expect([kindOf(head), nodeOf(head), detailOf(head)]).toEqual([kind, node, detail])
+        expect([eventKind(head), eventNode(head), eventDetail(head)]).toEqual([kind, node, detail])
         expect(Uint32Array.of(head)[0]).toBe(head)
       }),
       { numRuns: CASES.plain },
@@ -69,7 +69,7 @@ describe('the event encoding', () => {
   test('keeps the codes that published digests depend on', () => {
     const kinds = [TICK, DOWN, DROP, UP, DELIVER, WAKE, LEARN, JUDGE, SEND, NOTE, PAUSE, TOUCH]
     expect(kinds).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
-    expect([FROZE, GOES_ON, MOVED, COPIED, GARBLED]).toEqual([0, 1, 0, 1, 2])
+    expect([FROZE, RESUMED, MOVED, COPIED, GARBLED]).toEqual([0, 1, 0, 1, 2])
     expect([KILLED, CRASHED, GONE, LEFT, NOT_YET].map((reason) => reasonName(reason, []))).toEqual([
       'killed',
       'crashed',
@@ -77,20 +77,24 @@ describe('the event encoding', () => {
       'left',
       'absent',
     ])
-    expect(['loss', 'partition'].map(reasonOf)).toEqual([1510, 1156])
+    expect(['loss', 'partition'].map(faultReasonCode)).toEqual([1510, 1156])
   })
 
   test('gives each fault a unique reason code that fits an event and decodes to its name', () => {
-    for (const { kind } of FAULTS) expect(reasonName(reasonOf(kind), FAULTS)).toBe(kind)
-    const reasons = FAULTS.map(({ kind }) => reasonOf(kind))
+    for (const { kind } of FAULTS) expect(reasonName(faultReasonCode(kind), FAULTS)).toBe(kind)
+    const reasons = FAULTS.map(({ kind }) => faultReasonCode(kind))
     expect(Math.max(...reasons)).toBeLessThan(2 ** 14)
     expect(Math.min(...reasons)).toBeGreaterThanOrEqual(REASONS.length)
-    expect(reasonName(reasonOf('hail'), FAULTS)).toBe('unknown')
+    expect(reasonName(faultReasonCode('hail'), FAULTS)).toBe('unknown')
   })
 
   test('fits all possible members and reasons', () => {
-    const head = headWord(DROP, MAXIMUM_MEMBERS - 1, reasonOf('loss'))
-    expect([kindOf(head), nodeOf(head), detailOf(head)]).toEqual([DROP, 16383, reasonOf('loss')])
+    const head = headWord(DROP, MAXIMUM_MEMBERS - 1, faultReasonCode('loss'))
+    expect([eventKind(head), eventNode(head), eventDetail(head)]).toEqual([
+      DROP,
+      16383,
+      faultReasonCode('loss'),
+    ])
   })
 })
 

@@ -2,10 +2,10 @@
  * Checks the false positive recurrence against tables computed from the paper's equations, to the last digit.
  */
 import { describe, expect, test } from 'vitest'
-import { type Gossipers, gossipsNeeded, mistakeProbability } from '../../src/core/mistake.ts'
+import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../../src/core/mistake.ts'
 
 /** Rounds of the whole cluster that make a mistake as unlikely as wanted: T_fail / T_gossip. */
-const rounds = (gossipers: Gossipers, wanted: number): number =>
+const rounds = (gossipers: GossipModel, wanted: number): number =>
   gossipsNeeded(gossipers, wanted) / gossipers.members
 
 /** What a table prints with one digit. */
@@ -68,21 +68,21 @@ describe('the false positive probability', () => {
     for (const members of [2, 3, 12, 50])
       for (const wanted of [0.1, 1e-3, 1e-9]) {
         const needed = gossipsNeeded({ members }, wanted)
-        expect(mistakeProbability({ members }, needed)).toBeLessThanOrEqual(wanted)
-        expect(mistakeProbability({ members }, needed - 1)).toBeGreaterThan(wanted)
+        expect(falsePositiveBound({ members }, needed)).toBeLessThanOrEqual(wanted)
+        expect(falsePositiveBound({ members }, needed - 1)).toBeGreaterThan(wanted)
       }
   })
 
   test('is exact for two members, where each gossip succeeds with probability 1/2', () => {
     for (const gossips of [2, 5, 9])
-      expect(mistakeProbability({ members: 2 }, gossips)).toBe(2 / 2 ** gossips)
+      expect(falsePositiveBound({ members: 2 }, gossips)).toBe(2 / 2 ** gossips)
   })
 
   test('is 1 without gossip, and 0 for a single member', () => {
-    expect(mistakeProbability({ members: 12 }, 0)).toBe(1)
-    expect(mistakeProbability({ members: 1 }, 0)).toBe(0)
-    expect(mistakeProbability({ members: 12, failed: 11 }, 0)).toBe(0)
+    expect(falsePositiveBound({ members: 12 }, 0)).toBe(1)
+    expect(falsePositiveBound({ members: 1 }, 0)).toBe(0)
+    expect(falsePositiveBound({ members: 12, failed: 11 }, 0)).toBe(0)
   })
 
-  test('terminates however long T_fail is', () => expect(mistakeProbability({ members: 256 }, 1e12)).toBe(0))
+  test('terminates however long T_fail is', () => expect(falsePositiveBound({ members: 256 }, 1e12)).toBe(0))
 })

@@ -2,13 +2,13 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../src/core/clock.ts'
 import { createMonotonicClock } from '../../src/core/monotonic-clock.ts'
-import { spansOf } from '../../src/core/span.ts'
+import { activeFaultsOf } from '../../src/core/span.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { CASES } from '../support/cases.ts'
 
 const pace = { roundMs: 1000, ticksPerRound: 10 }
 const clockUnder = (...actions: readonly { at: number; kind: string; [field: string]: number | string }[]) =>
-  createMonotonicClock(spansOf(actions, FAULTS), 0, pace)
+  createMonotonicClock(activeFaultsOf(actions, FAULTS), 0, pace)
 const drift = (at: number, ppt: number, forTicks = 0) => ({ at, kind: 'drift', node: 0, ppt, forTicks })
 
 describe('the monotonic clock', () => {

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { LINK_COPY, reasonOf } from '../../src/core/event.ts'
+import { faultReasonCode, LINK_COPY } from '../../src/core/event.ts'
 import { latencyTicks } from '../../src/core/latency.ts'
-import { nodePlanOf } from '../../src/core/node-plan.ts'
-import { planOf } from '../../src/core/plan.ts'
+import { nodeScheduleOf } from '../../src/core/node-plan.ts'
+import { scheduleOf } from '../../src/core/plan.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const params = { latencyMinTicks: 3, latencyMaxTicks: 8 }
 const clean = scenarioOf({ nodes: 6, params })
 const networkOf = (...actions: readonly object[]) => {
-  const { network } = nodePlanOf(planOf(scenarioOf({ nodes: 6, params, actions }), FAULTS), 0)
+  const { network } = nodeScheduleOf(scheduleOf(scenarioOf({ nodes: 6, params, actions }), FAULTS), 0)
   return {
     judge: (to: number, seq: number, kind: number, tick: number, by?: 'datagram' | 'stream') =>
       network.judge(0, to, seq, kind, tick, by),
@@ -53,7 +53,7 @@ describe('the network', () => {
   test('applies a fault to the messages sent while it is active', () => {
     for (const tick of [9, 20]) expect(judge(tick, loss)).toEqual({ ...nothing, ticks: usual(tick) })
     for (const tick of [10, 19])
-      expect(judge(tick, loss)).toEqual({ ...nothing, ticks: usual(tick), lost: reasonOf('loss') })
+      expect(judge(tick, loss)).toEqual({ ...nothing, ticks: usual(tick), lost: faultReasonCode('loss') })
     expect([9, 10, 19, 20].map((tick) => judge(tick, latency).ticks)).toEqual([usual(9), 50, 50, usual(20)])
     expect([9, 10, 19, 20].map((tick) => judge(tick, garble).garbling !== null)).toEqual([
       false,
@@ -86,7 +86,9 @@ describe('the network', () => {
     const ticksOf = (transport: 'datagram' | 'stream') =>
       by(transport).reduce((all, { ticks }) => all + ticks, 0)
     expect(ticksOf('stream')).toBeGreaterThan(2 * ticksOf('datagram'))
-    expect(networkOf({ ...loss, transport: 'both' }).judge(1, 4, 0, 12, 'stream').lost).toBe(reasonOf('loss'))
+    expect(networkOf({ ...loss, transport: 'both' }).judge(1, 4, 0, 12, 'stream').lost).toBe(
+      faultReasonCode('loss'),
+    )
   })
 
   test('delays a stream in both directions, for the handshake', () => {
@@ -105,7 +107,7 @@ describe('the network', () => {
       (['datagram', 'stream'] as const).map(
         (by) => networkOf({ at: 10, kind: 'one-way', from, to, forTicks: 10 }).judge(1, 4, 0, 12, by).lost,
       )
-    const cut = reasonOf('one-way')
+    const cut = faultReasonCode('one-way')
     expect([lostBy(0, 1), lostBy(1, 0), lostBy(2, 1)]).toEqual([
       [cut, cut],
       [-1, cut],
@@ -117,14 +119,14 @@ describe('the network', () => {
     expect(judge(12, duplicates, garble, loss)).toEqual({
       ...nothing,
       ticks: usual(12),
-      lost: reasonOf('loss'),
+      lost: faultReasonCode('loss'),
     })
   })
 
   test('reports the first fault that blocks a message as the reason', () => {
     const partition = { at: 5, kind: 'partition', members: '1', forTicks: 9 }
     expect([6, 10, 13, 14].map((tick) => judge(tick, loss, partition).lost)).toEqual(
-      ['partition', 'partition', 'partition', 'loss'].map(reasonOf),
+      ['partition', 'partition', 'partition', 'loss'].map(faultReasonCode),
     )
   })
 })

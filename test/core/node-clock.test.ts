@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NEVER } from '../../src/core/clock.ts'
 import { createNodeClock } from '../../src/core/node-clock.ts'
-import { spansOf } from '../../src/core/span.ts'
+import { activeFaultsOf } from '../../src/core/span.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -13,7 +13,7 @@ test('a clock changes at each start and end of its faults, in order, even if the
       { at: 120, kind: 'offset', node: 2, aheadMs: 3000, forTicks: 7 },
     ],
   })
-  const clock = createNodeClock(spansOf(actions, FAULTS), 1, params)
+  const clock = createNodeClock(activeFaultsOf(actions, FAULTS), 1, params)
   const turns = [clock.nextChange(0)]
   for (let turn = turns[0] as number; turn < NEVER; turn = clock.nextChange(turn))
     turns.push(clock.nextChange(turn))

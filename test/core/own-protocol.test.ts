@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { LIVE } from '../../src/core/belief.ts'
-import { declarationIn, OWN } from '../../src/core/own-protocol.ts'
-import { leanScenario, readScenario } from '../../src/core/scenario.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../src/core/own-protocol.ts'
+import { readScenario, withoutDefaults } from '../../src/core/scenario.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { hear } from '../support/play.ts'
 
@@ -21,7 +21,7 @@ function onMessage(from, kind, said) {
 }
 `
 const declares = { messages: ['hello'], settings: [{ name: 'friends', default: 2, minimum: 1, maximum: 5 }] }
-const written = { protocol: OWN, nodes: 4, code: { text, declares } }
+const written = { protocol: CUSTOM_PROTOCOL, nodes: 4, code: { text, declares } }
 const read = (raw: object) => readScenario({ ...written, ...raw }, LOCAL_REGISTRY)
 
 describe('a custom protocol', () => {
@@ -29,7 +29,10 @@ describe('a custom protocol', () => {
     const scenario = read({})
     if (!scenario.ok) throw new Error(JSON.stringify(scenario.problem))
     expect(scenario.value.params).toMatchObject({ friends: 2, roundMs: 250 })
-    expect(leanScenario(scenario.value, LOCAL_REGISTRY)).toMatchObject({ protocol: OWN, params: {} })
+    expect(withoutDefaults(scenario.value, LOCAL_REGISTRY)).toMatchObject({
+      protocol: CUSTOM_PROTOCOL,
+      params: {},
+    })
     expect(read({ params: { friends: 6 } })).toMatchObject({ ok: false, problem: { code: 'out-of-range' } })
     expect(read({ params: { foes: 6 } })).toMatchObject({ ok: false, problem: { code: 'unknown-parameter' } })
   })
@@ -37,13 +40,15 @@ describe('a custom protocol', () => {
   test('runs its script on every node', () => {
     const scenario = read({})
     if (!scenario.ok) throw new Error(JSON.stringify(scenario.problem))
-    expect(declarationIn(scenario.value, LOCAL_REGISTRY).messageKinds).toMatchObject([{ name: 'hello' }])
-    const fleet = createLocalFleet({ scenario: scenario.value, registry: LOCAL_REGISTRY })
+    expect(scenarioDeclaration(scenario.value, LOCAL_REGISTRY).messageKinds).toMatchObject([
+      { name: 'hello' },
+    ])
+    const engine = createLocalEngine({ scenario: scenario.value, registry: LOCAL_REGISTRY })
     const alive = new Set<string>()
     const judge = (_: number, observer: number, subject: number, __: number, to: number) =>
       to === LIVE && alive.add(`${observer} ${subject}`)
-    hear(fleet.run(200), { judge })
-    expect(fleet.crashes).toEqual([])
+    hear(engine.run(200), { judge })
+    expect(engine.crashes).toEqual([])
     expect(alive.size, 'all have heard of all').toBe(16)
   })
 

@@ -1,7 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { isAmong, parseMembers, writeMembers } from '../../src/core/members.ts'
-import { isReadBy, memberSet, type Parameter, readParams, readValue } from '../../src/core/parameter.ts'
+import { formatMembers, inMemberSet, parseMembers } from '../../src/core/members.ts'
+import {
+  memberSet,
+  type Parameter,
+  readParams,
+  readValue,
+  satisfiesParameters,
+} from '../../src/core/parameter.ts'
 import { CASES } from '../support/cases.ts'
 
 const declared: readonly Parameter[] = [
@@ -68,8 +74,8 @@ describe('reading parameters', () => {
 
   test('tells whether values satisfy a list of declarations', () => {
     const params = { fanout: 3, twice: 6, exchange: 'pull', stagger: false }
-    expect(isReadBy(params, declared)).toBe(true)
-    expect(isReadBy({ ...params, exchange: 'post' }, declared)).toBe(false)
+    expect(satisfiesParameters(params, declared)).toBe(true)
+    expect(satisfiesParameters({ ...params, exchange: 'post' }, declared)).toBe(false)
   })
 })
 
@@ -82,8 +88,8 @@ describe('a member set', () => {
   }
 
   test('is formatted in numeric order', () => {
-    expect(writeMembers([10, 2, 9, 2, 1])).toBe('1,2,9,10')
-    expect(writeMembers([])).toBe('')
+    expect(formatMembers([10, 2, 9, 2, 1])).toBe('1,2,9,10')
+    expect(formatMembers([])).toBe('')
     expect(parseMembers('4-9,2-6,0,5-5', 12)).toEqual([0, 2, 3, 4, 5, 6, 7, 8, 9])
     expect(parseMembers('0-9,2-3,5', 12)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])
   })
@@ -135,14 +141,14 @@ describe('a member set', () => {
   test('round-trips and answers membership queries', () => {
     fc.assert(
       fc.property(fc.uniqueArray(fc.nat(40), { minLength: 1 }), (members) => {
-        const text = writeMembers(members)
+        const text = formatMembers(members)
         expect(parseMembers(text, 41)).toEqual([...members].sort((a, b) => a - b))
         for (let member = 0; member <= 41; member++)
-          expect(isAmong(text, member)).toBe(members.includes(member))
+          expect(inMemberSet(text, member)).toBe(members.includes(member))
       }),
       { numRuns: CASES.plain },
     )
-    expect([isAmong('', 3), isAmong('0-2', 3)]).toEqual([true, false])
+    expect([inMemberSet('', 3), inMemberSet('0-2', 3)]).toEqual([true, false])
   })
 
   test('accepts duplicates and any order', () => {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { isGone, normalCdf, normalPhi, phiOf, weighed } from '../../src/core/phi.ts'
+import { exceedsPhiThreshold, normalCdf, normalPhi, phiOf, scaledPhi } from '../../src/core/phi.ts'
 import type { PhiRules } from '../../src/core/phi-parameters.ts'
 import {
   type Arrivals,
   addInterval,
-  arrive,
-  forgetIntervals,
+  clearIntervals,
+  emptyArrivals,
   meanMs,
-  noArrivals,
   phiAt,
+  recordArrival,
   sdMs,
 } from '../../src/protocols/parts/arrivals.ts'
 
@@ -26,15 +26,16 @@ const CHITCHAT: PhiRules = { ...PEKKO, form: 'chitchat', estimateMs: 5000, maxIn
 
 /** A member that was heard of at these times. */
 function heard(rules: PhiRules, ...times: number[]): Arrivals {
-  const arrivals = noArrivals()
-  for (const nowMs of times) arrive(arrivals, nowMs, rules)
+  const arrivals = emptyArrivals()
+  for (const nowMs of times) recordArrival(arrivals, nowMs, rules)
   return arrivals
 }
 
 /** The first millisecond after the last heartbeat at which the member is taken for gone. */
 function goneAfter(arrivals: Arrivals, rules: PhiRules): number {
   let elapsedMs = 0
-  while (!isGone(phiAt(arrivals, (arrivals.lastMs as number) + elapsedMs, rules), rules)) elapsedMs++
+  while (!exceedsPhiThreshold(phiAt(arrivals, (arrivals.lastMs as number) + elapsedMs, rules), rules))
+    elapsedMs++
   return elapsedMs
 }
 
@@ -68,7 +69,7 @@ describe('in the form of Pekko, φ', () => {
   })
 
   test('is 0 before the first heartbeat, and infinite after a very long time', () => {
-    expect(phiAt(noArrivals(), 5000, PEKKO)).toBe(0)
+    expect(phiAt(emptyArrivals(), 5000, PEKKO)).toBe(0)
     expect(phiAt(heard(PEKKO, ...everySecond), 1e9, PEKKO)).toBe(Number.POSITIVE_INFINITY)
   })
 
@@ -79,8 +80,8 @@ describe('in the form of Pekko, φ', () => {
 
   test('does not record the interval of an outage', () => {
     const arrivals = heard(PEKKO, 0, 1000, 2000)
-    arrive(arrivals, 100_000, PEKKO)
-    arrive(arrivals, 101_000, PEKKO)
+    recordArrival(arrivals, 100_000, PEKKO)
+    recordArrival(arrivals, 101_000, PEKKO)
     expect(arrivals.intervals).toEqual([750, 1250, 1000, 1000, 1000])
   })
 })
@@ -91,14 +92,14 @@ describe('in the form of Cassandra, φ', () => {
     expect(meanMs(arrivals, CASSANDRA)).toBe(1000)
     expect(phiAt(arrivals, 1_199_000 + 5000, CASSANDRA)).toBe(5)
     expect(goneAfter(arrivals, CASSANDRA)).toBe(18_421)
-    expect(weighed(Math.LN10, 'cassandra')).toBeCloseTo(1, 12)
+    expect(scaledPhi(Math.LN10, 'cassandra')).toBeCloseTo(1, 12)
   })
 
   test('starts with two intervals, and does not record overlong ones', () => {
     const arrivals = heard(CASSANDRA, 0, 1000, 4001, 6001)
     expect(arrivals.intervals).toEqual([2000, 1000, 2000])
-    expect(phiAt(noArrivals(), 5000, CASSANDRA)).toBeNull()
-    expect(isGone(null, CASSANDRA)).toBe(false)
+    expect(phiAt(emptyArrivals(), 5000, CASSANDRA)).toBeNull()
+    expect(exceedsPhiThreshold(null, CASSANDRA)).toBe(false)
   })
 
   // ArrivalWindowTest.testWithNanoTime
@@ -120,11 +121,11 @@ describe('in the form of chitchat, φ', () => {
   test('is null before the first interval, and the member counts as dead', () => {
     const arrivals = heard(CHITCHAT, 0)
     expect(phiAt(arrivals, 1, CHITCHAT)).toBeNull()
-    expect(isGone(null, CHITCHAT)).toBe(true)
-    arrive(arrivals, 1000, CHITCHAT)
-    expect(isGone(phiAt(arrivals, 1000, CHITCHAT), CHITCHAT)).toBe(false)
-    forgetIntervals(arrivals)
-    expect(isGone(phiAt(arrivals, 1000, CHITCHAT), CHITCHAT)).toBe(true)
+    expect(exceedsPhiThreshold(null, CHITCHAT)).toBe(true)
+    recordArrival(arrivals, 1000, CHITCHAT)
+    expect(exceedsPhiThreshold(phiAt(arrivals, 1000, CHITCHAT), CHITCHAT)).toBe(false)
+    clearIntervals(arrivals)
+    expect(exceedsPhiThreshold(phiAt(arrivals, 1000, CHITCHAT), CHITCHAT)).toBe(true)
   })
 
   test('does not record intervals over ten seconds', () =>
@@ -133,7 +134,7 @@ describe('in the form of chitchat, φ', () => {
 
 describe('the sampling window', () => {
   test('evicts the oldest interval', () => {
-    const arrivals = noArrivals()
+    const arrivals = emptyArrivals()
     for (const interval of [1, 2, 3, 4, 5, 6, 7]) addInterval(arrivals, interval, { window: 3 })
     expect(meanMs(arrivals, PEKKO)).toBe(6)
     expect(sdMs(arrivals)).toBeCloseTo(Math.sqrt(2 / 3), 12)

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../src/core/clock.ts'
-import { clockTurnsOf, incidentsOf, thawTick } from '../../src/core/incident.ts'
-import { nodePlanOf } from '../../src/core/node-plan.ts'
-import { planOf } from '../../src/core/plan.ts'
+import { clockChangesOf, scheduledEventsOf, thawTick } from '../../src/core/incident.ts'
+import { nodeScheduleOf } from '../../src/core/node-plan.ts'
+import { scheduleOf } from '../../src/core/plan.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { hear, play, scenarioOf } from '../support/play.ts'
 
 const latency = { latencyMinTicks: 3, latencyMaxTicks: 8, ticksPerRound: 10 }
 const planned = (actions: readonly object[], raw: object = {}) =>
-  planOf(scenarioOf({ nodes: 6, params: latency, actions, ...raw }), FAULTS)
+  scheduleOf(scenarioOf({ nodes: 6, params: latency, actions, ...raw }), FAULTS)
 
 describe('the schedule of a scenario', () => {
   test('is memoised per scenario and fault registry', () => {
     const scenario = scenarioOf({ nodes: 6 })
-    expect(planOf(scenario, FAULTS)).toBe(planOf(scenario, FAULTS))
-    expect(planOf(scenario, []).faults).toEqual([])
-    expect(planOf({ ...scenario }, FAULTS)).not.toBe(planOf(scenario, FAULTS))
+    expect(scheduleOf(scenario, FAULTS)).toBe(scheduleOf(scenario, FAULTS))
+    expect(scheduleOf(scenario, []).faults).toEqual([])
+    expect(scheduleOf({ ...scenario }, FAULTS)).not.toBe(scheduleOf(scenario, FAULTS))
   })
 
   test('bounds the time in flight, including all delays', () => {
@@ -36,7 +36,7 @@ describe('the schedule of a scenario', () => {
       const scenario = scenarioOf({ nodes: 6, params: { fanout: 3 }, actions: [{ at: 0, kind, ...members }] })
       const times: number[] = []
       hear(play(scenario, 40), { send: (tick, _from, _seq, _to, dueTick) => times.push(dueTick - tick) })
-      const { min, max } = planOf(scenario, FAULTS).latency
+      const { min, max } = scheduleOf(scenario, FAULTS).latency
       expect(Math.min(...times)).toBeGreaterThanOrEqual(min)
       expect(Math.max(...times)).toBeLessThanOrEqual(max)
       expect(Math.max(...times), 'and some take nearly as long').toBeGreaterThan(max - 4)
@@ -46,14 +46,14 @@ describe('the schedule of a scenario', () => {
   test('gives a node the first other initial members as seeds', () => {
     const plan = planned([{ at: 50, kind: 'join', node: 1, through: 0 }])
     expect([...plan.absent]).toEqual([1])
-    expect(nodePlanOf(plan, 0).seeds).toEqual([2, 3, 4])
-    expect(nodePlanOf(plan, 5).seeds).toEqual([0, 2, 3])
+    expect(nodeScheduleOf(plan, 0).seeds).toEqual([2, 3, 4])
+    expect(nodeScheduleOf(plan, 5).seeds).toEqual([0, 2, 3])
   })
 })
 
 describe('the coordinator’s scheduled events', () => {
   test('include process and message faults, in action order', () => {
-    const incidents = incidentsOf(
+    const incidents = scheduledEventsOf(
       planned([
         { at: 5, kind: 'loss' },
         { at: 6, kind: 'kill', node: 2 },
@@ -71,7 +71,7 @@ describe('the coordinator’s scheduled events', () => {
       { at: 5, kind: 'offset', node: 3, aheadMs: 100, forTicks: 30 },
       { at: 8, kind: 'offset', node: 1, aheadMs: 100 },
     ])
-    expect(clockTurnsOf(plan)).toEqual([
+    expect(clockChangesOf(plan)).toEqual([
       { at: 5, node: 3 },
       { at: 8, node: 1 },
       { at: 35, node: 3 },
@@ -94,11 +94,11 @@ describe('the coordinator’s scheduled events', () => {
       { at: 8, kind: 'loss', forTicks: 7 },
     ])
     expect([thawTick(plan, 3, 10), thawTick(plan, 1, 10), thawTick(plan, 3, 5)]).toEqual([35, NEVER, NEVER])
-    expect(clockTurnsOf(plan)).toEqual([])
+    expect(clockChangesOf(plan)).toEqual([])
   })
 
   test('omit a clock fault that ends in the tick in which it starts', () => {
     const offset = { at: 5, kind: 'offset', node: 3, aheadMs: 100 }
-    expect(clockTurnsOf(planned([offset, { at: 5, kind: 'sync', node: 3 }]))).toEqual([])
+    expect(clockChangesOf(planned([offset, { at: 5, kind: 'sync', node: 3 }]))).toEqual([])
   })
 })

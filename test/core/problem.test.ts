@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { bad, good, inBrief } from '../../src/core/problem.ts'
+import { abbreviateValue, err, ok } from '../../src/core/problem.ts'
 
 test('an untrusted value is abbreviated without calling its methods', () => {
   const trap = { toString: () => expect.fail('called') }
-  expect([trap, null, 3.5, undefined, 'x'.repeat(50)].map(inBrief)).toEqual([
+  expect([trap, null, 3.5, undefined, 'x'.repeat(50)].map(abbreviateValue)).toEqual([
     'object',
     'object',
     '3.5',
@@ -13,6 +13,6 @@ test('an untrusted value is abbreviated without calling its methods', () => {
 })
 
 test('a result is a value or an error', () => {
-  expect(good(3)).toEqual({ ok: true, value: 3 })
-  expect(bad('not-json')).toEqual({ ok: false, problem: { code: 'not-json', values: {} } })
+  expect(ok(3)).toEqual({ ok: true, value: 3 })
+  expect(err('not-json')).toEqual({ ok: false, problem: { code: 'not-json', values: {} } })
 })

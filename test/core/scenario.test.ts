@@ -2,11 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type Action,
-  leanScenario,
   MAXIMUM_ACTIONS,
   readAction,
   readScenario,
   withAction,
+  withoutDefaults,
 } from '../../src/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
@@ -125,7 +125,7 @@ describe('reading a scenario', () => {
   test('round-trips, with or without defaults', () => {
     fc.assert(
       fc.property(cases(), ({ scenario }) => {
-        for (const form of [scenario, leanScenario(scenario, LOCAL_REGISTRY)]) {
+        for (const form of [scenario, withoutDefaults(scenario, LOCAL_REGISTRY)]) {
           const again = readScenario(JSON.parse(JSON.stringify(form)), LOCAL_REGISTRY)
           expect(again).toEqual({ ok: true, value: scenario })
         }
@@ -145,17 +145,17 @@ test('the defaults of the first rules edition are used on request', () => {
 
 test('a scenario with an unknown protocol is left unchanged', () => {
   const strange = { ...scenarioOf({}), protocol: 'none' }
-  expect(leanScenario(strange, WORKER_REGISTRY)).toBe(strange)
+  expect(withoutDefaults(strange, WORKER_REGISTRY)).toBe(strange)
 })
 
 test('omitting defaults keeps the targets of actions', () => {
   const freeze = { at: 5, kind: 'freeze', node: 0 }
   const given = { version: 1, protocol: 'timestamps', nodes: 12, seed: 7, params: { fanout: 2 } }
-  expect(leanScenario(scenarioOf({ ...given, actions: [freeze] }), LOCAL_REGISTRY)).toEqual({
+  expect(withoutDefaults(scenarioOf({ ...given, actions: [freeze] }), LOCAL_REGISTRY)).toEqual({
     ...given,
     actions: [freeze],
   })
-  expect(Object.keys(leanScenario(scenarioOf(given), LOCAL_REGISTRY))).not.toContain('actions')
+  expect(Object.keys(withoutDefaults(scenarioOf(given), LOCAL_REGISTRY))).not.toContain('actions')
 })
 
 describe('reading actions', () => {

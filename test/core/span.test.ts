@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { absentNodes } from '../../src/core/absent.ts'
 import { NEVER } from '../../src/core/clock.ts'
-import { spansOf } from '../../src/core/span.ts'
+import { activeFaultsOf } from '../../src/core/span.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 
 type Raw = { readonly at: number; readonly kind: string } & Record<string, number | string | boolean>
 
-const spans = (...actions: readonly Raw[]) => spansOf(actions, FAULTS)
+const spans = (...actions: readonly Raw[]) => activeFaultsOf(actions, FAULTS)
 const times = (...actions: readonly Raw[]) => spans(...actions).map(({ from, until }) => [from, until])
 const keys = (...actions: readonly Raw[]) => spans(...actions).map(({ key }) => key)
 

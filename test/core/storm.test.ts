@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type Fault, FOR_TICKS, fault, memberField } from '../../src/core/fault.ts'
 import { choice, memberSet, number, onOrOff } from '../../src/core/parameter.ts'
-import { drawStorm } from '../../src/core/storm.ts'
+import { randomFaults } from '../../src/core/storm.ts'
 
 /** A fault with a field of every kind. */
 const tempest = fault({
@@ -22,7 +22,7 @@ const tempest = fault({
   ],
 })
 const draw = (faults: readonly Fault[], seed = 1, count = 4000) =>
-  drawStorm({ faults, nodes: 4, seed, from: 100, until: 140, count })
+  randomFaults({ faults, nodes: 4, seed, from: 100, until: 140, count })
 const storm = draw([tempest])
 const all = (field: string) => storm.map((action) => action[field])
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i)

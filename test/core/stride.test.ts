@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { spansOf } from '../../src/core/span.ts'
-import { createStride } from '../../src/core/stride.ts'
+import { activeFaultsOf } from '../../src/core/span.ts'
+import { createSlowdown } from '../../src/core/stride.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { CASES } from '../support/cases.ts'
 
@@ -12,7 +12,8 @@ const slow = (at: number, every: number, forTicks: number, node = 3) => ({
   every,
   forTicks,
 })
-const strideOf = (...actions: readonly ReturnType<typeof slow>[]) => createStride(spansOf(actions, FAULTS), 3)
+const strideOf = (...actions: readonly ReturnType<typeof slow>[]) =>
+  createSlowdown(activeFaultsOf(actions, FAULTS), 3)
 
 describe('a slow node', () => {
   test('runs on every n-th tick while slow, and on the first tick afterwards', () => {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { BELIEFS } from '../../src/core/belief.ts'
-import { type Truth, truthAfter, verdictOn } from '../../src/core/truth.ts'
+import { classifyBelief, type Truth, truthAfter } from '../../src/core/truth.ts'
 
 const after = (change: Parameters<typeof truthAfter>[1]) =>
   (['up', 'frozen', 'down'] as const).map((before: Truth) => truthAfter(before, change)).join(' ')
 
 test('a belief is classified against the node’s actual state', () => {
   const verdicts = (truth: Truth) =>
-    Object.fromEntries(BELIEFS.map((name, belief) => [name, verdictOn(truth, belief)]))
+    Object.fromEntries(BELIEFS.map((name, belief) => [name, classifyBelief(truth, belief)]))
   const wrong = 'false-alarm'
   expect(verdicts('up')).toEqual({
     unknown: 'behind',

@@ -4,7 +4,14 @@
  */
 import { expect, test } from 'vitest'
 import { FOR_TICKS, fault, NODE_FIELD } from '../../src/core/fault.ts'
-import { choice, number, onOrOff, type Read, readParams, valueIn } from '../../src/core/parameter.ts'
+import {
+  choice,
+  number,
+  onOrOff,
+  type ParameterValues,
+  readParams,
+  valueIn,
+} from '../../src/core/parameter.ts'
 import type { Env } from '../../src/core/protocol.ts'
 import { type TimestampsSettings, timestamps } from '../../src/protocols/timestamps.ts'
 import { observer } from '../support/observer.ts'
@@ -22,7 +29,7 @@ const PARAMETERS = [
   }),
 ]
 
-function valuesOf(given: Record<string, unknown>): Read<typeof PARAMETERS> {
+function valuesOf(given: Record<string, unknown>): ParameterValues<typeof PARAMETERS> {
   const read = readParams(PARAMETERS, given)
   if (!read.ok) throw new Error(read.problem.code)
   return read.value

@@ -1,7 +1,7 @@
 /** The bundle that other JavaScript engines run: the single-thread engine and our logarithms. */
 import { digestHex } from '../../src/core/digest.ts'
 import { readScenario } from '../../src/core/scenario.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { logarithmDigest } from './logarithms.ts'
 
@@ -9,8 +9,8 @@ import { logarithmDigest } from './logarithms.ts'
 function digestOf(scenario: string, rounds: number): string {
   const read = readScenario(JSON.parse(scenario), LOCAL_REGISTRY)
   if (!read.ok) return read.problem.code
-  const fleet = createLocalFleet({ scenario: read.value, registry: LOCAL_REGISTRY })
-  const chunks = fleet.run(rounds * read.value.params.ticksPerRound)
+  const engine = createLocalEngine({ scenario: read.value, registry: LOCAL_REGISTRY })
+  const chunks = engine.run(rounds * read.value.params.ticksPerRound)
   const last = chunks[chunks.length - 1]
   return last ? digestHex(last.digest) : ''
 }

@@ -1,23 +1,23 @@
 /** Short digests of what scripts do, which must be equal in every JavaScript engine. */
-import { unpackComplaint } from '../../src/core/complaint.ts'
-import { openDice, textKey } from '../../src/core/dice.ts'
+import { unpackDiagnostic } from '../../src/core/complaint.ts'
+import { createRng, hashString } from '../../src/core/dice.ts'
 import { digestHex } from '../../src/core/digest.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { mistype } from '../code/mutate.ts'
 import { HOSTILE_TEXTS } from '../support/hostile-texts.ts'
-import { drawTold, TEACHING_TEXTS } from '../support/told.ts'
+import { drawTold, PROTOCOL_LISTINGS } from '../support/told.ts'
 
 const ROUNDS = 3
 
 /** The digests of storms upon the clusters that a teaching text tells, whose nodes live by it. */
 export function toldDigests(protocol: string, from: number, to: number): readonly string[] {
-  const told = TEACHING_TEXTS.find((one) => one.protocol === protocol)
+  const told = PROTOCOL_LISTINGS.find((one) => one.protocol === protocol)
   if (told === undefined) return []
   return Array.from({ length: to - from }, (_, i) => {
     const { scenario, rounds } = drawTold(told, 16, from + i)
     const coded = { ...scenario, code: { text: told.text, members: '' } }
-    const chunks = createLocalFleet({ scenario: coded, registry: LOCAL_REGISTRY }).run(
+    const chunks = createLocalEngine({ scenario: coded, registry: LOCAL_REGISTRY }).run(
       rounds * scenario.params.ticksPerRound,
     )
     const last = chunks.at(-1)
@@ -29,23 +29,23 @@ export function toldDigests(protocol: string, from: number, to: number): readonl
 export function endsOf(from: number, to: number): readonly string[] {
   return Array.from({ length: to - from }, (_, i) => {
     const number = from + i - HOSTILE_TEXTS.length
-    const told = TEACHING_TEXTS[Math.max(0, number) % TEACHING_TEXTS.length]
+    const told = PROTOCOL_LISTINGS[Math.max(0, number) % PROTOCOL_LISTINGS.length]
     if (told === undefined) return ''
     const hostile = HOSTILE_TEXTS[from + i]
-    const text = hostile ?? mistype(told.text, openDice(number, 0, 0, 'engines'))
-    const { scenario } = drawTold(hostile === undefined ? told : (TEACHING_TEXTS[0] ?? told), 3, i)
+    const text = hostile ?? mistype(told.text, createRng(number, 0, 0, 'engines'))
+    const { scenario } = drawTold(hostile === undefined ? told : (PROTOCOL_LISTINGS[0] ?? told), 3, i)
     const coded = { ...scenario, actions: [], code: { text, members: '0' } }
-    const fleet = createLocalFleet({ scenario: coded, registry: LOCAL_REGISTRY })
-    const chunks = fleet.run(ROUNDS * scenario.params.ticksPerRound)
-    const complaint = unpackComplaint(fleet.crashes[0]?.message ?? '')
-    const end = complaint ? `${complaint.code} ${complaint.line}` : (fleet.crashes[0]?.message ?? 'goes on')
+    const engine = createLocalEngine({ scenario: coded, registry: LOCAL_REGISTRY })
+    const chunks = engine.run(ROUNDS * scenario.params.ticksPerRound)
+    const complaint = unpackDiagnostic(engine.crashes[0]?.message ?? '')
+    const end = complaint ? `${complaint.code} ${complaint.line}` : (engine.crashes[0]?.message ?? 'goes on')
     return `${end} ${chunks.at(-1) && digestHex(chunks.at(-1)?.digest ?? { high: 0, low: 0 })}`
   })
 }
 
 /** So many letters are quickly sent and compared. */
 export function inBrief(lines: readonly string[]): string {
-  return lines.map((line) => (textKey(line) >>> 0).toString(36)).join()
+  return lines.map((line) => (hashString(line) >>> 0).toString(36)).join()
 }
 
 Object.assign(globalThis, {

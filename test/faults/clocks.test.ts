@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../src/core/belief.ts'
 import { NEVER } from '../../src/core/clock.ts'
 import { createNodeClock } from '../../src/core/node-clock.ts'
-import { spansOf } from '../../src/core/span.ts'
+import { activeFaultsOf } from '../../src/core/span.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { CASES } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -21,7 +21,7 @@ const cluster = (actions: readonly object[], params: object = {}) =>
   scenarioOf({ nodes: NODES, seed: 4, params: { fanout: 2, ...params }, actions })
 
 const clockOf = (actions: readonly object[]) =>
-  createNodeClock(spansOf(scenarioOf({ actions }).actions, FAULTS), 3, PACE)
+  createNodeClock(activeFaultsOf(scenarioOf({ actions }).actions, FAULTS), 3, PACE)
 
 describe('a clock that was set 6 s back', () => {
   const run = watch(cluster([{ at: AT, kind: 'offset', node: 3, aheadMs: -6000 }]), 80)

@@ -1,11 +1,11 @@
 /** Link faults, as seen in the trace. */
 import { describe, expect, test } from 'vitest'
-import { LINK_COPY, reasonName, reasonOf } from '../../src/core/event.ts'
+import { faultReasonCode, LINK_COPY, reasonName } from '../../src/core/event.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { progressOf } from '../../src/trace/questions/flight.ts'
-import { flightsBetween } from '../../src/trace/questions/flights.ts'
+import { messageProgress } from '../../src/trace/questions/flight.ts'
+import { messagesSentBetween } from '../../src/trace/questions/flights.ts'
 import { IS_FULL } from '../support/cases.ts'
 import { expectOfEach } from '../support/each.ts'
 import { digestOf, hear, play, scenarioOf, traceOf } from '../support/play.ts'
@@ -217,8 +217,8 @@ describe('a cut', () => {
     const scenario = cluster({ at: 0, kind: 'cut', from: 1, to: 4 })
     const reasons: number[] = []
     hear(play(scenario, 20), { drop: (_tick, _from, _seq, _to, reason) => reasons.push(reason) })
-    expect(new Set(reasons)).toEqual(new Set([reasonOf('cut')]))
-    const flights = flightsBetween(traceOf(scenario, play(scenario, 20)), 0, 10)
+    expect(new Set(reasons)).toEqual(new Set([faultReasonCode('cut')]))
+    const flights = messagesSentBetween(traceOf(scenario, play(scenario, 20)), 0, 10)
     for (const { loss, dueTick } of some(flights.filter(({ loss: lost }) => lost !== null)))
       expect(loss?.tick).toBe(dueTick)
   })
@@ -261,8 +261,8 @@ describe('a message delayed in flight', () => {
       { at: 10, kind: 'delay', from: 2, seq: 0, ticks: 30 },
     )
     const trace = traceOf(scenario, play(scenario, 10))
-    const flight = flightsBetween(trace, 0, 9).find(({ from, seq }) => from === 2 && seq === 0)
+    const flight = messagesSentBetween(trace, 0, 9).find(({ from, seq }) => from === 2 && seq === 0)
     if (!flight) throw new Error('no such flight')
-    expect([0, 10, 30, 50].map((tick) => progressOf(flight, tick))).toEqual([0, 0.5, 0.75, 1])
+    expect([0, 10, 30, 50].map((tick) => messageProgress(flight, tick))).toEqual([0, 0.5, 0.75, 1])
   })
 })

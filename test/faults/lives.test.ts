@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest'
 import { LIVE, UNKNOWN } from '../../src/core/belief.ts'
 import { CRASHED, LEFT, NOT_YET } from '../../src/core/event.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { newsOf } from '../../src/trace/questions/news-fold.ts'
+import { clusterEventsOf } from '../../src/trace/questions/news-fold.ts'
 import { digestOf, endTick, hear, play, scenarioOf, traceOf } from '../support/play.ts'
 import { watch } from '../support/watch.ts'
 
@@ -70,7 +70,7 @@ describe('a node that is frozen for 30 rounds', () => {
     expect(run.opinionsOf(3, 49)).not.toContain(LIVE)
     expect(run.isLive(3, 79)).toBe(true)
     const trace = traceOf(scenario, play(scenario, 80))
-    const ofIt = newsOf(trace).filter((item) => 'node' in item && item.node === 3)
+    const ofIt = clusterEventsOf(trace).filter((item) => 'node' in item && item.node === 3)
     expect(ofIt.some(({ kind, tick }) => kind === 'false-alarm' && tick < AT + 300)).toBe(false)
     expect(ofIt.filter(({ kind }) => kind === 'froze' || kind === 'goes-on').map(({ tick }) => tick)).toEqual(
       [AT, AT + 300],
@@ -187,9 +187,9 @@ describe('a process that is restarted', () => {
 
   test('keeps its memory across a checkpoint', () => {
     const scenario = cluster([killed, { at: AT + 150, kind: 'restart', node: 3, memory: true }])
-    const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY })
-    fleet.run(endTick(scenario, 30))
-    const later = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, from: fleet.checkpoint() })
+    const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+    engine.run(endTick(scenario, 30))
+    const later = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, from: engine.checkpoint() })
     expect(digestOf(later.run(endTick(scenario, 60)))).toBe(digestOf(play(scenario, 60)))
   })
 })
@@ -207,7 +207,7 @@ describe('a process that leaves', () => {
       { at: AT, kind: 'leave', node: 3 },
       { at: AT, kind: 'restart', node: 5 },
     ])
-    const chunks = createLocalFleet({ scenario, registry: farewell }).run(endTick(scenario, 30))
+    const chunks = createLocalEngine({ scenario, registry: farewell }).run(endTick(scenario, 30))
     const said: number[][] = []
     const ends: number[] = []
     hear(chunks, {

@@ -1,9 +1,9 @@
 /** Manual scheduling: the faults on one in-flight message. */
 import { describe, expect, test } from 'vitest'
-import { turnBit } from '../../src/core/bit.ts'
-import { HAND_COPY, reasonName } from '../../src/core/event.ts'
+import { flipBit } from '../../src/core/bit.ts'
+import { MANUAL_COPY, reasonName } from '../../src/core/event.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { flightsBetween } from '../../src/trace/questions/flights.ts'
+import { messagesSentBetween } from '../../src/trace/questions/flights.ts'
 import { hear, play, scenarioOf, traceOf } from '../support/play.ts'
 import { some } from '../support/some.ts'
 
@@ -24,10 +24,10 @@ function endOf(...actions: readonly object[]) {
   const ends: { tick: number; how: string; seq: number }[] = []
   hear(play(cluster(...actions), 8), {
     deliver: (tick, from, seq) =>
-      from === 2 && seq % HAND_COPY === 0 && ends.push({ tick, how: 'read', seq }),
+      from === 2 && seq % MANUAL_COPY === 0 && ends.push({ tick, how: 'read', seq }),
     drop: (tick, from, seq, _to, reason) =>
       from === 2 &&
-      seq % HAND_COPY === 0 &&
+      seq % MANUAL_COPY === 0 &&
       ends.push({ tick, how: reasonName(reason, LOCAL_REGISTRY.faults), seq }),
   })
   return ends
@@ -55,7 +55,7 @@ describe('an in-flight message', () => {
   test('can be duplicated', () =>
     expect(endOf({ at: AT, kind: 'duplicate', ...name, ticks: 5 })).toEqual([
       { tick: LATENCY, how: 'read', seq: 0 },
-      { tick: LATENCY + 5, how: 'read', seq: HAND_COPY },
+      { tick: LATENCY + 5, how: 'read', seq: MANUAL_COPY },
     ]))
 
   test('may be delayed, duplicated and its copy dropped', () =>
@@ -63,11 +63,11 @@ describe('an in-flight message', () => {
       endOf(
         { at: 5, kind: 'delay', ...name, ticks: 10 },
         { at: AT, kind: 'duplicate', ...name, ticks: 3 },
-        { at: 31, kind: 'drop', from: 2, seq: HAND_COPY },
+        { at: 31, kind: 'drop', from: 2, seq: MANUAL_COPY },
       ),
     ).toEqual([
       { tick: 30, how: 'read', seq: 0 },
-      { tick: 31, how: 'drop', seq: HAND_COPY },
+      { tick: 31, how: 'drop', seq: MANUAL_COPY },
     ]))
 
   test('is unaffected before it is sent or after it has arrived', () => {
@@ -99,10 +99,10 @@ describe('a flipped bit', () => {
   })
 
   test('is the named bit, in any integer', () => {
-    expect([turnBit(5, 0), turnBit(5, 1), turnBit(5, 2), turnBit(5, 40)]).toEqual([
+    expect([flipBit(5, 0), flipBit(5, 1), flipBit(5, 2), flipBit(5, 40)]).toEqual([
       4, 7, 1, 1_099_511_627_781,
     ])
-    expect([turnBit(-1, 0), turnBit(-1, 3), turnBit(-8, 3)]).toEqual([-2, -9, -16])
+    expect([flipBit(-1, 0), flipBit(-1, 3), flipBit(-8, 3)]).toEqual([-2, -9, -16])
   })
 
   test('has no effect if the message does not mention the member', () => {
@@ -116,8 +116,8 @@ describe('a flipped bit', () => {
 describe('the picture of a message', () => {
   const flights = (...actions: readonly object[]) => {
     const scenario = cluster(...actions)
-    return flightsBetween(traceOf(scenario, play(scenario, 8)), 0, 7).filter(
-      ({ from, seq }) => from === 2 && seq % HAND_COPY === 0,
+    return messagesSentBetween(traceOf(scenario, play(scenario, 8)), 0, 7).filter(
+      ({ from, seq }) => from === 2 && seq % MANUAL_COPY === 0,
     )
   }
 
@@ -129,7 +129,7 @@ describe('the picture of a message', () => {
   test('shows a duplicate from its creation, on the original’s path', () => {
     const [original, copy] = flights({ at: AT, kind: 'duplicate', ...name, ticks: 5 })
     expect(original).toMatchObject({ seq: 0, bornTick: 0, moves: [] })
-    expect(copy).toMatchObject({ seq: HAND_COPY, bornTick: AT, sentTick: 0, to: original?.to })
+    expect(copy).toMatchObject({ seq: MANUAL_COPY, bornTick: AT, sentTick: 0, to: original?.to })
     expect(copy?.moves).toEqual([{ tick: AT, dueTick: LATENCY + 5 }])
   })
 })

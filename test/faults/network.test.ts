@@ -1,7 +1,7 @@
 /** A 100-round partition of 64 nodes: what each side believes, and convergence after the heal. */
 import { describe, expect, test } from 'vitest'
 import { LIVE, REMOVED } from '../../src/core/belief.ts'
-import { isAmong } from '../../src/core/members.ts'
+import { inMemberSet } from '../../src/core/members.ts'
 import { isConverged } from '../../src/trace/questions/notice.ts'
 import { IS_FULL } from '../support/cases.ts'
 import { expectOfEach } from '../support/each.ts'
@@ -31,7 +31,7 @@ describe(`64 nodes partitioned for ${ROUNDS} rounds`, () => {
   test('each believe their own side live and have removed the other', () => {
     const { beliefs, nodes } = run.at(HEAL_ROUND)
     expectOfEach(beliefs.entries(), ([pair, belief]) => {
-      const together = isAmong(LEFT, Math.floor(pair / nodes)) === isAmong(LEFT, pair % nodes)
+      const together = inMemberSet(LEFT, Math.floor(pair / nodes)) === inMemberSet(LEFT, pair % nodes)
       return belief === (together ? LIVE : REMOVED)
     })
   })

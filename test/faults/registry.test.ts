@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { spansOf } from '../../src/core/span.ts'
+import { activeFaultsOf } from '../../src/core/span.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -11,7 +11,7 @@ const LASTING = [
 /** What of all that lasts is over when something is done at node 1. */
 function endedBy(kind: string): readonly string[] {
   const { actions } = scenarioOf({ nodes: 4, actions: [...LASTING, { at: 20, kind, node: 1 }] })
-  const ended = spansOf(actions, FAULTS).filter(({ from, until }) => from === 10 && until === 20)
+  const ended = activeFaultsOf(actions, FAULTS).filter(({ from, until }) => from === 10 && until === 20)
   return ended.map(({ action }) => `${action.kind} ${action.node ?? ''}`.trim())
 }
 

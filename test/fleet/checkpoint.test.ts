@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { type Checkpoint, createCheckpoints } from '../../src/fleet/checkpoint.ts'
 
 const at = (now: number): Checkpoint => ({
-  conductor: { now, digest: { high: 0, low: 0 }, nodes: [], traffic: { pending: [], waiting: [] } },
+  coordinator: { now, digest: { high: 0, low: 0 }, nodes: [], traffic: { pending: [], waiting: [] } },
   hosts: [],
   memories: [],
 })
 const nearest = (checkpoints: ReturnType<typeof createCheckpoints>, tick: number) =>
-  checkpoints.nearest(tick)?.conductor.now
+  checkpoints.nearest(tick)?.coordinator.now
 
 describe('checkpoints', () => {
   test('return the latest one at or before a tick', () => {

@@ -1,17 +1,17 @@
 /** Nodes that run a script from the scenario, in workers and on one thread. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { teachingTextOf } from '../../src/code/texts/registry.ts'
-import { unpackComplaint } from '../../src/core/complaint.ts'
+import { protocolListingOf } from '../../src/code/texts/registry.ts'
+import { unpackDiagnostic } from '../../src/core/complaint.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { createWorkerFleet } from '../../src/fleet/workers.ts'
+import { createWorkerEngine } from '../../src/fleet/workers.ts'
 import { IS_FULL } from '../support/cases.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'
 
 const ROUNDS = IS_FULL ? 30 : 20
-const text = teachingTextOf('timestamps')?.text ?? ''
+const text = protocolListingOf('timestamps')?.text ?? ''
 const told = (changed: string, rest: object = {}): Scenario =>
   scenarioOf({
     nodes: 6,
@@ -42,17 +42,21 @@ const broken = (condition: string): string =>
 
 async function inThreads(scenario: Scenario) {
   const crashes: object[] = []
-  const fleet = createWorkerFleet(scenario, {
+  const engine = createWorkerEngine(scenario, {
     crashed: (crash) => crashes.push(crash),
     failed: (message) => crashes.push({ message }),
   })
-  const chunks = [...(await fleet.advance(7)), ...(await fleet.advance(12)), ...(await fleet.advance(ROUNDS))]
-  return { fleet, chunks, crashes }
+  const chunks = [
+    ...(await engine.advance(7)),
+    ...(await engine.advance(12)),
+    ...(await engine.advance(ROUNDS)),
+  ]
+  return { engine, chunks, crashes }
 }
 
 function onOneThread(scenario: Scenario) {
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY })
-  return { chunks: fleet.run(endTick(scenario, ROUNDS)), crashes: fleet.crashes }
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+  return { chunks: engine.run(endTick(scenario, ROUNDS)), crashes: engine.crashes }
 }
 
 describe('scripted nodes', () => {
@@ -95,11 +99,11 @@ describe('scripted nodes', () => {
       const brief = (crashes: readonly object[]) =>
         crashes.map((crash) => {
           const { message, ...rest } = crash as { readonly message: string }
-          return { ...rest, complaint: unpackComplaint(message) }
+          return { ...rest, complaint: unpackDiagnostic(message) }
         })
       expect(brief(there.crashes)).toEqual(brief(here.crashes))
       expect(there.chunks).toEqual(here.chunks)
-      expect(await there.fleet.recall(3, 15)).toEqual(here.chunks.slice(3, 15))
+      expect(await there.engine.recall(3, 15)).toEqual(here.chunks.slice(3, 15))
     },
   )
 })

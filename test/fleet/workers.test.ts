@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { FromConductor, ToConductor } from '../../src/fleet/thread/wire.ts'
-import { createWorkerFleet } from '../../src/fleet/workers.ts'
+import type { FromCoordinator, ToCoordinator } from '../../src/fleet/thread/wire.ts'
+import { createWorkerEngine } from '../../src/fleet/workers.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { play, scenarioOf } from '../support/play.ts'
 import { stubPage } from '../support/threads.ts'
 
 /** A conductor that answers when the test says so. */
 class Dummy {
-  readonly told: ToConductor[] = []
+  readonly told: ToCoordinator[] = []
   isEnded = false
-  onmessage: ((event: { data: FromConductor }) => void) | null = null
+  onmessage: ((event: { data: FromCoordinator }) => void) | null = null
   onerror: ((event: { message: string }) => void) | null = null
   constructor() {
     dummies.push(this)
   }
-  postMessage(message: ToConductor): void {
+  postMessage(message: ToCoordinator): void {
     this.told.push(message)
   }
   terminate(): void {
@@ -46,7 +46,7 @@ test.each([
   ['says so', (one: Dummy) => one.onmessage?.({ data: { type: 'failed', message: 'lost' } })],
   ['throws', (one: Dummy) => one.onerror?.({ message: 'lost' })],
 ])('a run whose coordinator is lost, and %s, stays as it was and can be reset', async (_, lose) => {
-  const run = openLocalRun(scenario, { startFleet: createWorkerFleet })
+  const run = openLocalRun(scenario, { startEngine: createWorkerEngine })
   await pause()
   const [first] = dummies as [Dummy]
   expect(first.told.map(({ type }) => type)).toEqual(['begin', 'advance'])
@@ -67,28 +67,28 @@ test.each([
 describe('a coordinator', () => {
   const open = () => {
     const failures: string[] = []
-    const fleet = createWorkerFleet(scenario, {
+    const engine = createWorkerEngine(scenario, {
       crashed: () => undefined,
       failed: (message) => failures.push(message),
     })
-    return { fleet, failures, conductor: dummies.at(-1) as Dummy }
+    return { engine, failures, coordinator: dummies.at(-1) as Dummy }
   }
 
   test('that never sends a heartbeat has failed to start, and pending calls resolve', async () => {
     vi.useFakeTimers()
-    const { fleet, failures, conductor } = open()
-    const rounds = fleet.advance(1)
+    const { engine, failures, coordinator } = open()
+    const rounds = engine.advance(1)
     await vi.advanceTimersByTimeAsync(61_000)
     expect(await rounds).toEqual([])
-    expect({ failures, isEnded: conductor.isEnded }).toEqual({ failures: ['no answer'], isEnded: true })
+    expect({ failures, isEnded: coordinator.isEnded }).toEqual({ failures: ['no answer'], isEnded: true })
     vi.useRealTimers()
   })
 
   test('may take any time while it sends heartbeats', async () => {
     vi.useFakeTimers()
-    const { failures, conductor } = open()
+    const { failures, coordinator } = open()
     for (let beat = 0; beat < 60; beat++) {
-      conductor.onmessage?.({ data: { type: 'alive' } })
+      coordinator.onmessage?.({ data: { type: 'alive' } })
       await vi.advanceTimersByTimeAsync(5000)
     }
     expect(failures).toEqual([])
@@ -96,9 +96,9 @@ describe('a coordinator', () => {
   })
 
   test('ends on pagehide, even if the browser caches the page', () => {
-    const { failures, conductor } = open()
+    const { failures, coordinator } = open()
     leave()
-    expect({ failures, isEnded: conductor.isEnded }).toEqual({ failures: [], isEnded: true })
+    expect({ failures, isEnded: coordinator.isEnded }).toEqual({ failures: [], isEnded: true })
   })
 })
 
@@ -106,18 +106,23 @@ describe('the worker engine', () => {
   const open = () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     const listener = { crashed: vi.fn(), failed: vi.fn() }
-    const fleet = createWorkerFleet(scenario, listener)
-    const conductor = dummies[0] as Dummy
-    return { ...listener, fleet, conductor, say: (data: FromConductor) => conductor.onmessage?.({ data }) }
+    const engine = createWorkerEngine(scenario, listener)
+    const coordinator = dummies[0] as Dummy
+    return {
+      ...listener,
+      engine,
+      coordinator,
+      say: (data: FromCoordinator) => coordinator.onmessage?.({ data }),
+    }
   }
   afterEach(() => {
     vi.useRealTimers()
   })
 
   test('matches each response to its call, and forwards crashes', async () => {
-    const { fleet, conductor, say, crashed } = open()
-    const answers = Promise.all([fleet.advance(1), fleet.fork(scenario, 50)])
-    expect(conductor.told.slice(1)).toMatchObject([
+    const { engine, coordinator, say, crashed } = open()
+    const answers = Promise.all([engine.advance(1), engine.fork(scenario, 50)])
+    expect(coordinator.told.slice(1)).toMatchObject([
       { call: 0, calmly: false },
       { call: 1, tick: 50 },
     ])
@@ -129,19 +134,19 @@ describe('the worker engine', () => {
   })
 
   test('is lost after 61 silent seconds, and then returns empty results without posting', async () => {
-    const { fleet, conductor, failed } = open()
+    const { engine, coordinator, failed } = open()
     vi.advanceTimersByTime(60_999)
     expect(failed).not.toHaveBeenCalled()
     vi.advanceTimersByTime(1)
-    const answers = Promise.all([fleet.recall(0, 1), fleet.fork(scenario, 50)])
-    expect(conductor.told).toHaveLength(1)
+    const answers = Promise.all([engine.recall(0, 1), engine.fork(scenario, 50)])
+    expect(coordinator.told).toHaveLength(1)
     expect(await answers).toEqual([[], 0])
   })
 
   test('leaves no timer or listener after dispose', () => {
-    const { fleet, conductor } = open()
-    const ended = vi.spyOn(conductor, 'terminate')
-    fleet.dispose()
+    const { engine, coordinator } = open()
+    const ended = vi.spyOn(coordinator, 'terminate')
+    engine.dispose()
     expect(vi.getTimerCount()).toBe(0)
     leave()
     expect(ended).toHaveBeenCalledTimes(1)

@@ -2,29 +2,29 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
-import { planOf } from '../../src/core/plan.ts'
+import { scheduleOf } from '../../src/core/plan.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { sceneSvg } from '../../src/draw/svg.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { enLater } from '../../src/locales/en-later.ts'
-import { coneOf } from '../../src/trace/questions/causality.ts'
-import { historyOf } from '../../src/trace/questions/history.ts'
-import { spellsOf } from '../../src/trace/questions/infection.ts'
+import { enLazy } from '../../src/locales/en-later.ts'
+import { causalConeOf } from '../../src/trace/questions/causality.ts'
+import { roundStatsBefore } from '../../src/trace/questions/history.ts'
+import { infectionIntervalsOf } from '../../src/trace/questions/infection.ts'
 import { lanesOf } from '../../src/trace/questions/lanes.ts'
-import { newsOf } from '../../src/trace/questions/news-fold.ts'
+import { clusterEventsOf } from '../../src/trace/questions/news-fold.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
-import { WordsContext } from '../../src/ui/words.ts'
-import { contentOf } from '../../src/views/space-time/content.ts'
-import { marksOf } from '../../src/views/space-time/marks.ts'
-import { planeOf } from '../../src/views/space-time/plane.ts'
-import { groundScene, topScene } from '../../src/views/space-time/scene.ts'
+import { MessagesContext } from '../../src/ui/words.ts'
+import { diagramContent } from '../../src/views/space-time/content.ts'
+import { laneMarks } from '../../src/views/space-time/marks.ts'
+import { diagramLayout } from '../../src/views/space-time/plane.ts'
+import { dynamicLayerScene, staticLayerScene } from '../../src/views/space-time/scene.ts'
 import { BelievedSection } from '../../src/views/spread/believed-section.tsx'
-import { curveOf } from '../../src/views/spread/curve.ts'
+import { spreadCurve } from '../../src/views/spread/curve.ts'
 import { CurveChart } from '../../src/views/spread/curve-chart.tsx'
-import { curveInWords, premiseInWords } from '../../src/views/spread/curve-words.ts'
+import { describeApplicability, describeCurve } from '../../src/views/spread/curve-words.ts'
 import { OutagesSection } from '../../src/views/spread/outages-section.tsx'
-import { premiseOf } from '../../src/views/spread/premise.ts'
-import { RatesSection } from '../../src/views/spread/rates-section.tsx'
+import { theoryForSpread } from '../../src/views/spread/premise.ts'
+import { TrafficSection } from '../../src/views/spread/rates-section.tsx'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { expectKept } from './kept.ts'
 
@@ -101,7 +101,7 @@ const palette = Object.assign(
 /** A run, played as far as the sight goes, with its news. */
 function playSight({ scenario, rounds }: Sight) {
   const trace = traceOf(scenario, play(scenario, rounds))
-  return { trace, news: newsOf(trace) }
+  return { trace, news: clusterEventsOf(trace) }
 }
 
 function spaceTimeOf(sight: Sight): string {
@@ -109,25 +109,30 @@ function spaceTimeOf(sight: Sight): string {
   const { trace, news } = playSight(sight)
   const size = { width: 900, height: 320 }
   const spanTicks = rounds * trace.ticksPerRound
-  const plane = planeOf({ fromTick: 0, spanTicks, scroll: 0, allLanes: false }, scenario.nodes, size, 1)
-  const { flightRounds } = planOf(scenario, LOCAL_REGISTRY.faults)
-  const content = contentOf({ trace, news, fromTick: 0, toTick: spanTicks, flightRounds })
+  const plane = diagramLayout({ fromTick: 0, spanTicks, scroll: 0, allLanes: false }, scenario.nodes, size, 1)
+  const { flightRounds } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
+  const content = diagramContent({ trace, news, fromTick: 0, toTick: spanTicks, flightRounds })
   const names = Array.from({ length: scenario.nodes }, (_, node) => `n${node}`)
   const round = Math.floor(rounds / 2)
   const chosen = { round, order: lanesOf(trace, round).steps.length >> 1 }
   const horizonTick = cursorTick + 10
   const common = { plane, names, textScale: 1, selected: sight.member }
-  const infectionIntervals = spellsOf(trace, sight.member, sight.stamp, trace.rounds * trace.ticksPerRound)
-  const pictures = [null, coneOf(trace, chosen, { from: 0, to: rounds })].map((cone) => {
-    const below = groundScene({ ...common, content, infectionIntervals, chosen: cone && chosen, cone })
-    const above = topScene({
+  const infectionIntervals = infectionIntervalsOf(
+    trace,
+    sight.member,
+    sight.stamp,
+    trace.rounds * trace.ticksPerRound,
+  )
+  const pictures = [null, causalConeOf(trace, chosen, { from: 0, to: rounds })].map((cone) => {
+    const below = staticLayerScene({ ...common, content, infectionIntervals, chosen: cone && chosen, cone })
+    const above = dynamicLayerScene({
       ...common,
-      marks: marksOf(content),
+      marks: laneMarks(content),
       ticksPerRound: trace.ticksPerRound,
       cursorTick,
       horizonTick,
       chosen: cone && chosen,
-      roundName: (round) => enLater.time.axisLabel(round, scenario.params.roundMs),
+      roundName: (round) => enLazy.time.axisLabel(round, scenario.params.roundMs),
     })
     return sceneSvg([...below, ...above], palette, size)
   })
@@ -136,17 +141,17 @@ function spaceTimeOf(sight: Sight): string {
 
 /** What a part of the page is in the language of the code. */
 function inEnglish(part: ReactNode): string {
-  return renderToStaticMarkup(<WordsContext value={enLater}>{part}</WordsContext>)
+  return renderToStaticMarkup(<MessagesContext value={enLazy}>{part}</MessagesContext>)
 }
 
 function spreadOf(sight: Sight): string {
   const { scenario, cursorTick, member, stamp } = sight
   const { trace, news } = playSight(sight)
-  const curve = curveOf(trace, { member, stamp }, cursorTick)
+  const curve = spreadCurve(trace, { member, stamp }, cursorTick)
   const parts: string[] = []
   if (curve) {
-    const { activeFaults } = planOf(scenario, LOCAL_REGISTRY.faults)
-    const premise = premiseOf({
+    const { activeFaults } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
+    const premise = theoryForSpread({
       scenario,
       spans: activeFaults,
       trace,
@@ -155,8 +160,8 @@ function spreadOf(sight: Sight): string {
       tick: cursorTick,
     })
     const nodes = scenario.nodes
-    const label = curveInWords(curve, nodes, cursorTick, trace.ticksPerRound, premise, enLater)
-    parts.push(`<p>${premiseInWords(premise, enLater)}</p>`)
+    const label = describeCurve(curve, nodes, cursorTick, trace.ticksPerRound, premise, enLazy)
+    parts.push(`<p>${describeApplicability(premise, enLazy)}</p>`)
     parts.push(
       inEnglish(
         <CurveChart
@@ -170,7 +175,7 @@ function spreadOf(sight: Sight): string {
       ),
     )
   }
-  const rounds = historyOf(trace, Math.floor(cursorTick / trace.ticksPerRound))
+  const rounds = roundStatsBefore(trace, Math.floor(cursorTick / trace.ticksPerRound))
   const pace = { roundMs: scenario.params.roundMs, ticksPerRound: trace.ticksPerRound }
   parts.push(
     inEnglish(
@@ -183,7 +188,7 @@ function spreadOf(sight: Sight): string {
       />,
     ),
     inEnglish(<BelievedSection rounds={rounds} roundMs={pace.roundMs} nodes={scenario.nodes} width={600} />),
-    inEnglish(<RatesSection rounds={rounds} roundMs={pace.roundMs} width={600} />),
+    inEnglish(<TrafficSection rounds={rounds} roundMs={pace.roundMs} width={600} />),
   )
   return `${parts.join('\n').replaceAll('><', '>\n<')}\n`
 }

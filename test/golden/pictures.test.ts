@@ -5,10 +5,10 @@
 import { describe, expect, test } from 'vitest'
 import { sceneSvg } from '../../src/draw/svg.ts'
 import { nodeName } from '../../src/locales/node-name.ts'
-import { askAbout, mute } from '../../src/run/look-commands.ts'
+import { selectPair, setLegendItemHidden } from '../../src/run/look-commands.ts'
 import type { Run } from '../../src/run/run.ts'
-import { flatten } from '../../src/views/graph/scene.ts'
-import { geometryOf } from '../../src/views/matrix/geometry.ts'
+import { flattenLayers } from '../../src/views/graph/scene.ts'
+import { matrixGeometry } from '../../src/views/matrix/geometry.ts'
 import { readMatrix } from '../../src/views/matrix/read-matrix.ts'
 import { matrixScene } from '../../src/views/matrix/scene.ts'
 import { drawGraph } from '../support/graph.ts'
@@ -35,7 +35,7 @@ const pictures: readonly Picture[] = [
     name: 'death',
     scenario: { nodes: 12, seed: 7, actions: [{ at: 160, kind: 'kill', node: 3 }] },
     tick: 351,
-    choose: (run) => askAbout(run.looks, { observer: 5, subject: 3 }),
+    choose: (run) => selectPair(run.viewState, { observer: 5, subject: 3 }),
   },
   {
     name: 'partition',
@@ -66,15 +66,15 @@ const pictures: readonly Picture[] = [
     name: 'eyes',
     scenario: { nodes: 12, seed: 7, params: { tFailMs: 2000 }, actions: [{ at: 60, kind: 'kill', node: 3 }] },
     tick: 135,
-    choose: (run) => run.looks.set({ observer: 4 }),
+    choose: (run) => run.viewState.set({ observer: 4 }),
   },
   {
     name: 'followed',
     scenario: { protocol: 'heartbeats', nodes: 24, seed: 3, actions: [{ at: 100, kind: 'crash', node: 20 }] },
     tick: 166,
     choose(run) {
-      run.looks.set({ followed: { member: 2, stamp: 15 } })
-      mute(run.looks, 'stale', true)
+      run.viewState.set({ followed: { member: 2, stamp: 15 } })
+      setLegendItemHidden(run.viewState, 'stale', true)
     },
   },
 ]
@@ -82,12 +82,12 @@ const pictures: readonly Picture[] = [
 /** The graph at the drawn moment. Where the nodes stand depends on how one got there, so they settle anew. */
 async function graphOf(run: Run): Promise<string> {
   const { ground, front } = await drawGraph(run, { area: size })
-  return sceneSvg(flatten(ground, front), palette, size)
+  return sceneSvg(flattenLayers(ground, front), palette, size)
 }
 
 function matrixOf(run: Run): string {
   const { nodes } = run.trace
-  const geometry = geometryOf(nodes, { ...size, scale: 1, textScale: 1, coarse: nodes > 12 })
+  const geometry = matrixGeometry(nodes, { ...size, scale: 1, textScale: 1, coarse: nodes > 12 })
   const names = Array.from({ length: nodes }, (_, node) => nodeName(node))
   const cell = { observer: 1, subject: 2 }
   const wish = { sort: 'side', names, active: cell, lensCentre: cell, focused: true, otherRun: null } as const

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { describe, test } from 'vitest'
 import type { Message } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
 import { ORDEAL_TICKS, ordealsOf, VARIANTS } from '../support/ordeals.ts'
 import { digestOf } from '../support/play.ts'
@@ -12,7 +12,7 @@ import { keptRows } from './kept.ts'
 function summaryOf(scenario: Scenario): string {
   const sent: Message[] = []
   const overhear = (message: Message): void => void sent.push(message)
-  const digest = digestOf(createLocalFleet({ scenario, registry, overhear }).run(ORDEAL_TICKS))
+  const digest = digestOf(createLocalEngine({ scenario, registry, overhear }).run(ORDEAL_TICKS))
   sent.sort((a, b) => a.from - b.from || a.seq - b.seq)
   const bodies = sent.map(({ body }) => (body instanceof Float64Array ? body.join() : body))
   const said = createHash('sha1').update(JSON.stringify(bodies)).digest('hex').slice(0, 8)

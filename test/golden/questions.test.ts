@@ -1,35 +1,40 @@
 /** Golden results of each trace query for two eventful runs, small enough to check by hand. */
 import { inspect } from 'node:util'
 import { test } from 'vitest'
-import { planOf } from '../../src/core/plan.ts'
+import { scheduleOf } from '../../src/core/plan.ts'
 import { findProtocol } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { frameAt } from '../../src/trace/derived.ts'
-import { lastReadOf, longestUnacked } from '../../src/trace/questions/acks.ts'
-import { agreedAt } from '../../src/trace/questions/agreement.ts'
+import { lastDeliveryTicks, longestUnacked } from '../../src/trace/questions/acks.ts'
+import { convergedCountAt } from '../../src/trace/questions/agreement.ts'
 import { lastCall, nextCall } from '../../src/trace/questions/calls.ts'
-import { coneOf } from '../../src/trace/questions/causality.ts'
+import { causalConeOf } from '../../src/trace/questions/causality.ts'
 import { cutSides, isAnyCut } from '../../src/trace/questions/cut-sides.ts'
-import { faultNewsOf, merged } from '../../src/trace/questions/fault-news.ts'
-import { isUnderWay, progressOf } from '../../src/trace/questions/flight.ts'
-import { flightsBetween } from '../../src/trace/questions/flights.ts'
+import { faultEventsOf, mergeFaultEvents } from '../../src/trace/questions/fault-news.ts'
+import { isInFlight, messageProgress } from '../../src/trace/questions/flight.ts'
+import { messagesSentBetween } from '../../src/trace/questions/flights.ts'
 import { silencesOf } from '../../src/trace/questions/heard.ts'
-import { historyOf } from '../../src/trace/questions/history.ts'
-import { type Infection, spellsOf, spreadOf, withinRounds } from '../../src/trace/questions/infection.ts'
-import { stepBeside, stepNear } from '../../src/trace/questions/lane-walk.ts'
+import { roundStatsBefore } from '../../src/trace/questions/history.ts'
+import {
+  type Infection,
+  infectionIntervalsOf,
+  spreadOf,
+  withinRounds,
+} from '../../src/trace/questions/infection.ts'
+import { adjacentStep, stepNear } from '../../src/trace/questions/lane-walk.ts'
 import { lanesOf } from '../../src/trace/questions/lanes.ts'
-import { informedIn, lastStrangers, metricsOf, oldestTrusted } from '../../src/trace/questions/metrics.ts'
-import { linesOf } from '../../src/trace/questions/news-lines.ts'
+import { informedIn, lastUnknownPair, metricsOf, oldestTrusted } from '../../src/trace/questions/metrics.ts'
+import { groupEvents } from '../../src/trace/questions/news-lines.ts'
 import { nodeStepsOf } from '../../src/trace/questions/node-steps.ts'
-import { isConverged, noticeOf, opinionsOf } from '../../src/trace/questions/notice.ts'
+import { beliefCountsOf, detectionCountsOf, isConverged } from '../../src/trace/questions/notice.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
-import { partingOf } from '../../src/trace/questions/parting.ts'
+import { findTraceDivergence } from '../../src/trace/questions/parting.ts'
 import { pathTo } from '../../src/trace/questions/path.ts'
-import { createRunNews } from '../../src/trace/questions/run-news.ts'
+import { createRunEventReader } from '../../src/trace/questions/run-news.ts'
 import { sharedDeliveries } from '../../src/trace/questions/shared.ts'
-import { sidesOf, sizesOf } from '../../src/trace/questions/sides.ts'
-import { summaryOf } from '../../src/trace/questions/summary.ts'
+import { believedSidesOf, sideSizes } from '../../src/trace/questions/sides.ts'
+import { summarizeRun } from '../../src/trace/questions/summary.ts'
 import type { Trace } from '../../src/trace/trace.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { expectKept } from './kept.ts'
@@ -60,8 +65,8 @@ interface Asked {
 }
 
 const nodes = [0, 1, 2, 3, 4]
-const flightsAt = ({ trace, round }: Asked) => flightsBetween(trace, round, round)
-const planIn = ({ scenario }: Asked) => planOf(scenario, LOCAL_REGISTRY.faults)
+const flightsAt = ({ trace, round }: Asked) => messagesSentBetween(trace, round, round)
+const planIn = ({ scenario }: Asked) => scheduleOf(scenario, LOCAL_REGISTRY.faults)
 /** The newest stamp of a member that anybody else had some rounds earlier. */
 const stampOf = ({ trace, at }: Asked, member: number) => {
   const { stamps } = frameAt(trace, Math.max(0, at - 40))
@@ -72,40 +77,47 @@ const stampOf = ({ trace, at }: Asked, member: number) => {
 const bare = (one: Infection | null) => one && { ...one, parent: one.parent?.node }
 
 const QUESTIONS: Readonly<Record<string, (asked: Asked) => unknown>> = {
-  acks: ({ trace, at }) => [lastReadOf(trace, 0, at), longestUnacked(trace, frameAt(trace, at), 0)],
-  agreement: ({ trace, at }) => agreedAt(trace, at),
+  acks: ({ trace, at }) => [lastDeliveryTicks(trace, 0, at), longestUnacked(trace, frameAt(trace, at), 0)],
+  agreement: ({ trace, at }) => convergedCountAt(trace, at),
   calls: ({ trace, at }) =>
     [null, ...nodes].map((node) => [lastCall(trace, at, node), nextCall(trace, at, node)]),
-  causality: ({ trace, round }) => coneOf(trace, { round, order: 3 }, { from: round - 2, to: round + 2 }),
+  causality: ({ trace, round }) =>
+    causalConeOf(trace, { round, order: 3 }, { from: round - 2, to: round + 2 }),
   cuts: (asked) => {
     const cutAt = (tick: number) => cutSides(planIn(asked), tick, frameAt(asked.trace, tick).up)
     return [isAnyCut(planIn(asked), asked.round * 10), cutAt(asked.round * 10)]
   },
-  figures: ({ trace, round }) => historyOf(trace, round).slice(-5),
+  figures: ({ trace, round }) => roundStatsBefore(trace, round).slice(-5),
   flights: (asked) =>
     flightsAt(asked).map((flight) => [
       flight,
-      progressOf(flight, asked.at),
-      isUnderWay(flight, frameAt(asked.trace, asked.at), asked.at),
+      messageProgress(flight, asked.at),
+      isInFlight(flight, frameAt(asked.trace, asked.at), asked.at),
     ]),
   lanes: ({ trace, round }) => lanesOf(trace, round),
   metrics: (asked) => {
     const frame = frameAt(asked.trace, asked.at)
     const cut = cutSides(planIn(asked), Math.floor(asked.at), frame.up)
     const trusted = oldestTrusted(frame, (pair) => asked.at - (frame.learnedTicks[pair] ?? 0))
-    return [metricsOf(frame), metricsOf(frame, cut), lastStrangers(frame), informedIn(frame), trusted]
+    return [metricsOf(frame), metricsOf(frame, cut), lastUnknownPair(frame), informedIn(frame), trusted]
   },
   notice: ({ trace, at }) => {
     const frame = frameAt(trace, at)
-    return [isConverged(frame), ...nodes.map((node) => [opinionsOf(frame, node), noticeOf(frame, node)])]
+    return [
+      isConverged(frame),
+      ...nodes.map((node) => [beliefCountsOf(frame, node), detectionCountsOf(frame, node)]),
+    ]
   },
   outages: ({ trace, at }) => outagesAt(trace, at),
   parting: ({ trace, other, at }) => [
-    partingOf(trace, other, at),
+    findTraceDivergence(trace, other, at),
     nodes.map((node) => sharedDeliveries(trace, other, node, at)),
   ],
   paths: ({ trace, at }) => nodes.map((observer) => pathTo(trace, observer, 0, at)),
-  sides: ({ trace, at }) => [sidesOf(frameAt(trace, at)), sizesOf(sidesOf(frameAt(trace, at)))],
+  sides: ({ trace, at }) => [
+    believedSidesOf(frameAt(trace, at)),
+    sideSizes(believedSidesOf(frameAt(trace, at))),
+  ],
   silences: ({ trace, round, at }) => silencesOf(trace, { from: round - 9, to: round }, 2, at),
   spread: (asked) =>
     [0, 2].map((member) => {
@@ -113,7 +125,7 @@ const QUESTIONS: Readonly<Record<string, (asked: Asked) => unknown>> = {
       const spread = spreadOf(trace, member, stampOf(asked, member), at)
       const { first } = spread
       const rounds = spread.infections.map((one) => first && one && withinRounds(first, one, 10))
-      const spells = spellsOf(trace, member, stampOf(asked, member), at)
+      const spells = infectionIntervalsOf(trace, member, stampOf(asked, member), at)
       return [
         spread.infections.map(bare),
         bare(first),
@@ -124,9 +136,9 @@ const QUESTIONS: Readonly<Record<string, (asked: Asked) => unknown>> = {
     }),
   steps: ({ trace, round, at }) => [
     ...nodes.map((node) => [nodeStepsOf(trace, round, node), stepNear(trace, node, at, at + 30)]),
-    ...([-1, 1] as const).map((way) => stepBeside(trace, { round, order: 0 }, way)),
+    ...([-1, 1] as const).map((way) => adjacentStep(trace, { round, order: 0 }, way)),
   ],
-  summary: ({ trace, at }) => summaryOf(trace, at),
+  summary: ({ trace, at }) => summarizeRun(trace, at),
 }
 
 const opened = Object.entries(RUNS).map(([name, scenario]) => {
@@ -154,9 +166,9 @@ test.each(Object.entries(QUESTIONS))('the result of %s matches its golden file',
 
 test('the events match their golden file', () => {
   const told = opened.map(({ name, scenario, trace }) => {
-    const plan = planOf(scenario, LOCAL_REGISTRY.faults)
-    const news = createRunNews(trace, findProtocol(scenario, LOCAL_REGISTRY))(plan)
-    return `${name}:\n${written(linesOf(merged(faultNewsOf(plan.activeFaults), news)))}\n`
+    const plan = scheduleOf(scenario, LOCAL_REGISTRY.faults)
+    const news = createRunEventReader(trace, findProtocol(scenario, LOCAL_REGISTRY))(plan)
+    return `${name}:\n${written(groupEvents(mergeFaultEvents(faultEventsOf(plan.activeFaults), news)))}\n`
   })
   expectKept('question-news', told.join('\n'))
 })

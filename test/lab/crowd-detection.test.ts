@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { detectInCrowd } from '../../src/lab/crowd-detection.ts'
+import { detectInLargeCluster } from '../../src/lab/crowd-detection.ts'
 import { IS_FULL, measured } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -24,7 +24,7 @@ const meanOf = (periods: readonly (number | null)[]): number =>
   periods.reduce<number>((sum, each) => sum + (each ?? Number.NaN), 0) / periods.length
 
 test('every failure in a large-cluster trial is detected', () => {
-  const { found, quiet } = detectInCrowd(crowdOf(IS_FULL ? 64 : 24, 'paper'), {
+  const { found, quiet } = detectInLargeCluster(crowdOf(IS_FULL ? 64 : 24, 'paper'), {
     trials: 2,
     rounds: 60,
     quietRounds: 3,
@@ -39,7 +39,7 @@ test('every failure in a large-cluster trial is detected', () => {
 
 test('a node that already believed the victim dead does not count as detecting it', () => {
   const halves = crowdOf(16, 'paper', [{ at: 0, kind: 'partition', members: '0-7' }])
-  const { found } = detectInCrowd(halves, { trials: 2, rounds: 60, quietRounds: 1 })
+  const { found } = detectInLargeCluster(halves, { trials: 2, rounds: 60, quietRounds: 1 })
   for (const { firstSuspicion, firstDead } of found) expect(firstSuspicion).toBeLessThan(firstDead ?? 0)
 })
 
@@ -50,7 +50,11 @@ measured.each([
 ])(
   'the first of %i notices a death after e / (e − 1) periods: %s',
   (nodes, dialect) => {
-    const { found } = detectInCrowd(crowdOf(nodes, dialect), { trials: 300, rounds: 9, quietRounds: 1 })
+    const { found } = detectInLargeCluster(crowdOf(nodes, dialect), {
+      trials: 300,
+      rounds: 9,
+      quietRounds: 1,
+    })
     const [mean, expected] = [
       meanOf(found.map(({ firstDetection }) => firstDetection)),
       Math.E / (Math.E - 1),

@@ -1,23 +1,23 @@
 /** Checks that 90 % confidence intervals contain a known true value nine times in ten. */
 import { expect, test } from 'vitest'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { type Interval, intervalOfCounts } from '../../src/lab/interval.ts'
+import { type ConfidenceInterval, intervalOfCounts } from '../../src/lab/interval.ts'
 import { blocksOf } from '../../src/lab/sweep/block.ts'
 import { readPlan } from '../../src/lab/sweep/plan.ts'
-import { rowsOf } from '../../src/lab/sweep/table.ts'
-import { tryBlock } from '../../src/lab/sweep/task.ts'
+import { sweepRows } from '../../src/lab/sweep/table.ts'
+import { runSweepBlock } from '../../src/lab/sweep/task.ts'
 import { measured, PATIENCE_MS } from '../support/cases.ts'
 
 /** The row of one outcome, under a plan with one cell. */
 function measure(raw: object, seed: number, outcome: string) {
   const plan = readPlan({ ...raw, seed }, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  const found = blocksOf(plan.value).map((block) => tryBlock(plan.value, block))
-  return rowsOf(plan.value, found, [outcome])[0]
+  const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
+  return sweepRows(plan.value, found, [outcome])[0]
 }
 
-const holds = ({ low, high }: Interval, truth: number): boolean => low <= truth && truth <= high
+const holds = ({ low, high }: ConfidenceInterval, truth: number): boolean => low <= truth && truth <= high
 
 /** The share of 100 seeds whose interval contains the truth. */
 function shareOf(raw: object, outcome: string, truth: number): number {
@@ -61,8 +61,8 @@ measured(
 
 /** So many trials, in each of which one event in `rarity` trials comes, as a swarm of `size`. */
 function countsOf(seed: number, trials: number, rarity: number, size: number): number[] {
-  const dice = openDice(seed, 0, 0, 'events')
-  return Array.from({ length: trials }, () => (dice.below(rarity) === 0 ? size : 0))
+  const rng = createRng(seed, 0, 0, 'events')
+  return Array.from({ length: trials }, () => (rng.below(rarity) === 0 ? size : 0))
 }
 
 test('intervals for rare events have the right coverage, also for bursts', () => {

@@ -54,7 +54,7 @@ const TABLES: readonly { readonly name: string; readonly params: object; readonl
 
 const NOISE = 4
 /** What a trial varies by at the least, in m and in the last delivery: a few of them may happen to be alike. */
-const LEAST_SD = { m: 0.03, tLast: 1.2 }
+const MIN_SD = { m: 0.03, tLast: 1.2 }
 
 /** What is rarely left over varies as rare things do, even where a few trials show nothing of it. */
 const rareSd = (s: number): number => Math.sqrt(s / NODES)
@@ -83,8 +83,8 @@ describe.each(TABLES)('$name', ({ params, rows }) => {
         const found = measureRumour(NODES, trials, 1, { ...params, k } as Params)
         if (!found.ok) throw new Error(found.problem.code)
         expectPrinted(found.value.s, s, 0.1 * s, rareSd(s), trials)
-        expectPrinted(found.value.m, m, 0.05 * m, LEAST_SD.m, trials)
-        expectPrinted(found.value.tLast, tLast, 0.5, LEAST_SD.tLast, trials)
+        expectPrinted(found.value.m, m, 0.05 * m, MIN_SD.m, trials)
+        expectPrinted(found.value.tLast, tLast, 0.5, MIN_SD.tLast, trials)
       },
       PATIENCE_MS,
     )

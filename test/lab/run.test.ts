@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../src/lab/run.ts'
 import { CASES } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 import { digestOf, play, scenarioOf } from '../support/play.ts'
 
 const killed = scenarioOf({ actions: [{ at: 200, kind: 'kill', node: 3 }] })
@@ -14,7 +14,7 @@ describe('a run from the command line', () => {
     expect(report.messages).toBe(12 * 20 + 11 * 80)
   })
 
-  law('accounts for every message it sent', CASES.costly, {}, ({ scenario, rounds }) => {
+  invariant('accounts for every message it sent', CASES.costly, {}, ({ scenario, rounds }) => {
     const { messages, delivered, dropped, inFlight } = runScenario(scenario, rounds)
     expect(delivered + dropped + inFlight).toBe(messages)
   })

@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
 import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
 import { messageKey } from '../../src/trace/message-name.ts'
-import { coneOf, stepKey } from '../../src/trace/questions/causality.ts'
+import { causalConeOf, stepKey } from '../../src/trace/questions/causality.ts'
 import { lanesOf, type NodeStep } from '../../src/trace/questions/lanes.ts'
 import { CASES } from '../support/cases.ts'
-import { insist, law } from '../support/law.ts'
+import { insist, invariant } from '../support/law.ts'
 import { hear, play, scenarioOf, traceOf } from '../support/play.ts'
 
 /** Every step with those right after it: on its node and, by each message, on another. */
@@ -85,35 +85,35 @@ function tryCone(
 ): void {
   const trace = traceOf(scenario, chunks)
   const chosen = { round: roundOf(key), order: key % 2 ** 24 }
-  const cone = coneOf(trace, chosen, { from, to })
+  const cone = causalConeOf(trace, chosen, { from, to })
   const [first, end] = [Math.min(from, chosen.round), Math.max(to, chosen.round + 1)]
   expect(within(cone.past, 0, 1e9)).toEqual(within(closure(key, web.before), first, end))
   expect(within(cone.future, 0, 1e9)).toEqual(within(closure(key, web.next), first, end))
 }
 
 describe('the causal cone of a step', () => {
-  law('is the transitive closure of lives and messages', CASES.law, {}, ({ scenario, rounds }, dice) => {
+  invariant('is the transitive closure of lives and messages', CASES.law, {}, ({ scenario, rounds }, rng) => {
     const chunks = play(scenario, rounds)
     const web = webOf(chunks)
     fc.pre(web.keys.length > 0)
     for (let i = 0; i < 5; i++) {
-      const key = web.keys[dice(fc.nat, web.keys.length - 1)] as number
-      const from = dice(fc.nat, rounds)
-      tryCone(scenario, chunks, web, key, from, dice(fc.integer, { min: from, max: rounds }))
+      const key = web.keys[rng(fc.nat, web.keys.length - 1)] as number
+      const from = rng(fc.nat, rounds)
+      tryCone(scenario, chunks, web, key, from, rng(fc.integer, { min: from, max: rounds }))
     }
   })
 
-  law(
+  invariant(
     'never holds what comes later in the past, nor what came before in the future',
     CASES.costly,
     {},
-    ({ scenario, rounds }, dice) => {
+    ({ scenario, rounds }, rng) => {
       const chunks = play(scenario, rounds)
       const { keys } = webOf(chunks)
       fc.pre(keys.length > 0)
-      const key = keys[dice(fc.nat, keys.length - 1)] as number
+      const key = keys[rng(fc.nat, keys.length - 1)] as number
       const chosen = { round: roundOf(key), order: key % 2 ** 24 }
-      const cone = coneOf(traceOf(scenario, chunks), chosen, { from: 0, to: rounds })
+      const cone = causalConeOf(traceOf(scenario, chunks), chosen, { from: 0, to: rounds })
       insist(
         Math.max(-1, ...cone.past) < key && Math.min(Infinity, ...cone.future) > key,
         () => `${key} is no boundary`,
@@ -126,7 +126,7 @@ describe('the causal cone of a step', () => {
     const trace = traceOf(scenario, play(scenario, 12))
     const { steps } = lanesOf(trace, 6)
     const chosen = steps.find(({ kind }) => kind === 'deliver') as NodeStep
-    const cone = coneOf(trace, { round: 6, order: chosen.order }, { from: 0, to: 12 })
+    const cone = causalConeOf(trace, { round: 6, order: chosen.order }, { from: 0, to: 12 })
     expect(cone.pastMessages).toContain(messageKey(8, chosen.from, chosen.seq))
     expect(cone.futureMessages).not.toContain(messageKey(8, chosen.from, chosen.seq))
     for (let round = 0; round < 12; round++)
@@ -148,9 +148,9 @@ describe('the causal cone of a step', () => {
     const trace = traceOf(scenario, play(scenario, 6))
     const { steps } = lanesOf(trace, 5)
     const birth = steps.find(({ kind, node }) => kind === 'up' && node === 3) as NodeStep
-    const cone = coneOf(trace, { round: 5, order: birth.order }, { from: 0, to: 6 })
+    const cone = causalConeOf(trace, { round: 5, order: birth.order }, { from: 0, to: 6 })
     expect(cone.past.size).toBe(0)
     const death = steps.find(({ kind }) => kind === 'down') as NodeStep
-    expect(coneOf(trace, { round: 5, order: death.order }, { from: 0, to: 6 }).future.size).toBe(0)
+    expect(causalConeOf(trace, { round: 5, order: death.order }, { from: 0, to: 6 }).future.size).toBe(0)
   })
 })

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest'
 import type { Message } from '../../src/core/protocol.ts'
 import { readScenario, type Scenario } from '../../src/core/scenario.ts'
 import { compactTimestamps } from '../../src/fleet/crowd/compact.ts'
-import { createCrowdFleet } from '../../src/fleet/crowd/crowd-fleet.ts'
-import { isLean, type LeanFleet } from '../../src/fleet/lean/lean.ts'
-import { createLocalFleet, type LocalFleet } from '../../src/fleet/local.ts'
-import type { NodeRecord } from '../../src/fleet/node/node-record.ts'
+import { createCrowdEngine } from '../../src/fleet/crowd/crowd-fleet.ts'
+import { type FastEngine, supportsFastEngine } from '../../src/fleet/lean/lean.ts'
+import { createLocalEngine, type LocalEngine } from '../../src/fleet/local.ts'
+import type { NodeRecorder } from '../../src/fleet/node/node-record.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 import type { Case } from '../support/scenarios.ts'
 
 const registry = LOCAL_REGISTRY
@@ -18,7 +18,7 @@ const registry = LOCAL_REGISTRY
 function listen() {
   const sent: string[] = []
   const nothing = (): void => undefined
-  const record: NodeRecord = {
+  const record: NodeRecorder = {
     began: nothing,
     read: nothing,
     woke: nothing,
@@ -34,11 +34,13 @@ function listen() {
 /** The same scenario without the faults that a crowd does not know. */
 const known = (scenario: Scenario): Scenario => ({
   ...scenario,
-  actions: scenario.actions.filter((action) => isLean({ ...scenario, actions: [action] }, registry)),
+  actions: scenario.actions.filter((action) =>
+    supportsFastEngine({ ...scenario, actions: [action] }, registry),
+  ),
 })
 
 /** All that the nodes believe, by node, each in a line: of hundreds of nodes these are soon compared. */
-const beliefs = ({ hosts }: Pick<LeanFleet, 'hosts'>) =>
+const beliefs = ({ hosts }: Pick<FastEngine, 'hosts'>) =>
   hosts.map((host) => {
     const { stamps, beliefs } = host?.members() ?? { stamps: [], beliefs: [] }
     return { stamps: stamps.join(' '), beliefs: beliefs.join(' ') }
@@ -50,19 +52,19 @@ const BUSY = { spread: 'gossip', exchange: 'push-pull', fanout: 2, ticksPerRound
 const options = { protocols: ['timestamps'], actions: 10 }
 
 describe('compact lists give the same result as full ones', () => {
-  law('and what is sent is the same, in a storm', share(150), options, ({ scenario, rounds }) => {
+  invariant('and what is sent is the same, in a storm', share(150), options, ({ scenario, rounds }) => {
     const heard = listen()
-    const whole = createLocalFleet({ scenario, registry, recordOf: heard.recordOf })
+    const whole = createLocalEngine({ scenario, registry, recordOf: heard.recordOf })
     const heardCompact = listen()
-    let compact: LocalFleet | null = null
+    let compact: LocalEngine | null = null
     const protocols = [compactTimestamps(scenario, () => compact?.bodies() ?? []).protocol]
-    compact = createLocalFleet({
+    compact = createLocalEngine({
       scenario,
       registry: { ...registry, protocols },
       recordOf: heardCompact.recordOf,
     })
     for (let round = 1; round <= rounds; round++) {
-      for (const fleet of [whole, compact]) fleet.run(round * scenario.params.ticksPerRound)
+      for (const engine of [whole, compact]) engine.run(round * scenario.params.ticksPerRound)
       expect(beliefs(compact), `round ${round}`).toEqual(beliefs(whole))
       // What was compared is not compared again.
       expect(heardCompact.sent.splice(0).sort()).toEqual(heard.sent.splice(0).sort())
@@ -76,27 +78,27 @@ describe('compact lists give the same result as full ones', () => {
     rounds: { min: 3, max: IS_FULL ? 12 : 6 },
     params: () => BUSY,
   }
-  law('and so they do among hundreds', share(20), many, ({ scenario, rounds }) => {
-    const fleets = [
-      createLocalFleet({ scenario, registry, records: false }),
-      createCrowdFleet(scenario, registry),
+  invariant('and so they do among hundreds', share(20), many, ({ scenario, rounds }) => {
+    const engines = [
+      createLocalEngine({ scenario, registry, records: false }),
+      createCrowdEngine(scenario, registry),
     ]
-    for (const fleet of fleets) fleet.run(rounds * scenario.params.ticksPerRound)
-    const [whole, compact] = fleets.map(beliefs)
+    for (const engine of engines) engine.run(rounds * scenario.params.ticksPerRound)
+    const [whole, compact] = engines.map(beliefs)
     expect(compact).toEqual(whole)
   })
 
-  law('and a crowd goes on as it does under what is done to it', share(150), options, (one) => {
+  invariant('and a crowd goes on as it does under what is done to it', share(150), options, (one) => {
     const { rounds, scenario: any } = one
     const scenario = known(any)
     const { actions } = scenario
-    const whole = createLocalFleet({ scenario, registry, records: false })
-    const crowd = createCrowdFleet({ ...scenario, actions: [] }, registry)
+    const whole = createLocalEngine({ scenario, registry, records: false })
+    const crowd = createCrowdEngine({ ...scenario, actions: [] }, registry)
     const { ticksPerRound } = scenario.params
     for (let round = 1; round <= rounds; round++) {
       // It hears of what comes when it comes.
       crowd.follow({ ...scenario, actions: actions.filter(({ at }) => at < round * ticksPerRound) })
-      for (const fleet of [whole, crowd]) fleet.run(round * ticksPerRound)
+      for (const engine of [whole, crowd]) engine.run(round * ticksPerRound)
       expect(beliefs(crowd), `round ${round}`).toEqual(beliefs(whole))
     }
   })
@@ -106,13 +108,13 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
   const agree = ({ scenario: any, rounds }: Case): void => {
     const scenario = known(any)
     const heard = listen()
-    const whole = createLocalFleet({ scenario, registry, recordOf: heard.recordOf })
+    const whole = createLocalEngine({ scenario, registry, recordOf: heard.recordOf })
     const heardCrowd = listen()
-    const crowd = createCrowdFleet(scenario, registry, (message) =>
+    const crowd = createCrowdEngine(scenario, registry, (message) =>
       heardCrowd.recordOf().sent(message, false),
     )
     for (let round = 1; round <= rounds; round++) {
-      for (const fleet of [whole, crowd]) fleet.run(round * scenario.params.ticksPerRound)
+      for (const engine of [whole, crowd]) engine.run(round * scenario.params.ticksPerRound)
       expect(beliefs(crowd), `round ${round}`).toEqual(beliefs(whole))
       expect(heardCrowd.sent.splice(0).sort()).toEqual(heard.sent.splice(0).sort())
     }
@@ -121,17 +123,23 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
   const swim = { protocols: ['swim'], actions: 10 }
   // All of them take minutes where others are at work, too.
   const patienceMs = 5 * PATIENCE_MS
-  law('in a storm', share(150), swim, agree, patienceMs)
+  invariant('in a storm', share(150), swim, agree, patienceMs)
 
   const acquainted = { ...swim, params: () => ({ acquainted: true }) }
-  law('in a storm upon those that know each other from the start', share(150), acquainted, agree, patienceMs)
+  invariant(
+    'in a storm upon those that know each other from the start',
+    share(150),
+    acquainted,
+    agree,
+    patienceMs,
+  )
 
   const many = {
     ...acquainted,
     nodes: IS_FULL ? { min: 100, max: 256 } : { min: 60, max: 70 },
     rounds: { min: 3, max: 8 },
   }
-  law('among hundreds', share(4), many, agree, patienceMs)
+  invariant('among hundreds', share(4), many, agree, patienceMs)
 
   test.each(['paper', 'memberlist'])(
     'when half of a large cluster is partitioned and rejoins: %s',

@@ -3,10 +3,10 @@ import { deepStrictEqual } from 'node:assert'
 import { describe, test } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
-import { shardsFor, unsharded } from '../../src/run/crowd/shards.ts'
+import { firstUnshardableAction, shardsFor } from '../../src/run/crowd/shards.ts'
 import { measured, PATIENCE_MS, share } from '../support/cases.ts'
 import { columnFrom, openCrowdHere } from '../support/crowd.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
 
@@ -18,12 +18,12 @@ async function agree(scenario: Scenario, rounds: number, ...shardCounts: number[
   try {
     for (let round = 1; round <= rounds; round++) {
       const actions = scenario.actions.filter(({ at }) => at < round * params.ticksPerRound)
-      const looks = {
+      const viewState = {
         member: round % nodes,
         close: (7 * round) % nodes,
         block: { row: round % 2, column: 0 },
       }
-      const order = { ...looks, scenario: { ...scenario, actions }, rounds: round }
+      const order = { ...viewState, scenario: { ...scenario, actions }, rounds: round }
       const expected = await columnFrom(one, order)
       // Node compares typed arrays much faster than `toEqual` does.
       for (const crowd of several) deepStrictEqual(await columnFrom(crowd, order), expected)
@@ -34,12 +34,14 @@ async function agree(scenario: Scenario, rounds: number, ...shardCounts: number[
 }
 
 function agreeInStorm({ scenario, rounds }: Case): Promise<void> {
-  const actions = scenario.actions.filter((action) => unsharded({ ...scenario, actions: [action] }) === null)
+  const actions = scenario.actions.filter(
+    (action) => firstUnshardableAction({ ...scenario, actions: [action] }) === null,
+  )
   return agree({ ...scenario, actions }, rounds, 2 + (scenario.seed % 3))
 }
 
 describe.each(registry.protocols)('a large cluster of $name is the same when sharded', ({ name }) => {
-  law('in a storm', share(100), { protocols: [name], actions: 16 }, agreeInStorm, 5 * PATIENCE_MS)
+  invariant('in a storm', share(100), { protocols: [name], actions: 16 }, agreeInStorm, 5 * PATIENCE_MS)
 })
 
 measured.each([

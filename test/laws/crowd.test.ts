@@ -4,13 +4,13 @@ import { SWIM } from '../../src/code/texts/swim.ts'
 import { ABSENT, UNKNOWN } from '../../src/core/belief.ts'
 import type { Message } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { readColumn } from '../../src/fleet/crowd/column.ts'
-import { createCrowdFleet } from '../../src/fleet/crowd/crowd-fleet.ts'
-import { isLean, type LeanFleet } from '../../src/fleet/lean/lean.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { readRoundSample } from '../../src/fleet/crowd/column.ts'
+import { createCrowdEngine } from '../../src/fleet/crowd/crowd-fleet.ts'
+import { type FastEngine, supportsFastEngine } from '../../src/fleet/lean/lean.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/fleet/registry.ts'
 import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
 
@@ -24,16 +24,16 @@ function listen() {
   }
 }
 
-const judgementsOf = ({ hosts }: LeanFleet) => hosts.map((host) => host?.members().beliefs.join(' '))
+const judgementsOf = ({ hosts }: FastEngine) => hosts.map((host) => host?.members().beliefs.join(' '))
 
 function agree(scenario: Scenario, rounds: number): void {
   const [heard, heardCrowd] = [listen(), listen()]
-  const whole = createLocalFleet({ scenario, registry, overhear: heard.overhear })
-  const crowd = createCrowdFleet(scenario, registry, heardCrowd.overhear)
+  const whole = createLocalEngine({ scenario, registry, overhear: heard.overhear })
+  const crowd = createCrowdEngine(scenario, registry, heardCrowd.overhear)
   for (let round = 1; round <= rounds; round++) {
-    for (const fleet of [whole, crowd]) fleet.run(round * scenario.params.ticksPerRound)
+    for (const engine of [whole, crowd]) engine.run(round * scenario.params.ticksPerRound)
     const member = round % scenario.nodes
-    const { beliefs, has, stamps } = readColumn(crowd, member, round)
+    const { beliefs, has, stamps } = readRoundSample(crowd, member, round)
     expect({
       round,
       sent: heardCrowd.take(),
@@ -51,15 +51,17 @@ function agree(scenario: Scenario, rounds: number): void {
 }
 
 /** Most storms have a fault that takes the whole fleet: so each is tried without those, too. */
-function agreeInBothFleets({ scenario, rounds }: Case): void {
-  const actions = scenario.actions.filter((action) => isLean({ ...scenario, actions: [action] }, registry))
+function agreeInBothEngines({ scenario, rounds }: Case): void {
+  const actions = scenario.actions.filter((action) =>
+    supportsFastEngine({ ...scenario, actions: [action] }, registry),
+  )
   agree(scenario, rounds)
   if (actions.length < scenario.actions.length) agree({ ...scenario, actions }, rounds)
 }
 
 describe.each(registry.protocols)('a large cluster of $name agrees with the traced engine', ({ name }) => {
   const storm = { protocols: [name], actions: 10 }
-  law('in a storm', share(150), storm, agreeInBothFleets, 5 * PATIENCE_MS)
+  invariant('in a storm', share(150), storm, agreeInBothEngines, 5 * PATIENCE_MS)
 })
 
 const exchanging = {
@@ -69,7 +71,7 @@ const exchanging = {
   actions: 10,
   params: () => ({ acquainted: true, roundMs: 1000, pushPullMs: 1000 }),
 }
-law(
+invariant(
   'and so does one of SWIM whose members exchange whole lists in every round',
   share(200),
   exchanging,

@@ -1,14 +1,14 @@
 /** After any changes to a trace, derived data equals that of a trace that never evicted a round. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { agreedAt } from '../../src/trace/questions/agreement.ts'
+import { convergedCountAt } from '../../src/trace/questions/agreement.ts'
 import { arrivalsOf } from '../../src/trace/questions/arrivals.ts'
-import { flightsBetween } from '../../src/trace/questions/flights.ts'
+import { messagesSentBetween } from '../../src/trace/questions/flights.ts'
 import { silencesOf } from '../../src/trace/questions/heard.ts'
-import { historyOf } from '../../src/trace/questions/history.ts'
+import { roundStatsBefore } from '../../src/trace/questions/history.ts'
 import { spreadOf } from '../../src/trace/questions/infection.ts'
 import { lanesOf } from '../../src/trace/questions/lanes.ts'
-import { newsOf } from '../../src/trace/questions/news-fold.ts'
+import { clusterEventsOf } from '../../src/trace/questions/news-fold.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
 import { pathTo } from '../../src/trace/questions/path.ts'
 import type { Trace } from '../../src/trace/trace.ts'
@@ -27,8 +27,8 @@ const nodes = Array.from({ length: BATTERED_NODES }, (_, node) => node)
 
 /** The figures are the last of all figures. */
 function insistOnHistory(trace: Trace, whole: Trace, round: number): void {
-  const told = historyOf(trace, round)
-  const all = historyOf(whole, round)
+  const told = roundStatsBefore(trace, round)
+  const all = roundStatsBefore(whole, round)
   expect(told).toEqual(all.slice(all.length - told.length))
 }
 
@@ -37,7 +37,7 @@ function insistOnOutages(trace: Trace, whole: Trace, tick: number): void {
   const told = outagesAt(trace, tick)
   const all = outagesAt(whole, tick)
   expect(told).toEqual(told.length === 0 ? [] : all.slice(-told.length))
-  const first = historyOf(trace, Math.floor(tick / trace.ticksPerRound))[0]
+  const first = roundStatsBefore(trace, Math.floor(tick / trace.ticksPerRound))[0]
   const later = first ? all.filter((one) => one.tick >= first.round * trace.ticksPerRound) : []
   expect(told.length).toBeGreaterThanOrEqual(later.length)
 }
@@ -74,13 +74,13 @@ function insistOnPaths(trace: Trace, whole: Trace, tick: number): void {
 function insistOnAll(trace: Trace, whole: Trace, round: number): void {
   const until = Math.min(round, trace.rounds)
   const { ticksPerRound } = trace
-  expect(newsOf(trace)).toEqual(newsOf(whole))
+  expect(clusterEventsOf(trace)).toEqual(clusterEventsOf(whole))
   insistOnHistory(trace, whole, until)
   const from = trace.heldFrom(until)
   for (let each = from; each < until; each++) expect(lanesOf(trace, each)).toEqual(lanesOf(whole, each))
   if (from < until) {
-    const flights = flightsBetween(trace, from, until - 1)
-    expect(flights).toEqual(flightsBetween(whole, from, until - 1))
+    const flights = messagesSentBetween(trace, from, until - 1)
+    expect(flights).toEqual(messagesSentBetween(whole, from, until - 1))
     const span = { from, to: until }
     const endTick = until * ticksPerRound
     expect(silencesOf(trace, span, 2, endTick)).toEqual(silencesOf(whole, span, 2, endTick))
@@ -88,8 +88,8 @@ function insistOnAll(trace: Trace, whole: Trace, round: number): void {
   }
   const tick = until * ticksPerRound - (until > 0 ? 3.5 : 0)
   const at = Math.floor(tick / ticksPerRound)
-  const agreed = agreedAt(trace, tick)
-  if (agreed !== null) expect(agreed).toBe(agreedAt(whole, tick))
+  const agreed = convergedCountAt(trace, tick)
+  if (agreed !== null) expect(agreed).toBe(convergedCountAt(whole, tick))
   if (trace.missing({ from: at, to: at + 1 }) !== null) return
   expect(agreed).not.toBeNull()
   insistOnOutages(trace, whole, tick)
@@ -118,7 +118,7 @@ test(
       fc.property(budgets, blows, (budget, all) => {
         const battered = batteredTrace(budget)
         const { trace } = battered
-        newsOf(trace)
+        clusterEventsOf(trace)
         for (const blow of all) {
           if (blow.does === 'ask') insistOnAll(trace, battered.whole(), blow.round)
           else battered.strike(blow)

@@ -1,21 +1,21 @@
 /** Runs of edited scripts, errors included, behave like any other run. */
 import { expect, test } from 'vitest'
 import { compile } from '../../src/code/program.ts'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { findProtocol } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
-import { recallCheckpoint, recallRounds } from '../../src/fleet/recall.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
+import { replayRounds, replayToCheckpoint } from '../../src/fleet/recall.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { rootBranch } from '../../src/run/branches.ts'
-import { readFile, writeFile } from '../../src/run/share/file.ts'
+import { parseRunFile, serializeRunFile } from '../../src/run/share/file.ts'
 import { readFragment, writeFragment } from '../../src/run/share/link.ts'
 import { NO_DIFFERENCE, twinOf } from '../../src/run/twin/difference.ts'
-import { partingOf } from '../../src/trace/questions/parting.ts'
+import { findTraceDivergence } from '../../src/trace/questions/parting.ts'
 import { mistype } from '../code/mutate.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
 import { digestOf, endTick, play, scenarioOf, traceOf } from '../support/play.ts'
-import { drawTold, TEACHING_TEXTS } from '../support/told.ts'
+import { drawTold, PROTOCOL_LISTINGS } from '../support/told.ts'
 
 interface Edited {
   readonly scenario: Scenario
@@ -24,12 +24,12 @@ interface Edited {
 
 /** A storm over nodes of which some or all live by a text with mistakes, which is a program all the same. */
 function drawEdited(number: number): Edited {
-  const told = TEACHING_TEXTS[number % TEACHING_TEXTS.length]
+  const told = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
   if (told === undefined) throw new Error('no text tells a protocol')
   const { scenario, rounds } = drawTold(told, 19, number)
   const members = number % 3 === 0 ? '0' : ''
   for (let attempt = 0; ; attempt++) {
-    const text = mistype(told.text, openDice(number, attempt, 0, 'edited'))
+    const text = mistype(told.text, createRng(number, attempt, 0, 'edited'))
     if (compile(text, findProtocol(told, LOCAL_REGISTRY)).ok)
       return { scenario: { ...scenario, code: { text, members } }, rounds }
   }
@@ -42,28 +42,28 @@ test(
     for (let number = 0; number < share(200); number++) {
       const { scenario, rounds } = drawEdited(number)
       const said = `storm ${number} of seed 19`
-      const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY })
+      const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
       const half = Math.floor(rounds / 2)
-      const played = fleet.run(endTick(scenario, half))
-      const checkpoint = fleet.checkpoint()
-      played.push(...fleet.run(endTick(scenario, rounds)))
-      crashes += fleet.crashes.length
+      const played = engine.run(endTick(scenario, half))
+      const checkpoint = engine.checkpoint()
+      played.push(...engine.run(endTick(scenario, rounds)))
+      crashes += engine.crashes.length
 
       expect(play(scenario, rounds), said).toEqual(played)
-      const recalled = recallRounds(scenario, LOCAL_REGISTRY, checkpoint, half, rounds)
+      const recalled = replayRounds(scenario, LOCAL_REGISTRY, checkpoint, half, rounds)
       expect(recalled, said).toEqual(played.slice(half))
 
       const loss = { at: endTick(scenario, half) + 1, kind: 'loss', percent: 50 }
       const later = scenarioOf({ ...scenario, actions: [...scenario.actions, loss] })
-      const from = recallCheckpoint(scenario, LOCAL_REGISTRY, undefined, half)
-      const forked = createLocalFleet({ scenario: later, registry: LOCAL_REGISTRY, from })
+      const from = replayToCheckpoint(scenario, LOCAL_REGISTRY, undefined, half)
+      const forked = createLocalEngine({ scenario: later, registry: LOCAL_REGISTRY, from })
       expect(forked.run(endTick(scenario, rounds)), said).toEqual(play(later, rounds).slice(half))
 
       const shared = { scenario, tick: 0, looks: {}, digest: null }
       const link = readFragment(writeFragment(shared, LOCAL_REGISTRY), LOCAL_REGISTRY)
       expect(link, said).toMatchObject({ ok: true, value: { scenario } })
-      const file = writeFile({ ...shared, branches: [rootBranch(0, scenario)], branch: 0 })
-      const read = file.ok && readFile(file.value, LOCAL_REGISTRY)
+      const file = serializeRunFile({ ...shared, branches: [rootBranch(0, scenario)], branch: 0 })
+      const read = file.ok && parseRunFile(file.value, LOCAL_REGISTRY)
       expect(read, said).toMatchObject({ ok: true, value: { scenario } })
     }
     if (share(200) > 20) expect(crashes).toBeGreaterThan(0)
@@ -82,7 +82,7 @@ test(
       if (!made.ok) continue
       const [here, there] = [play(scenario, rounds), play(made.value, rounds)]
       const end = endTick(scenario, rounds)
-      expect(partingOf(traceOf(scenario, here), traceOf(made.value, there), end), said).toBe(null)
+      expect(findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end), said).toBe(null)
       expect(digestOf(there), said).toBe(digestOf(here))
     }
   },

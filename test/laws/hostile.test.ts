@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { unpackComplaint } from '../../src/core/complaint.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { unpackDiagnostic } from '../../src/core/complaint.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { enLater } from '../../src/locales/en-later.ts'
+import { enLazy } from '../../src/locales/en-later.ts'
 import { inChinese } from '../support/complaints.ts'
 import { HOSTILE_TEXTS } from '../support/hostile-texts.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -10,23 +10,23 @@ import { scenarioOf } from '../support/play.ts'
 /** A cluster of which one node lives by a text. */
 function runWith(text: string) {
   const scenario = scenarioOf({ nodes: 4, code: { text, members: '2' } })
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY })
-  const chunks = fleet.run(200)
-  return { fleet, chunks }
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+  const chunks = engine.run(200)
+  return { engine, chunks }
 }
 
 describe('a malicious script', () => {
   test.each(HOSTILE_TEXTS.map((text) => [text.slice(-60), text] as const))('%j', (_, text) => {
-    const { fleet, chunks } = runWith(text)
-    const [crash] = fleet.crashes
-    const complaint = unpackComplaint(crash?.message ?? '')
+    const { engine, chunks } = runWith(text)
+    const [crash] = engine.crashes
+    const complaint = unpackDiagnostic(crash?.message ?? '')
     expect(complaint).not.toBeNull()
     if (complaint === null) return
-    for (const say of [enLater.code.complaint, inChinese])
+    for (const say of [enLazy.code.complaint, inChinese])
       expect(say(complaint).replaceAll(/`[^`]*`/g, '')).not.toMatch(/undefined|NaN/)
-    expect(fleet.crashes).toHaveLength(1)
+    expect(engine.crashes).toHaveLength(1)
     expect(crash).toMatchObject({ nodes: [2], tick: 0 })
-    expect(fleet.hosts.map((host) => host !== null)).toEqual([true, true, false, true])
+    expect(engine.hosts.map((host) => host !== null)).toEqual([true, true, false, true])
     expect(chunks).toHaveLength(20)
   })
 })
@@ -36,8 +36,8 @@ test('a protocol node that receives nonsense from a script also crashes with a d
 let beliefs = perMember(UNKNOWN)
 function onRound() { for (const id of range(nodes)) if (id !== self) send(id, 'ping', null) }`
   const scenario = scenarioOf({ protocol: 'redis', nodes: 4, code: { text: nonsense, members: '2' } })
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY })
-  fleet.run(200)
-  const ends = fleet.crashes.map(({ nodes, message }) => `${nodes} ${unpackComplaint(message)?.code}`)
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+  engine.run(200)
+  const ends = engine.crashes.map(({ nodes, message }) => `${nodes} ${unpackDiagnostic(message)?.code}`)
   expect(ends.sort()).toEqual(['0 no-sense', '1 no-sense', '3 no-sense'])
 })

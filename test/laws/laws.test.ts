@@ -3,16 +3,16 @@
 import { describe } from 'vitest'
 import { findProtocol } from '../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { LAWS } from '../../src/lab/laws/registry.ts'
+import { INVARIANTS } from '../../src/lab/laws/registry.ts'
 import { CASES } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 import { play } from '../support/play.ts'
 
 const { faults } = LOCAL_REGISTRY
 
 describe('in every run', () => {
-  for (const { sentence, protocols, check } of LAWS)
-    law(sentence, CASES.law, { protocols }, ({ scenario, rounds }) => {
+  for (const { sentence, protocols, check } of INVARIANTS)
+    invariant(sentence, CASES.law, { protocols }, ({ scenario, rounds }) => {
       const chunks = play(scenario, rounds)
       check({ scenario, rounds, chunks, faults, protocol: findProtocol(scenario, LOCAL_REGISTRY) })
     })

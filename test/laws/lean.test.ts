@@ -1,29 +1,31 @@
 /** The fast engine reaches the same result without a trace. */
 import { describe, expect } from 'vitest'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { createLeanFleet, isLean, type LeanFleet } from '../../src/fleet/lean/lean.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createFastEngine, type FastEngine, supportsFastEngine } from '../../src/fleet/lean/lean.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { CASES } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 
 const registry = LOCAL_REGISTRY
 
 /** The same scenario without the faults that the lean fleet does not know. */
 const known = (scenario: Scenario): Scenario => ({
   ...scenario,
-  actions: scenario.actions.filter((action) => isLean({ ...scenario, actions: [action] }, registry)),
+  actions: scenario.actions.filter((action) =>
+    supportsFastEngine({ ...scenario, actions: [action] }, registry),
+  ),
 })
 
 /** All that the nodes are, by node. */
-const memories = ({ hosts }: LeanFleet) =>
+const memories = ({ hosts }: FastEngine) =>
   hosts.map((host) => host && structuredClone({ memory: host.memory(), members: host.members() }))
 
 describe('the fast engine matches the traced engine', () => {
-  law('round by round', CASES.law, { actions: 10 }, ({ scenario: any, rounds }) => {
+  invariant('round by round', CASES.law, { actions: 10 }, ({ scenario: any, rounds }) => {
     const scenario = known(any)
-    const whole = createLocalFleet({ scenario, registry, records: false })
-    const lean = createLeanFleet({ scenario, registry })
+    const whole = createLocalEngine({ scenario, registry, records: false })
+    const lean = createFastEngine({ scenario, registry })
     for (let round = 1; round <= rounds; round++) {
       whole.run(round * scenario.params.ticksPerRound)
       lean.run(round * scenario.params.ticksPerRound)
@@ -31,13 +33,13 @@ describe('the fast engine matches the traced engine', () => {
     }
   })
 
-  law('and so does one that goes on from a checkpoint', CASES.costly, { actions: 0 }, (one) => {
+  invariant('and so does one that goes on from a checkpoint', CASES.costly, { actions: 0 }, (one) => {
     const { scenario, rounds } = one
     const { ticksPerRound } = scenario.params
-    const whole = createLocalFleet({ scenario, registry })
+    const whole = createLocalEngine({ scenario, registry })
     whole.run(rounds * ticksPerRound)
-    const lean = createLeanFleet({ scenario, registry, from: whole.checkpoint() })
-    for (const fleet of [whole, lean]) fleet.run((rounds + 5) * ticksPerRound)
+    const lean = createFastEngine({ scenario, registry, from: whole.checkpoint() })
+    for (const engine of [whole, lean]) engine.run((rounds + 5) * ticksPerRound)
     expect(memories(lean)).toEqual(memories(whole))
   })
 })

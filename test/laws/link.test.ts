@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { readFragment } from '../../src/run/share/link.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
-import { looksFrom } from '../support/looks.ts'
+import { viewStateFrom } from '../support/looks.ts'
 import { mutateLink } from '../support/mutated-links.ts'
 
 /** LAWS_RUNS=50 makes a million of them. */
@@ -12,17 +12,17 @@ const LINKS = share(20_000)
 const sentence = `${LINKS} mutated links are read or refused, and never throw`
 
 test(sentence, { timeout: PATIENCE_MS }, () => {
-  const dice = openDice(1, 0, 0, 'mutated links')
+  const rng = createRng(1, 0, 0, 'mutated links')
   let opened = 0
   for (let i = 0; i < LINKS; i++) {
-    const read = readFragment(mutateLink(dice), WORKER_REGISTRY)
+    const read = readFragment(mutateLink(rng), WORKER_REGISTRY)
     if (!read.ok) {
       expect(read.problem.code.length).toBeGreaterThan(0)
       continue
     }
     opened++
     const { scenario, tick } = read.value
-    const { selected, observer, pair, followed } = looksFrom(read.value.looks)
+    const { selected, observer, pair, followed } = viewStateFrom(read.value.looks)
     expect(scenario.nodes).toBeLessThanOrEqual(WORKER_REGISTRY.maximumNodes)
     expect(tick).toBeGreaterThanOrEqual(0)
     for (const node of [selected, observer, pair?.subject, followed?.member])

@@ -1,17 +1,17 @@
 /** A scenario gives the same run however it is split into calls and whichever thread is faster. */
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { createWorkerFleet } from '../../src/fleet/workers.ts'
+import { createWorkerEngine } from '../../src/fleet/workers.ts'
 import { withEdits } from '../../src/run/edit.ts'
 import { wordsBefore } from '../../src/trace/position.ts'
 import { CASES } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 import { digestOf, endTick, play } from '../support/play.ts'
 import { actionsOf } from '../support/scenarios.ts'
 import { stubWorkers } from '../support/threads.ts'
@@ -19,41 +19,41 @@ import { stubWorkers } from '../support/threads.ts'
 const registry = LOCAL_REGISTRY
 
 describe('the same scenario gives the same digest', () => {
-  law('in one go and in steps of any length', CASES.costly, {}, ({ scenario, rounds }, dice) => {
-    const fleet = createLocalFleet({ scenario, registry })
+  invariant('in one go and in steps of any length', CASES.costly, {}, ({ scenario, rounds }, rng) => {
+    const engine = createLocalEngine({ scenario, registry })
     const end = endTick(scenario, rounds)
     const chunks: Chunk[] = []
-    const longest = dice(fc.constantFrom, 1, 3, 40)
+    const longest = rng(fc.constantFrom, 1, 3, 40)
     for (let tick = 0; tick < end; ) {
-      tick = Math.min(end, tick + dice(fc.integer, { min: 1, max: longest }))
-      chunks.push(...fleet.run(tick))
+      tick = Math.min(end, tick + rng(fc.integer, { min: 1, max: longest }))
+      chunks.push(...engine.run(tick))
     }
     expect(digestOf(chunks)).toBe(digestOf(play(scenario, rounds)))
   })
 
-  law(
+  invariant(
     'in however many workers, whoever of them is quicker, also after a way back',
     CASES.costly,
     {},
-    async (one, dice) => {
+    async (one, rng) => {
       const { scenario, rounds } = one
       const { nodes } = scenario
-      const shards = dice(fc.constantFrom, ...[1, 2, 3, 4].filter((count) => count < nodes), nodes)
-      const order = openDice(dice(fc.nat), 0, 0, 'order')
+      const shards = rng(fc.constantFrom, ...[1, 2, 3, 4].filter((count) => count < nodes), nodes)
+      const order = createRng(rng(fc.nat), 0, 0, 'order')
       // What was sent last is likely to come first.
       const { end } = stubWorkers((count) => Math.max(order.below(count), order.below(count)))
       const told: object[] = []
       const tell = (what: object) => told.push(what)
       try {
-        const fleet = createWorkerFleet(
+        const engine = createWorkerEngine(
           scenario,
           { crashed: tell, failed: (message) => tell({ message }) },
           shards,
         )
         const straight = play(scenario, rounds)
-        expect(await fleet.advance(rounds)).toEqual(straight)
-        const from = await fleet.fork(scenario, dice(fc.nat, endTick(scenario, rounds) - 1))
-        expect(await fleet.advance(rounds)).toEqual(straight.slice(from))
+        expect(await engine.advance(rounds)).toEqual(straight)
+        const from = await engine.fork(scenario, rng(fc.nat, endTick(scenario, rounds) - 1))
+        expect(await engine.advance(rounds)).toEqual(straight.slice(from))
         expect(told).toEqual([])
       } finally {
         end()
@@ -61,15 +61,15 @@ describe('the same scenario gives the same digest', () => {
     },
   )
 
-  law(
+  invariant(
     'after a fork to the same scenario',
     CASES.costly,
     { rounds: { min: 1, max: 40 } },
-    async (one, dice) => {
+    async (one, rng) => {
       const { scenario, rounds } = one
       const run = createLocalRun(scenario, registry)
       const first = await run.advance(rounds)
-      const from = await run.fork(scenario, dice(fc.nat, endTick(scenario, rounds)))
+      const from = await run.fork(scenario, rng(fc.nat, endTick(scenario, rounds)))
       const again = await run.advance(rounds)
       expect(again.map(({ round }) => round)).toEqual(first.slice(from).map(({ round }) => round))
       expect([...first.slice(0, from), ...again].map(({ digest }) => digest)).toEqual(
@@ -78,19 +78,24 @@ describe('the same scenario gives the same digest', () => {
     },
   )
 
-  law('when rounds are computed again', CASES.costly, { rounds: { min: 2, max: 40 } }, async (one, dice) => {
-    const { scenario, rounds } = one
-    const run = createLocalRun(scenario, registry)
-    const first = await run.advance(rounds)
-    const from = dice(fc.nat, rounds - 1)
-    const to = dice(fc.integer, { min: from + 1, max: rounds })
-    expect(await run.recall(from, to)).toEqual(first.slice(from, to))
-  })
+  invariant(
+    'when rounds are computed again',
+    CASES.costly,
+    { rounds: { min: 2, max: 40 } },
+    async (one, rng) => {
+      const { scenario, rounds } = one
+      const run = createLocalRun(scenario, registry)
+      const first = await run.advance(rounds)
+      const from = rng(fc.nat, rounds - 1)
+      const to = rng(fc.integer, { min: from + 1, max: rounds })
+      expect(await run.recall(from, to)).toEqual(first.slice(from, to))
+    },
+  )
 })
 
 describe('an action', () => {
-  law('changes nothing that was before it', CASES.costly, {}, ({ scenario, rounds }, dice) => {
-    const { next, at } = act(scenario, rounds, dice)
+  invariant('changes nothing that was before it', CASES.costly, {}, ({ scenario, rounds }, rng) => {
+    const { next, at } = act(scenario, rounds, rng)
     const before = play(scenario, rounds)
     const after = play(next, rounds)
     const round = Math.floor(at / endTick(scenario, 1))
@@ -98,9 +103,9 @@ describe('an action', () => {
     expect(wordsUntil(after[round], at)).toEqual(wordsUntil(before[round], at))
   })
 
-  law('in the past gives the run that had it from the start', CASES.costly, {}, async (one, dice) => {
+  invariant('in the past gives the run that had it from the start', CASES.costly, {}, async (one, rng) => {
     const { scenario, rounds } = one
-    const { next, at } = act(scenario, rounds, dice)
+    const { next, at } = act(scenario, rounds, rng)
     const run = createLocalRun(scenario, registry)
     await run.advance(rounds)
     await run.fork(next, at)
@@ -108,9 +113,9 @@ describe('an action', () => {
     expect(digestOf(chunks)).toBe(digestOf(play(next, rounds + 1)))
   })
 
-  law('in the round that comes next does so, too', CASES.law, {}, async (one, dice) => {
+  invariant('in the round that comes next does so, too', CASES.law, {}, async (one, rng) => {
     const { scenario, rounds } = one
-    const { next, at } = act(scenario, rounds, dice)
+    const { next, at } = act(scenario, rounds, rng)
     const run = createLocalRun(scenario, registry)
     const before = await run.advance(Math.floor(at / endTick(scenario, 1)))
     expect(await run.fork(next, at)).toBe(before.length)
@@ -119,8 +124,8 @@ describe('an action', () => {
 })
 
 /** The scenario with one more action of any kind; a case in which none can be done is passed over. */
-function act(scenario: Scenario, rounds: number, dice: fc.GeneratorValue): { next: Scenario; at: number } {
-  const [first] = dice(actionsOf, scenario.nodes, endTick(scenario, rounds), 8).flatMap((action) => {
+function act(scenario: Scenario, rounds: number, rng: fc.GeneratorValue): { next: Scenario; at: number } {
+  const [first] = rng(actionsOf, scenario.nodes, endTick(scenario, rounds), 8).flatMap((action) => {
     const next = withEdits(scenario, [{ old: null, next: action }], 0, registry)
     return next.ok ? [{ next: next.value.scenario, at: action.at }] : []
   })

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, STALE, UNKNOWN } from '../../src/core/belief.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'
 import { some } from '../support/some.ts'
@@ -21,9 +21,9 @@ interface Case {
 /** What each node believes of each after so many rounds; of who is down, nothing. */
 function beliefsAfter(protocol: string, one: Case, rounds: number): readonly (readonly number[])[] {
   const scenario = scenarioOf({ protocol, nodes: NODES, seed: 1, ...one })
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
-  fleet.run(endTick(scenario, rounds))
-  return fleet.hosts.map((host) => [...(host?.members().beliefs ?? [])])
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
+  engine.run(endTick(scenario, rounds))
+  return engine.hosts.map((host) => [...(host?.members().beliefs ?? [])])
 }
 
 /** What the others believe of one. */

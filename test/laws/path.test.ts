@@ -8,7 +8,7 @@ import { type Infection, spreadOf } from '../../src/trace/questions/infection.ts
 import { type Path, pathIn, pathTo } from '../../src/trace/questions/path.ts'
 import { CASES, PATIENCE_MS, share } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
-import { insist, law } from '../support/law.ts'
+import { insist, invariant } from '../support/law.ts'
 import { type LearnEntry, type Ledger, ledgerOf, messageName } from '../support/ledger.ts'
 import { endTick, play, scenarioOf, traceOf } from '../support/play.ts'
 
@@ -92,21 +92,21 @@ describe('the chain of messages', () => {
     PATIENCE_MS,
   )
 
-  law('is there for every stamp of every protocol', CASES.costly, {}, ({ scenario, rounds }) => {
+  invariant('is there for every stamp of every protocol', CASES.costly, {}, ({ scenario, rounds }) => {
     fc.pre(tryPaths(scenario, play(scenario, rounds)) > 0)
   })
 
-  law(
+  invariant(
     'is there at any position, between two messages too',
     CASES.costly,
     {},
-    ({ scenario, rounds }, dice) => {
+    ({ scenario, rounds }, rng) => {
       const trace = traceOf(scenario, play(scenario, rounds))
       const frame = trace.firstFrame()
       const { nodes } = scenario
       for (let i = 0; i < 8; i++) {
-        const tick = dice(fc.nat, 4 * endTick(scenario, rounds)) / 4
-        const [observer, subject] = [dice(fc.nat, nodes - 1), dice(fc.nat, nodes - 1)]
+        const tick = rng(fc.nat, 4 * endTick(scenario, rounds)) / 4
+        const [observer, subject] = [rng(fc.nat, nodes - 1), rng(fc.nat, nodes - 1)]
         trace.seek(frame, tick)
         const path = pathTo(trace, observer, subject, tick)
         const stamp = frame.stamps[observer * nodes + subject]
@@ -161,20 +161,20 @@ function isBefore(a: Infection['place'], b: Infection['place']): boolean {
 }
 
 describe('the spread of a stamp', () => {
-  law(
+  invariant(
     'is known of exactly those who have it, at any position',
     CASES.law,
     {},
-    ({ scenario, rounds }, dice) => {
+    ({ scenario, rounds }, rng) => {
       const chunks = play(scenario, rounds)
       const trace = traceOf(scenario, chunks)
       const ledger = ledgerOf(chunks, scenario.nodes)
       fc.pre(ledger.learns.length > 0)
       const { nodes } = scenario
       const frame = trace.firstFrame()
-      const { subject: member, stamp } = ledger.learns[dice(fc.nat, ledger.learns.length - 1)] as LearnEntry
+      const { subject: member, stamp } = ledger.learns[rng(fc.nat, ledger.learns.length - 1)] as LearnEntry
       for (let i = 0; i < 8; i++) {
-        const tick = dice(fc.nat, 4 * endTick(scenario, rounds)) / 4
+        const tick = rng(fc.nat, 4 * endTick(scenario, rounds)) / 4
         trace.seek(frame, tick)
         const spread = spreadOf(trace, member, stamp, tick)
         insist(spread.whole, () => 'all rounds are at hand')

@@ -7,12 +7,12 @@ import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../src/core/belief.ts'
 import type { Fault } from '../../src/core/fault.ts'
 import type { Env, NodeState, Protocol } from '../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { DECIDING_LAWS } from '../../src/lab/laws/deciding.ts'
-import { REAL_LAWS } from '../../src/lab/laws/real.ts'
-import { LAWS } from '../../src/lab/laws/registry.ts'
-import { tryOut } from '../../src/lab/storm/trial.ts'
+import { AGREEMENT_INVARIANTS } from '../../src/lab/laws/deciding.ts'
+import { REAL_SYSTEM_INVARIANTS } from '../../src/lab/laws/real.ts'
+import { INVARIANTS } from '../../src/lab/laws/registry.ts'
+import { checkFuzzCase } from '../../src/lab/storm/trial.ts'
 import type { PlainState } from '../../src/protocols/swim/state.ts'
-import { byStream, letterTo, PUSH_PULL } from '../../src/protocols/swim/wire.ts'
+import { byStream, messageTo, PUSH_PULL } from '../../src/protocols/swim/wire.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -103,7 +103,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
           const outgoing = protocol.onTick(state, env)
           const seed = env.seeds.find((member) => state.beliefs[member] === REMOVED)
           if (seed === undefined || state.order.length > 1) return outgoing
-          return [...outgoing, byStream(letterTo(state, seed, PUSH_PULL, {}, [], env.params as never))]
+          return [...outgoing, byStream(messageTo(state, seed, PUSH_PULL, {}, [], env.params as never))]
         },
       }),
     },
@@ -232,7 +232,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
           const outgoing = protocol.onTick(state, env)
           const left = state.beliefs.indexOf(REMOVED)
           if (left < 0) return outgoing
-          return [...outgoing, byStream(letterTo(state, left, PUSH_PULL, {}, [], env.params as never))]
+          return [...outgoing, byStream(messageTo(state, left, PUSH_PULL, {}, [], env.params as never))]
         },
       }),
     },
@@ -296,15 +296,18 @@ const PLANTED: Readonly<Record<string, Planted>> = {
 describe('a deviation from the real systems is caught:', () => {
   test.each(Object.entries(PLANTED))('%s', (_name, { law, scenario, bug }) => {
     const schedule = { scenario: scenarioOf(scenario), rounds: 60 }
-    const asked = LAWS.filter(({ name }) => name === law)
+    const asked = INVARIANTS.filter(({ name }) => name === law)
     const breachOf = (planted: Bug) =>
-      tryOut(schedule, LOCAL_REGISTRY, asked, (one) => playPlanted(one, LOCAL_REGISTRY, planted)).breach
+      checkFuzzCase(schedule, LOCAL_REGISTRY, asked, (one) => playPlanted(one, LOCAL_REGISTRY, planted))
+        .breach
     expect(breachOf({})).toBe(null)
     expect(breachOf(bug)?.law).toBe(law)
   })
 
   test('there is one for each of their invariants', () => {
     const caught = new Set(Object.values(PLANTED).map(({ law }) => law))
-    expect([...REAL_LAWS, ...DECIDING_LAWS].filter(({ name }) => !caught.has(name))).toEqual([])
+    expect(
+      [...REAL_SYSTEM_INVARIANTS, ...AGREEMENT_INVARIANTS].filter(({ name }) => !caught.has(name)),
+    ).toEqual([])
   })
 })

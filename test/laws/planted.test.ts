@@ -1,19 +1,19 @@
 /** Bugs planted one at a time in the protocol and the engine, each caught by a single invariant. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, STALE } from '../../src/core/belief.ts'
-import { openDice } from '../../src/core/dice.ts'
-import { EVENT_WORDS, JUDGE, kindOf } from '../../src/core/event.ts'
+import { createRng } from '../../src/core/dice.ts'
+import { EVENT_WORDS, eventKind, JUDGE } from '../../src/core/event.ts'
 import type { Fault } from '../../src/core/fault.ts'
-import { isAmong } from '../../src/core/members.ts'
+import { inMemberSet } from '../../src/core/members.ts'
 import type { Env, Message, NodeState, Protocol } from '../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import type { Account } from '../../src/fleet/tick-window.ts'
-import { DECIDING_LAWS } from '../../src/lab/laws/deciding.ts'
-import type { Law } from '../../src/lab/laws/law.ts'
-import { REAL_LAWS } from '../../src/lab/laws/real.ts'
-import { LAWS } from '../../src/lab/laws/registry.ts'
-import { drawSchedule, type Schedule } from '../../src/lab/storm/draw.ts'
-import { type Play, shrink, tryOut } from '../../src/lab/storm/trial.ts'
+import type { WindowReport } from '../../src/fleet/tick-window.ts'
+import { AGREEMENT_INVARIANTS } from '../../src/lab/laws/deciding.ts'
+import type { Invariant } from '../../src/lab/laws/law.ts'
+import { REAL_SYSTEM_INVARIANTS } from '../../src/lab/laws/real.ts'
+import { INVARIANTS } from '../../src/lab/laws/registry.ts'
+import { type FuzzCase, generateFuzzCase } from '../../src/lab/storm/draw.ts'
+import { checkFuzzCase, type FuzzCaseRunner, shrink } from '../../src/lab/storm/trial.ts'
 import { type TimestampsState, timestamps } from '../../src/protocols/timestamps.ts'
 import { share } from '../support/cases.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'
@@ -23,7 +23,7 @@ const SEED = 1
 /** Half of the bugs are in this protocol, and the others are in any. */
 const REGISTRY = { ...LOCAL_REGISTRY, protocols: [timestamps] }
 /** A mistake that so many schedules do not show is not caught. */
-const MOST_SCHEDULES = 3000
+const MAX_SCHEDULES = 3000
 const WITHOUT_BUG = share(100)
 
 type Timestamps = Protocol<TimestampsState>
@@ -173,7 +173,7 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
     laws: ['obeyed'],
     bug: misread('partition', () => ({
       passes: ({ action }: { action: { members: string } }, { from, to }: { from: number; to: number }) =>
-        !isAmong(action.members, from) || isAmong(action.members, to),
+        !inMemberSet(action.members, from) || inMemberSet(action.members, to),
     })),
   },
   'a spike takes a tick more than it should': {
@@ -190,12 +190,15 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
 
 describe('a bug is caught by one invariant alone:', () => {
   for (const [name, { laws }] of Object.entries(BUGS))
-    for (const law of laws) test(`${name} – ${law}`, () => expect(firstCaught(name, law)).not.toBe(null))
+    for (const invariant of laws)
+      test(`${name} – ${invariant}`, () => expect(firstCaught(name, invariant)).not.toBe(null))
 
   test('there is one for every invariant', () => {
     const asked = new Set(Object.values(BUGS).flatMap(({ laws }) => laws))
     // Those about the real systems have mistakes of their own.
-    const all = LAWS.filter((law) => ![...REAL_LAWS, ...DECIDING_LAWS].includes(law))
+    const all = INVARIANTS.filter(
+      (invariant) => ![...REAL_SYSTEM_INVARIANTS, ...AGREEMENT_INVARIANTS].includes(invariant),
+    )
     expect(asked).toEqual(new Set(all.map(({ name }) => name)))
   })
 
@@ -205,12 +208,12 @@ describe('a bug is caught by one invariant alone:', () => {
         name,
         {
           bug,
-          laws: [law = ''],
+          laws: [invariant = ''],
         },
       ]) => {
-        const schedule = firstCaught(name, law)
-        if (schedule === null) throw new Error(`${law} catches nothing`)
-        return shrink(schedule, REGISTRY, only(law), law, playWith(bug)).scenario.actions.length
+        const schedule = firstCaught(name, invariant)
+        if (schedule === null) throw new Error(`${invariant} catches nothing`)
+        return shrink(schedule, REGISTRY, only(invariant), invariant, playWith(bug)).scenario.actions.length
       },
     )
     expect(sizes.toSorted((a, b) => a - b)[Math.floor(sizes.length / 2)]).toBeLessThanOrEqual(5)
@@ -218,8 +221,10 @@ describe('a bug is caught by one invariant alone:', () => {
 
   test('without a bug, the same engine violates none', () => {
     for (let number = 0; number < WITHOUT_BUG; number++) {
-      const schedule = drawSchedule(SEED, number, REGISTRY)
-      const { breach } = tryOut(schedule, REGISTRY, LAWS, (one) => playPlanted(one, REGISTRY, {}))
+      const schedule = generateFuzzCase(SEED, number, REGISTRY)
+      const { breach } = checkFuzzCase(schedule, REGISTRY, INVARIANTS, (one) =>
+        playPlanted(one, REGISTRY, {}),
+      )
       expect(breach).toBe(null)
     }
   })
@@ -228,9 +233,9 @@ describe('a bug is caught by one invariant alone:', () => {
 describe('an RNG shared between nodes', () => {
   test('is caught by the invariant that thread order does not matter', () => {
     const digests = [false, true].map((backward) => {
-      const shared = openDice(1, 0, 0, 'shared')
+      const shared = createRng(1, 0, 0, 'shared')
       const bug = inTimestamps((protocol) => ({
-        onTick: (state, env) => protocol.onTick(state, { ...env, dice: () => shared }),
+        onTick: (state, env) => protocol.onTick(state, { ...env, rng: () => shared }),
       }))
       return digestsOf({ ...bug, backward })
     })
@@ -239,40 +244,41 @@ describe('an RNG shared between nodes', () => {
   })
 })
 
-const found = new Map<string, Schedule | null>()
+const found = new Map<string, FuzzCase | null>()
 
 /**
  * The first schedule in which a bug breaks a law, of which no other law is asked; null if there is none among very many.
  * A search is made once.
  */
-function firstCaught(name: string, law: string): Schedule | null {
-  const key = `${name} ${law}`
+function firstCaught(name: string, invariant: string): FuzzCase | null {
+  const key = `${name} ${invariant}`
   const known = found.get(key)
   if (known !== undefined) return known
-  const schedule = search(BUGS[name]?.bug ?? {}, law)
+  const schedule = search(BUGS[name]?.bug ?? {}, invariant)
   found.set(key, schedule)
   return schedule
 }
 
-function search(bug: Bug, law: string): Schedule | null {
-  for (let number = 0; number < MOST_SCHEDULES; number++) {
-    const schedule = drawSchedule(SEED, number, REGISTRY)
-    if (tryOut(schedule, REGISTRY, only(law), playWith(bug)).breach?.law === law) return schedule
+function search(bug: Bug, invariant: string): FuzzCase | null {
+  for (let number = 0; number < MAX_SCHEDULES; number++) {
+    const schedule = generateFuzzCase(SEED, number, REGISTRY)
+    if (checkFuzzCase(schedule, REGISTRY, only(invariant), playWith(bug)).breach?.law === invariant)
+      return schedule
   }
   return null
 }
 
-function only(law: string): readonly Law[] {
-  return LAWS.filter(({ name }) => name === law)
+function only(invariant: string): readonly Invariant[] {
+  return INVARIANTS.filter(({ name }) => name === invariant)
 }
 
-function playWith(bug: Bug): Play {
+function playWith(bug: Bug): FuzzCaseRunner {
   return (schedule) => playPlanted(schedule, REGISTRY, bug)
 }
 
 function digestsOf(bug: Bug): string[] {
   return [0, 1, 2, 3, 4, 5].map((number) =>
-    digestOf(playPlanted(drawSchedule(SEED, number, REGISTRY), REGISTRY, bug).chunks),
+    digestOf(playPlanted(generateFuzzCase(SEED, number, REGISTRY), REGISTRY, bug).chunks),
   )
 }
 
@@ -288,7 +294,7 @@ function eachEntry(message: Message, env: Env, see: (member: number, stamp: numb
 }
 
 /** The postings as if no message were a copy of another. */
-function withoutCopies({ posted }: Account): number[] {
+function withoutCopies({ posted }: WindowReport): number[] {
   return Array.from(posted, (word, i) => (i % 2 === 0 ? word & 0x7ffffff : word))
 }
 
@@ -296,8 +302,8 @@ function withoutCopies({ posted }: Account): number[] {
 function doubled(words: Uint32Array, kind: number): Uint32Array {
   const all: number[] = []
   for (let at = 0; at < words.length; ) {
-    const event = words.subarray(at, at + (EVENT_WORDS[kindOf(words[at] as number)] as number))
-    all.push(...event, ...(kindOf(event[0] as number) === kind ? event : []))
+    const event = words.subarray(at, at + (EVENT_WORDS[eventKind(words[at] as number)] as number))
+    all.push(...event, ...(eventKind(event[0] as number) === kind ? event : []))
     at += event.length
   }
   return Uint32Array.from(all)

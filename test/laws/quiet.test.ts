@@ -1,13 +1,13 @@
 /** What each protocol guarantees in a quiet cluster, and when a single process ends. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { isDoubt, UNKNOWN } from '../../src/core/belief.ts'
+import { isSuspectedOrFailed, UNKNOWN } from '../../src/core/belief.ts'
 import { withAction } from '../../src/core/scenario.ts'
 import { PROTOCOLS } from '../../src/protocols/registry.ts'
 import { emptyFrame } from '../../src/trace/frame.ts'
 import { isConverged } from '../../src/trace/questions/notice.ts'
 import { CASES, IS_FULL } from '../support/cases.ts'
-import { insist, law } from '../support/law.ts'
+import { insist, invariant } from '../support/law.ts'
 import { endTick, hear, play, traceOf } from '../support/play.ts'
 import { PROMISES, QUIET } from '../support/promises.ts'
 import type { CaseOptions } from '../support/scenarios.ts'
@@ -30,12 +30,12 @@ for (const [protocol, forms] of Object.entries(PROMISES))
     }
 
     describe(`${[protocol, form].filter(Boolean).join(', ')}: in a quiet network with long timeouts`, () => {
-      law('all nodes find each other, and there is no false alarm', CASES.costly, quiet, (one) => {
+      invariant('all nodes find each other, and there is no false alarm', CASES.costly, quiet, (one) => {
         const { scenario, rounds } = one
         const chunks = play(scenario, rounds)
         hear(chunks, {
           judge(tick, observer, subject, from, to) {
-            const alarms = isDoubt(to) && !(wary && from === UNKNOWN)
+            const alarms = isSuspectedOrFailed(to) && !(wary && from === UNKNOWN)
             insist(!alarms, () => `${observer} doubts ${subject} at tick ${tick}`)
           },
         })
@@ -48,10 +48,10 @@ for (const [protocol, forms] of Object.entries(PROMISES))
         noticedRounds === null ? 'nobody notices a death' : 'all others notice a death in time',
         unwatched === undefined ? '' : `, but for that of n${unwatched}, which nobody notices`,
       ].join('')
-      law(sentence, CASES.costly, quiet, ({ scenario, rounds: all }, dice) => {
+      invariant(sentence, CASES.costly, quiet, ({ scenario, rounds: all }, rng) => {
         const { nodes } = scenario
-        const dead = dice(fc.nat, nodes - 1)
-        const at = endTick(scenario, DEATH_ROUND) + dice(fc.nat, endTick(scenario, 1))
+        const dead = rng(fc.nat, nodes - 1)
+        const at = endTick(scenario, DEATH_ROUND) + rng(fc.nat, endTick(scenario, 1))
         const killed = withAction(scenario, { at, kind: 'kill', node: dead })
         const frame = emptyFrame(nodes)
         const rounds = noticedRounds === null || dead === unwatched ? null : noticedRounds
@@ -60,7 +60,7 @@ for (const [protocol, forms] of Object.entries(PROMISES))
         for (let observer = 0; observer < nodes; observer++)
           for (let subject = 0; subject < nodes; subject++) {
             if (observer === dead) continue
-            const doubts = isDoubt(frame.beliefs[observer * nodes + subject] as number)
+            const doubts = isSuspectedOrFailed(frame.beliefs[observer * nodes + subject] as number)
             const should = subject === dead && rounds !== null
             insist(
               doubts === should,

@@ -5,12 +5,12 @@
 import { describe, expect, test } from 'vitest'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { enLater } from '../../src/locales/en-later.ts'
+import { enLazy } from '../../src/locales/en-later.ts'
 import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { cloneFrame, type Frame } from '../../src/trace/frame.ts'
 import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 import { momentsOf } from '../support/moments.ts'
 import { scenarioOf } from '../support/play.ts'
 import { SAYINGS } from '../support/said.tsx'
@@ -21,16 +21,14 @@ const SIZES = { nodes: { min: 1, max: IS_FULL ? 6 : 5 }, rounds: { min: 3, max: 
 
 describe('the page’s statements are true after every round of any run', () => {
   for (const { name } of LOCAL_REGISTRY.protocols)
-    law(
+    invariant(
       `of ${name}`,
       RUNS,
       { protocols: [name], ...SIZES },
       async (one) => {
         for await (const { round, run, witness } of momentsOf(one))
           for (const { name, says, should } of SAYINGS)
-            expect(says(run, enLater), `${name}, after ${round} rounds`).toEqual(
-              should(witness, run, enLater),
-            )
+            expect(says(run, enLazy), `${name}, after ${round} rounds`).toEqual(should(witness, run, enLazy))
       },
       20 * PATIENCE_MS,
     )
@@ -55,7 +53,7 @@ const inFrame = (spoil: (frame: Frame, run: Run) => void): Lie => ({
 const mistaking = (one: number, other: number): Lie =>
   inFrame(({ beliefs }) => beliefs.set(beliefs.map((belief) => (belief === one ? other : belief))))
 
-const { truth } = enLater.views
+const { truth } = enLazy.views
 const inTruth = (lie: Partial<typeof truth>): Lie => ({
   words: ({ views }) => ({ views: { ...views, truth: { ...truth, ...lie } } }),
 })
@@ -133,16 +131,16 @@ test('a planted falsehood is caught, and a true statement is not', { timeout: 5 
   const free = new Set(Object.keys(LIES))
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break
-    const should = SAYINGS.map((one) => one.should(witness, run, enLater))
+    const should = SAYINGS.map((one) => one.should(witness, run, enLazy))
     const isSo = (told: Run, words: Messages): boolean =>
       SAYINGS.every(({ says }, i) => JSON.stringify(says(told, words)) === JSON.stringify(should[i]))
     SAYINGS.forEach((one, i) => {
-      expect(one.says({ ...run }, enLater), `${one.name}, after ${round} rounds`).toEqual(should[i])
+      expect(one.says({ ...run }, enLazy), `${one.name}, after ${round} rounds`).toEqual(should[i])
     })
     for (const name of free) {
       const lie = LIES[name] as Lie
       const told: Run = { ...run, ...lie.run?.(run) }
-      if (!isSo(told, { ...enLater, ...lie.words?.(enLater) })) free.delete(name)
+      if (!isSo(told, { ...enLazy, ...lie.words?.(enLazy) })) free.delete(name)
     }
   }
   expect([...free]).toEqual([])

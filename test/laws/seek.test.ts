@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
 import { frameDigest } from '../support/frame-digest.ts'
 import { endTick, play, scenarioOf, traceOf } from '../support/play.ts'
@@ -10,14 +10,14 @@ const SEEKS = 500
 
 /** A run with some kills and restarts, so that frames differ in more than timestamps. */
 function anyScenario(run: number) {
-  const dice = openDice(run, 0, 0, 'seek law')
-  const nodes = 2 + dice.below(9)
+  const rng = createRng(run, 0, 0, 'seek law')
+  const nodes = 2 + rng.below(9)
   const actions = Array.from({ length: 8 }, () => ({
-    at: dice.below(ROUNDS * 10),
-    kind: dice.below(2) === 0 ? 'kill' : 'restart',
-    node: dice.below(nodes),
+    at: rng.below(ROUNDS * 10),
+    kind: rng.below(2) === 0 ? 'kill' : 'restart',
+    node: rng.below(nodes),
   }))
-  const exchange = ['push', 'pull', 'push-pull'][dice.below(3)]
+  const exchange = ['push', 'pull', 'push-pull'][rng.below(3)]
   return scenarioOf({
     nodes,
     seed: run,
@@ -40,9 +40,9 @@ test(sentence, { timeout: PATIENCE_MS }, () => {
       straight.push(frameDigest(played))
     }
     const sought = trace.firstFrame()
-    const dice = openDice(run, 1, 0, 'seek law')
+    const rng = createRng(run, 1, 0, 'seek law')
     for (let seek = 0; seek < SEEKS; seek++) {
-      const tick = dice.below(last + 1)
+      const tick = rng.below(last + 1)
       trace.seek(sought, tick)
       expect(frameDigest(sought), `run ${run}, tick ${tick}`).toBe(straight[tick])
     }

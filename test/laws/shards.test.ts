@@ -1,8 +1,8 @@
 /** The number of workers does not affect a run. */
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { createWorkerFleet } from '../../src/fleet/workers.ts'
-import { drawSchedule } from '../../src/lab/storm/draw.ts'
+import { createWorkerEngine } from '../../src/fleet/workers.ts'
+import { generateFuzzCase } from '../../src/lab/storm/draw.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
 import { digestOf, play } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'
@@ -23,19 +23,19 @@ test(
   `${STORMS} fuzzed runs of any protocol give the same digest in ${COUNTS.join(', ')} workers and in one per node`,
   async () => {
     for (let number = 0; number < STORMS; number++) {
-      const { scenario, rounds } = drawSchedule(17, number, LOCAL_REGISTRY)
+      const { scenario, rounds } = generateFuzzCase(17, number, LOCAL_REGISTRY)
       const { nodes } = scenario
       const expected = digestOf(play(scenario, rounds))
       for (const shards of new Set([...COUNTS, nodes].filter((count) => count <= nodes))) {
         const told: object[] = []
         const tell = (what: object) => told.push(what)
-        const fleet = createWorkerFleet(
+        const engine = createWorkerEngine(
           scenario,
           { crashed: tell, failed: (message) => tell({ message }) },
           shards,
         )
-        const digest = digestOf(await fleet.advance(rounds))
-        fleet.dispose()
+        const digest = digestOf(await engine.advance(rounds))
+        engine.dispose()
         expect({ digest, told }, JSON.stringify({ number, shards, rounds, scenario })).toEqual({
           digest: expected,
           told: [],

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { measured, PATIENCE_MS, share } from '../support/cases.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
-import { drawTold, TEACHING_TEXTS, type TeachingText } from '../support/told.ts'
+import { drawTold, PROTOCOL_LISTINGS, type ProtocolListing } from '../support/told.ts'
 
 /** Lines that a text may have; protocols in which members speak about each other take twice as many. */
-const MOST_LINES: Readonly<Record<string, number>> = { swim: 180, redis: 185 }
+const MAX_LINES: Readonly<Record<string, number>> = { swim: 180, redis: 185 }
 
 describe('a teaching script reproduces its protocol’s runs, event for event', () => {
-  test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
+  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
     '%s',
     (_, told) => {
       for (let number = 0; number < share(200); number++) {
@@ -23,18 +23,18 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
     PATIENCE_MS * 3,
   )
 
-  test.each(TEACHING_TEXTS.map((told) => [told.protocol, told] as const))(
+  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
     '%s, in twenty to eighty half-width lines, except for the two longer ones',
     (protocol, { text }) => {
       const lines = text.split('\n').filter((line) => line !== '')
       expect(lines.length).toBeGreaterThanOrEqual(20)
-      expect(lines.length).toBeLessThanOrEqual(MOST_LINES[protocol] ?? 80)
+      expect(lines.length).toBeLessThanOrEqual(MAX_LINES[protocol] ?? 80)
       expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(72)
     },
   )
 
   test('a node wakes at the tick of an operator’s command, whatever message arrives with it', () => {
-    const told = TEACHING_TEXTS.find(({ protocol }) => protocol === 'rumour') as TeachingText
+    const told = PROTOCOL_LISTINGS.find(({ protocol }) => protocol === 'rumour') as ProtocolListing
     const { scenario, rounds } = drawTold(told, 18, 14)
     const coded = { ...scenario, code: { text: told.text, members: '' } }
     expect(digestOf(play(coded, rounds))).toBe(digestOf(play(scenario, rounds)))
@@ -43,18 +43,20 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
   measured(
     'in the largest cluster, too, no call takes more steps than it may: Redis Cluster’s need the most',
     () => {
-      const { text, without } = TEACHING_TEXTS.find(({ protocol }) => protocol === 'redis') as TeachingText
+      const { text, without } = PROTOCOL_LISTINGS.find(
+        ({ protocol }) => protocol === 'redis',
+      ) as ProtocolListing
       const code = { text, members: '0' }
       const scenario = scenarioOf({ protocol: 'redis', nodes: 256, params: without, code })
-      const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY })
-      fleet.run(endTick(scenario, 12))
-      expect(fleet.crashes).toEqual([])
+      const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+      engine.run(endTick(scenario, 12))
+      expect(engine.crashes).toEqual([])
     },
     PATIENCE_MS * 3,
   )
 
   test('each of the nine protocols has one; a new protocol may add its script later', () => {
-    const told = TEACHING_TEXTS.map(({ protocol }) => protocol)
+    const told = PROTOCOL_LISTINGS.map(({ protocol }) => protocol)
     expect(told.length).toBeGreaterThanOrEqual(9)
     expect(told).toEqual(LOCAL_REGISTRY.protocols.slice(0, told.length).map(({ name }) => name))
   })

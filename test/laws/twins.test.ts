@@ -6,7 +6,7 @@ import type { Scenario } from '../../src/core/scenario.ts'
 import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { type Difference, NO_DIFFERENCE, twinOf } from '../../src/run/twin/difference.ts'
-import { type Parting, partingOf } from '../../src/trace/questions/parting.ts'
+import { findTraceDivergence, type TraceDivergence } from '../../src/trace/questions/parting.ts'
 import type { PlainEvent } from '../../src/trace/questions/plain-events.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
@@ -43,7 +43,7 @@ function compared(number: number, differenceIn: (scenario: Scenario) => Partial<
   if (!made.ok) throw new Error(made.problem.code)
   const [here, there] = [play(scenario, rounds), play(made.value, rounds)]
   const end = endTick(scenario, rounds)
-  const parting = partingOf(traceOf(scenario, here), traceOf(made.value, there), end)
+  const parting = findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end)
   return { here, there, parting, twin: made.value, scenario }
 }
 
@@ -104,7 +104,7 @@ for (const [what, { difference, kinds }] of Object.entries(TOUCHED))
   test(
     `runs that differ in ${what} are equal up to the first event that it affects`,
     () => {
-      const partings: (Parting | null)[] = []
+      const partings: (TraceDivergence | null)[] = []
       for (let number = 0; number < share(40) + 3; number++) {
         const { here, there, parting } = compared(number, difference)
         partings.push(parting)

@@ -5,7 +5,7 @@
  */
 import { describe, expect } from 'vitest'
 import { ABSENT } from '../../src/core/belief.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { measured, share } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -35,9 +35,9 @@ function shareListed(params: Readonly<Record<string, unknown>>): number {
       },
       actions: [{ at: DEATH_ROUND * TICKS_PER_ROUND, kind: 'kill', node: 0 }],
     })
-    const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
-    fleet.run(END_ROUND * TICKS_PER_ROUND)
-    if (fleet.hosts.some((host) => host && host.members().stamps[0] !== ABSENT)) listed++
+    const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
+    engine.run(END_ROUND * TICKS_PER_ROUND)
+    if (engine.hosts.some((host) => host && host.members().stamps[0] !== ABSENT)) listed++
   }
   return listed / TRIALS
 }

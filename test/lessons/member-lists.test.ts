@@ -7,7 +7,7 @@ import { lesson as noticing } from '../../src/lessons/noticing/lesson.ts'
 import { lesson as suspicion } from '../../src/lessons/suspicion/lesson.ts'
 import { lesson as zombies } from '../../src/lessons/zombies/lesson.ts'
 import { frameAt } from '../../src/trace/derived.ts'
-import { newsOf, withTies } from '../../src/trace/questions/news-fold.ts'
+import { clusterEventsOf, withTies } from '../../src/trace/questions/news-fold.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 function traceFor(question: Question | undefined) {
@@ -19,7 +19,7 @@ function traceFor(question: Question | undefined) {
 /** How many observers share the first detection. */
 function firstDetectors(question: Question | undefined): number {
   const trace = traceFor(question)
-  const first = withTies(trace, newsOf(trace)).find((item) => item.kind === 'first-noticed')
+  const first = withTies(trace, clusterEventsOf(trace)).find((item) => item.kind === 'first-noticed')
   return first ? (first.tied?.length ?? 1) : 0
 }
 

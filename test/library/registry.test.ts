@@ -4,7 +4,7 @@ import { inProject } from '../../scripts/project.mjs'
 import * as library from '../../src/index.ts'
 import { registerProtocol } from '../../src/library/registry.ts'
 import { CASES } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 
 const { createSimulation, simulate } = library
 
@@ -68,14 +68,19 @@ test('random numbers depend on the seed, and differ between two messages of one 
   expect(draws(1)).not.toEqual(draws(2))
 })
 
-law('a registered protocol runs under any faults, and loses track of no message', CASES.costly, {}, (one) => {
-  registerProtocol(counter)
-  const { nodes, seed, actions, params } = one.scenario
-  const { ticksPerRound, stagger } = params
-  const scenario = { protocol: 'counter', nodes, seed, actions, params: { ticksPerRound, stagger } }
-  const { messages, delivered, dropped, inFlight } = simulate(scenario, one)
-  expect(delivered + dropped + inFlight).toBe(messages)
-})
+invariant(
+  'a registered protocol runs under any faults, and loses track of no message',
+  CASES.costly,
+  {},
+  (one) => {
+    registerProtocol(counter)
+    const { nodes, seed, actions, params } = one.scenario
+    const { ticksPerRound, stagger } = params
+    const scenario = { protocol: 'counter', nodes, seed, actions, params: { ticksPerRound, stagger } }
+    const { messages, delivered, dropped, inFlight } = simulate(scenario, one)
+    expect(delivered + dropped + inFlight).toBe(messages)
+  },
+)
 
 test.each([
   [{ name: '' }, 'A protocol needs a name.'],

@@ -3,7 +3,7 @@ import * as library from '../../src/index.ts'
 import { createSimulation, simulate } from '../../src/library/simulation.ts'
 import { CASES } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 
 const scenario = { protocol: 'swim', nodes: 5, actions: [{ at: 100, kind: 'kill', node: 3 }] }
 
@@ -63,17 +63,22 @@ describe('a simulation', () => {
     expect(simulation.frame().nodes).toHaveLength(simulation.scenario.nodes)
   })
 
-  law('matches simulate when it gets each action just in time', CASES.costly, {}, ({ scenario, rounds }) => {
-    // Whether a node joins late has to be known from the start, so joins have an example of their own above.
-    const actions = scenario.actions.filter(({ kind }) => kind !== 'join' && kind !== 'conflict')
-    const simulation = createSimulation({ ...scenario, actions: [] })
-    for (let round = 0; round < rounds; round++) {
-      for (const action of actions)
-        if (Math.floor(action.at / scenario.params.ticksPerRound) === round) simulation.act(action)
-      simulation.step()
-    }
-    expect(simulation.report()).toEqual(simulate({ ...scenario, actions }, { rounds }))
-  })
+  invariant(
+    'matches simulate when it gets each action just in time',
+    CASES.costly,
+    {},
+    ({ scenario, rounds }) => {
+      // Whether a node joins late has to be known from the start, so joins have an example of their own above.
+      const actions = scenario.actions.filter(({ kind }) => kind !== 'join' && kind !== 'conflict')
+      const simulation = createSimulation({ ...scenario, actions: [] })
+      for (let round = 0; round < rounds; round++) {
+        for (const action of actions)
+          if (Math.floor(action.at / scenario.params.ticksPerRound) === round) simulation.act(action)
+        simulation.step()
+      }
+      expect(simulation.report()).toEqual(simulate({ ...scenario, actions }, { rounds }))
+    },
+  )
 
   test('is unchanged by an invalid call', () => {
     const simulation = createSimulation(scenario)

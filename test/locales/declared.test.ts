@@ -5,7 +5,7 @@ import type { Fault } from '../../src/core/fault.ts'
 import type { Parameter } from '../../src/core/parameter.ts'
 import type { Declaration } from '../../src/core/protocol.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
-import { loadLaterMessages, type Messages } from '../../src/locales/index.ts'
+import { loadAllMessages, type Messages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { DECLARATIONS } from '../../src/protocols/registry.ts'
 import { EXPORTS } from '../../src/run/exports/registry.ts'
@@ -73,23 +73,23 @@ function ofFault({ kind, fields }: Fault, language: string, words: Messages): st
 
 describe.each(LANGUAGES)('in %s', (language) => {
   test('every protocol has its messages', async () => {
-    const words = await loadLaterMessages(language)
+    const words = await loadAllMessages(language)
     expect(DECLARATIONS.flatMap((declaration) => ofProtocol(declaration, language, words))).toEqual([])
   })
 
   test('every fault has its messages', async () => {
-    const words = await loadLaterMessages(language)
+    const words = await loadAllMessages(language)
     expect(FAULTS.flatMap((fault) => ofFault(fault, language, words))).toEqual([])
   })
 
   test('every view and every export has a name', async () => {
-    const words = await loadLaterMessages(language)
+    const words = await loadAllMessages(language)
     expect(lacking(language, 'the view', words.views.names, namesOf(VIEWS))).toEqual([])
     expect(lacking(language, 'the export', words.exports, namesOf(EXPORTS))).toEqual([])
   })
 
   test('a missing message is reported by name', async () => {
-    const words = await loadLaterMessages(language)
+    const words = await loadAllMessages(language)
     const [first] = FAULTS
     const [protocol] = DECLARATIONS
     expect(ofFault({ ...(first as Fault), kind: 'no-fault' }, language, words)).toEqual([

@@ -1,13 +1,13 @@
 /** Lesson texts are complete, and short enough for a first-year student to read aloud once. */
 import { describe, expect, test } from 'vitest'
 import { LESSONS } from '../../src/app/lessons/registry.ts'
-import type { LessonWords } from '../../src/lessons/lesson-text.ts'
-import { loadLaterMessages } from '../../src/locales/index.ts'
+import type { LessonText } from '../../src/lessons/lesson-text.ts'
+import { loadAllMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 
-const MOST_WORDS = { en: 20, zh: 45 } as const
-const MOST_WHY = { en: 60, zh: 130 } as const
-const MOST_MINUTES = 6
+const MAX_WORDS = { en: 20, zh: 45 } as const
+const MAX_WHY = { en: 60, zh: 130 } as const
+const MAX_MINUTES = 6
 
 /** Words in English, signs in Chinese. */
 const lengthOf = (text: string, language: 'en' | 'zh') =>
@@ -15,7 +15,7 @@ const lengthOf = (text: string, language: 'en' | 'zh') =>
 
 const sentencesOf = (text: string) => text.split(/(?<=[.!?:]["”]?)\s+|(?<=[。！？：])/u)
 
-const textsOf = ({ questions, turn }: LessonWords) => [
+const textsOf = ({ questions, turn }: LessonText) => [
   turn,
   ...questions.flatMap(({ scene, question, happened, why, choices = [], events = [] }) => [
     scene,
@@ -31,13 +31,13 @@ for (const { name, load, minutes } of LESSONS)
   describe(`the lesson "${name}"`, async () => {
     const [{ questions }, words] = await load()
 
-    test('stays within the time limit', () => expect(minutes).toBeLessThanOrEqual(MOST_MINUTES))
+    test('stays within the time limit', () => expect(minutes).toBeLessThanOrEqual(MAX_MINUTES))
 
     for (const language of LANGUAGES) {
       const said = words[language]
 
       test(`has a title and all its texts in ${language}`, async () => {
-        expect((await loadLaterMessages(language)).lessonTitles[name]?.title).toBeTruthy()
+        expect((await loadAllMessages(language)).lessonTitles[name]?.title).toBeTruthy()
         expect(said.questions).toHaveLength(questions.length)
         expect(textsOf(said).filter((text) => text.trim() === '')).toEqual([])
         for (const [at, { form }] of questions.entries()) {
@@ -49,9 +49,9 @@ for (const { name, load, minutes } of LESSONS)
       test(`has short sentences and a short explanation in ${language}`, () => {
         const long = textsOf(said)
           .flatMap(sentencesOf)
-          .filter((sentence) => lengthOf(sentence, language) > MOST_WORDS[language])
+          .filter((sentence) => lengthOf(sentence, language) > MAX_WORDS[language])
         expect(long).toEqual([])
-        const wordy = said.questions.filter(({ why }) => lengthOf(why, language) > MOST_WHY[language])
+        const wordy = said.questions.filter(({ why }) => lengthOf(why, language) > MAX_WHY[language])
         expect(wordy.map(({ why }) => why)).toEqual([])
       })
     }
@@ -59,7 +59,7 @@ for (const { name, load, minutes } of LESSONS)
 
 test('the introduction links to the first lesson by its title', async () => {
   for (const language of LANGUAGES) {
-    const { intro, lessonTitles } = await loadLaterMessages(language)
+    const { intro, lessonTitles } = await loadAllMessages(language)
     expect(intro.lesson).toBe(lessonTitles.rumour?.title)
   }
 })

@@ -1,20 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../src/core/belief.ts'
-import { gossipMistake } from '../../src/core/mistake.ts'
+import { falsePositiveAfterRounds } from '../../src/core/mistake.ts'
 import { heartbeats } from '../../src/protocols/heartbeats.ts'
-import type { Beating } from '../../src/protocols/parts/counters.ts'
+import type { HeartbeatState } from '../../src/protocols/parts/counters.ts'
 import { type Alone, type AloneOptions, alone } from '../support/alone.ts'
 
 /** Node 0 of five, at 100 s of its clock, with T_fail 5 s and T_cleanup 10 s. */
-const node = (options: Partial<AloneOptions> = {}): Alone<Beating, typeof heartbeats.parameters> =>
+const node = (options: Partial<AloneOptions> = {}): Alone<HeartbeatState, typeof heartbeats.parameters> =>
   alone(heartbeats, { nodes: 5, clockMs: 100_000, ...options })
 
 const list = (entries: Readonly<Record<number, number>>): Float64Array =>
   Float64Array.from({ length: 5 }, (_, member) => entries[member] ?? ABSENT)
-const hear = (one: Alone<Beating>, entries: Readonly<Record<number, number>>) => one.hear(1, 0, list(entries))
+const hear = (one: Alone<HeartbeatState>, entries: Readonly<Record<number, number>>) =>
+  one.hear(1, 0, list(entries))
 
 /** Lets the node wake at a time at which it begins no round. */
-function wake(one: Alone<Beating>, clockMs: number): void {
+function wake(one: Alone<HeartbeatState>, clockMs: number): void {
   one.at(clockMs)
   one.state.roundTick = clockMs + 1
   one.tick()
@@ -86,7 +87,7 @@ describe('silence', () => {
 
 describe('a round', () => {
   /** Members 1 and 2 live, 3 failed. */
-  const some = (params: Record<string, unknown> = {}): Alone<Beating> => {
+  const some = (params: Record<string, unknown> = {}): Alone<HeartbeatState> => {
     const one = node({ params })
     hear(one, { 3: 30 })
     one.at(104_000)
@@ -127,7 +128,7 @@ describe('a round', () => {
 test('the false positive probability matches the paper, and falls with T_fail and the fanout', () => {
   const mistake = (params: Record<string, unknown>, nodes = 50): number => {
     const gossiping = heartbeats.mistake?.(node({ params: { roundMs: 1000, ...params } }).env.params)
-    return gossipMistake(nodes, gossiping?.fanout ?? 0, gossiping?.rounds ?? 0)
+    return falsePositiveAfterRounds(nodes, gossiping?.fanout ?? 0, gossiping?.rounds ?? 0)
   }
   expect(mistake({ tFailMs: 28_200 })).toBeCloseTo(1e-6, 7)
   expect(mistake({ tFailMs: 20_900 })).toBeCloseTo(1e-3, 4)

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../src/core/belief.ts'
 import { NEVER } from '../../src/core/clock.ts'
-import { forget } from '../../src/protocols/redis/forget.ts'
-import { acquit } from '../../src/protocols/redis/vote.ts'
+import { forgetNode } from '../../src/protocols/redis/forget.ts'
+import { clearFailureIfNeeded } from '../../src/protocols/redis/vote.ts'
 import { FAIL, MEET, PING, PONG } from '../../src/protocols/redis/wire.ts'
 import { redis } from '../../src/protocols/redis.ts'
 import { emptyFrame } from '../../src/trace/frame.ts'
@@ -182,7 +182,7 @@ test('a FAIL read from nodes.conf lasts as long as a new one', () => {
   const state = redis.resume?.(before.state, before.env) as Master['state']
   const beliefAt = (ms: number) => {
     before.at(10 * TIMEOUT_MS + ms)
-    acquit(state, 1, before.env)
+    clearFailureIfNeeded(state, 1, before.env)
     return state.beliefs[1]
   }
   expect([2 * TIMEOUT_MS, 2 * TIMEOUT_MS + 1].map(beliefAt)).toEqual([DEAD, LIVE])
@@ -191,7 +191,7 @@ test('a FAIL read from nodes.conf lasts as long as a new one', () => {
 test('a FAIL is forgotten with its member, and a pong clears one that comes back by gossip', () => {
   const one = masterOf(5, 60_000)
   one.hear(2, FAIL, saying(2, 1, true))
-  forget(one.state, 1, one.env)
+  forgetNode(one.state, 1, one.env)
   one.at(61_000)
   one.hear(2, PING, { sender: 2, epoch: 3, entries: [{ member: 1, belief: DEAD, answeredMs: 0 }] })
   one.hear(1, PING, { sender: 1, epoch: 2, entries: [] })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { hear } from '../../src/protocols/swim/news.ts'
-import { aliveOf } from '../../src/protocols/swim/update.ts'
+import { applyUpdate } from '../../src/protocols/swim/news.ts'
+import { aliveUpdate } from '../../src/protocols/swim/update.ts'
 import { GOSSIP, PUSH_PULL } from '../../src/protocols/swim/wire.ts'
 import { memberOf } from '../support/member.ts'
 
@@ -16,7 +16,7 @@ test.each([
 test('a member with queued updates wakes for gossip, however short the interval', () => {
   const member = memberOf({ nodes: 4, params: { acquainted: true, gossipIntervalMs: 1, gossipNodes: 1 } })
   member.state.gossipTick = 1
-  hear(member.state, aliveOf(1, 1, 0, 0), member.settings, member.env)
+  applyUpdate(member.state, aliveUpdate(1, 1, 0, 0), member.settings, member.env)
   member.beginPeriod()
   expect(member.advance(2).map(({ kind }) => kind)).toEqual([GOSSIP, GOSSIP])
 })

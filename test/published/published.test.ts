@@ -5,10 +5,10 @@ import { describe, expect, test } from 'vitest'
 import { digestHex } from '../../src/core/digest.ts'
 import { readScenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { readFile } from '../../src/run/share/file.ts'
+import { parseRunFile } from '../../src/run/share/file.ts'
 import { readFragment } from '../../src/run/share/link.ts'
 import { IS_FULL, someOf } from '../support/cases.ts'
-import { looksFrom } from '../support/looks.ts'
+import { viewStateFrom } from '../support/looks.ts'
 import { digestOf, play, traceOf } from '../support/play.ts'
 
 /** How many of each ten are computed: a quick run has time for one of every other ten. */
@@ -74,7 +74,7 @@ describe('a published link', () => {
     const read = readFragment(fragment, LOCAL_REGISTRY)
     expect(read).toMatchObject({ ok: true, value: { scenario, tick, digest } })
     if (!read.ok) return
-    expect(looksFrom(read.value.looks)).toEqual(looksFrom(looks))
+    expect(viewStateFrom(read.value.looks)).toEqual(viewStateFrom(looks))
     // Two show a leave that is announced now, and a wall clock that no detector minds any more: they say that rules changed.
     expect(digestAt(read.value.scenario, tick) === digest).toBe(tick !== 180 && tick !== 230)
   })
@@ -82,7 +82,7 @@ describe('a published link', () => {
 
 test('a published file still opens, with its two branches and its digest', () => {
   const text = readFileSync(join(import.meta.dirname, 'file.json'), 'utf8')
-  const read = readFile(text, LOCAL_REGISTRY)
+  const read = parseRunFile(text, LOCAL_REGISTRY)
   expect(
     read.ok && read.value.branches.map(({ name, parent, seenTick }) => ({ name, parent, seenTick })),
   ).toEqual([
@@ -91,6 +91,6 @@ test('a published file still opens, with its two branches and its digest', () =>
   ])
   if (!read.ok) return
   expect(read.value.branch).toBe(1)
-  expect(looksFrom(read.value.looks)).toMatchObject({ view: 'matrix', beside: 'graph', muted: ['stale'] })
+  expect(viewStateFrom(read.value.looks)).toMatchObject({ view: 'matrix', beside: 'graph', muted: ['stale'] })
   expect(digestAt(read.value.scenario, 90)).toBe('d45541703727b113')
 })

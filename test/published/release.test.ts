@@ -7,21 +7,21 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
-import { openDoor } from '../../src/app/door/early-door.ts'
-import { doneLessons } from '../../src/app/lessons/done.ts'
-import { readOwnFragment } from '../../src/app/lessons/own/own-link.ts'
-import { readOwnLesson } from '../../src/app/lessons/own/read-own.ts'
-import { readMeasured } from '../../src/app/measure/kept.ts'
-import { planInAddress } from '../../src/app/measure/plan-link.ts'
+import { createLazyApi } from '../../src/app/door/early-door.ts'
+import { completedLessons } from '../../src/app/lessons/done.ts'
+import { readCustomLessonFragment } from '../../src/app/lessons/own/own-link.ts'
+import { readCustomLesson } from '../../src/app/lessons/own/read-own.ts'
+import { readStoredResults } from '../../src/app/measure/kept.ts'
+import { planInUrl } from '../../src/app/measure/plan-link.ts'
 import { openPreferences } from '../../src/app/preferences.ts'
-import { readLeft } from '../../src/app/surroundings/left.ts'
-import { RULES } from '../../src/core/digest.ts'
+import { readTabSnapshot } from '../../src/app/surroundings/left.ts'
+import { RULES_EDITION } from '../../src/core/digest.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { simulate } from '../../src/index.ts'
 import { readCrowd } from '../../src/run/crowd/link.ts'
 import { readDraft } from '../../src/run/drafts.ts'
 import { readOwnCode } from '../../src/run/own-code.ts'
-import { readFile } from '../../src/run/share/file.ts'
+import { parseRunFile } from '../../src/run/share/file.ts'
 import { readFragment } from '../../src/run/share/link.ts'
 import { measured } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
@@ -51,12 +51,12 @@ describe('links and files', () => {
 
   test('#plan= opens', () => {
     vi.stubGlobal('location', { hash: release.planLink })
-    expect(JSON.parse(planInAddress() ?? '')).toEqual(release.plan)
+    expect(JSON.parse(planInUrl() ?? '')).toEqual(release.plan)
   })
 
   test.each([
-    ['#ask=', () => readOwnFragment(release.lessonLink, LOCAL_REGISTRY)],
-    ['a lesson file', () => readOwnLesson(release.lesson, LOCAL_REGISTRY)],
+    ['#ask=', () => readCustomLessonFragment(release.lessonLink, LOCAL_REGISTRY)],
+    ['a lesson file', () => readCustomLesson(release.lesson, LOCAL_REGISTRY)],
   ])('%s opens with all four kinds of question', (_, read) => {
     const written: { question: string; asked: number; form: { kind: string } }[] = release.lesson.questions
     expect(read()).toMatchObject({
@@ -73,7 +73,7 @@ describe('links and files', () => {
 
   test('a saved run opens with its branches', () => {
     const { text, value } = release.savedRun
-    expect(readFile(text, LOCAL_REGISTRY)).toMatchObject({ ok: true, value })
+    expect(parseRunFile(text, LOCAL_REGISTRY)).toMatchObject({ ok: true, value })
   })
 })
 
@@ -86,7 +86,7 @@ describe('browser storage', () => {
   test("keeps drafts, the user's own protocol and finished lessons", () => {
     expect(readDraft('timestamps')).toBe('// my draft\n')
     expect(readOwnCode()).toMatchObject(release.ownCode)
-    expect([...doneLessons()]).toEqual(['rumour', 'challenge-text-merge'])
+    expect([...completedLessons()]).toEqual(['rumour', 'challenge-text-merge'])
   })
 
   test('keeps the language and the theme', () => {
@@ -97,8 +97,10 @@ describe('browser storage', () => {
 
   test("keeps a tab's run and its measurement", () => {
     vi.stubGlobal('location', { pathname: '/', search: '', hash: '#run=old' })
-    expect(readFragment(readLeft()?.fragment ?? '', LOCAL_REGISTRY)).toMatchObject({ value: { tick: 120 } })
-    expect(readMeasured(CROWD_REGISTRY)).toMatchObject({
+    expect(readFragment(readTabSnapshot()?.fragment ?? '', LOCAL_REGISTRY)).toMatchObject({
+      value: { tick: 120 },
+    })
+    expect(readStoredResults(CROWD_REGISTRY)).toMatchObject({
       text: JSON.stringify(release.plan),
       found: { length: 1 },
     })
@@ -122,7 +124,7 @@ describe('commands', () => {
       if (line.startsWith('merge')) writeFileSync(join(folder, 'results.jsonl'), release.results)
       const result = await run(line)
       expect(result.code, result.stderr).toBe(code)
-      expect(JSON.parse(result.stdout)).toMatchObject({ ...report, rules: RULES })
+      expect(JSON.parse(result.stdout)).toMatchObject({ ...report, rules: RULES_EDITION })
     },
   )
 
@@ -161,7 +163,7 @@ describe('commands', () => {
 })
 
 test('window.playground has its methods', () => {
-  const methods = Object.keys(openDoor(null as never, null as never))
+  const methods = Object.keys(createLazyApi(null as never, null as never))
   expect(methods).toEqual(expect.arrayContaining(release.playgroundMethods))
 })
 

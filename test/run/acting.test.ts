@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { NOT_YET } from '../../src/core/event.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { drawStorm } from '../../src/core/storm.ts'
+import { randomFaults } from '../../src/core/storm.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import type { Run } from '../../src/run/run.ts'
@@ -12,12 +12,12 @@ import { digestOf, play, scenarioOf } from '../support/play.ts'
 const scenario = scenarioOf({ nodes: 6, params: { tFailMs: 2000 } })
 
 function open(one: Scenario = scenario) {
-  let fleets = 0
-  const startFleet = (next: Scenario) => {
-    fleets++
+  let engines = 0
+  const startEngine = (next: Scenario) => {
+    engines++
     return createLocalRun(next, WORKER_REGISTRY)
   }
-  return { run: openLocalRun(one, { startFleet }), fleets: () => fleets }
+  return { run: openLocalRun(one, { startEngine }), engines: () => engines }
 }
 
 /** The run on the page must be the one that its scenario gives from the start. */
@@ -31,17 +31,17 @@ function isTrue(run: Run): void {
 
 describe('a node that joins a run', () => {
   test('may be the next unused node, without changing the past', async () => {
-    const { run, fleets } = open()
+    const { run, engines } = open()
     await run.player.seek(200)
     const before = run.digest()
-    run.looks.set({ selected: 2 })
+    run.viewState.set({ selected: 2 })
     const joined = await run.act({ kind: 'join', node: 6, through: 0 })
     expect(joined).toEqual({
       ok: true,
       value: { at: 200, kind: 'join', node: 6, through: 0, running: false },
     })
     expect(stateOf(run)).toMatchObject({ cursorTick: 200, selected: 2, scenario: { nodes: 7 } })
-    expect([run.trace.nodes, fleets(), run.digest()]).toEqual([7, 2, before])
+    expect([run.trace.nodes, engines(), run.digest()]).toEqual([7, 2, before])
     const { up, reason } = run.frameAtCursor()
     expect([up[6], reason[6]]).toEqual([0, NOT_YET])
     await run.player.seek(300)
@@ -109,7 +109,7 @@ describe('several actions at once', () => {
     const { run } = open()
     await run.player.seek(200)
     const { faults } = WORKER_REGISTRY
-    const storm = drawStorm({ faults, nodes: 6, seed: 5, from: 60, until: 180, count: 12 }).filter(
+    const storm = randomFaults({ faults, nodes: 6, seed: 5, from: 60, until: 180, count: 12 }).filter(
       ({ kind }) => kind !== 'join',
     )
     expect(await run.revise(storm.map((next) => ({ old: null, next })))).toMatchObject({ ok: true })

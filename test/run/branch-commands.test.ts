@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { MAXIMUM_BRANCHES, rootBranch } from '../../src/run/branches.ts'
-import { readFile } from '../../src/run/share/file.ts'
+import { parseRunFile } from '../../src/run/share/file.ts'
 import { openFile } from '../../src/run/share/saving.ts'
 import { stateOf } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -30,12 +30,12 @@ describe('a restored branch', () => {
 
 describe('loading', () => {
   test('shows the new scenario from its start and disposes of the old engine', async () => {
-    const { run, fleets } = openSmallRun()
+    const { run, engines } = openSmallRun()
     await run.player.step(5)
     const loaded = await run.load({ nodes: 4, seed: 9 })
     expect(loaded.ok).toBe(true)
     expect(stateOf(run)).toMatchObject({ cursorTick: 0, scenario: { nodes: 4, seed: 9 }, status: 'ready' })
-    expect(fleets.map(({ disposed }) => disposed)).toEqual([true, false])
+    expect(engines.map(({ disposed }) => disposed)).toEqual([true, false])
     await run.player.step(6)
     expect(run.digest()).toBe(digestFromStart(scenarioOf({ nodes: 4, seed: 9 }), 6))
   })
@@ -73,7 +73,7 @@ describe('loading', () => {
     run.player.play()
     run.player.setSpeed(4)
     run.player.setEventFilter('agreed')
-    run.looks.set({ view: 'matrix', beside: 'graph', muted: ['live'], selected: 2, observer: 1 })
+    run.viewState.set({ view: 'matrix', beside: 'graph', muted: ['live'], selected: 2, observer: 1 })
     await run.load({ nodes: 4 })
     expect(stateOf(run)).toMatchObject({
       roundsPerSecond: 4,
@@ -90,7 +90,7 @@ describe('loading', () => {
   })
 
   test('invalid input reports the error, starts no engine and leaves the run unchanged', async () => {
-    const { run, fleets } = openSmallRun()
+    const { run, engines } = openSmallRun()
     await run.player.step(5)
     const before = pictureOf(run)
     const bads = [
@@ -107,7 +107,7 @@ describe('loading', () => {
       if (!result.ok) expect(run.store.get().problem).toEqual(result.problem)
       expect(pictureOf(run)).toEqual(before)
     }
-    expect(fleets).toHaveLength(1)
+    expect(engines).toHaveLength(1)
     await run.player.step(1)
     expect(run.digest()).toBe(digestFromStart(scenario, 6))
   })
@@ -118,7 +118,7 @@ describe('at the branch limit', () => {
   const file = savedText({ scenario, tick: 0, looks: {}, digest: null, branches, branch: 0 })
 
   test('no load, file or reset adds a branch', async () => {
-    const { run, fleets } = openSmallRun()
+    const { run, engines } = openSmallRun()
     await run.player.step(1)
     expect((await openFile(run, file)).ok).toBe(true)
     const before = pictureOf(run)
@@ -128,8 +128,8 @@ describe('at the branch limit', () => {
     await run.reset()
     expect(run.store.get().problem).toMatchObject(refused.problem)
     expect(pictureOf(run)).toEqual(before)
-    expect(fleets).toHaveLength(2)
-    expect(readFile(savedText(run), WORKER_REGISTRY).ok).toBe(true)
+    expect(engines).toHaveLength(2)
+    expect(parseRunFile(savedText(run), WORKER_REGISTRY).ok).toBe(true)
   })
 
   test('neither an action nor an undo adds a branch', async () => {

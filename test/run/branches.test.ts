@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { withAction } from '../../src/core/scenario.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import {
+  checkBranchLimit,
   isUntouched,
   MAXIMUM_BRANCHES,
-  renumbered,
-  roomFor,
+  renumberBranches,
   rootBranch,
   updateBranch,
 } from '../../src/run/branches.ts'
@@ -44,7 +44,7 @@ describe('branches', () => {
   test('keep their tree when renumbered', () => {
     const root = rootBranch(0, plain)
     const child = { ...rootBranch(1, withAction(plain, kill)), parent: 0, cause: kill }
-    expect(renumbered([root, child], 5).map(({ id, parent }) => [id, parent])).toEqual([
+    expect(renumberBranches([root, child], 5).map(({ id, parent }) => [id, parent])).toEqual([
       [5, null],
       [6, 5],
     ])
@@ -62,9 +62,9 @@ describe('branches', () => {
 
   test('are limited to what a file may hold', () => {
     const branches = Array.from({ length: MAXIMUM_BRANCHES }, (_, id) => rootBranch(id, plain))
-    expect(roomFor(branches.slice(1))).toEqual({ ok: true, value: MAXIMUM_BRANCHES })
-    expect(roomFor(branches).ok).toBe(false)
-    expect(roomFor(branches.slice(1), 2).ok).toBe(false)
+    expect(checkBranchLimit(branches.slice(1))).toEqual({ ok: true, value: MAXIMUM_BRANCHES })
+    expect(checkBranchLimit(branches).ok).toBe(false)
+    expect(checkBranchLimit(branches.slice(1), 2).ok).toBe(false)
   })
 
   test('are updated one at a time', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, SUSPECT } from '../../src/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { flightsBetween } from '../../src/trace/questions/flights.ts'
+import { messagesSentBetween } from '../../src/trace/questions/flights.ts'
 import { readEvents } from '../../src/trace/reader.ts'
 import { share } from '../support/cases.ts'
-import { insist, law } from '../support/law.ts'
+import { insist, invariant } from '../support/law.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -28,14 +28,14 @@ function eventsOf(run, rounds, kind) {
 describe('a message carries every stamp that its receiver learns from it, under any faults', () => {
   // Redis's entries have no stamp.
   for (const { name } of LOCAL_REGISTRY.protocols.filter(({ name }) => name !== 'redis'))
-    law(
+    invariant(
       `with ${name}`,
       share(60),
       { protocols: [name], nodes: { min: 3, max: 7 }, rounds: { min: 4, max: 16 } },
       async ({ scenario, rounds }) => {
         const run = openLocalRun(scenario)
         await drawAt(run, rounds * scenario.params.ticksPerRound)
-        const flights = flightsBetween(run.trace, 0, rounds)
+        const flights = messagesSentBetween(run.trace, 0, rounds)
         for (const [tick, observer, member, stamp, from, seq] of eventsOf(run, rounds, 'learn')) {
           const flight = flights.find((one) => one.from === from && one.seq === seq)
           // A SWIM node also learns the sender's incarnation from the header of a ping.
@@ -61,7 +61,7 @@ test.each([
   )
   await drawAt(run, 300)
   const said = []
-  for (const flight of flightsBetween(run.trace, 0, 14))
+  for (const flight of messagesSentBetween(run.trace, 0, 14))
     if (run.protocol.messageKinds[flight.kind].name === kind)
       said.push(...(await fetched(run, (details) => details.contentOf(flight, 300))))
   expect(said.filter((entry) => entry.belief === belief).map(({ member }) => member)).toContain(3)
@@ -70,7 +70,7 @@ test.each([
 test('a flipped bit shows from the tick at which it is flipped, and is gone again after undo', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 4, params: { latencyMinTicks: 6 } }))
   await drawAt(run, 22)
-  const find = () => flightsBetween(run.trace, 2, 2).find(({ from }) => from === 1)
+  const find = () => messagesSentBetween(run.trace, 2, 2).find(({ from }) => from === 1)
   const stampAt = async (position) =>
     (await fetched(run, (details) => details.contentOf(find(), position))).find(({ member }) => member === 1)
       .stamp

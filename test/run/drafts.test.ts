@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { keepDraft, readDraft, settleDraft } from '../../src/run/drafts.ts'
+import { readDraft, saveDraft, settleDraft } from '../../src/run/drafts.ts'
 
 const KEY = 'gossip-playground-texts'
 const kept = new Map<string, string>()
@@ -14,38 +14,38 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals())
 
 test('a draft of a linked script leaves the protocol’s own draft intact', () => {
-  keepDraft('timestamps', 'mine')
-  keepDraft('somebody’s text', 'mine, too')
+  saveDraft('timestamps', 'mine')
+  saveDraft('somebody’s text', 'mine, too')
   expect([readDraft('timestamps'), readDraft('somebody’s text')]).toEqual(['mine', 'mine, too'])
 })
 
 test('the newest running version is kept as the draft', () => {
-  keepDraft('timestamps', 'first')
+  saveDraft('timestamps', 'first')
   settleDraft('timestamps', 'timestamps', 'first')
-  keepDraft('first', 'second')
+  saveDraft('first', 'second')
   settleDraft('timestamps', 'first', 'second')
   expect([readDraft('timestamps'), readDraft('first')]).toEqual(['second', null])
 })
 
 test('running someone else’s script does not make it the user’s draft', () => {
-  keepDraft('timestamps', 'mine')
-  keepDraft('somebody’s text', 'mended')
+  saveDraft('timestamps', 'mine')
+  saveDraft('somebody’s text', 'mended')
   settleDraft('timestamps', 'somebody’s text', 'mended')
   expect([readDraft('timestamps'), readDraft('somebody’s text')]).toEqual(['mine', null])
 })
 
 test('the newest twenty imported drafts are kept, and all protocol drafts', () => {
-  keepDraft('swim', 'mine')
-  for (let i = 0; i < 25; i++) keepDraft(`text ${i}\n`, 'mine')
+  saveDraft('swim', 'mine')
+  for (let i = 0; i < 25; i++) saveDraft(`text ${i}\n`, 'mine')
   expect([readDraft('text 4\n'), readDraft('text 5\n'), readDraft('swim')]).toEqual([null, 'mine', 'mine'])
 })
 
 test('each protocol’s draft is kept until it is discarded', () => {
   expect(readDraft('swim')).toBe(null)
-  keepDraft('swim', 'one')
-  keepDraft('phi', 'two')
+  saveDraft('swim', 'one')
+  saveDraft('phi', 'two')
   expect([readDraft('swim'), readDraft('phi')]).toEqual(['one', 'two'])
-  keepDraft('swim', null)
+  saveDraft('swim', null)
   expect([readDraft('swim'), readDraft('phi')]).toEqual([null, 'two'])
   expect([...kept.keys()]).toEqual([KEY])
 })
@@ -58,6 +58,6 @@ test('stored values that are not strings are ignored, and missing storage is har
   kept.set(KEY, '{"swim":7,"phi":"two"}')
   expect(readDraft('phi')).toBe('two')
   vi.stubGlobal('localStorage', undefined)
-  keepDraft('swim', 'one')
+  saveDraft('swim', 'one')
   expect(readDraft('swim')).toBe(null)
 })

@@ -5,7 +5,7 @@ import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import type { Run } from '../../src/run/run.ts'
-import { readFile } from '../../src/run/share/file.ts'
+import { parseRunFile } from '../../src/run/share/file.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { digestOf, play, scenarioOf } from '../support/play.ts'
@@ -23,7 +23,7 @@ const planned = scenarioOf({ nodes: 6, params: { tFailMs: 2000 }, actions: [KILL
 
 const open = (scenario: Scenario = planned): Run =>
   openLocalRun(scenario, {
-    startFleet: (next) => ({ ...createLocalRun(next, WORKER_REGISTRY), dispose() {} }),
+    startEngine: (next) => ({ ...createLocalRun(next, WORKER_REGISTRY), dispose() {} }),
   })
 /** What the run would be if its scenario had been so from the start. */
 const digestFromStart = (run: Run): string => {
@@ -288,7 +288,7 @@ describe('invariant', () => {
             expect(run.digest()).toBe(digestFromStart(run))
           }
           // What a file brings back is every branch, and how each came to be.
-          const saved = readFile(savedText(run), LOCAL_REGISTRY)
+          const saved = parseRunFile(savedText(run), LOCAL_REGISTRY)
           const told = run.store.get().branches.map(({ change, cause }) => ({ change, cause }))
           expect(saved).toMatchObject({ ok: true, value: { branches: told } })
         }),

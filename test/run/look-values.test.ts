@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readFollowed, readNode, readPair, readSigns, readView } from '../../src/run/look-values.ts'
+import { readFollowed, readHiddenNames, readNode, readPair, readView } from '../../src/run/look-values.ts'
 
 test('a node index must be in range', () => {
   expect([0, 4, 5, -1, 1.5, '2', null].map((raw) => readNode(raw, 5))).toEqual([
@@ -20,16 +20,16 @@ test('at most 32 distinct legend items are accepted, and view names are short', 
     { length: 33 },
     (_, i) => `sign ${'abcdefghijklmnopqrstuvwxyz'[i % 26]}${'-'.repeat(i)}`,
   )
-  expect([readSigns(names.slice(1))?.length, readSigns(names)]).toEqual([32, undefined])
-  expect(readSigns(['live', 'live', 'stale', 7])).toEqual(['live', 'stale'])
+  expect([readHiddenNames(names.slice(1))?.length, readHiddenNames(names)]).toEqual([32, undefined])
+  expect(readHiddenNames(['live', 'live', 'stale', 7])).toEqual(['live', 'stale'])
   expect([readView('a'.repeat(20)), readView('a'.repeat(21))]).toEqual(['a'.repeat(20), undefined])
 })
 
 test('a value of the wrong type is rejected, even if it looks like a name or number', () => {
   const strange = [true, ['graph'], { toString: () => 'graph' }, null, undefined, 7]
   expect(strange.map(readView)).toEqual(strange.map(() => undefined))
-  expect(readSigns([true, ['live'], 'live'])).toEqual(['live'])
-  expect([readSigns('live'), readSigns({ length: 1, 0: 'live' })]).toEqual([undefined, undefined])
+  expect(readHiddenNames([true, ['live'], 'live'])).toEqual(['live'])
+  expect([readHiddenNames('live'), readHiddenNames({ length: 1, 0: 'live' })]).toEqual([undefined, undefined])
   const followed = { member: 1, stamp: 5 }
   expect([readFollowed(followed, 2), readFollowed({ ...followed, next: true }, 2)]).toEqual([
     followed,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { createLooks, type Looks, readLooks } from '../../src/run/looks.ts'
+import { createViewState, readViewState, type ViewState } from '../../src/run/looks.ts'
 
 /** Every look is another than it is at first. */
-const chosen: Looks = {
+const chosen: ViewState = {
   selected: 4,
   view: 'matrix',
   beside: 'table',
@@ -23,7 +23,7 @@ const chosen: Looks = {
 
 describe('the view state', () => {
   test('starts with the page’s values, and otherwise the defaults', () => {
-    expect(createLooks({ view: 'graph' }).get()).toEqual({
+    expect(createViewState({ view: 'graph' }).get()).toEqual({
       selected: null,
       view: 'graph',
       beside: null,
@@ -44,15 +44,15 @@ describe('the view state', () => {
   })
 
   test('is read from a link or file field by field', () => {
-    expect(readLooks(JSON.parse(JSON.stringify(chosen)), 5)).toEqual(chosen)
-    expect(Object.keys(readLooks(chosen, 5))).toEqual(Object.keys(createLooks().get()))
+    expect(readViewState(JSON.parse(JSON.stringify(chosen)), 5)).toEqual(chosen)
+    expect(Object.keys(readViewState(chosen, 5))).toEqual(Object.keys(createViewState().get()))
   })
 
   test('omits invalid fields and keeps the rest', () => {
-    for (const name of Object.keys(chosen) as (keyof Looks)[]) {
+    for (const name of Object.keys(chosen) as (keyof ViewState)[]) {
       const { [name]: _, ...others } = chosen
       for (const odd of [{}, -1, ' ', [7], undefined, 1.5, null]) {
-        const { [name]: read, ...rest } = readLooks({ ...chosen, [name]: odd }, 5)
+        const { [name]: read, ...rest } = readViewState({ ...chosen, [name]: odd }, 5)
         expect(rest).toEqual(others)
         expect(read ?? []).toEqual([])
       }
@@ -60,26 +60,36 @@ describe('the view state', () => {
   })
 
   test('from a link replaces the whole selection', () => {
-    const looks = createLooks({ view: 'graph' })
-    looks.set(chosen)
-    looks.open({ observer: 2 })
-    expect(looks.get()).toEqual({ ...createLooks({ view: 'graph' }).get(), observer: 2 })
+    const viewState = createViewState({ view: 'graph' })
+    viewState.set(chosen)
+    viewState.open({ observer: 2 })
+    expect(viewState.get()).toEqual({ ...createViewState({ view: 'graph' }).get(), observer: 2 })
   })
 
   test('resets only run-specific fields when another run is opened', () => {
-    const looks = createLooks({ view: 'graph' })
-    looks.set(chosen)
-    looks.leave()
-    const { selected, pair, observer, followed, caption, goal, step, focus } = createLooks().get()
-    expect(looks.get()).toEqual({ ...chosen, selected, pair, observer, followed, caption, goal, step, focus })
+    const viewState = createViewState({ view: 'graph' })
+    viewState.set(chosen)
+    viewState.leave()
+    const { selected, pair, observer, followed, caption, goal, step, focus } = createViewState().get()
+    expect(viewState.get()).toEqual({
+      ...chosen,
+      selected,
+      pair,
+      observer,
+      followed,
+      caption,
+      goal,
+      step,
+      focus,
+    })
   })
 
   test('drops nodes that no longer exist', () => {
     const fitted = (nodes: number) => {
-      const looks = createLooks()
-      looks.set(chosen)
-      looks.fit(nodes)
-      return looks.get()
+      const viewState = createViewState()
+      viewState.set(chosen)
+      viewState.fit(nodes)
+      return viewState.get()
     }
     expect(fitted(5)).toEqual(chosen)
     expect(fitted(4)).toEqual({ ...chosen, selected: null, pair: null })
@@ -95,20 +105,20 @@ describe('the view state', () => {
   })
 
   test('notifies watchers only of real changes', () => {
-    const looks = createLooks()
+    const viewState = createViewState()
     let told = 0
-    looks.watch(() => told++)
-    looks.set({ observer: null, muted: looks.get().muted })
-    looks.leave()
-    looks.fit(3)
+    viewState.watch(() => told++)
+    viewState.set({ observer: null, muted: viewState.get().muted })
+    viewState.leave()
+    viewState.fit(3)
     expect(told).toBe(0)
-    looks.set({ observer: 2 })
+    viewState.set({ observer: 2 })
     expect(told).toBe(1)
   })
 
   test('never shows one view twice or a pair whose observer is not selected', () => {
-    const looks = createLooks({ view: 'graph' })
-    looks.open({ beside: 'graph', pair: { observer: 1, subject: 2 } })
-    expect(looks.get()).toMatchObject({ beside: null, pair: null })
+    const viewState = createViewState({ view: 'graph' })
+    viewState.open({ beside: 'graph', pair: { observer: 1, subject: 2 } })
+    expect(viewState.get()).toMatchObject({ beside: null, pair: null })
   })
 })

@@ -9,7 +9,7 @@ import { scenarioOf } from '../support/play.ts'
 const open = (fragment: string) =>
   openRun(fragment, {
     registry: WORKER_REGISTRY,
-    startFleet: (scenario) => createLocalRun(scenario, WORKER_REGISTRY),
+    startEngine: (scenario) => createLocalRun(scenario, WORKER_REGISTRY),
   })
 
 test('the page opens with the run of its link, at its tick', async () => {
@@ -43,13 +43,13 @@ test('the nodes start after the awaited promise, and a step requested earlier ru
     after: new Promise<void>((resolve) => {
       goOn = resolve
     }),
-    startFleet(scenario) {
-      const fleet = createLocalRun(scenario, WORKER_REGISTRY)
+    startEngine(scenario) {
+      const engine = createLocalRun(scenario, WORKER_REGISTRY)
       return {
-        ...fleet,
+        ...engine,
         advance(round) {
           asked.push(round)
-          return fleet.advance(round)
+          return engine.advance(round)
         },
       }
     },

@@ -18,14 +18,14 @@ describe('an event', () => {
 describe('the events after a fork', () => {
   test('are those of the new future, even if they were read during the fork', async () => {
     const run = openLocalRun(scenario, {
-      startFleet(next) {
-        const fleet = createLocalRun(next, WORKER_REGISTRY)
+      startEngine(next) {
+        const engine = createLocalRun(next, WORKER_REGISTRY)
         return {
-          ...fleet,
+          ...engine,
           fork(...where) {
             // The page draws on meanwhile.
             void run.events
-            return fleet.fork(...where)
+            return engine.fork(...where)
           },
         }
       },
@@ -66,7 +66,7 @@ describe('evicted rounds', () => {
     const other = createLocalRun({ ...scenario, seed: scenario.seed + 1 }, WORKER_REGISTRY)
     await other.advance(200)
     const run = openLocalRun(scenario, {
-      startFleet: (next) => ({ ...createLocalRun(next, WORKER_REGISTRY), recall: other.recall }),
+      startEngine: (next) => ({ ...createLocalRun(next, WORKER_REGISTRY), recall: other.recall }),
       budgetBytes: 40_000,
     })
     await run.player.seek(2000)
@@ -77,21 +77,21 @@ describe('evicted rounds', () => {
 
 describe('an unscheduled crash', () => {
   test('is added to the scenario so that the run can be replayed', async () => {
-    const { run, fleets } = openSmallRun()
+    const { run, engines } = openSmallRun()
     await run.player.step(3)
-    fleets[0]?.listener.crashed({ nodes: [4], tick: 30, message: 'boom' })
+    engines[0]?.listener.crashed({ nodes: [4], tick: 30, message: 'boom' })
     expect(run.store.get().crashes).toEqual([{ nodes: [4], tick: 30, message: 'boom' }])
     expect(run.store.get().scenario.actions).toEqual([{ at: 30, kind: 'crash', node: 4 }])
   })
 
   test('is also added if it happens while the cluster is being enlarged for a join', async () => {
-    const { run, fleets } = openSmallRun()
+    const { run, engines } = openSmallRun()
     await run.player.step(3)
     // What can be done is fetched when it is first wanted, which takes longer than what is looked at here.
     expect(await run.act({ kind: 'join', node: 9, through: 0 })).toMatchObject({ ok: false })
     const joined = run.act({ kind: 'join', node: 6, through: 0 })
-    for (let i = 0; i < 200 && fleets.length < 2; i++) await Promise.resolve()
-    fleets[1]?.listener.crashed({ nodes: [4], tick: 20, message: 'boom' })
+    for (let i = 0; i < 200 && engines.length < 2; i++) await Promise.resolve()
+    engines[1]?.listener.crashed({ nodes: [4], tick: 20, message: 'boom' })
     expect(await joined).toMatchObject({ ok: true })
     const { scenario, crashes } = run.store.get()
     expect(scenario.actions.map(({ kind }) => kind)).toEqual(['crash', 'join'])
@@ -101,24 +101,24 @@ describe('an unscheduled crash', () => {
 
 describe('a lost engine', () => {
   test('is reported, a reset restarts it, and the old one is then ignored', async () => {
-    const { run, fleets } = openSmallRun()
+    const { run, engines } = openSmallRun()
     await run.player.step(3)
     run.player.play()
-    fleets[0]?.listener.failed('boom')
+    engines[0]?.listener.failed('boom')
     expect(stateOf(run)).toMatchObject({ status: 'failed', playing: false })
     await run.player.step(9)
     expect(run.trace.rounds).toBeLessThan(12)
     await run.reset()
     expect(stateOf(run)).toMatchObject({ status: 'ready', cursorTick: 0 })
-    expect(fleets).toHaveLength(2)
-    fleets[0]?.listener.failed('boom')
+    expect(engines).toHaveLength(2)
+    engines[0]?.listener.failed('boom')
     expect(stateOf(run).status).toBe('ready')
   })
 
   test('a recurring crash is reported but not added to the scenario', async () => {
-    const { run, fleets } = openSmallRun()
+    const { run, engines } = openSmallRun()
     await run.player.step(3)
-    fleets[0]?.listener.crashed({ nodes: [4], tick: 30, message: 'boom', recurs: true })
+    engines[0]?.listener.crashed({ nodes: [4], tick: 30, message: 'boom', recurs: true })
     expect(run.store.get()).toMatchObject({ crashes: [{ nodes: [4] }], scenario: { actions: [] } })
   })
 })

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { keyOf, leftOver, sameScenario } from '../../src/run/same.ts'
+import { recordKey, sameScenario, subtractActions } from '../../src/run/same.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const kill = { at: 50, kind: 'kill', node: 3 }
 const heal = { at: 90, kind: 'heal' }
 
 test('records are equal regardless of field order', () => {
-  expect(keyOf(kill)).toBe(keyOf({ node: 3, kind: 'kill', at: 50 }))
-  expect(keyOf(kill)).not.toBe(keyOf({ ...kill, node: 4 }))
+  expect(recordKey(kill)).toBe(recordKey({ node: 3, kind: 'kill', at: 50 }))
+  expect(recordKey(kill)).not.toBe(recordKey({ ...kill, node: 4 }))
 })
 
 test('scenarios are equal if all their fields are', () => {
@@ -19,7 +19,7 @@ test('scenarios are equal if all their fields are', () => {
 })
 
 test('one action cancels only one equal action', () => {
-  expect(leftOver([kill, heal, kill, kill], [kill, { ...kill }])).toEqual([heal, kill])
-  expect(leftOver([kill], [heal])).toEqual([kill])
-  expect(leftOver([kill], [kill])).toEqual([])
+  expect(subtractActions([kill, heal, kill, kill], [kill, { ...kill }])).toEqual([heal, kill])
+  expect(subtractActions([kill], [heal])).toEqual([kill])
+  expect(subtractActions([kill], [kill])).toEqual([])
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createTurns } from '../../src/run/turns.ts'
+import { createCommandQueue } from '../../src/run/turns.ts'
 
 test('queued commands run in order, and a failure does not block the rest', async () => {
-  const inTurn = createTurns()
+  const inTurn = createCommandQueue()
   const done: string[] = []
   const slow = inTurn(async () => {
     await Promise.resolve()
@@ -21,7 +21,7 @@ test('queued commands run in order, and a failure does not block the rest', asyn
 })
 
 test('a command can check whether it is still the latest', async () => {
-  const inTurn = createTurns()
+  const inTurn = createCommandQueue()
   const first = inTurn(async (isLast) => isLast())
   const second = inTurn(async (isLast) => isLast())
   expect(await first).toBe(false)

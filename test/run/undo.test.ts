@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type UndoStep, withoutLast, withStep } from '../../src/run/undo.ts'
+import { popUndoStep, pushUndoStep, type UndoStep } from '../../src/run/undo.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const at = (branch: number, cursorTick = 0) => ({
@@ -11,11 +11,11 @@ const at = (branch: number, cursorTick = 0) => ({
 
 test('the last two hundred steps can be undone', () => {
   let history: readonly UndoStep[] = []
-  for (let step = 0; step < 205; step++) history = withStep({ ...at(0, step), history }, null)
+  for (let step = 0; step < 205; step++) history = pushUndoStep({ ...at(0, step), history }, null)
   expect(history.map(({ cursorTick }) => cursorTick)).toEqual(Array.from({ length: 200 }, (_, i) => 5 + i))
 })
 
 test('after an undo, the remaining steps refer to the branch that replaced theirs', () => {
   const history = [0, 1, 0, 1].map((branch) => ({ ...at(branch), change: null }))
-  expect(withoutLast(history, 0, 7).map(({ branch }) => branch)).toEqual([7, 1, 7])
+  expect(popUndoStep(history, 0, 7).map(({ branch }) => branch)).toEqual([7, 1, 7])
 })

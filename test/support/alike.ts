@@ -3,23 +3,23 @@ import { expect } from 'vitest'
 import type { Message } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { compactTimestamps } from '../../src/fleet/crowd/compact.ts'
-import { createLocalFleet, type LocalFleet } from '../../src/fleet/local.ts'
-import { type FleetRegistry, LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { createLocalEngine, type LocalEngine } from '../../src/fleet/local.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { createCompactSwim } from '../../src/protocols/compact/swim.ts'
 import { ORDEAL_TICKS } from './ordeals.ts'
 
 /** No round is a multiple of it, so that each tick of a round is looked at some time. */
 const STRIDE = 7
 
-function watched(scenario: Scenario, protocols: FleetRegistry['protocols']) {
+function watched(scenario: Scenario, protocols: EngineRegistry['protocols']) {
   const sent: string[] = []
   const overhear = ({ sentTick, from, seq, to, kind, bytes }: Message): void =>
     void sent.push(`at ${sentTick} ${from} sends ${seq} to ${to}: kind ${kind}, ${bytes} bytes`)
   const registry = { ...LOCAL_REGISTRY, protocols }
-  const fleet: LocalFleet = createLocalFleet({ scenario, registry, records: false, overhear })
+  const engine: LocalEngine = createLocalEngine({ scenario, registry, records: false, overhear })
   const upTo = (tick: number): string => {
-    fleet.run(tick)
-    const lists = fleet.hosts.map((host) => {
+    engine.run(tick)
+    const lists = engine.hosts.map((host) => {
       if (host === null) return 'down'
       const { beliefs, stamps, notes = [] } = host.members()
       const { belief, stamp, live } = host.glance(tick % scenario.nodes)
@@ -28,18 +28,18 @@ function watched(scenario: Scenario, protocols: FleetRegistry['protocols']) {
     })
     return [`tick ${tick}`, ...lists, ...sent.splice(0).sort()].join('\n')
   }
-  return { fleet, upTo }
+  return { engine, upTo }
 }
 
 /** Expects both to send, believe and note the same. */
 export function expectAlike(scenario: Scenario, ticks = ORDEAL_TICKS): void {
   const whole = watched(scenario, LOCAL_REGISTRY.protocols)
-  let fleet: LocalFleet | null = null
+  let engine: LocalEngine | null = null
   const compact = watched(scenario, [
     scenario.protocol === 'swim'
       ? createCompactSwim(scenario.nodes)
-      : compactTimestamps(scenario, () => fleet?.bodies() ?? []).protocol,
+      : compactTimestamps(scenario, () => engine?.bodies() ?? []).protocol,
   ])
-  fleet = compact.fleet
+  engine = compact.engine
   for (let tick = 1; tick < ticks; tick += STRIDE) expect(compact.upTo(tick)).toBe(whole.upTo(tick))
 }

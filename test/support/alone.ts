@@ -1,5 +1,5 @@
 import { parametersOf, type SettingsOf } from '../../src/core/cluster-parameters.ts'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { type Parameter, readParams } from '../../src/core/parameter.ts'
 import type { Env, Message, NodeState, Outgoing, Protocol } from '../../src/core/protocol.ts'
 
@@ -48,7 +48,7 @@ export function alone<State extends NodeState, Parameters extends readonly Param
     tickAfterClock: (ms) => ms + 1,
     tickAfterMonotonic: (ms) => ms + 1,
     generation: () => tick,
-    dice: (purpose) => openDice(1, self, tick, purpose),
+    rng: (purpose) => createRng(1, self, tick, purpose),
   })
   let env = envAt(clockMs, clockMs)
   const state = protocol.start(env)

@@ -1,9 +1,9 @@
 /** Formats the diagnostics of a script. */
 import { compile } from '../../src/code/program.ts'
-import { codeProtocol } from '../../src/code/protocol.ts'
-import { type Complaint, unpackComplaint } from '../../src/core/complaint.ts'
-import { enLater } from '../../src/locales/en-later.ts'
-import { zhLater } from '../../src/locales/zh-later.ts'
+import { scriptProtocol } from '../../src/code/protocol.ts'
+import { type Diagnostic, unpackDiagnostic } from '../../src/core/complaint.ts'
+import { enLazy } from '../../src/locales/en-later.ts'
+import { zhLazy } from '../../src/locales/zh-later.ts'
 import { timestamps } from '../../src/protocols/timestamps.ts'
 import { alone } from './alone.ts'
 
@@ -11,17 +11,17 @@ import { alone } from './alone.ts'
 export const HEAD = 'let memberList = perMember(ABSENT)\nlet beliefs = perMember(UNKNOWN)\n'
 
 /** What is wrong with a text that tells timestamps: before it runs, or else in a start, a round or a message. */
-export function complaintsOf(text: string): readonly Complaint[] {
+export function complaintsOf(text: string): readonly Diagnostic[] {
   const compiled = compile(text, timestamps)
   if (!compiled.ok) return compiled.complaints
   try {
-    const node = alone(codeProtocol(compiled.program, timestamps), { nodes: 4, seeds: [1, 2] })
+    const node = alone(scriptProtocol(compiled.program, timestamps), { nodes: 4, seeds: [1, 2] })
     node.at(20)
     node.tick()
     node.hear(1, 0, Float64Array.of(0, 10, 10, 10))
     return []
   } catch (error) {
-    const complaint = unpackComplaint(String(error))
+    const complaint = unpackDiagnostic(String(error))
     if (complaint === null) throw error
     return [complaint]
   }
@@ -29,7 +29,7 @@ export function complaintsOf(text: string): readonly Complaint[] {
 
 /** The same of some lines in a function that runs at the start. */
 export function saidOf(lines: string): readonly string[] {
-  return complaintsOf(`${HEAD}function start() {\n${lines}\n}`).map(enLater.code.complaint)
+  return complaintsOf(`${HEAD}function start() {\n${lines}\n}`).map(enLazy.code.complaint)
 }
 
-export const inChinese = zhLater.code.complaint
+export const inChinese = zhLazy.code.complaint

@@ -1,6 +1,6 @@
 /** Compares a browser's large cluster, in any number of workers, with a single-thread run in Node. */
 import { deepStrictEqual } from 'node:assert'
-import { joinColumns } from '../../src/fleet/crowd/whole-column.ts'
+import { joinRoundSamples } from '../../src/fleet/crowd/whole-column.ts'
 import { columnFrom, openCrowdHere } from './crowd.ts'
 import type { CrowdHeard, CrowdWish } from './crowd-in-page.ts'
 
@@ -19,7 +19,7 @@ export async function expectAsInOneThread(hear: (wish: CrowdWish) => Promise<Cro
   try {
     for (const shards of [1, 2, 3, 4]) {
       const { scenario, member, told } = await hear({ nodes: 1024, shards, rounds: ROUNDS })
-      const theirs = joinColumns(told.map((text) => JSON.parse(text, revive)))
+      const theirs = joinRoundSamples(told.map((text) => JSON.parse(text, revive)))
       const ours = await columnFrom(here, { scenario, member, rounds: ROUNDS })
       deepStrictEqual([told.length, JSON.stringify(theirs)], [shards, JSON.stringify(ours)])
     }

@@ -1,6 +1,6 @@
 /** The workers of a large cluster, all on this thread, connected by real channels. */
-import type { Column } from '../../src/fleet/crowd/column.ts'
-import { type CrowdOrder, runCrowd, type ToCrowd } from '../../src/fleet/crowd/crowd-thread.ts'
+import type { RoundSample } from '../../src/fleet/crowd/column.ts'
+import { type CrowdRequest, runCrowd, type ToCrowd } from '../../src/fleet/crowd/crowd-thread.ts'
 import { type CrowdWorkers, createCrowdWorkers } from '../../src/fleet/crowd/crowd-workers.ts'
 
 export function openCrowdHere(shards: number): CrowdWorkers {
@@ -21,8 +21,8 @@ export function openCrowdHere(shards: number): CrowdWorkers {
 /** @throws when the crowd is lost or refuses. */
 export async function columnFrom(
   crowd: CrowdWorkers,
-  order: Pick<CrowdOrder, 'scenario' | 'rounds'> & Partial<CrowdOrder>,
-): Promise<Column> {
+  order: Pick<CrowdRequest, 'scenario' | 'rounds'> & Partial<CrowdRequest>,
+): Promise<RoundSample> {
   const told = await crowd.run({ member: 0, close: null, block: null, ...order })
   if ('round' in told) return told
   throw new Error(`the crowd has stopped: ${JSON.stringify(told)}`)

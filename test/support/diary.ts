@@ -2,7 +2,7 @@
 import { NEVER } from '../../src/core/clock.ts'
 import { REASONS } from '../../src/core/event.ts'
 import type { Declaration, Env, NodeState, Outgoing, Protocol } from '../../src/core/protocol.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { timestampsDeclaration } from '../../src/protocols/timestamps.ts'
 import { hear, scenarioOf } from './play.ts'
@@ -89,9 +89,9 @@ export function stage(scene: Scene) {
 /** Runs thirty ticks of a scene; `fates` is what the trace says befell processes and messages after the start. */
 export function act(scene: Scene) {
   const staged = stage(scene)
-  const fleet = createLocalFleet(staged)
+  const engine = createLocalEngine(staged)
   const fates: string[] = []
-  hear(fleet.run(30), {
+  hear(engine.run(30), {
     up: (tick, node) => tick > 0 && fates.push(`${tick} n${node} up`),
     down: (tick, node, reason) => fates.push(`${tick} n${node} ${REASONS[reason]}`),
     froze: (tick, node) => fates.push(`${tick} n${node} stops`),
@@ -101,5 +101,5 @@ export function act(scene: Scene) {
     garbled: (tick, _, seq) => fates.push(`${tick} #${seq} garbled`),
     copied: (tick) => fates.push(`${tick} copied`),
   })
-  return { ...staged, fleet, fates: fates.join(', ') }
+  return { ...staged, engine, fates: fates.join(', ') }
 }

@@ -1,8 +1,8 @@
 /** The graph's picture without a page. */
 import { en } from '../../src/locales/en.ts'
-import { frontScene, groundScene } from '../../src/views/graph/scene.ts'
-import { readScene } from '../../src/views/graph/scene-reader.ts'
-import { createStage, NO_ZOOM } from '../../src/views/graph/stage.ts'
+import { graphBackground, graphForeground } from '../../src/views/graph/scene.ts'
+import { readGraphInput } from '../../src/views/graph/scene-reader.ts'
+import { createGraphStage, NO_ZOOM } from '../../src/views/graph/stage.ts'
 
 /** The graph's area and text size on the screens that the page is made for. */
 export const SCREENS = {
@@ -14,7 +14,7 @@ export const SCREENS = {
 /** The stage of a run at rest. */
 export function stageOf(run, view = {}, words = en) {
   const viewport = { ...SCREENS.laptop, zoom: NO_ZOOM, hovered: null, ...view }
-  const stage = createStage(run, viewport, words)
+  const stage = createGraphStage(run, viewport, words)
   const settle = () => {
     while (stage.step(viewport, words));
     return stage.staging()
@@ -27,8 +27,8 @@ export async function drawGraph(run, view = {}, words = en) {
   const staging = stageOf(run, view, words).settle()
   for (;;) {
     const { version } = run.details
-    const input = readScene(run, staging, { words, beside: null, pointed: null, sideA: null })
-    const [ground, front] = [groundScene(input), frontScene(input)]
+    const input = readGraphInput(run, staging, { words, beside: null, pointed: null, sideA: null })
+    const [ground, front] = [graphBackground(input), graphForeground(input)]
     await run.details.idle()
     if (run.details.version === version) return { input, ground, front }
   }

@@ -6,18 +6,18 @@ import { PATIENCE_MS } from './cases.ts'
 import { type Case, type CaseOptions, cases } from './scenarios.ts'
 
 /** A law over random scenarios. When it fails, it prints the shrunk scenario as a link that opens it. */
-export function law(
+export function invariant(
   sentence: string,
   numRuns: number,
   options: CaseOptions,
-  claim: (one: Case, dice: fc.GeneratorValue) => void | Promise<void>,
+  claim: (one: Case, rng: fc.GeneratorValue) => void | Promise<void>,
   patienceMs = PATIENCE_MS,
 ): void {
   test(
     sentence,
     async () => {
-      const property = fc.asyncProperty(cases(options), fc.gen(), async (one, dice) => {
-        await claim(one, dice)
+      const property = fc.asyncProperty(cases(options), fc.gen(), async (one, rng) => {
+        await claim(one, rng)
       })
       const details = await fc.check(property, { numRuns })
       if (!details.failed) return

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Palette } from '../../src/draw/palette.ts'
-import { VARIABLES } from '../../src/draw/palette.ts'
+import { INK_VARIABLES } from '../../src/draw/palette.ts'
 
 const css = readFileSync(join(import.meta.dirname, '../../src/app/theme.css'), 'utf8')
 
 /** The colours of the light theme, read off its style sheet. */
 export function lightPalette(): Palette {
   const root = /:root \{([^}]*)\}/.exec(css)?.[1] ?? ''
-  const inks = Object.entries(VARIABLES).map(([ink, variable]) => {
+  const inks = Object.entries(INK_VARIABLES).map(([ink, variable]) => {
     const colour = new RegExp(`${variable}: (#[0-9a-f]{6});`).exec(root)?.[1]
     if (colour === undefined) throw new Error(`the light theme has no ${variable}`)
     return [ink, colour]

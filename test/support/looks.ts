@@ -1,8 +1,8 @@
-import { createLooks, type Looks } from '../../src/run/looks.ts'
+import { createViewState, type ViewState } from '../../src/run/looks.ts'
 
 /** How a run is looked at by a page that opens these looks. */
-export function looksFrom(opened: Partial<Looks>): Looks {
-  const looks = createLooks({ view: 'graph' })
-  looks.open(opened)
-  return looks.get()
+export function viewStateFrom(opened: Partial<ViewState>): ViewState {
+  const viewState = createViewState({ view: 'graph' })
+  viewState.open(opened)
+  return viewState.get()
 }

@@ -1,13 +1,13 @@
 import { NEVER } from '../../src/core/clock.ts'
 import { parametersOf } from '../../src/core/cluster-parameters.ts'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { readParams } from '../../src/core/parameter.ts'
 import type { Env, Outgoing, Transport } from '../../src/core/protocol.ts'
-import { patienceAmong } from '../../src/protocols/swim/limits.ts'
-import { note } from '../../src/protocols/swim/roll.ts'
+import { suspicionBounds } from '../../src/protocols/swim/limits.ts'
+import { setStatus } from '../../src/protocols/swim/roll.ts'
 import type { SwimSettings } from '../../src/protocols/swim/settings.ts'
 import { ALIVE, type PlainState, SUSPECTED } from '../../src/protocols/swim/state.ts'
-import { suspicionOf } from '../../src/protocols/swim/suspicion.ts'
+import { createSuspicion } from '../../src/protocols/swim/suspicion.ts'
 import { swim } from '../../src/protocols/swim.ts'
 
 /** One member of a SWIM cluster by itself: a tick is a millisecond, and it moves only when it is told to. */
@@ -58,7 +58,7 @@ export function memberOf({ nodes, self = 0, tick = 0, params = {} }: MemberOptio
     tickAfterClock: (ms) => ms + 1,
     tickAfterMonotonic: (ms) => ms + 1,
     generation: () => now,
-    dice: (purpose) => openDice(1, self, now, purpose),
+    rng: (purpose) => createRng(1, self, now, purpose),
   })
   let env = envAt(tick)
   const state = swim.start(env)
@@ -95,8 +95,8 @@ export function memberOf({ nodes, self = 0, tick = 0, params = {} }: MemberOptio
 export function knows(member: Member, other: number, incarnation: number, status = ALIVE): void {
   const { state, settings, env } = member
   if (!state.order.includes(other)) state.order.push(other)
-  note(state, other, status, incarnation, env)
+  setStatus(state, other, status, incarnation, env)
   if (status !== SUSPECTED) return
-  const patience = patienceAmong(state.order.length, settings)
-  state.suspicions.set(other, suspicionOf(other, env.self, patience, env))
+  const patience = suspicionBounds(state.order.length, settings)
+  state.suspicions.set(other, createSuspicion(other, env.self, patience, env))
 }

@@ -1,6 +1,6 @@
 import { absentNodes } from '../../src/core/absent.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { loadLaterMessages } from '../../src/locales/index.ts'
+import { loadAllMessages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
 import { drawAt, openLocalRun } from './open-run.ts'
 import type { Case } from './scenarios.ts'
@@ -19,14 +19,14 @@ const FOLLOWED_ROUND = 3
 /** Goes through a run round by round, as the page draws it. */
 export async function* momentsOf({ scenario, rounds }: Case): AsyncGenerator<Moment> {
   // Some parts of the page wait for their words otherwise.
-  await loadLaterMessages('en')
+  await loadAllMessages('en')
   const run = openLocalRun(scenario)
   const witness = new Witness(scenario.nodes, absentNodes(scenario.actions, LOCAL_REGISTRY.faults))
   for (let round = 1; round <= rounds; round++) {
     await drawAt(run, round * run.trace.ticksPerRound)
     witness.read(run.trace.wordsOf(round - 1))
     const stamp = witness.stamps[0]?.[0]
-    if (round === FOLLOWED_ROUND && stamp != null) run.looks.set({ followed: { member: 0, stamp } })
+    if (round === FOLLOWED_ROUND && stamp != null) run.viewState.set({ followed: { member: 0, stamp } })
     yield { round, run, witness }
   }
 }

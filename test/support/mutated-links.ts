@@ -1,4 +1,4 @@
-import type { Dice } from '../../src/core/dice.ts'
+import type { Rng } from '../../src/core/dice.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { writeFragment } from '../../src/run/share/link.ts'
 import { scenarioOf } from './play.ts'
@@ -24,8 +24,8 @@ const shared = {
   },
   digest: '0123456789abcdef',
 }
-const { looks, ...others } = shared
-const TEXT = JSON.stringify({ ...others, ...looks })
+const { looks: viewState, ...others } = shared
+const TEXT = JSON.stringify({ ...others, ...viewState })
 const WORDS = [
   '__proto__',
   'constructor',
@@ -41,18 +41,18 @@ const WORDS = [
 ]
 
 /** A link that was damaged or forged: as it travels, or in the text inside it. */
-export function mutateLink(dice: Dice): string {
-  const inside = dice.below(2) === 0
+export function mutateLink(rng: Rng): string {
+  const inside = rng.below(2) === 0
   let text = inside ? TEXT : writeFragment(shared, WORKER_REGISTRY).slice(5)
-  for (let i = 1 + dice.below(4); i > 0; i--) {
-    const at = dice.below(text.length + 1)
-    const end = Math.min(text.length, at + dice.below(12))
+  for (let i = 1 + rng.below(4); i > 0; i--) {
+    const at = rng.below(text.length + 1)
+    const end = Math.min(text.length, at + rng.below(12))
     const put = [
       () => '',
-      () => WORDS[dice.below(WORDS.length)] as string,
-      () => String.fromCharCode(dice.below(0x3000)),
-      () => text.slice(at, end).repeat(2 + dice.below(3)),
-    ][dice.below(4)] as () => string
+      () => WORDS[rng.below(WORDS.length)] as string,
+      () => String.fromCharCode(rng.below(0x3000)),
+      () => text.slice(at, end).repeat(2 + rng.below(3)),
+    ][rng.below(4)] as () => string
     text = text.slice(0, at) + put() + text.slice(end)
   }
   return `#run=${inside ? Buffer.from(text).toString('base64url') : text}`

@@ -1,6 +1,6 @@
 import { LIVE, STALE } from '../../src/core/belief.ts'
 import { parametersOf } from '../../src/core/cluster-parameters.ts'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import { readParams } from '../../src/core/parameter.ts'
 import type { Env, Message } from '../../src/core/protocol.ts'
 import { type TimestampsSettings, type TimestampsState, timestamps } from '../../src/protocols/timestamps.ts'
@@ -43,7 +43,7 @@ export function observer(options: ObserverOptions): Observer {
     tickAfterClock: (ms) => ms + 1,
     tickAfterMonotonic: (ms) => ms + 1,
     generation: () => tick,
-    dice: (purpose) => openDice(1, self, tick, purpose),
+    rng: (purpose) => createRng(1, self, tick, purpose),
   })
   const state = timestamps.start({ ...envAt(clockMs), nextRoundTick: clockMs })
   for (const [member, stampMs] of Object.entries(knows)) {

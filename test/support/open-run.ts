@@ -6,13 +6,19 @@ import type { Run } from '../../src/run/run.ts'
 
 /** A run as the page has it, but that its fleet runs on one thread, unless the options say otherwise. */
 export function openLocalRun(scenario: Scenario, options: Partial<RunOptions> = {}): Run {
-  const startFleet = (next: Scenario) => createLocalRun(next, WORKER_REGISTRY)
-  return createRun({ registry: WORKER_REGISTRY, startFleet, scenario, looks: { view: 'graph' }, ...options })
+  const startEngine = (next: Scenario) => createLocalRun(next, WORKER_REGISTRY)
+  return createRun({
+    registry: WORKER_REGISTRY,
+    startEngine,
+    scenario,
+    viewState: { view: 'graph' },
+    ...options,
+  })
 }
 
 /** What the three owners of a run hold, beside each other. */
 export function stateOf(run: Run) {
-  return { ...run.store.get(), ...run.player.store.get(), ...run.looks.get() }
+  return { ...run.store.get(), ...run.player.store.get(), ...run.viewState.get() }
 }
 
 /** Brings a run and what is drawn of it to a position. */

@@ -1,5 +1,5 @@
 /** Short runs with few nodes, short timeouts and many faults, which exercise rare rules. */
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import { scenarioOf } from './play.ts'
 
@@ -70,7 +70,7 @@ export const ORDEAL_NAMES = Object.keys(ORDEALS)
 /** The blows of an ordeal in turn, upon whom and when the seed says. A tick is 100 ms, unless the parameters say otherwise. */
 export function ordeal(name: string, protocol: string, params: Raw, seed: number, nodes = 5): Scenario {
   const blows = ORDEALS[name] ?? []
-  const { below } = openDice(seed, 0, 0, name)
+  const { below } = createRng(seed, 0, 0, name)
   const actions = Array.from({ length: BLOWS }, (_, nth) => {
     const [tick, node] = [22 * nth + below(30), below(nodes)]
     const other = (node + 1 + below(nodes - 1)) % nodes

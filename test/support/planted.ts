@@ -4,12 +4,12 @@
  */
 import type { Fault } from '../../src/core/fault.ts'
 import { findProtocol, type Message, type NodeState, type Protocol } from '../../src/core/protocol.ts'
-import { createConductor } from '../../src/fleet/conductor/conductor.ts'
+import { createCoordinator } from '../../src/fleet/conductor/conductor.ts'
 import { createHost, type Host } from '../../src/fleet/node/host.ts'
-import type { FleetRegistry } from '../../src/fleet/registry.ts'
-import type { Account, Opening, TickWindow } from '../../src/fleet/tick-window.ts'
+import type { EngineRegistry } from '../../src/fleet/registry.ts'
+import type { NodeOpening, TickWindow, WindowReport } from '../../src/fleet/tick-window.ts'
 import type { FinishedRun } from '../../src/lab/laws/law.ts'
-import type { Schedule } from '../../src/lab/storm/draw.ts'
+import type { FuzzCase } from '../../src/lab/storm/draw.ts'
 
 /** What goes wrong; what is left out goes as it should. */
 export interface Bug {
@@ -21,19 +21,19 @@ export interface Bug {
   memory?(memory: NodeState | null, before: Host | null): NodeState | null
   /** What has come in for the process before it. */
   inherits?: boolean
-  open?(host: Host, window: TickWindow, opening: Opening): ReturnType<Host['open']>
+  open?(host: Host, window: TickWindow, opening: NodeOpening): ReturnType<Host['open']>
   receive?(host: Host, message: Message): void
-  account?(account: Account): Account
+  account?(account: WindowReport): WindowReport
   /** The nodes of a window run from the last to the first. */
   backward?: boolean
 }
 
 /** Plays a schedule with a bug in it. */
-export function playPlanted({ scenario, rounds }: Schedule, registry: FleetRegistry, bug: Bug): FinishedRun {
+export function playPlanted({ scenario, rounds }: FuzzCase, registry: EngineRegistry, bug: Bug): FinishedRun {
   const real = findProtocol(scenario, registry)
   const protocol = bug.protocol?.(real) ?? real
   const faults = bug.faults?.(registry.faults) ?? registry.faults
-  const conductor = createConductor({
+  const coordinator = createCoordinator({
     scenario,
     faults: registry.faults,
     answers: real.answers(scenario.params),
@@ -46,7 +46,7 @@ export function playPlanted({ scenario, rounds }: Schedule, registry: FleetRegis
     hosts.delete(node)
   }
   const limit = rounds * scenario.params.ticksPerRound
-  for (let window = conductor.plan(limit); window !== null; window = conductor.plan(limit)) {
+  for (let window = coordinator.plan(limit); window !== null; window = coordinator.plan(limit)) {
     const { downs, starts, opens } = window
     for (const { node } of downs) end(node)
     for (const start of starts) {
@@ -71,7 +71,7 @@ export function playPlanted({ scenario, rounds }: Schedule, registry: FleetRegis
         const host = hosts.get(message.to)
         if (host) (bug.receive ?? ((to, letter) => to.receive(letter)))(host, message)
       }
-    conductor.settle(window, bug.account ? reports.map(bug.account) : reports)
+    coordinator.settle(window, bug.account ? reports.map(bug.account) : reports)
   }
-  return { scenario, rounds, chunks: conductor.takeChunks(), faults: registry.faults, protocol: real }
+  return { scenario, rounds, chunks: coordinator.takeChunks(), faults: registry.faults, protocol: real }
 }

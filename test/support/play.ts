@@ -3,7 +3,7 @@ import { digestHex, EMPTY_DIGEST } from '../../src/core/digest.ts'
 import { findProtocol } from '../../src/core/protocol.ts'
 import { readScenario, type Scenario } from '../../src/core/scenario.ts'
 import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
-import { createLocalFleet } from '../../src/fleet/local.ts'
+import { createLocalEngine } from '../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { type EventListener, readEvents } from '../../src/trace/reader.ts'
 import { createTrace, type Trace } from '../../src/trace/trace.ts'
@@ -17,7 +17,7 @@ export function scenarioOf(raw: unknown): Scenario {
 
 /** The rounds of a scenario, straight from its start on one thread. */
 export function play(scenario: Scenario, rounds: number): Chunk[] {
-  return createLocalFleet({ scenario, registry: LOCAL_REGISTRY }).run(endTick(scenario, rounds))
+  return createLocalEngine({ scenario, registry: LOCAL_REGISTRY }).run(endTick(scenario, rounds))
 }
 
 /** The first tick after so many rounds. */

@@ -3,13 +3,13 @@ import { BELIEFS } from '../../src/core/belief.ts'
 import { clockAt } from '../../src/core/clock.ts'
 import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
-import { cellInWords } from '../../src/views/cell-words.ts'
+import { describeCell } from '../../src/views/cell-words.ts'
 import { Legend } from '../../src/views/legend/legend.tsx'
-import { beliefOf, NOTHING, SELF } from '../../src/views/matrix/cell-style.ts'
-import { geometryOf } from '../../src/views/matrix/geometry.ts'
+import { beliefOfStyle, EMPTY_CELL, SELF_CELL } from '../../src/views/matrix/cell-style.ts'
+import { matrixGeometry } from '../../src/views/matrix/geometry.ts'
 import { readMatrix } from '../../src/views/matrix/read-matrix.ts'
 import { fillStyles } from '../../src/views/matrix/scene.ts'
-import { paceOf } from '../../src/views/moment.ts'
+import { runTimeBase } from '../../src/views/moment.ts'
 import { MemberList } from '../../src/views/panel/member-list.tsx'
 import { plain, type Saying, textsOf } from './saying.tsx'
 import { endOf, type Witness } from './witness.ts'
@@ -71,10 +71,10 @@ const cells: Saying = {
       otherRun: null,
     } as const
     const room = { width: 600, height: 600, scale: 1, textScale: 1, coarse: false }
-    fillStyles(readMatrix(run, wish, geometryOf(nodes, room)), styles)
+    fillStyles(readMatrix(run, wish, matrixGeometry(nodes, room)), styles)
     return [...styles].map((style) => {
-      if (style === SELF) return 'self'
-      return style === NOTHING ? 'nothing' : (BELIEFS[beliefOf(style) as number] as string)
+      if (style === SELF_CELL) return 'self'
+      return style === EMPTY_CELL ? 'nothing' : (BELIEFS[beliefOfStyle(style) as number] as string)
     })
   },
   should: (witness) =>
@@ -90,7 +90,7 @@ const cellSentences: Saying = {
   name: 'the cells of the matrix in words',
   says: (run, words) =>
     [...run.frame.up.keys()].map((subject) =>
-      cellInWords(run, { observer: observerIn(run), subject }, words),
+      describeCell(run, { observer: observerIn(run), subject }, words),
     ),
   should(witness, run, words) {
     const observer = observerIn(run)
@@ -110,11 +110,12 @@ const cellSentences: Saying = {
 
 /** What a node is, since when. */
 function truthBy(witness: Witness, node: number, run: Run, { truth, ends }: Messages): string {
-  const since = (tick: number): number => clockAt(run.frame.tick, paceOf(run)) - clockAt(tick, paceOf(run))
+  const since = (tick: number): number =>
+    clockAt(run.frame.tick, runTimeBase(run)) - clockAt(tick, runTimeBase(run))
   const [sinceTick, frozenTick] = [witness.changedTick(node), witness.frozenTick(node)]
   switch (witness.truth[node]) {
     case 'up':
-      return truth.up(clockAt(sinceTick, paceOf(run)))
+      return truth.up(clockAt(sinceTick, runTimeBase(run)))
     case 'frozen':
       return truth.frozen(since(frozenTick))
     default:
@@ -139,7 +140,7 @@ const legend: Saying = {
           fault.question === 'pace' && isUp(fault.node(action)) && fault.every(action) > 1,
       ),
       clock: witness.nodes.some(
-        (node) => isUp(node) && plan.clockOf(node).at(frame.tick) !== clockAt(frame.tick, paceOf(run)),
+        (node) => isUp(node) && plan.clockOf(node).at(frame.tick) !== clockAt(frame.tick, runTimeBase(run)),
       ),
       left: isGone(3),
       absent: isGone(4),

@@ -1,10 +1,10 @@
 /** The event log that the witness expects: its facts as text, and how they are grouped. */
 
 import type { Messages } from '../../src/locales/index.ts'
-import { actionInWords } from '../../src/locales/label.ts'
+import { actionLabel } from '../../src/locales/label.ts'
 import type { Run } from '../../src/run/run.ts'
-import { faultNewsOf } from '../../src/trace/questions/fault-news.ts'
-import { nameOf } from '../../src/views/beliefs-shown.ts'
+import { faultEventsOf } from '../../src/trace/questions/fault-news.ts'
+import { beliefName } from '../../src/views/beliefs-shown.ts'
 import { endOf, type Fact, type Witness } from './witness.ts'
 import { sidesByWitness } from './witness-sides.ts'
 
@@ -20,10 +20,10 @@ const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
 
 /** The lines of the news in the order of their first items. */
 export function linesByWitness(witness: Witness, run: Run, words: Messages): readonly Told[] {
-  const faults = faultNewsOf(run.plan.activeFaults)
+  const faults = faultEventsOf(run.plan.activeFaults)
     .filter(({ tick }) => tick < run.frame.tick)
     .map(({ kind, tick, span }) => {
-      const what = actionInWords(words.faultWords, span.action, run.store.get().scenario.params)
+      const what = actionLabel(words.faultWords, span.action, run.store.get().scenario.params)
       return { tick, what: 'fault', text: kind === 'fault-begun' ? what : words.happened.over(what) }
     })
   const isCutOff = cutOffBy(witness, run)
@@ -84,7 +84,7 @@ export function marksByWitness(
       const [alarmed] = alarms
       if (alarmed !== undefined)
         return `${tick}: ${alarms.size === 1 ? transport.falseAlarm(alarmed) : transport.falseAlarms(alarms.size)}`
-      const belief = to === null ? null : nameOf(to)
+      const belief = to === null ? null : beliefName(to)
       const texts: Readonly<Record<string, () => string>> = {
         agreed: () => transport.agreed,
         down: () => transport.ended(node, ends[endOf(reason)]),
@@ -171,7 +171,7 @@ function manyInWords(
     if (judged > 1) return judges > 1 ? many.all(judged) : many.by(first.observer, judged)
     if (judges > 1) return many.of(judges, first.node)
     if (isOver) return again.one(first.observer, first.node)
-    return views.believes[nameOf(first.to)](first.observer, first.node)
+    return views.believes[beliefName(first.to)](first.observer, first.node)
   }
   if (isOver) return what()
   return isCutOff(first) ? cutOff(what()) : falseAlarm(what())
@@ -200,9 +200,9 @@ function inWords(
       return happened.goesOn(node)
     case 'all-noticed':
     case 'all-declared':
-      return happened.byAll(node, to == null ? null : nameOf(to))
+      return happened.byAll(node, to == null ? null : beliefName(to))
     default: {
-      const [tied, belief] = [witness.tiedIn(facts[0] as Fact), nameOf(to as number)]
+      const [tied, belief] = [witness.tiedIn(facts[0] as Fact), beliefName(to as number)]
       return tied > 1 ? happened.tie(tied, node, belief) : happened.isFirst[belief](observer, node)
     }
   }

@@ -3,25 +3,25 @@ import { clockAt } from '../../src/core/clock.ts'
 import { detectsFailures } from '../../src/core/protocol.ts'
 import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
-import { historyOf } from '../../src/trace/questions/history.ts'
+import { roundStatsBefore } from '../../src/trace/questions/history.ts'
 import { spreadOf } from '../../src/trace/questions/infection.ts'
 import { withTies } from '../../src/trace/questions/news-fold.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
-import { beliefsShown, nameOf } from '../../src/views/beliefs-shown.ts'
-import { spreadInWords } from '../../src/views/follow/followed-words.ts'
-import { labelOf } from '../../src/views/graph/node-label.ts'
-import { paceOf } from '../../src/views/moment.ts'
-import { NewsList } from '../../src/views/news/news-list.tsx'
-import { aheadMsOf, strideOf } from '../../src/views/node-state.ts'
-import { BeliefTruth } from '../../src/views/panel/belief-truth.tsx'
+import { beliefName, beliefsShown } from '../../src/views/beliefs-shown.ts'
+import { describeSpread } from '../../src/views/follow/followed-words.ts'
+import { nodeAccessibleName } from '../../src/views/graph/node-label.ts'
+import { runTimeBase } from '../../src/views/moment.ts'
+import { EventLog } from '../../src/views/news/news-list.tsx'
+import { clockSkewMs, slowdownOf } from '../../src/views/node-state.ts'
+import { ClusterSummary } from '../../src/views/panel/belief-truth.tsx'
 import { LastAcked } from '../../src/views/panel/last-acked.tsx'
 import { ObserverBanner } from '../../src/views/panel/observer-banner.tsx'
 import { BelievedSection } from '../../src/views/spread/believed-section.tsx'
 import { OutagesSection } from '../../src/views/spread/outages-section.tsx'
-import { RatesSection } from '../../src/views/spread/rates-section.tsx'
-import { ages } from '../../src/views/stamp.ts'
+import { TrafficSection } from '../../src/views/spread/rates-section.tsx'
+import { hasMeaningfulAge } from '../../src/views/stamp.ts'
 import { TableView } from '../../src/views/table/TableView.tsx'
-import { marksOfNews } from '../../src/views/timeline/marks.ts'
+import { timelineMarks } from '../../src/views/timeline/marks.ts'
 import { CELLS } from './said-cells.tsx'
 import { linesByWitness, marksByWitness } from './said-news.ts'
 import { markupOf, plain, type Saying, textsIn, textsOf } from './saying.tsx'
@@ -34,7 +34,7 @@ const round = (value: number, by: number): number => Math.round(value * by) / by
 const panel: Saying = {
   name: 'belief and truth',
   says(run, words) {
-    const markup = markupOf(<BeliefTruth run={run} />, words)
+    const markup = markupOf(<ClusterSummary run={run} />, words)
     return [
       ...textsIn(markup, /<p class="condition[^>]*>.*?<span>(.*?)<\/span>/g),
       ...textsIn(markup, /<dt>(.*?)<\/dt><dd>(.*?)(?:<button.*?)?<\/dd>/g),
@@ -53,8 +53,8 @@ function figuresOf(witness: Witness, run: Run, words: Messages): readonly string
   const { truth } = words.views
   const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
   const frozen = witness.truth.filter((one) => one === 'frozen').length
-  const slow = up.filter((node) => strideOf(run, node) > 1).length
-  const wrong = up.filter((node) => aheadMsOf(run, node) !== 0).length
+  const slow = up.filter((node) => slowdownOf(run, node) > 1).length
+  const wrong = up.filter((node) => clockSkewMs(run, node) !== 0).length
   const pairs = witness.pairs().filter(({ subject, belief }) => witness.isRight(subject, belief) !== null)
   const right = pairs.filter(({ subject, belief }) => witness.isRight(subject, belief)).length
   const sides = sidesNow(witness, run)
@@ -89,7 +89,7 @@ function figuresOf(witness: Witness, run: Run, words: Messages): readonly string
       ? [`${truth.unnoticed} = ${unnoticed}`, `${truth.falseAlarms} = ${alarms.length - across}`]
       : []),
     ...(across > 0 ? [`${truth.acrossCut} = ${across}`] : []),
-    ...(ages(run.protocol)
+    ...(hasMeaningfulAge(run.protocol)
       ? [`${truth.oldest[run.protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat']} = ${oldest}`]
       : []),
   ]
@@ -190,7 +190,7 @@ const acked: Saying = {
       return tick != null && (witness.opinionsOf(node)[1] as number) > 0 ? [tick] : []
     })
     if (ticks.length === 0) return [words.views.truth.noneTrusted]
-    const pace = paceOf(run)
+    const pace = runTimeBase(run)
     return [plain(words.format.seconds(clockAt(run.frame.tick, pace) - clockAt(Math.min(...ticks), pace)))]
   },
 }
@@ -214,12 +214,13 @@ const counts: Saying = {
 
 const labels: Saying = {
   name: 'what a node is called to those who do not see it',
-  says: (run, words) => witnessNodes(run).map((node) => labelOf(run, node, words).split('; ')[1] ?? ''),
+  says: (run, words) =>
+    witnessNodes(run).map((node) => nodeAccessibleName(run, node, words).split('; ')[1] ?? ''),
   should: (witness, run, words) =>
     witness.nodes.map((node) => {
       const opinions = witness.opinionsOf(node)
       const sentences = beliefsShown(run.protocol).map((belief) =>
-        words.graph.opinions[nameOf(belief)](opinions[belief] as number),
+        words.graph.opinions[beliefName(belief)](opinions[belief] as number),
       )
       return words.graph.node('', '', sentences).split('; ')[1] ?? ''
     }),
@@ -252,7 +253,7 @@ const outages: Saying = {
     const part = (
       <OutagesSection
         outages={outagesAt(trace, frame.tick)}
-        pace={paceOf(run)}
+        pace={runTimeBase(run)}
         tick={frame.tick}
         width={600}
         suspects={run.protocol.beliefs.includes(4)}
@@ -266,7 +267,7 @@ const outages: Saying = {
       .slice(-8)
       .map(({ node, tick, endTick, opinions, noticed, lost }) => {
         const after = (at: number): string =>
-          time.duration((at - tick) / run.trace.ticksPerRound, paceOf(run).roundMs)
+          time.duration((at - tick) / run.trace.ticksPerRound, runTimeBase(run).roundMs)
         const delaysOf = (those: typeof noticed) => {
           const ticks = those.map(([, at]) => at).sort((a, b) => a - b)
           return {
@@ -290,11 +291,16 @@ const outages: Saying = {
 const believed: Saying = {
   name: 'how many are believed live, and what a round costs',
   says(run, words) {
-    const rounds = historyOf(run.trace, Math.floor(run.frame.tick / run.trace.ticksPerRound)).slice(-3)
+    const rounds = roundStatsBefore(run.trace, Math.floor(run.frame.tick / run.trace.ticksPerRound)).slice(-3)
     const parts = (
       <>
-        <BelievedSection rounds={rounds} roundMs={paceOf(run).roundMs} nodes={run.trace.nodes} width={600} />
-        <RatesSection rounds={rounds} roundMs={paceOf(run).roundMs} width={600} />
+        <BelievedSection
+          rounds={rounds}
+          roundMs={runTimeBase(run).roundMs}
+          nodes={run.trace.nodes}
+          width={600}
+        />
+        <TrafficSection rounds={rounds} roundMs={runTimeBase(run).roundMs} width={600} />
       </>
     )
     return textsOf(parts, words, /<p>(.*?)<\/p>/g)
@@ -317,7 +323,7 @@ const news: Saying = {
   name: 'what happened',
   says: (run, words) =>
     textsOf(
-      <NewsList run={run} />,
+      <EventLog run={run} />,
       words,
       /<span class="what">(.*?)<\/span><span class="when">(.*?)<\/span>/g,
     ),
@@ -327,7 +333,7 @@ const news: Saying = {
       .reverse()
       .map(({ tick, text }) =>
         plain(
-          `${text} = round ${Math.floor(tick / run.trace.ticksPerRound)} ${words.format.roughly(clockAt(tick, paceOf(run)))}`,
+          `${text} = round ${Math.floor(tick / run.trace.ticksPerRound)} ${words.format.roughly(clockAt(tick, runTimeBase(run)))}`,
         ),
       ),
 }
@@ -335,7 +341,7 @@ const news: Saying = {
 const marks: Saying = {
   name: 'the marks of the time line',
   says: (run, words) =>
-    marksOfNews(
+    timelineMarks(
       withTies(run.trace, run.events).filter(({ tick }) => tick < run.frame.tick),
       words,
     ).map(({ tick, text }) => `${tick}: ${text}`),
@@ -349,12 +355,12 @@ const marks: Saying = {
 const followed: Saying = {
   name: 'how far a stamp has come',
   says(run, words) {
-    const stamp = run.looks.get().followed?.stamp
+    const stamp = run.viewState.get().followed?.stamp
     if (stamp === undefined) return []
-    return [withoutTime(spreadInWords(run, spreadOf(run.trace, 0, stamp, run.frame.tick), words))]
+    return [withoutTime(describeSpread(run, spreadOf(run.trace, 0, stamp, run.frame.tick), words))]
   },
   should(witness, run, words) {
-    const stamp = run.looks.get().followed?.stamp
+    const stamp = run.viewState.get().followed?.stamp
     if (stamp === undefined) return []
     const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
     const have = up.filter((node) => (witness.stamps[node]?.[0] ?? Number.NEGATIVE_INFINITY) >= stamp)

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'
-import { WordsContext } from '../../src/ui/words.ts'
+import { MessagesContext } from '../../src/ui/words.ts'
 import type { Witness } from './witness.ts'
 
 /** One thing that the page says: its words, and those that the witness would choose. */
@@ -23,7 +23,7 @@ export function textsIn(markup: string, within: RegExp): string[] {
 }
 
 export function markupOf(part: ReactNode, words: Messages): string {
-  return withoutStacks(() => renderToStaticMarkup(<WordsContext value={words}>{part}</WordsContext>))
+  return withoutStacks(() => renderToStaticMarkup(<MessagesContext value={words}>{part}</MessagesContext>))
 }
 
 /**

@@ -3,7 +3,7 @@
  */
 import fc from 'fast-check'
 import { parametersOf } from '../../src/core/cluster-parameters.ts'
-import { writeMembers } from '../../src/core/members.ts'
+import { formatMembers } from '../../src/core/members.ts'
 import type { Parameter } from '../../src/core/parameter.ts'
 import { type Action, readAction, readScenario, type Scenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
@@ -111,6 +111,6 @@ export function actionsOf(nodes: number, endTick: number, most: number): fc.Arbi
 
 function fieldOf(field: Parameter, nodes: number): fc.Arbitrary<unknown> {
   const member = fc.nat(nodes - 1)
-  if (field.kind === 'members') return fc.array(member, { maxLength: nodes - 1 }).map(writeMembers)
+  if (field.kind === 'members') return fc.array(member, { maxLength: nodes - 1 }).map(formatMembers)
   return field.kind === 'number' && field.unit === 'member' ? member : valueFor(field)
 }

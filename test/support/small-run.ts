@@ -1,6 +1,6 @@
 import type { Scenario } from '../../src/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import type { FleetListener } from '../../src/fleet/fleet.ts'
+import type { EngineListener } from '../../src/fleet/fleet.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
 import type { Run } from '../../src/run/run.ts'
 import { openLocalRun, stateOf } from './open-run.ts'
@@ -10,14 +10,14 @@ export const scenario = scenarioOf({ nodes: 6, params: { tFailMs: 2000 } })
 
 /** A run of few nodes, and the fleets that it starts. */
 export function openSmallRun(one: Scenario = scenario, budgetBytes?: number) {
-  const fleets: { disposed: boolean; listener: FleetListener }[] = []
-  const startFleet = (next: Scenario, listener: FleetListener) => {
-    const fleet = createLocalRun(next, WORKER_REGISTRY)
+  const engines: { disposed: boolean; listener: EngineListener }[] = []
+  const startEngine = (next: Scenario, listener: EngineListener) => {
+    const engine = createLocalRun(next, WORKER_REGISTRY)
     const note = { disposed: false, listener }
-    fleets.push(note)
-    return { ...fleet, dispose: () => (note.disposed = true) }
+    engines.push(note)
+    return { ...engine, dispose: () => (note.disposed = true) }
   }
-  return { run: openLocalRun(one, { startFleet, budgetBytes }), fleets }
+  return { run: openLocalRun(one, { startEngine, budgetBytes }), engines }
 }
 
 /** Everything about a run that must not change when something was refused. */

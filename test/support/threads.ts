@@ -4,8 +4,8 @@
  */
 import { vi } from 'vitest'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { withLanguage } from '../../src/fleet/language.ts'
-import { runConductor } from '../../src/fleet/mesh/conductor-thread.ts'
+import { withScriptCompiler } from '../../src/fleet/language.ts'
+import { runCoordinator } from '../../src/fleet/mesh/conductor-thread.ts'
 import { runShard } from '../../src/fleet/shard/shard-thread.ts'
 
 export interface LocalWorker {
@@ -110,10 +110,10 @@ export function stubWorkers(pick: (count: number) => number = () => 0): {
           this.onerror?.({ message: String(error), preventDefault: () => undefined })
         }
       }
-      if (name === 'conductor') runConductor(thread as never)
+      if (name === 'conductor') runCoordinator(thread as never)
       else
         runShard(thread as never, (scenario) =>
-          scenario.code ? withLanguage(scenario, WORKER_REGISTRY) : WORKER_REGISTRY,
+          scenario.code ? withScriptCompiler(scenario, WORKER_REGISTRY) : WORKER_REGISTRY,
         )
     }
     postMessage(message: unknown, transfer: readonly (Port | ArrayBuffer)[] = []): void {

@@ -1,13 +1,13 @@
 /** Fuzzed scenarios for the protocols that have a script, varying the parameters that the script reads. */
 
 import { compile, type Program } from '../../src/code/program.ts'
-import { TEACHING_TEXTS, type TeachingText, teachingTextOf } from '../../src/code/texts/registry.ts'
+import { PROTOCOL_LISTINGS, type ProtocolListing, protocolListingOf } from '../../src/code/texts/registry.ts'
 import { type Declaration, findProtocol } from '../../src/core/protocol.ts'
 import { readScenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { drawSchedule, type Schedule } from '../../src/lab/storm/draw.ts'
+import { type FuzzCase, generateFuzzCase } from '../../src/lab/storm/draw.ts'
 
-export { TEACHING_TEXTS, type TeachingText, teachingTextOf }
+export { PROTOCOL_LISTINGS, type ProtocolListing, protocolListingOf }
 
 /** The program of a text that is one. */
 export function programOf(text: string, declaration: Declaration): Program {
@@ -17,10 +17,10 @@ export function programOf(text: string, declaration: Declaration): Program {
 }
 
 /** The storm of a number over a protocol that is told. */
-export function drawTold(told: TeachingText, seed: number, number: number): Schedule {
+export function drawTold(told: ProtocolListing, seed: number, number: number): FuzzCase {
   const protocol = findProtocol(told, LOCAL_REGISTRY)
   const registry = { ...LOCAL_REGISTRY, protocols: [protocol] }
-  const { scenario, rounds } = drawSchedule(seed, number, registry)
+  const { scenario, rounds } = generateFuzzCase(seed, number, registry)
   const read = readScenario({ ...scenario, params: { ...scenario.params, ...told.without } }, registry)
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
   return { scenario: read.value, rounds }

@@ -1,11 +1,11 @@
 /** Finds the partitions by brute force: each link is tested under every random outcome. */
-import type { Plan } from '../../src/core/plan.ts'
+import type { FaultSchedule } from '../../src/core/plan.ts'
 
 /** More faces than these no fault's dice have. */
 const FACES = 100
 
 /** Whether a datagram can get from one node to another at a tick. */
-export function canPass(plan: Plan, from: number, to: number, tick: number): boolean {
+export function canPass(plan: FaultSchedule, from: number, to: number, tick: number): boolean {
   const flight = { from, to, seq: 0, kind: 0, sentTick: tick, ticks: 1, seed: plan.scenario.seed }
   return plan.activeFaults.every((span) => {
     const { fault, action } = span
@@ -21,7 +21,7 @@ export function canPass(plan: Plan, from: number, to: number, tick: number): boo
  * For each node the lowest of those that news can come from or go to, by way of others that are there; −1 for one that is
  * not there itself.
  */
-export function sidesByWitness(plan: Plan, tick: number, there: readonly boolean[]): number[] {
+export function sidesByWitness(plan: FaultSchedule, tick: number, there: readonly boolean[]): number[] {
   const sides = there.map((is, node) => (is ? node : -1))
   // Whoever is linked takes over the lower number, until nothing changes any more.
   for (let changed = true; changed; ) {

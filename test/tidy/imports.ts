@@ -22,7 +22,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
   trace: ['core'],
   // Data and predicates: what a lesson runs is a scenario, and what it says a trace.
   lessons: ['core', 'trace'],
-  fleet: ['core', 'protocols', 'faults', 'code'],
+  engine: ['core', 'protocols', 'faults', 'code'],
   run: ['core', 'protocols', 'faults', 'trace', 'fleet', 'code'],
   // A program that somebody wrote knows nothing but what it is handed.
   code: ['core', 'acorn'],

@@ -1,12 +1,12 @@
 /** The opening page has only some of the messages, although their type promises all. This rule closes that gap. */
 import { en } from '../../src/locales/en.ts'
-import { enLater } from '../../src/locales/en-later.ts'
-import { useWords } from '../../src/ui/words.ts'
+import { enLazy } from '../../src/locales/en-later.ts'
+import { useMessages } from '../../src/ui/words.ts'
 import { isRelative, staticImportsOf, target } from './imports.ts'
 import { at, isScript, type Node, nodesOf, type Rule, type Source, within } from './source.ts'
 
-const HOOK = useWords.name
-const LAZY_KEYS = new Set(Object.keys(enLater).filter((key) => !Object.hasOwn(en, key)))
+const HOOK = useMessages.name
+const LAZY_KEYS = new Set(Object.keys(enLazy).filter((key) => !Object.hasOwn(en, key)))
 
 /** Returns the paths that a file needs at run time: no type imports and no dynamic imports. */
 const dependenciesOf = (source: Source) =>

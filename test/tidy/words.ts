@@ -73,7 +73,7 @@ const members = (source: Source, names: RegExp) =>
 
 const scripts = (sources: readonly Source[]) => sources.filter(isScript)
 
-const clocksAndDice = new Set([
+const clocksAndRandomness = new Set([
   'Date',
   'performance',
   'Temporal',
@@ -91,7 +91,7 @@ export const virtualTime: Rule = {
     scripts(sources)
       .filter(belowRun)
       .flatMap((source) =>
-        mentions(source, clocksAndDice)
+        mentions(source, clocksAndRandomness)
           .filter(({ name }) => !isExcepted(source.path, name))
           .map(({ name, node }) => at(source, node.start, `uses ${name}`)),
       ),

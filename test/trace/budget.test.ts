@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { recallRounds } from '../../src/fleet/recall.ts'
+import { replayRounds } from '../../src/fleet/recall.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { emptyFrame } from '../../src/trace/frame.ts'
 import type { RoundSpan, Trace } from '../../src/trace/trace.ts'
@@ -15,7 +15,7 @@ const chunks = play(scenario, ROUNDS)
 function bringBack(trace: Trace, span: RoundSpan): boolean {
   const missing = trace.missing(span)
   if (missing === null) return false
-  return trace.recall(recallRounds(scenario, LOCAL_REGISTRY, undefined, missing.from, missing.to), span)
+  return trace.recall(replayRounds(scenario, LOCAL_REGISTRY, undefined, missing.from, missing.to), span)
 }
 
 describe('a trace with a small budget', () => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { frameAt, perKey, perTrace } from '../../src/trace/derived.ts'
-import { createFact } from '../../src/trace/fact.ts'
-import { showAt } from '../../src/trace/questions/horizon.ts'
+import { createFrameValue } from '../../src/trace/fact.ts'
+import { markShown } from '../../src/trace/questions/horizon.ts'
 import { batteredTrace, blows, budgets, MIDDLE_BUDGET, SMALL_BUDGET } from '../support/battered.ts'
 import { CASES } from '../support/cases.ts'
 
@@ -58,21 +58,21 @@ describe('a frame value', () => {
   test('is read once and survives eviction', () => {
     const battered = batteredTrace(SMALL_BUDGET)
     battered.strike({ does: 'append', rounds: 5 })
-    let looks = 0
-    const fact = createFact(battered.trace, 30, ({ tick }) => {
-      looks++
+    let viewState = 0
+    const fact = createFrameValue(battered.trace, 30, ({ tick }) => {
+      viewState++
       return tick
     })
-    expect([fact.value(), fact.value(), looks]).toEqual([30, 30, 1])
-    expect(createFact(battered.trace, 50, ({ tick }) => tick).value(), 'where the trace ends').toBe(50)
+    expect([fact.value(), fact.value(), viewState]).toEqual([30, 30, 1])
+    expect(createFrameValue(battered.trace, 50, ({ tick }) => tick).value(), 'where the trace ends').toBe(50)
     battered.strike({ does: 'append', rounds: 80 })
     expect(battered.trace.missing({ from: 3, to: 4 })).not.toBeNull()
-    expect([fact.value(), looks]).toEqual([30, 1])
+    expect([fact.value(), viewState]).toEqual([30, 1])
   })
 
   test('is unknown for unsettled or evicted rounds, and available later', () => {
     const battered = batteredTrace(SMALL_BUDGET)
-    const fact = createFact(battered.trace, 30, ({ tick }) => tick)
+    const fact = createFrameValue(battered.trace, 30, ({ tick }) => tick)
     expect(fact.value()).toBeNull()
     battered.strike({ does: 'append', rounds: 90 })
     expect(fact.value()).toBeNull()
@@ -83,18 +83,18 @@ describe('a frame value', () => {
   test('is read again only when earlier rounds change', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     battered.strike({ does: 'append', rounds: 40 })
-    let looks = 0
-    const fact = createFact(battered.trace, 300, ({ up }) => {
-      looks++
+    let viewState = 0
+    const fact = createFrameValue(battered.trace, 300, ({ up }) => {
+      viewState++
       return up.join('')
     })
     expect(fact.value()).toBe('11111')
     battered.strike({ does: 'cut', round: 30, future: 0 })
-    expect([fact.value(), looks]).toEqual(['11111', 1])
+    expect([fact.value(), viewState]).toEqual(['11111', 1])
     battered.strike({ does: 'cut', round: 20, future: 1 })
     expect(fact.value()).toBeNull()
     battered.strike({ does: 'append', rounds: 40 })
-    expect([fact.value(), looks]).toEqual(['10111', 2])
+    expect([fact.value(), viewState]).toEqual(['10111', 2])
   })
 })
 
@@ -103,13 +103,13 @@ describe('the furthest shown position', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     const { trace } = battered
     battered.strike({ does: 'append', rounds: 60 })
-    expect([0, 120, 315, 200].map((tick) => showAt(trace, tick))).toEqual([0, 120, 315, 315])
+    expect([0, 120, 315, 200].map((tick) => markShown(trace, tick))).toEqual([0, 120, 315, 315])
     battered.strike({ does: 'cut', round: 40, future: 0 })
-    expect(showAt(trace, 200)).toBe(315)
+    expect(markShown(trace, 200)).toBe(315)
     battered.strike({ does: 'cut', round: 20, future: 1 })
     battered.strike({ does: 'append', rounds: 60 })
-    expect([150, 260, 100].map((tick) => showAt(trace, tick))).toEqual([200, 260, 260])
-    expect(showAt(trace, 900), 'no further than the trace').toBe(800)
-    expect(showAt(batteredTrace(MIDDLE_BUDGET).trace, 10), 'each trace has its own').toBe(0)
+    expect([150, 260, 100].map((tick) => markShown(trace, tick))).toEqual([200, 260, 260])
+    expect(markShown(trace, 900), 'no further than the trace').toBe(800)
+    expect(markShown(batteredTrace(MIDDLE_BUDGET).trace, 10), 'each trace has its own').toBe(0)
   })
 })

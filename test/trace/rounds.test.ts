@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Digest } from '../../src/core/digest.ts'
-import { createRounds, type Rounds } from '../../src/trace/rounds.ts'
+import { createRoundStore, type RoundStore } from '../../src/trace/rounds.ts'
 
 const WORDS = 10
 const WEIGHT = 4 * WORDS
@@ -11,9 +11,11 @@ const digestOf = (round: number): Digest => ({ high: round, low: -round })
 const chunkOf = (round: number) => ({ round, words: wordsOf(round), digest: digestOf(round) })
 
 /** Forty rounds, of which twenty fit; and who has left, each with what could be read of it then. */
-function fortyRounds(): { readonly rounds: Rounds; readonly left: (readonly [number, boolean])[] } {
+function fortyRounds(): { readonly rounds: RoundStore; readonly left: (readonly [number, boolean])[] } {
   const left: [number, boolean][] = []
-  const rounds: Rounds = createRounds(BUDGET, (round) => left.push([round, rounds.wordsOf(round) !== null]))
+  const rounds: RoundStore = createRoundStore(BUDGET, (round) =>
+    left.push([round, rounds.wordsOf(round) !== null]),
+  )
   for (let round = 0; round < 40; round++) {
     rounds.append(wordsOf(round), digestOf(round))
     rounds.evict(0)
@@ -22,13 +24,13 @@ function fortyRounds(): { readonly rounds: Rounds; readonly left: (readonly [num
 }
 
 /** Takes the rounds of a span back, and nothing else. */
-const recall = (rounds: Rounds, from: number, to: number, wanted = { from, to }) =>
+const recall = (rounds: RoundStore, from: number, to: number, wanted = { from, to }) =>
   rounds.recall(
     Array.from({ length: to - from }, (_, i) => chunkOf(from + i)),
     wanted,
   )
 
-const heldOf = (rounds: Rounds): number[] =>
+const heldOf = (rounds: RoundStore): number[] =>
   Array.from({ length: rounds.count }, (_, round) => round).filter((round) => rounds.wordsOf(round) !== null)
 
 describe('rounds within a budget', () => {

@@ -4,7 +4,7 @@ import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/core/digest.ts'
 import { cloneFrame, emptyFrame, type Frame, foldFrame } from '../../src/trace/frame.ts'
 import type { Trace } from '../../src/trace/trace.ts'
 import { CASES } from '../support/cases.ts'
-import { law } from '../support/law.ts'
+import { invariant } from '../support/law.ts'
 import { digestOf, endTick, play, scenarioOf, traceOf } from '../support/play.ts'
 import { traceBy, wordsBy } from '../support/written.ts'
 
@@ -31,17 +31,22 @@ function straight(
 }
 
 describe('seeking', () => {
-  law('gives the same frame by whatever way', CASES.costly, { rounds: { min: 1, max: 40 } }, (one, dice) => {
-    const { scenario, rounds } = one
-    const chunks = play(scenario, rounds)
-    const trace = traceOf(scenario, chunks)
-    const frame = trace.firstFrame()
-    for (let i = 0; i < 8; i++) {
-      const tick = dice(fc.nat, endTick(scenario, rounds))
-      trace.seek(frame, tick)
-      expect(frame).toEqual(straight(chunks, trace, tick))
-    }
-  })
+  invariant(
+    'gives the same frame by whatever way',
+    CASES.costly,
+    { rounds: { min: 1, max: 40 } },
+    (one, rng) => {
+      const { scenario, rounds } = one
+      const chunks = play(scenario, rounds)
+      const trace = traceOf(scenario, chunks)
+      const frame = trace.firstFrame()
+      for (let i = 0; i < 8; i++) {
+        const tick = rng(fc.nat, endTick(scenario, rounds))
+        trace.seek(frame, tick)
+        expect(frame).toEqual(straight(chunks, trace, tick))
+      }
+    },
+  )
 
   test('ends where the trace ends', () => {
     const trace = traceOf(killed, play(killed, 3))

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { loadLaterMessages } from '../../src/locales/index.ts'
+import { loadAllMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
-import { partsOf } from '../../src/ui/explained.tsx'
+import { splitAtTerms } from '../../src/ui/explained.tsx'
 
 const explained = async (text: string) => {
-  const { glossary } = await loadLaterMessages('en')
-  return partsOf(text, Object.values(glossary)).filter(({ term }) => term !== null)
+  const { glossary } = await loadAllMessages('en')
+  return splitAtTerms(text, Object.values(glossary)).filter(({ term }) => term !== null)
 }
 
 describe('the glossary', () => {
   test.each(LANGUAGES)('finds each of its words in a sentence, in %s', async (language) => {
-    const { glossary } = await loadLaterMessages(language)
+    const { glossary } = await loadAllMessages(language)
     for (const { word, means } of Object.values(glossary)) {
-      const parts = partsOf(`${word}: ${means}`, Object.values(glossary))
+      const parts = splitAtTerms(`${word}: ${means}`, Object.values(glossary))
       expect(parts[0]?.term?.word).toBe(word)
       expect(parts.map(({ piece }) => piece).join('')).toBe(`${word}: ${means}`)
     }

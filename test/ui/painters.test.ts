@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { addPainter, coverPage, paintAll } from '../../src/ui/painters.ts'
+import { addPainter, paintAll, suspendPainting } from '../../src/ui/painters.ts'
 
 test('what moves is painted, but not while something lies over the page', () => {
   let painted = 0
   const leave = addPainter(() => void painted++)
   paintAll()
-  const uncover = coverPage()
+  const uncover = suspendPainting()
   paintAll()
   expect(painted).toBe(1)
   uncover()

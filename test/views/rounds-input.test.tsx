@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { FaultField } from '../../src/app/break/fault-field.tsx'
-import { inRounds } from '../../src/app/settings/rounds-field.tsx'
-import { draftOf } from '../../src/app/settings/settings-draft.ts'
+import { errorInRounds } from '../../src/app/settings/rounds-field.tsx'
+import { settingsDraftOf } from '../../src/app/settings/settings-draft.ts'
 import { SettingsFields } from '../../src/app/settings/settings-fields.tsx'
 import { FAULTS } from '../../src/faults/registry.ts'
-import { enLater } from '../../src/locales/en-later.ts'
-import { zhLater } from '../../src/locales/zh-later.ts'
+import { enLazy } from '../../src/locales/en-later.ts'
+import { zhLazy } from '../../src/locales/zh-later.ts'
 import { formatRounds, parseRounds } from '../../src/views/rounds-input.ts'
 import { scenarioOf } from '../support/play.ts'
 import { markupOf, plain } from '../support/saying.tsx'
@@ -23,7 +23,7 @@ test('ticks survive being shown as rounds at any resolution', () => {
 
 test('a range error is restated in rounds', () => {
   const values = { name: 'ticks', value: 2000, minimum: 1, maximum: 1000 }
-  expect(inRounds({ code: 'out-of-range', values }, 10).values).toEqual({
+  expect(errorInRounds({ code: 'out-of-range', values }, 10).values).toEqual({
     name: 'ticks',
     value: 200,
     minimum: 0.1,
@@ -31,7 +31,7 @@ test('a range error is restated in rounds', () => {
   })
 })
 
-test.each([enLater, zhLater])('no field of a fault mentions ticks ($language)', (words) => {
+test.each([enLazy, zhLazy])('no field of a fault mentions ticks ($language)', (words) => {
   const pace = { roundMs: 250, ticksPerRound: 10 }
   const props = { value: '20', nodes: 24, newcomer: false, pace, problem: null, change() {} }
   const texts = FAULTS.flatMap(({ fields }) => fields)
@@ -41,8 +41,8 @@ test.each([enLater, zhLater])('no field of a fault mentions ticks ($language)', 
 })
 
 test('the settings show latency in rounds and seconds, and ticks only under "More"', () => {
-  const form = <SettingsFields draft={draftOf(scenarioOf({}))} maximumNodes={256} change={() => {}} />
-  const [basic = '', advanced = ''] = markupOf(form, enLater).split('<summary>More: rounds')
+  const form = <SettingsFields draft={settingsDraftOf(scenarioOf({}))} maximumNodes={256} change={() => {}} />
+  const [basic = '', advanced = ''] = markupOf(form, enLazy).split('<summary>More: rounds')
   expect(basic).toMatch(/value="0.3"[^>]*><span>rounds<\/span><small>0.075\ss/)
   expect(plain(basic)).not.toMatch(/\bticks?\b/i)
   expect(plain(advanced)).toContain('Ticks per round')

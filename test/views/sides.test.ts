@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { planOf } from '../../src/core/plan.ts'
+import { scheduleOf } from '../../src/core/plan.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { emptyFrame } from '../../src/trace/frame.ts'
 import { cutSides } from '../../src/trace/questions/cut-sides.ts'
-import { NO_SIDE, sizesOf } from '../../src/trace/questions/sides.ts'
-import { trueSides } from '../../src/views/sides.ts'
+import { NO_SIDE, sideSizes } from '../../src/trace/questions/sides.ts'
+import { actualSides } from '../../src/views/sides.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const sidesAt = (actions: object[], tick: number, nodes = 6, down: readonly number[] = []) => {
   const up = Uint8Array.from({ length: nodes }, (_, node) => Number(!down.includes(node)))
-  const sides = cutSides(planOf(scenarioOf({ nodes, actions }), FAULTS), tick, up)
+  const sides = cutSides(scheduleOf(scenarioOf({ nodes, actions }), FAULTS), tick, up)
   return [...sides].map((side) => (side === NO_SIDE ? '-' : side)).join('')
 }
 
@@ -57,11 +57,14 @@ describe('the sides of a cluster', () => {
   })
 
   test('include only sides with a running node, so a lone survivor is not cut off', () => {
-    const plan = planOf(scenarioOf({ nodes: 2, actions: [{ at: 0, kind: 'cut', from: 0, to: 1 }] }), FAULTS)
+    const plan = scheduleOf(
+      scenarioOf({ nodes: 2, actions: [{ at: 0, kind: 'cut', from: 0, to: 1 }] }),
+      FAULTS,
+    )
     const frame = emptyFrame(2)
-    expect(sizesOf(trueSides({ plan, frame }))).toEqual([1, 1])
+    expect(sideSizes(actualSides({ plan, frame }))).toEqual([1, 1])
     frame.up[0] = 0
-    expect([...trueSides({ plan, frame })]).toEqual([NO_SIDE, 0])
-    expect(sizesOf(trueSides({ plan, frame }))).toEqual([1])
+    expect([...actualSides({ plan, frame })]).toEqual([NO_SIDE, 0])
+    expect(sideSizes(actualSides({ plan, frame }))).toEqual([1])
   })
 })

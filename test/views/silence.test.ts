@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { LIVE } from '../../src/core/belief.ts'
 import { DECLARATIONS } from '../../src/protocols/registry.ts'
-import { silenceAbout } from '../../src/views/silence.ts'
+import { longestSilence } from '../../src/views/silence.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -16,9 +16,9 @@ test.each(DECLARATIONS.filter(({ bySilence }) => bySilence))(
     )
     const believes = (observer: number) => run.frame.beliefs[observer * run.frame.nodes + KILLED] === LIVE
     const waits = () => Array.from({ length: 7 }, (_, node) => node).filter(believes)
-    let [silence, patient] = [null as ReturnType<typeof silenceAbout>, [] as number[]]
+    let [silence, patient] = [null as ReturnType<typeof longestSilence>, [] as number[]]
     for (let tick = 110; tick < 400 && (patient.length === 0 || waits().length === patient.length); tick++) {
-      silence = silenceAbout(run, KILLED)
+      silence = longestSilence(run, KILLED)
       patient = waits()
       await drawAt(run, tick)
     }
@@ -39,5 +39,5 @@ test('no wait is shown where a timeout alone does not decide', async () => {
     scenarioOf({ protocol: 'swim', nodes: 5, actions: [{ at: 50, kind: 'kill', node: KILLED }] }),
   )
   await drawAt(run, 55)
-  expect(silenceAbout(run, KILLED)).toBeNull()
+  expect(longestSilence(run, KILLED)).toBeNull()
 })

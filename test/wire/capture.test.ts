@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { linesOf } from '../../src/wire/capture/in-words.ts'
+import { formatCapture } from '../../src/wire/capture/in-words.ts'
 import { readCapture } from '../../src/wire/capture/pcap.ts'
-import { plain } from '../../src/wire/words.ts'
+import { sanitizeForTerminal } from '../../src/wire/words.ts'
 import { CAPTURE, packetsOf } from './support/capture.ts'
 
 describe('a capture', () => {
   test('is formatted with one line per message', () => {
-    const lines = [...linesOf(packetsOf())]
+    const lines = [...formatCapture(packetsOf())]
     expect(lines).toHaveLength(386 + 4)
     expect(lines[0]).toBe('    0.000  127.0.0.1:7953 → 127.0.0.1:7955  ping 5 for s5')
     expect(
@@ -59,12 +59,12 @@ describe('a capture', () => {
       const bytes = CAPTURE.slice(0, 500)
       bytes[i] = (bytes[i] as number) ^ 0xff
       const packets = readCapture(bytes)
-      expect(typeof packets === 'string' ? [] : [...linesOf(packets)].length).toBeDefined()
+      expect(typeof packets === 'string' ? [] : [...formatCapture(packets)].length).toBeDefined()
     }
   })
 })
 
 test('an untrusted name cannot send control characters to the terminal', () => {
-  expect(plain('a\u001b[2Jb\u202e\u0085c d\n')).toBe('a\ufffd[2Jb\ufffd\ufffdc d\ufffd')
-  expect(plain('节点-7')).toBe('节点-7')
+  expect(sanitizeForTerminal('a\u001b[2Jb\u202e\u0085c d\n')).toBe('a\ufffd[2Jb\ufffd\ufffdc d\ufffd')
+  expect(sanitizeForTerminal('节点-7')).toBe('节点-7')
 })

@@ -2,18 +2,18 @@ import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { openDice } from '../../src/core/dice.ts'
+import { createRng } from '../../src/core/dice.ts'
 import type { Address } from '../../src/wire/address.ts'
 import { readDatagram } from '../../src/wire/codec/datagram.ts'
 import type { Part } from '../../src/wire/codec/part.ts'
 import { readStream, writePushPull } from '../../src/wire/codec/stream.ts'
 import { writePart } from '../../src/wire/codec/write-part.ts'
-import { join, scenarioOf } from '../../src/wire/join.ts'
-import { createBook } from '../../src/wire/members/book.ts'
-import type { AgentNews } from '../../src/wire/news.ts'
+import { join, realNodeScenario } from '../../src/wire/join.ts'
+import { createMemberDirectory } from '../../src/wire/members/book.ts'
+import type { AgentEvent } from '../../src/wire/news.ts'
 import { type RealNode, startNode } from '../../src/wire/node.ts'
 import { openSockets } from '../../src/wire/sockets/sockets.ts'
-import { troubleInWords } from '../../src/wire/words.ts'
+import { formatConnectionError } from '../../src/wire/words.ts'
 import { share } from '../support/cases.ts'
 import { DATAGRAMS, STREAMS } from './support/capture.ts'
 
@@ -28,34 +28,34 @@ async function found(name: string) {
     datagram: (bytes, from) => node?.handlers.datagram(bytes, from),
     stream: (speech, from, reply) => node?.handlers.stream(speech, from, reply) ?? false,
   })
-  if (!sockets.ok) throw new Error(troubleInWords(sockets.trouble))
+  if (!sockets.ok) throw new Error(formatConnectionError(sockets.trouble))
   const { address } = sockets.value
-  const news: AgentNews[] = []
+  const news: AgentEvent[] = []
   node = startNode({
-    scenario: scenarioOf('lan', name),
-    directory: createBook(name, address, profile),
+    scenario: realNodeScenario('lan', name),
+    directory: createMemberDirectory(name, address, profile),
     sockets: sockets.value,
     user: NOTHING,
-    emit: (item: AgentNews) => news.push(item),
+    emit: (item: AgentEvent) => news.push(item),
   })
   return { node, address, news }
 }
 
 async function joined(at: Address, name: string, bind: Address | null = null) {
-  const news: AgentNews[] = []
+  const news: AgentEvent[] = []
   const node = await join({ at, name, bind, profile: 'lan' }, (item) => news.push(item))
-  if (!node.ok) throw new Error(troubleInWords(node.trouble))
+  if (!node.ok) throw new Error(formatConnectionError(node.trouble))
   return { node: node.value, news }
 }
 
 const sentence = async (at: Address, options: { name?: string; bind?: Address } = {}) => {
   const node = await join({ at, name: null, bind: null, profile: 'lan', ...options }, () => {})
   if (node.ok) await node.value.leave()
-  return node.ok ? 'joined' : troubleInWords(node.trouble)
+  return node.ok ? 'joined' : formatConnectionError(node.trouble)
 }
 
 /** What a node believes of another at last. */
-const believed = (news: readonly AgentNews[], member: string) =>
+const believed = (news: readonly AgentEvent[], member: string) =>
   news.flatMap((item) => (item.event === 'belief' && item.member === member ? [item.belief] : [])).at(-1)
 
 let first: Awaited<ReturnType<typeof found>>
@@ -132,20 +132,20 @@ const MUTATIONS = share(5_000)
 
 test(`a node survives ${MUTATIONS} mutated datagrams and lists`, async () => {
   const { node, address, news } = await found('fuzzed')
-  const dice = openDice(1, 0, 0, 'mutated datagrams to a node')
+  const rng = createRng(1, 0, 0, 'mutated datagrams to a node')
   const mutated = (original: Uint8Array): Uint8Array => {
     const bytes = Uint8Array.from(original[0] === 12 ? original.subarray(5) : original)
     // Numbers, names and addresses, with what they are called left as it is.
-    for (let turns = dice.below(4); turns > 0; turns--) bytes[dice.below(bytes.length)] = dice.below(256)
+    for (let turns = rng.below(4); turns > 0; turns--) bytes[rng.below(bytes.length)] = rng.below(256)
     return bytes
   }
   // Nobody can be answered at port 0.
   const ping = writePart({ kind: 'ping', seq: 8, node: 'fuzzed', source: null })
   node.handlers.datagram(ping, { host: '127.9.9.9', port: 0 })
   for (let i = 0; i < MUTATIONS; i++) {
-    const from = { host: '127.9.9.9', port: dice.below(65_536) }
-    node.handlers.datagram(mutated(DATAGRAMS[dice.below(DATAGRAMS.length)] as Uint8Array), from)
-    const said = readStream(mutated(STREAMS[dice.below(STREAMS.length)] as Uint8Array))
+    const from = { host: '127.9.9.9', port: rng.below(65_536) }
+    node.handlers.datagram(mutated(DATAGRAMS[rng.below(DATAGRAMS.length)] as Uint8Array), from)
+    const said = readStream(mutated(STREAMS[rng.below(STREAMS.length)] as Uint8Array))
     if (said.ok) node.handlers.stream(said.value, from, () => {})
     if (i % 200 === 0) await new Promise((done) => setTimeout(done, 1))
   }

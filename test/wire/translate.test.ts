@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Outgoing } from '../../src/core/protocol.ts'
-import { accusationOf, aliveOf } from '../../src/protocols/swim/update.ts'
+import { accusationUpdate, aliveUpdate } from '../../src/protocols/swim/update.ts'
 import {
   ACK,
   ANYWHERE,
@@ -13,10 +13,10 @@ import {
 } from '../../src/protocols/swim/wire.ts'
 import type { Alive, Part } from '../../src/wire/codec/part.ts'
 import type { Member } from '../../src/wire/codec/stream.ts'
-import { createBook, MEMBERS, NOBODY, SELF } from '../../src/wire/members/book.ts'
+import { createMemberDirectory, MAX_REAL_MEMBERS, NO_MEMBER, SELF } from '../../src/wire/members/book.ts'
 import { createGuests, INDEXES } from '../../src/wire/members/guests.ts'
-import { heardIn, heardList } from '../../src/wire/translate-in.ts'
-import { destinationOf, membersOf, partsOf, wantsChecksum } from '../../src/wire/translate-out.ts'
+import { translateList, translateParts } from '../../src/wire/translate-in.ts'
+import { destinationOf, toWireMembers, toWireParts, wantsChecksum } from '../../src/wire/translate-out.ts'
 
 const at = (port: number) => ({ host: '127.0.0.1', port })
 const profile = { meta: Uint8Array.of(0xff, 0x80), versions: Uint8Array.of(1, 5, 2, 2, 5, 5) }
@@ -32,9 +32,9 @@ const nothing = { address: ANYWHERE, ping: 0, incarnation: 0, sender: 0, target:
 
 /** Our node and two others, s1 and s2, that it has heard of. */
 function cluster() {
-  const book = createBook('ts1', at(7960), profile)
+  const book = createMemberDirectory('ts1', at(7960), profile)
   const guests = createGuests()
-  const hear = (...parts: readonly Part[]) => heardIn(parts, book, guests)
+  const hear = (...parts: readonly Part[]) => translateParts(parts, book, guests)
   hear(alive('s1', 7951), alive('s2', 7952))
   const say = (kind: number, to: number, body: Partial<SwimBody> = {}): Outgoing => ({
     to,
@@ -43,7 +43,7 @@ function cluster() {
     body: { ...nothing, ...body },
   })
   const parts = (kind: number, to: number, body: Partial<SwimBody> = {}) =>
-    partsOf(say(kind, to, body), book, guests)
+    toWireParts(say(kind, to, body), book, guests)
   return { book, guests, hear, say, parts, s1: book.find('s1'), s2: book.find('s2') }
 }
 
@@ -51,7 +51,7 @@ describe('incoming translation', () => {
   test('gives one message per ping or ack, and piggybacks the updates on the first', () => {
     const { hear, s2 } = cluster()
     const news = { kind: 'suspect', node: 's2', incarnation: 1, from: 'ts1' } as const
-    const updates = [accusationOf('suspect', s2, 1, SELF)]
+    const updates = [accusationUpdate('suspect', s2, 1, SELF)]
     expect(hear({ kind: 'ping', seq: 5, node: 'ts1', source: null }, news)).toEqual([
       { kind: PING, body: { ...nothing, ping: 5, updates } },
     ])
@@ -77,7 +77,7 @@ describe('incoming translation', () => {
     ])
     const [asked] = hear({ ...ask, node: 's9', target: at(7959) })
     expect(guests.at(asked?.body.target ?? 0)).toMatchObject({ name: 's9', address: at(7959) })
-    expect(book.find('s9')).toBe(NOBODY)
+    expect(book.find('s9')).toBe(NO_MEMBER)
   })
 
   test('gives equal addresses the same number, and the local one 0', () => {
@@ -101,7 +101,7 @@ describe('incoming translation', () => {
     expect(hear({ kind: 'dead', node: 's7', incarnation: 1, from: 's1' })).toEqual([])
     const versions = Uint8Array.of(0, 0, 0, 0, 0, 0)
     expect(hear(alive('s8', 7958, { profile: { ...profile, versions } }))).toEqual([])
-    expect([book.find('s7'), book.find('s8')]).toEqual([NOBODY, NOBODY])
+    expect([book.find('s7'), book.find('s8')]).toEqual([NO_MEMBER, NO_MEMBER])
   })
 
   test('makes the receiver the accuser for list entries, except for members that left', () => {
@@ -113,7 +113,7 @@ describe('incoming translation', () => {
       address: at(7950),
       profile,
     })
-    const { body } = heardList(
+    const { body } = translateList(
       PUSH_PULL,
       [entry('s1', 'dead'), entry('s2', 'left'), entry('s7', 'suspect'), entry('s8', 'alive')],
       book,
@@ -154,7 +154,7 @@ describe('outgoing translation', () => {
 
   test('names the accuser', () => {
     const { parts, s1, s2 } = cluster()
-    const updates = [accusationOf('suspect', s1, 2, SELF), accusationOf('dead', s1, 2, s1)]
+    const updates = [accusationUpdate('suspect', s1, 2, SELF), accusationUpdate('dead', s1, 2, s1)]
     expect(parts(GOSSIP, s2, { updates })).toEqual([
       { kind: 'suspect', node: 's1', incarnation: 2, from: 'ts1' },
       { kind: 'dead', node: 's1', incarnation: 2, from: 's1' },
@@ -164,12 +164,12 @@ describe('outgoing translation', () => {
   test('lists each member with its last known address and metadata', () => {
     const { book, s1, s2 } = cluster()
     const list = [
-      aliveOf(SELF, 1, 0, 0),
-      accusationOf('suspect', s1, 3, SELF),
-      accusationOf('dead', s2, 4, SELF),
-      accusationOf('dead', s2, 4, s2),
+      aliveUpdate(SELF, 1, 0, 0),
+      accusationUpdate('suspect', s1, 3, SELF),
+      accusationUpdate('dead', s2, 4, SELF),
+      accusationUpdate('dead', s2, 4, s2),
     ]
-    expect(membersOf(list, book).map(({ name, state, address }) => [name, state, address.port])).toEqual([
+    expect(toWireMembers(list, book).map(({ name, state, address }) => [name, state, address.port])).toEqual([
       ['ts1', 'alive', 7960],
       ['s1', 'suspect', 7951],
       ['s2', 'dead', 7952],
@@ -180,7 +180,9 @@ describe('outgoing translation', () => {
   test('wraps numbers at 32 bits, as Go does', () => {
     const { parts, s1 } = cluster()
     expect(parts(PING, s1, { ping: 2 ** 32 + 1 })).toMatchObject([{ seq: 1 }])
-    expect(parts(GOSSIP, s1, { updates: [aliveOf(SELF, 2 ** 32, 0, 0)] })).toMatchObject([{ incarnation: 0 }])
+    expect(parts(GOSSIP, s1, { updates: [aliveUpdate(SELF, 2 ** 32, 0, 0)] })).toMatchObject([
+      { incarnation: 0 },
+    ])
   })
 
   test('uses the protocol’s address, or else the member’s last known one', () => {
@@ -192,7 +194,7 @@ describe('outgoing translation', () => {
     expect(to(say(PING, s1, { address: 0 }))).toEqual(at(7951))
     expect(to(say(PING, 77))).toBe(undefined)
     hear({ kind: 'indirect-ping', seq: 1, node: 's9', target: at(7959), nack: false, source: null })
-    expect(to(say(PING, MEMBERS, { address: 0 }))).toEqual(at(7959))
+    expect(to(say(PING, MAX_REAL_MEMBERS, { address: 0 }))).toEqual(at(7959))
   })
 
   test('adds a checksum if the receiver supports it', () => {
@@ -200,16 +202,16 @@ describe('outgoing translation', () => {
     expect(wantsChecksum(say(PING, s1), book)).toBe(true)
     hear(alive('s1', 7951, { profile: { ...profile, versions: Uint8Array.of(1, 4, 2, 0, 0, 0) } }))
     expect(wantsChecksum(say(PING, s1), book)).toBe(false)
-    expect(wantsChecksum(say(PING, MEMBERS), book)).toBe(false)
+    expect(wantsChecksum(say(PING, MAX_REAL_MEMBERS), book)).toBe(false)
   })
 })
 
 describe('the member directory', () => {
   test('rejects new names when it is full', () => {
     const { book, hear } = cluster()
-    for (let i = book.find('s2') + 1; i < MEMBERS; i++) expect(book.add(`m${i}`)).toBe(i)
+    for (let i = book.find('s2') + 1; i < MAX_REAL_MEMBERS; i++) expect(book.add(`m${i}`)).toBe(i)
     expect(hear(alive('late', 7777))).toEqual([])
-    expect([book.find('late'), book.rejected]).toEqual([NOBODY, 1])
+    expect([book.find('late'), book.rejected]).toEqual([NO_MEMBER, 1])
     expect(hear(alive('s1', 7951))).toHaveLength(1)
   })
 
@@ -227,7 +229,7 @@ describe('the member directory', () => {
     expect([book.memberAt(at(7951)), book.memberAt(at(7960)), book.memberAt(at(1))]).toEqual([
       s1,
       SELF,
-      NOBODY,
+      NO_MEMBER,
     ])
     hear(alive('ts1', 9999), alive('s3', 7951))
     expect(book.addressOf(SELF)).toEqual(at(7960))
@@ -239,12 +241,12 @@ test('guests are assigned round robin, but one at the same address keeps its ind
   const guests = createGuests()
   const seat = (port: number) => guests.assign({ name: '', address: at(port), reply: null })
   const first = seat(1)
-  expect([first, seat(2), seat(1)]).toEqual([MEMBERS, MEMBERS + 1, MEMBERS])
+  expect([first, seat(2), seat(1)]).toEqual([MAX_REAL_MEMBERS, MAX_REAL_MEMBERS + 1, MAX_REAL_MEMBERS])
   const caller = () => guests.assign({ name: '', address: at(1), reply: () => {} })
   expect(caller()).not.toBe(caller())
   for (let port = 10; port < 10 + INDEXES; port++) {
     const index = seat(port)
-    expect(index >= MEMBERS && index < INDEXES).toBe(true)
+    expect(index >= MAX_REAL_MEMBERS && index < INDEXES).toBe(true)
   }
   expect(guests.at(first)?.address).not.toEqual(at(1))
   expect(guests.at(3)).toBe(undefined)

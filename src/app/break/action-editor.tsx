@@ -2,12 +2,12 @@ import { useState } from 'react'
 import type { Action } from '../../core/scenario.ts'
 import { FAULTS } from '../../faults/registry.ts'
 import type { Run } from '../../run/run.ts'
-import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { useMessages } from '../../ui/words.ts'
 import { compareWith } from '../../views/compare/begin.ts'
-import { draftOf, fieldsOf } from './fault-draft.ts'
+import { faultDraftOf, parseFaultDraft } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
-import { momentOf } from './moment.ts'
+import { faultContextOf } from './moment.ts'
 
 interface Props {
   readonly run: Run
@@ -17,8 +17,8 @@ interface Props {
 
 /** Edits or removes a scheduled action. */
 export function ActionEditor({ run, action, close }: Props) {
-  const { acting, compare } = useWords()
-  const [moment] = useState(() => momentOf(run))
+  const { acting, compare } = useMessages()
+  const [moment] = useState(() => faultContextOf(run))
   const fault = FAULTS.find(({ kind }) => kind === action.kind)
   if (fault === undefined) return null
   const indexNow = (): number => run.store.get().scenario.actions.indexOf(action)
@@ -27,11 +27,11 @@ export function ActionEditor({ run, action, close }: Props) {
       moment={moment}
       fault={fault}
       fields={fault.fields}
-      first={draftOf(fault, action)}
+      first={faultDraftOf(fault, action)}
       firstTick={action.at}
       submitLabel={acting.menu.change}
       perform={async (draft, tick) => {
-        const next = { ...fieldsOf(fault, draft), at: tick ?? action.at, kind: action.kind }
+        const next = { ...parseFaultDraft(fault, draft), at: tick ?? action.at, kind: action.kind }
         const done = await run.edit(indexNow(), next)
         run.dismiss()
         if (done.ok) close()
@@ -45,7 +45,7 @@ export function ActionEditor({ run, action, close }: Props) {
           void run.edit(indexNow(), null)
         }}
       >
-        <LaterIcon name="trash" /> {acting.menu.remove}
+        <LazyIcon name="trash" /> {acting.menu.remove}
       </button>
       <button
         type="button"

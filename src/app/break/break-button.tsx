@@ -1,14 +1,14 @@
 import './break-button.css'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface FaultButtonProps {
   open(): void
 }
 
 /** Opens the fault dialog without a target. */
-export function BreakButton({ open }: FaultButtonProps) {
-  const { breaking } = useWords()
+export function FaultButton({ open }: FaultButtonProps) {
+  const { breaking } = useMessages()
   return (
     <button
       type="button"

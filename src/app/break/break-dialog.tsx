@@ -5,32 +5,32 @@ import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { Dialog } from '../../ui/dialog.tsx'
-import { later } from '../../ui/later.tsx'
-import { useWords } from '../../ui/words.ts'
-import type { Pointed } from '../../views/pointing.ts'
-import type { Struck } from './choices.ts'
+import { lazy } from '../../ui/later.tsx'
+import { useMessages } from '../../ui/words.ts'
+import type { MenuRequest } from '../../views/pointing.ts'
+import type { InjectionTarget } from './choices.ts'
 
-const FaultMenu = later(async () => (await import('./strike-menu.tsx')).StrikeMenu)
-const ActionEditor = later(async () => (await import('./action-editor.tsx')).ActionEditor)
+const FaultMenu = lazy(async () => (await import('./strike-menu.tsx')).FaultMenu)
+const ActionEditor = lazy(async () => (await import('./action-editor.tsx')).ActionEditor)
 
 /** The dialog's target, or 'anything' to pick one in the dialog. */
-export type Breaking = Pointed | 'anything'
+export type FaultDialogTarget = MenuRequest | 'anything'
 
 interface Props {
   readonly run: Run
-  readonly breaking: Breaking | null
+  readonly breaking: FaultDialogTarget | null
   /** Starts drawing a partition line on the graph. */
   cut(): void
   close(): void
 }
 
 /** Shows the faults for a target, next to that target. */
-export function BreakDialog({ run, breaking, cut, close }: Props) {
-  const words = useWords()
+export function FaultDialog({ run, breaking, cut, close }: Props) {
+  const words = useMessages()
   const pointed = breaking === 'anything' ? null : breaking
   const targetRun = pointed?.run ?? run
   // Keep the last heading while the dialog closes.
-  const [last, setLast] = useState<Breaking>('anything')
+  const [last, setLast] = useState<FaultDialogTarget>('anything')
   if (breaking !== null && breaking !== last) setLast(breaking)
   return (
     <Dialog
@@ -45,7 +45,7 @@ export function BreakDialog({ run, breaking, cut, close }: Props) {
       ) : (
         <FaultMenu
           run={targetRun}
-          pointed={(pointed?.target as Struck | undefined) ?? null}
+          pointed={(pointed?.target as InjectionTarget | undefined) ?? null}
           cut={() => {
             close()
             cut()
@@ -57,7 +57,10 @@ export function BreakDialog({ run, breaking, cut, close }: Props) {
   )
 }
 
-function headingOf(breaking: Breaking, { breaking: { anything }, acting: { headings } }: Messages): string {
+function headingOf(
+  breaking: FaultDialogTarget,
+  { breaking: { anything }, acting: { headings } }: Messages,
+): string {
   if (breaking === 'anything') return anything
   const { target } = breaking
   switch (target.kind) {

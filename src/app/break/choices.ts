@@ -1,17 +1,17 @@
 /** Works out which faults apply to a target at the cursor, and which of their fields the target fills in. */
 import type { Fault } from '../../core/fault.ts'
-import { writeMembers } from '../../core/members.ts'
+import { formatMembers } from '../../core/members.ts'
 import type { Parameter, ParameterValue, Params } from '../../core/parameter.ts'
 import type { Action } from '../../core/scenario.ts'
 import { truthAfter } from '../../core/truth.ts'
 import { FAULTS } from '../../faults/registry.ts'
-import type { Target } from '../../views/pointing.ts'
-import type { Moment } from './moment.ts'
+import type { MenuTarget } from '../../views/pointing.ts'
+import type { FaultContext } from './moment.ts'
 
 /** What a fault can be injected into. A scheduled action is edited instead. */
-export type Struck = Exclude<Target, { readonly kind: 'action' }>
+export type InjectionTarget = Exclude<MenuTarget, { readonly kind: 'action' }>
 
-export interface Choice {
+export interface FaultChoice {
   readonly fault: Fault
   /** The field values that the target determines. */
   readonly given: Params
@@ -20,7 +20,7 @@ export interface Choice {
 }
 
 /** Returns the faults that apply to a target in the current state. */
-export function choicesFor(target: Struck, context: Moment): readonly Choice[] {
+export function faultChoicesFor(target: InjectionTarget, context: FaultContext): readonly FaultChoice[] {
   const found = FAULTS.filter((fault) => appliesTo(fault, target))
   // Faults for exactly this kind of target come first.
   const ordered = [...found].sort(
@@ -35,14 +35,14 @@ export function choicesFor(target: Struck, context: Moment): readonly Choice[] {
 }
 
 /** Whether a fault applies to a stream, which never duplicates or corrupts data. */
-export function fitsStream({ fault, given }: Choice): boolean {
+export function appliesToStream({ fault, given }: FaultChoice): boolean {
   if (fault.question !== 'flight') return true
   const { does } = fault.touch({ at: 0, kind: fault.kind, ...given })
   return does !== 'duplicate' && does !== 'flip'
 }
 
 /** The cluster as a target also gets the faults that affect any number of links. */
-function appliesTo(fault: Fault, { kind }: Struck): boolean {
+function appliesTo(fault: Fault, { kind }: InjectionTarget): boolean {
   if (kind !== 'cluster') return fault.strikes === kind
   return (
     fault.strikes === 'cluster' || fault.fields.some((field) => field.kind === 'members' && !field.proper)
@@ -50,14 +50,14 @@ function appliesTo(fault: Fault, { kind }: Struck): boolean {
 }
 
 /** Fields that the target makes redundant. */
-const HIDDEN: Readonly<Record<Struck['kind'], readonly string[]>> = {
+const HIDDEN: Readonly<Record<InjectionTarget['kind'], readonly string[]>> = {
   node: ['node'],
   message: ['from', 'seq'],
   link: [],
   cluster: [],
 }
 
-function fieldsFromTarget(fault: Fault, target: Struck): Params {
+function fieldsFromTarget(fault: Fault, target: InjectionTarget): Params {
   switch (target.kind) {
     case 'node':
       return { node: target.node }
@@ -73,14 +73,14 @@ function fieldsFromTarget(fault: Fault, target: Struck): Params {
 /** Fills in a link's ends. A member-set field gets both ends, so that the fault applies in both directions. */
 function linkEndFields(
   field: Parameter,
-  { from, to }: Extract<Struck, { kind: 'link' }>,
+  { from, to }: Extract<InjectionTarget, { kind: 'link' }>,
 ): readonly (readonly [string, ParameterValue])[] {
-  if (field.kind === 'members') return [[field.name, writeMembers([from, to])]]
+  if (field.kind === 'members') return [[field.name, formatMembers([from, to])]]
   if (field.name === 'from') return [[field.name, from]]
   return field.name === 'to' ? [[field.name, to]] : []
 }
 
-function changesAnything(fault: Fault, action: Action, context: Moment): boolean {
+function changesAnything(fault: Fault, action: Action, context: FaultContext): boolean {
   const { truths, inForce, removes, names } = context
   const { node } = action
   const truth = typeof node === 'number' ? truths[node] : undefined

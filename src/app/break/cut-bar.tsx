@@ -1,10 +1,10 @@
 /** The bar that confirms a partition drawn on the graph. */
 import './cut-bar.css'
 import { useLayoutEffect } from 'react'
-import { writeMembers } from '../../core/members.ts'
+import { formatMembers } from '../../core/members.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 
 interface Props {
@@ -19,8 +19,8 @@ interface Props {
 const MAX_NAMED = 6
 
 /** Lists the two sides of the drawn partition and asks for confirmation. */
-export function CutBar({ run, sideA, again, close }: Props) {
-  const words = useWords()
+export function PartitionBar({ run, sideA, again, close }: Props) {
+  const words = useMessages()
   const { cutting } = words.acting
   const nodes = useRun(run, (state) => state.scenario.nodes)
   // A layout effect, so that Escape works as soon as the bar is visible.
@@ -41,7 +41,7 @@ export function CutBar({ run, sideA, again, close }: Props) {
     side.length <= MAX_NAMED ? words.format.list(side.map(nodeName)) : words.nodes(side.length)
   const partition = (): void => {
     close()
-    void run.inject({ kind: 'partition', members: writeMembers(sides[0]) })
+    void run.inject({ kind: 'partition', members: formatMembers(sides[0]) })
   }
   return (
     <section className="cut-bar" aria-label={cutting.label}>

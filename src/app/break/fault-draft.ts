@@ -1,10 +1,10 @@
 /** The fault form's state: its defaults, the values used last, and injecting the finished draft. */
 import type { Fault } from '../../core/fault.ts'
-import { parseMembers, writeMembers } from '../../core/members.ts'
+import { formatMembers, parseMembers } from '../../core/members.ts'
 import { defaultOf, type Parameter, type ParameterValue, type Params } from '../../core/parameter.ts'
-import { type DraftValue, meantBy } from '../settings/settings-draft.ts'
-import type { Choice } from './choices.ts'
-import type { Moment } from './moment.ts'
+import { type DraftValue, parseDraftValue } from '../settings/settings-draft.ts'
+import type { FaultChoice } from './choices.ts'
+import type { FaultContext } from './moment.ts'
 
 /** Values by field name. Numbers are kept as typed. */
 export type FaultDraft = Readonly<Record<string, DraftValue>>
@@ -13,7 +13,7 @@ export type FaultDraft = Readonly<Record<string, DraftValue>>
 const lastUsed = new Map<string, FaultDraft>()
 
 /** Builds a complete draft. Each field comes from the target, else the last use, else the default. */
-export function draftFor({ fault, given }: Choice, context: Moment): FaultDraft {
+export function defaultFaultDraft({ fault, given }: FaultChoice, context: FaultContext): FaultDraft {
   const draft: Record<string, DraftValue> = {}
   const last = lastUsed.get(fault.kind) ?? {}
   for (const field of fault.fields) {
@@ -30,7 +30,7 @@ export function draftFor({ fault, given }: Choice, context: Moment): FaultDraft 
 }
 
 /** Converts an existing action to a draft. */
-export function draftOf(fault: Fault, action: Params): FaultDraft {
+export function faultDraftOf(fault: Fault, action: Params): FaultDraft {
   return Object.fromEntries(
     fault.fields.map(({ name }) => {
       const value = action[name] as ParameterValue
@@ -40,19 +40,22 @@ export function draftOf(fault: Fault, action: Params): FaultDraft {
 }
 
 /** Parses a draft into field values. */
-export function fieldsOf(fault: Fault, draft: FaultDraft): Params {
+export function parseFaultDraft(fault: Fault, draft: FaultDraft): Params {
   return Object.fromEntries(
-    fault.fields.map((field) => [field.name, meantBy(field, draft[field.name] as DraftValue)]),
+    fault.fields.map((field) => [field.name, parseDraftValue(field, draft[field.name] as DraftValue)]),
   )
 }
 
 /** Returns the fields to show. The run fills in `running`, and `transport` matters only with streams. */
-export function askedOf(fields: readonly Parameter[], { streams }: Moment): readonly Parameter[] {
+export function visibleFaultFields(
+  fields: readonly Parameter[],
+  { streams }: FaultContext,
+): readonly Parameter[] {
   return fields.filter(({ name }) => name !== 'running' && (streams || name !== 'transport'))
 }
 
 /** Remembers a draft for next time, except the target and the joining node, which will differ. */
-export function remember({ fault, given }: Choice, draft: FaultDraft): void {
+export function rememberFaultDraft({ fault, given }: FaultChoice, draft: FaultDraft): void {
   const reusable = Object.entries(draft).filter(
     ([name]) => !Object.hasOwn(given, name) && name !== fault.newcomer,
   )
@@ -60,7 +63,7 @@ export function remember({ fault, given }: Choice, draft: FaultDraft): void {
 }
 
 /** Whether the fault has a field with no sensible default. */
-export function isOpen({ fault, given }: Choice): boolean {
+export function needsInput({ fault, given }: FaultChoice): boolean {
   const last = lastUsed.get(fault.kind) ?? {}
   return fault.fields.some(
     (field) =>
@@ -71,9 +74,16 @@ export function isOpen({ fault, given }: Choice): boolean {
   )
 }
 
-function defaultValue(field: Parameter, fault: Fault, draft: FaultDraft, context: Moment): ParameterValue {
+function defaultValue(
+  field: Parameter,
+  fault: Fault,
+  draft: FaultDraft,
+  context: FaultContext,
+): ParameterValue {
   if (field.kind === 'members' && field.proper)
-    return writeMembers(Array.from({ length: Math.max(1, Math.floor(context.nodes / 2)) }, (_, node) => node))
+    return formatMembers(
+      Array.from({ length: Math.max(1, Math.floor(context.nodes / 2)) }, (_, node) => node),
+    )
   if (field.kind !== 'number' || field.unit !== 'member') return defaultOf(field, {})
   if (field.name === fault.newcomer) return nextJoiningNode(context)
   const taken = fault.apart?.map((name) => draft[name]) ?? []
@@ -82,12 +92,12 @@ function defaultValue(field: Parameter, fault: Fault, draft: FaultDraft, context
 }
 
 /** Returns the next node to join: a new one or, at the node limit, one that is down. */
-function nextJoiningNode({ nodes, mostNodes, truths }: Moment): number {
+function nextJoiningNode({ nodes, mostNodes, truths }: FaultContext): number {
   return nodes < mostNodes ? nodes : Math.max(0, truths.indexOf('down'))
 }
 
 /** Whether a remembered value is still valid. The scenario may have changed since. */
-function isStillValid(field: Parameter, value: DraftValue | undefined, { nodes }: Moment): boolean {
+function isStillValid(field: Parameter, value: DraftValue | undefined, { nodes }: FaultContext): boolean {
   if (value === undefined) return false
   if (field.kind === 'members') return parseMembers(String(value), nodes) !== null
   return field.kind !== 'number' || field.unit !== 'member' || Number(value) < nodes
@@ -99,7 +109,7 @@ function isFree(
   { apart }: Fault,
   value: DraftValue | undefined,
   others: Params,
-  { truths }: Moment,
+  { truths }: FaultContext,
 ): boolean {
   if (!apart?.includes(name)) return true
   const isTaken = apart.some((other) => other !== name && String(others[other]) === String(value))

@@ -1,15 +1,15 @@
 import { useId } from 'react'
-import type { Pace } from '../../core/clock.ts'
+import type { TimeBase } from '../../core/clock.ts'
 import type { Parameter } from '../../core/parameter.ts'
-import type { Problem } from '../../core/problem.ts'
-import { labelOf } from '../../locales/label.ts'
+import type { InputError } from '../../core/problem.ts'
+import { parameterLabel } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { isTickDuration } from '../../views/rounds-input.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
 import { RoundsField } from '../settings/rounds-field.tsx'
 import type { DraftValue } from '../settings/settings-draft.ts'
-import { MembersField, MOST_LISTED } from './members-field.tsx'
+import { MAX_LISTED, MembersField } from './members-field.tsx'
 
 interface Props {
   readonly field: Parameter
@@ -17,16 +17,16 @@ interface Props {
   readonly nodes: number
   /** Whether the field may name the next node, which does not exist yet. */
   readonly newcomer: boolean
-  readonly pace: Pace
-  readonly problem: Problem | null
+  readonly pace: TimeBase
+  readonly problem: InputError | null
   change(value: DraftValue): void
 }
 
 /** The input for one field of a fault, generated from its declaration. */
 export function FaultField({ field, value, nodes, newcomer, pace, problem, change }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const id = useId()
-  const label = labelOf(words.faultFields, field.name)
+  const label = parameterLabel(words.faultFields, field.name)
   const hint = words.faultFields[field.name]?.hint ?? ''
   const described = { 'aria-describedby': `${id}-hint` }
   const errorText = problem && words.problems[problem.code](problem.values)
@@ -46,7 +46,7 @@ export function FaultField({ field, value, nodes, newcomer, pace, problem, chang
     return (
       <div className="field member">
         <label htmlFor={id}>{label}</label>
-        {nodes > MOST_LISTED ? (
+        {nodes > MAX_LISTED ? (
           <input
             id={id}
             {...described}

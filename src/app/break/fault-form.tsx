@@ -6,20 +6,20 @@ import { type FormEvent, type ReactNode, useId, useState } from 'react'
 import { clockAt } from '../../core/clock.ts'
 import type { Fault } from '../../core/fault.ts'
 import type { Parameter } from '../../core/parameter.ts'
-import type { Problem, Result } from '../../core/problem.ts'
+import type { InputError, Result } from '../../core/problem.ts'
 import { type Action, readAction } from '../../core/scenario.ts'
 import { FAULTS } from '../../faults/registry.ts'
-import { actionInWords } from '../../locales/label.ts'
+import { actionLabel } from '../../locales/label.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { inRounds } from '../settings/rounds-field.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { errorInRounds } from '../settings/rounds-field.tsx'
 import type { DraftValue } from '../settings/settings-draft.ts'
-import { askedOf, type FaultDraft, fieldsOf } from './fault-draft.ts'
+import { type FaultDraft, parseFaultDraft, visibleFaultFields } from './fault-draft.ts'
 import { FaultField } from './fault-field.tsx'
-import type { Moment } from './moment.ts'
+import type { FaultContext } from './moment.ts'
 
 interface Props {
-  readonly moment: Moment
+  readonly moment: FaultContext
   readonly fault: Fault
   readonly fields: readonly Parameter[]
   readonly first: FaultDraft
@@ -39,16 +39,16 @@ interface Props {
 /** A fault's form, generated from its declaration: description, expected effect, fields and start round. */
 export function FaultForm(props: Props) {
   const { moment, fault, fields, first, firstTick, submitLabel, perform } = props
-  const words = useWords()
+  const words = useMessages()
   const { form } = words.acting
   const id = useId()
   const { ticksPerRound } = moment.pace
   const [draft, setDraft] = useState(first)
   const [round, setRound] = useState(firstTick === null ? '' : String(firstTick / ticksPerRound))
-  const [rejection, setRefused] = useState<Problem | null>(null)
+  const [rejection, setRefused] = useState<InputError | null>(null)
   const about = words.faultWords[fault.kind]
   const tick = round.trim() === '' ? firstTick : Math.round(Number(round) * ticksPerRound)
-  const action = { at: tick ?? 0, kind: fault.kind, ...fieldsOf(fault, draft) }
+  const action = { at: tick ?? 0, kind: fault.kind, ...parseFaultDraft(fault, draft) }
   const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, maxNodes: moment.mostNodes })
   const error = read.ok ? rejection : read.problem
   const concerns = (name: string): boolean =>
@@ -72,7 +72,7 @@ export function FaultForm(props: Props) {
           {about?.expect}
         </p>
         {props.help}
-        {askedOf(fields, moment).map((field) => (
+        {visibleFaultFields(fields, moment).map((field) => (
           <FaultField
             key={field.name}
             field={field}
@@ -104,7 +104,7 @@ export function FaultForm(props: Props) {
           </span>
           <p className={concerns('at') ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
             {concerns('at') && error
-              ? words.problems[error.code]({ ...inRounds(error, ticksPerRound).values, name: form.when })
+              ? words.problems[error.code]({ ...errorInRounds(error, ticksPerRound).values, name: form.when })
               : (props.whenHint ?? form.whenHint)}
           </p>
         </div>
@@ -117,7 +117,7 @@ export function FaultForm(props: Props) {
       <div className="dialog-foot">
         {props.children}
         <button type="submit" className="prime" disabled={!read.ok}>
-          {submitLabel(actionInWords(words.faultWords, action as Action, moment.pace))}
+          {submitLabel(actionLabel(words.faultWords, action as Action, moment.pace))}
         </button>
       </div>
     </form>

@@ -2,37 +2,37 @@
 import './expect.css'
 import './fault-list.css'
 import { type KeyboardEvent, useState } from 'react'
-import { actionInWords } from '../../locales/label.ts'
-import { LaterIcon, type LaterIconName } from '../../ui/later-icon.tsx'
+import { actionLabel } from '../../locales/label.ts'
+import { LazyIcon, type LazyIconName } from '../../ui/later-icon.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { faultIcon } from '../../views/fault-icon.ts'
-import type { Choice } from './choices.ts'
-import { draftFor, fieldsOf, isOpen } from './fault-draft.ts'
-import type { Moment } from './moment.ts'
+import type { FaultChoice } from './choices.ts'
+import { defaultFaultDraft, needsInput, parseFaultDraft } from './fault-draft.ts'
+import type { FaultContext } from './moment.ts'
 
 /** A list entry that opens another page of the menu. */
-export interface Extra {
-  readonly icon: LaterIconName
+export interface FaultListExtra {
+  readonly icon: LazyIconName
   readonly name: string
   readonly does: string
   open(): void
 }
 
 interface Props {
-  readonly choices: readonly Choice[]
-  readonly moment: Moment
-  readonly extras: readonly Extra[]
+  readonly choices: readonly FaultChoice[]
+  readonly moment: FaultContext
+  readonly extras: readonly FaultListExtra[]
   /** Injects the fault at once, with the values used last. */
-  strike(choice: Choice): void
+  strike(choice: FaultChoice): void
   /** Opens the fault's form. */
-  adjust(choice: Choice): void
+  adjust(choice: FaultChoice): void
 }
 
 /** Lists the applicable faults. A click injects one, and the button next to it opens its form. */
 export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
-  const words = useWords()
-  const [hovered, setHovered] = useState<Choice | null>(null)
+  const words = useMessages()
+  const [hovered, setHovered] = useState<FaultChoice | null>(null)
   const move = (event: KeyboardEvent<HTMLElement>): void => {
     const direction = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('.fault')]
@@ -51,7 +51,7 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
         {extras.map(({ icon, name, does, open }) => (
           <li key={icon} onPointerEnter={() => setHovered(null)} onFocus={() => setHovered(null)}>
             <button type="button" className="bare fault" aria-haspopup="dialog" onClick={open}>
-              <LaterIcon name={icon} />
+              <LazyIcon name={icon} />
               <span className="name">{words.acting.menu.more(name)}</span>
               <span className="does">{does}</span>
             </button>
@@ -66,11 +66,11 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
               <button
                 type="button"
                 className="bare fault"
-                onClick={() => (isOpen(choice) ? adjust(choice) : strike(choice))}
+                onClick={() => (needsInput(choice) ? adjust(choice) : strike(choice))}
               >
-                <LaterIcon name={faultIcon(choice.fault)} />
+                <LazyIcon name={faultIcon(choice.fault)} />
                 <span className="name">
-                  {isOpen(choice) ? words.acting.menu.more(name) : describeChoice(choice, moment, words)}
+                  {needsInput(choice) ? words.acting.menu.more(name) : describeChoice(choice, moment, words)}
                 </span>
                 <span className="does">
                   {about?.does} <span className="expects">{about?.expect}</span>
@@ -86,7 +86,7 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
         })}
       </ul>
       <p className="expect" aria-hidden="true">
-        {shown && <LaterIcon name="eye" />}
+        {shown && <LazyIcon name="eye" />}
         {shown ? words.faultWords[shown.fault.kind]?.expect : words.acting.menu.how}
       </p>
     </>
@@ -94,8 +94,12 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
 }
 
 /** Describes the action that a click would inject. */
-function describeChoice(choice: Choice, moment: Moment, words: ReturnType<typeof useWords>): string {
+function describeChoice(
+  choice: FaultChoice,
+  moment: FaultContext,
+  words: ReturnType<typeof useMessages>,
+): string {
   const { fault } = choice
-  const fields = fieldsOf(fault, draftFor(choice, moment))
-  return actionInWords(words.faultWords, { at: 0, kind: fault.kind, ...fields }, moment.pace)
+  const fields = parseFaultDraft(fault, defaultFaultDraft(choice, moment))
+  return actionLabel(words.faultWords, { at: 0, kind: fault.kind, ...fields }, moment.pace)
 }

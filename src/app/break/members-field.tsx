@@ -1,8 +1,8 @@
 import './members-field.css'
 import { useId } from 'react'
-import { parseMembers, writeMembers } from '../../core/members.ts'
+import { formatMembers, parseMembers } from '../../core/members.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface MembersFieldProps {
   readonly label: string
@@ -17,20 +17,20 @@ interface MembersFieldProps {
 }
 
 /** Above this many nodes, members are typed by number instead of listed. */
-export const MOST_LISTED = 256
+export const MAX_LISTED = 256
 
 /** Checkboxes for a set of members. A letter or a check mark shows the selection, so colour is not the only cue. */
 export function MembersField({ label, hint, nodes, value, sides, problem, change }: MembersFieldProps) {
-  const words = useWords()
+  const words = useMessages()
   const { form } = words.acting
   const id = useId()
   const selected = new Set(parseMembers(value, nodes) ?? [])
   const all = Array.from({ length: nodes }, (_, node) => node)
-  const choose = (wanted: (node: number) => boolean) => (): void => change(writeMembers(all.filter(wanted)))
+  const choose = (wanted: (node: number) => boolean) => (): void => change(formatMembers(all.filter(wanted)))
   return (
     <fieldset className="members-field" aria-describedby={`${id}-hint`}>
       <legend>{label}</legend>
-      {nodes > MOST_LISTED && (
+      {nodes > MAX_LISTED && (
         <input
           type="text"
           className="members-text"
@@ -41,7 +41,7 @@ export function MembersField({ label, hint, nodes, value, sides, problem, change
         />
       )}
       <div className="members-choice">
-        {(nodes > MOST_LISTED ? [] : all).map((node) => (
+        {(nodes > MAX_LISTED ? [] : all).map((node) => (
           <label key={node} className={sides && selected.has(node) ? 'side-a' : undefined}>
             <input
               type="checkbox"

@@ -1,13 +1,13 @@
 /** The state at the cursor that decides which faults can be injected. */
-import type { Pace } from '../../core/clock.ts'
-import type { Span } from '../../core/span.ts'
+import type { TimeBase } from '../../core/clock.ts'
+import type { ActiveFault } from '../../core/span.ts'
 import type { Truth } from '../../core/truth.ts'
 import type { Run } from '../../run/run.ts'
 import { truthOf } from '../../trace/frame.ts'
 
-export interface Moment {
+export interface FaultContext {
   /** The time base. */
-  readonly pace: Pace
+  readonly pace: TimeBase
   readonly nodes: number
   readonly mostNodes: number
   readonly truths: readonly Truth[]
@@ -18,11 +18,11 @@ export interface Moment {
   /** Whether a process can claim another's name or address. */
   readonly names: boolean
   /** The active faults. */
-  readonly inForce: readonly Span[]
+  readonly inForce: readonly ActiveFault[]
 }
 
 /** Returns the fault context of the frame on screen. */
-export function momentOf(run: Run): Moment {
+export function faultContextOf(run: Run): FaultContext {
   const { frame, shownTick } = run
   const { scenario } = run.store.get()
   const truths = Array.from({ length: scenario.nodes }, (_, node) => truthOf(frame, node))

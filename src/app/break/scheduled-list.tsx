@@ -1,12 +1,12 @@
 import './fault-list.css'
 import type { Action } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
-import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { useMessages } from '../../ui/words.ts'
 import { faultIcon } from '../../views/fault-icon.ts'
-import { spanInWords } from '../../views/timeline/span-words.ts'
+import { describeScheduledAction } from '../../views/timeline/span-words.ts'
 import { usePlan, useRun } from '../../views/use-run.ts'
-import { remove, stormIn } from './storm.ts'
+import { randomFaultsIn, removeActions } from './storm.ts'
 
 interface ScheduledListProps {
   readonly run: Run
@@ -16,22 +16,22 @@ interface ScheduledListProps {
 
 /** Lists the scheduled actions. It is the text alternative to the timeline's lanes. */
 export function ScheduledList({ run, edit, back }: ScheduledListProps) {
-  const words = useWords()
+  const words = useMessages()
   const { menu, storm } = words.acting
   const scenario = useRun(run, (state) => state.scenario)
   const spans = usePlan(run).activeFaults
-  const randomFaults = stormIn(scenario)
+  const randomFaults = randomFaultsIn(scenario)
   return (
     <>
       {spans.length === 0 && <p className="fault-none">{menu.nothingScheduled}</p>}
       <ul className="fault-list scheduled">
         {spans.map((span, i) => {
-          const name = spanInWords(span, scenario.params, words)
+          const name = describeScheduledAction(span, scenario.params, words)
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: an action is identified by its index.
             <li key={i}>
               <button type="button" className="bare fault" onClick={() => edit(span.action)}>
-                <LaterIcon name={faultIcon(span.fault)} />
+                <LazyIcon name={faultIcon(span.fault)} />
                 <span>{name}</span>
               </button>
               <button
@@ -39,9 +39,9 @@ export function ScheduledList({ run, edit, back }: ScheduledListProps) {
                 className="quiet round"
                 aria-label={menu.removeThis(name)}
                 title={menu.remove}
-                onClick={() => void remove(run, [span.action])}
+                onClick={() => void removeActions(run, [span.action])}
               >
-                <LaterIcon name="trash" />
+                <LazyIcon name="trash" />
               </button>
             </li>
           )
@@ -49,16 +49,16 @@ export function ScheduledList({ run, edit, back }: ScheduledListProps) {
       </ul>
       <div className="dialog-foot">
         <button type="button" className="quiet" onClick={back}>
-          <LaterIcon name="back" /> {menu.back}
+          <LazyIcon name="back" /> {menu.back}
         </button>
         {randomFaults.length > 0 && randomFaults.length < spans.length && (
-          <button type="button" onClick={() => void remove(run, randomFaults)}>
+          <button type="button" onClick={() => void removeActions(run, randomFaults)}>
             {storm.remove(randomFaults.length)}
           </button>
         )}
         {spans.length > 0 && (
-          <button type="button" onClick={() => void remove(run, scenario.actions)}>
-            <LaterIcon name="trash" /> {menu.removeAll(spans.length)}
+          <button type="button" onClick={() => void removeActions(run, scenario.actions)}>
+            <LazyIcon name="trash" /> {menu.removeAll(spans.length)}
           </button>
         )}
       </div>

@@ -4,12 +4,19 @@ import './fault-form.css'
 import { type FormEvent, useId, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { paceOf } from '../../views/moment.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { runTimeBase } from '../../views/moment.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
-import { meantBy, problemWith, SEED } from '../settings/settings-draft.ts'
-import { INTENSITIES, type Intensity, remove, STORM_ROUNDS, startStorm, stormIn } from './storm.ts'
+import { parseDraftValue, SEED, validateDraftValue } from '../settings/settings-draft.ts'
+import {
+  INTENSITIES,
+  type Intensity,
+  RANDOM_FAULT_ROUNDS,
+  randomFaultsIn,
+  removeActions,
+  scheduleRandomFaults,
+} from './storm.ts'
 
 interface Props {
   readonly run: Run
@@ -21,25 +28,25 @@ interface Props {
 let lastOptions: { readonly intensity: Intensity; readonly seed: string } = { intensity: 'breeze', seed: '1' }
 
 /** Asks for the intensity and the seed of a batch of random faults. */
-export function StormForm({ run, back, close }: Props) {
-  const words = useWords()
+export function RandomFaultsForm({ run, back, close }: Props) {
+  const words = useMessages()
   const { storm, menu } = words.acting
   const id = useId()
   const [options, setOptions] = useState(lastOptions)
-  const problem = problemWith(SEED, options.seed)
-  const old = stormIn(run.store.get().scenario)
+  const problem = validateDraftValue(SEED, options.seed)
+  const old = randomFaultsIn(run.store.get().scenario)
   const start = (event: FormEvent): void => {
     event.preventDefault()
     if (problem) return
     lastOptions = { ...options, seed: String(Number(options.seed) + 1) }
     close()
-    const seed = meantBy(SEED, options.seed)
-    void run.player.playAfter(startStorm(run, { intensity: options.intensity, seed }))
+    const seed = parseDraftValue(SEED, options.seed)
+    void run.player.playAfter(scheduleRandomFaults(run, { intensity: options.intensity, seed }))
   }
   return (
     <form className="fault-form" onSubmit={start} noValidate>
       <div className="fault-body">
-        <p>{storm.does(words.time.duration(STORM_ROUNDS, paceOf(run).roundMs))}</p>
+        <p>{storm.does(words.time.duration(RANDOM_FAULT_ROUNDS, runTimeBase(run).roundMs))}</p>
         <p className="expect">
           <Icon name="eye" />
           {storm.expect}
@@ -76,10 +83,10 @@ export function StormForm({ run, back, close }: Props) {
             type="button"
             onClick={() => {
               close()
-              void remove(run, old)
+              void removeActions(run, old)
             }}
           >
-            <LaterIcon name="trash" /> {storm.remove(old.length)}
+            <LazyIcon name="trash" /> {storm.remove(old.length)}
           </button>
         )}
         <button type="submit" className="prime" disabled={problem !== null}>

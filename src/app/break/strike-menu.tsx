@@ -3,25 +3,25 @@ import { useState } from 'react'
 import type { Action } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { messagesUnderWay } from '../../views/panel/in-flight.ts'
+import { useMessages } from '../../ui/words.ts'
+import { messagesInFlight } from '../../views/panel/in-flight.ts'
 import { MessageContent } from '../../views/panel/message-content.tsx'
 import { ActionEditor } from './action-editor.tsx'
-import { type Choice, choicesFor, fitsStream, type Struck } from './choices.ts'
-import { draftFor } from './fault-draft.ts'
+import { appliesToStream, type FaultChoice, faultChoicesFor, type InjectionTarget } from './choices.ts'
+import { defaultFaultDraft } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
-import { type Extra, FaultList } from './fault-list.tsx'
-import { momentOf } from './moment.ts'
-import { perform } from './perform.ts'
+import { FaultList, type FaultListExtra } from './fault-list.tsx'
+import { faultContextOf } from './moment.ts'
+import { injectFault } from './perform.ts'
 import { ScheduledList } from './scheduled-list.tsx'
-import { StormForm } from './storm-form.tsx'
+import { RandomFaultsForm } from './storm-form.tsx'
 import { TargetPicker } from './target-picker.tsx'
 import { useFirstFocus } from './use-first-focus.ts'
 
 interface Props {
   readonly run: Run
   /** The clicked target; null shows the target picker. */
-  readonly pointed: Struck | null
+  readonly pointed: InjectionTarget | null
   /** Starts drawing a partition line on the graph. */
   cut(): void
   close(): void
@@ -30,35 +30,35 @@ interface Props {
 /** The menu's current page. */
 type Page =
   | { readonly page: 'faults' | 'storm' | 'scheduled' }
-  | { readonly page: 'fault'; readonly choice: Choice }
+  | { readonly page: 'fault'; readonly choice: FaultChoice }
   | { readonly page: 'action'; readonly action: Action }
 
 /** The fault that can be drawn as a line on the graph. */
 const DRAWABLE_FAULT = 'partition'
 
 /** The last target picked in this menu, until the page closes. */
-let lastTarget: Struck = { kind: 'cluster' }
+let lastTarget: InjectionTarget = { kind: 'cluster' }
 
 /** Lists the faults for a target and shows the selected fault's form. */
-export function StrikeMenu({ run, pointed, cut, close }: Props) {
-  const { acting } = useWords()
-  const [context] = useState(() => momentOf(run))
+export function FaultMenu({ run, pointed, cut, close }: Props) {
+  const { acting } = useMessages()
+  const [context] = useState(() => faultContextOf(run))
   const [picked, setPicked] = useState(() => initialTarget(run))
   const [shown, setShown] = useState<Page>({ page: 'faults' })
   const target = pointed ?? picked
   const back = (): void => setShown({ page: 'faults' })
-  const pick = (next: Struck): void => {
+  const pick = (next: InjectionTarget): void => {
     lastTarget = next
     setPicked(next)
   }
-  const inject = (choice: Choice): void => {
+  const inject = (choice: FaultChoice): void => {
     close()
-    void perform(run, choice, draftFor(choice, context))
+    void injectFault(run, choice, defaultFaultDraft(choice, context))
   }
   const pageOf = () => {
     switch (shown.page) {
       case 'storm':
-        return <StormForm run={run} back={back} close={close} />
+        return <RandomFaultsForm run={run} back={back} close={close} />
       case 'scheduled':
         return <ScheduledList run={run} edit={(action) => setShown({ page: 'action', action })} back={back} />
       case 'action':
@@ -70,7 +70,7 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
             moment={context}
             fault={choice.fault}
             fields={choice.fields}
-            first={draftFor(choice, context)}
+            first={defaultFaultDraft(choice, context)}
             firstTick={null}
             submitLabel={(what) => what}
             help={
@@ -81,7 +81,7 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
               )
             }
             perform={async (draft, tick) => {
-              const done = await perform(run, choice, draft, tick)
+              const done = await injectFault(run, choice, draft, tick)
               run.dismiss()
               if (done.ok) close()
               return done
@@ -95,9 +95,9 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
       }
     }
     const known = target.kind !== 'message' || target.from >= 0
-    const choices = known ? choicesFor(target, context) : []
+    const choices = known ? faultChoicesFor(target, context) : []
     const scheduled = run.store.get().scenario.actions.length
-    const extras: Extra[] = [
+    const extras: FaultListExtra[] = [
       {
         icon: 'storm',
         name: acting.storm.name,
@@ -119,7 +119,7 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
           <MessageContent run={run} from={target.from} seq={target.seq} />
         )}
         <FaultList
-          choices={isStream(run, target) ? choices.filter(fitsStream) : choices}
+          choices={isStream(run, target) ? choices.filter(appliesToStream) : choices}
           moment={context}
           extras={target.kind === 'cluster' ? extras : []}
           strike={inject}
@@ -137,15 +137,15 @@ export function StrikeMenu({ run, pointed, cut, close }: Props) {
 }
 
 /** Whether the target is a message that travels by stream. */
-function isStream(run: Run, target: Struck): boolean {
+function isStream(run: Run, target: InjectionTarget): boolean {
   if (target.kind !== 'message') return false
   const { from, seq } = target
-  return messagesUnderWay(run).some((one) => one.isStream && one.from === from && one.seq === seq)
+  return messagesInFlight(run).some((one) => one.isStream && one.from === from && one.seq === seq)
 }
 
 /** Returns the initial target: the selected node, else the last target if it still exists. */
-function initialTarget(run: Run): Struck {
-  const { selected } = run.looks.get()
+function initialTarget(run: Run): InjectionTarget {
+  const { selected } = run.viewState.get()
   const { scenario } = run.store.get()
   if (selected !== null) return { kind: 'node', node: selected }
   if (lastTarget.kind === 'node' && lastTarget.node < scenario.nodes) return lastTarget

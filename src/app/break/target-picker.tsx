@@ -6,17 +6,17 @@ import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { dueAt } from '../../trace/questions/flight.ts'
-import { useWords } from '../../ui/words.ts'
-import { messagesUnderWay } from '../../views/panel/in-flight.ts'
+import { useMessages } from '../../ui/words.ts'
+import { messagesInFlight } from '../../views/panel/in-flight.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
-import type { Struck } from './choices.ts'
-import type { Moment } from './moment.ts'
+import type { InjectionTarget } from './choices.ts'
+import type { FaultContext } from './moment.ts'
 
 interface Props {
   readonly run: Run
-  readonly moment: Moment
-  readonly struck: Struck
-  choose(struck: Struck): void
+  readonly moment: FaultContext
+  readonly struck: InjectionTarget
+  choose(struck: InjectionTarget): void
 }
 
 const KINDS = ['node', 'link', 'message', 'cluster'] as const
@@ -25,19 +25,19 @@ const KINDS = ['node', 'link', 'message', 'cluster'] as const
 export function TargetPicker({ run, moment, struck, choose }: Props) {
   // The in-flight messages change while the run plays.
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const { pick } = words.acting
   const id = useId()
   const { kind } = struck
-  const messages = kind === 'message' ? messagesUnderWay(run) : []
+  const messages = kind === 'message' ? messagesInFlight(run) : []
   const timeLeft = (dueTick: number): string | null => {
     const { ticksPerRound, roundMs } = moment.pace
     const ticks = dueTick - Math.floor(run.shownTick)
     return ticks > 0 ? words.time.duration(ticks / ticksPerRound, roundMs) : null
   }
-  const chooseKind = (next: Struck['kind']): void => {
-    const node = Math.min(run.looks.get().selected ?? 0, moment.nodes - 1)
-    const [first] = messagesUnderWay(run)
+  const chooseKind = (next: InjectionTarget['kind']): void => {
+    const node = Math.min(run.viewState.get().selected ?? 0, moment.nodes - 1)
+    const [first] = messagesInFlight(run)
     if (next === 'node') choose({ kind: 'node', node })
     else if (next === 'link') choose({ kind: 'link', from: node, to: node === 0 ? 1 : 0 })
     else if (next === 'cluster') choose({ kind: 'cluster' })
@@ -107,6 +107,6 @@ export function TargetPicker({ run, moment, struck, choose }: Props) {
   )
 }
 
-function messageOf({ from, seq, to }: { from: number; seq: number; to: number }): Struck {
+function messageOf({ from, seq, to }: { from: number; seq: number; to: number }): InjectionTarget {
   return { kind: 'message', from, seq, to }
 }

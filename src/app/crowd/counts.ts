@@ -1,8 +1,8 @@
 /** Counts the beliefs, stamps and messages in a large cluster's round sample. */
-import { ABSENT, isDoubt, isGivenUp, UNKNOWN } from '../../core/belief.ts'
-import type { Column } from '../../run/crowd/crowd.ts'
+import { ABSENT, isDeadOrRemoved, isSuspectedOrFailed, UNKNOWN } from '../../core/belief.ts'
+import type { RoundSample } from '../../run/crowd/crowd.ts'
 
-export interface Counts {
+export interface SampleCounts {
   /** Running nodes, excluding the focus member. */
   readonly others: number
   /** How many of them suspect the member, and how many do not know it yet. */
@@ -15,10 +15,10 @@ export interface Counts {
 }
 
 /** Cached per sample, because the curve needs every sample's counts on each redraw. */
-const countsCache = new WeakMap<Column, { readonly stamp: number; readonly counts: Counts }>()
+const countsCache = new WeakMap<RoundSample, { readonly stamp: number; readonly counts: SampleCounts }>()
 
 /** Counts the beliefs in a round sample. */
-export function countsOf(sample: Column, stamp: number): Counts {
+export function sampleCountsOf(sample: RoundSample, stamp: number): SampleCounts {
   const known = countsCache.get(sample)
   if (known?.stamp === stamp) return known.counts
   const counts = count(sample, stamp)
@@ -26,9 +26,9 @@ export function countsOf(sample: Column, stamp: number): Counts {
   return counts
 }
 
-function count(sample: Column, stamp: number): Counts {
+function count(sample: RoundSample, stamp: number): SampleCounts {
   const { member, up, beliefs, has } = sample
-  const news = newsIn(sample, stamp)
+  const news = stampIndexIn(sample, stamp)
   let [others, doubts, strangers, sure, having] = [0, 0, 0, 0, 0]
   for (let node = 0; node < up.length; node++) {
     if (up[node] === 0) continue
@@ -36,37 +36,37 @@ function count(sample: Column, stamp: number): Counts {
     if (node === member) continue
     const belief = beliefs[node] as number
     others++
-    if (isDoubt(belief)) doubts++
+    if (isSuspectedOrFailed(belief)) doubts++
     if (belief === UNKNOWN) strangers++
-    if (isGivenUp(belief)) sure++
+    if (isDeadOrRemoved(belief)) sure++
   }
   return { others, doubts, strangers, sure, having }
 }
 
-const suspectersCache = new WeakMap<Column, readonly number[]>()
+const suspectersCache = new WeakMap<RoundSample, readonly number[]>()
 
 /** Returns the running nodes that suspect the member. The array is cached per sample. */
-export function doubtersIn(sample: Column): readonly number[] {
+export function suspectersIn(sample: RoundSample): readonly number[] {
   const { member, up, beliefs } = sample
   const known = suspectersCache.get(sample)
   if (known) return known
   const suspecters = [...beliefs.keys()].filter(
-    (node) => up[node] === 1 && node !== member && isDoubt(beliefs[node] as number),
+    (node) => up[node] === 1 && node !== member && isSuspectedOrFailed(beliefs[node] as number),
   )
   suspectersCache.set(sample, suspecters)
   return suspecters
 }
 
 /** Returns the index of the sample's first stamp that is at least as new as `stamp`. An absent stamp matches none. */
-export function newsIn({ stamps }: Column, stamp: number): number {
+export function stampIndexIn({ stamps }: RoundSample, stamp: number): number {
   if (stamp === ABSENT) return stamps.length
   const index = stamps.findIndex((each) => each >= stamp)
   return index < 0 ? stamps.length : index
 }
 
 /** Returns whom a node sent to in the round, which of those nothing reached, and whom it received from. */
-export function callsOf(
-  { calls, lost }: Pick<Column, 'calls' | 'lost'>,
+export function contactsOf(
+  { calls, lost }: Pick<RoundSample, 'calls' | 'lost'>,
   node: number,
 ): { readonly called: number[]; readonly missed: number[]; readonly callers: number[] } {
   const called: number[] = []
@@ -81,6 +81,6 @@ export function callsOf(
 }
 
 /** Returns the newest stamp that any node has for the member. */
-export function newestStamp({ stamps }: Column): number {
+export function newestStamp({ stamps }: RoundSample): number {
   return stamps.at(-1) ?? ABSENT
 }

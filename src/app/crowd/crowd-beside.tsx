@@ -1,12 +1,12 @@
 import { type ReactNode, useId, useState } from 'react'
-import type { Column } from '../../run/crowd/crowd.ts'
-import { useWords } from '../../ui/words.ts'
+import type { RoundSample } from '../../run/crowd/crowd.ts'
+import { useMessages } from '../../ui/words.ts'
 import { CrowdMatrix } from './matrix/crowd-matrix.tsx'
-import { tellingOf } from './telling.ts'
+import { displayModeOf } from './telling.ts'
 
 interface CurveOrMatrixProps {
   readonly protocol: string
-  readonly now: Column
+  readonly now: RoundSample
   /** The curve. */
   readonly children: ReactNode
 }
@@ -14,11 +14,11 @@ interface CurveOrMatrixProps {
 const PARTS = ['curve', 'blocks'] as const
 
 /** Switches between the curve and the belief matrix. A rumour has no beliefs, so it gets only the curve. */
-export function CrowdBeside({ protocol, now, children }: CurveOrMatrixProps) {
-  const { crowd: words } = useWords()
+export function CurveOrMatrix({ protocol, now, children }: CurveOrMatrixProps) {
+  const { crowd: words } = useMessages()
   const id = useId()
   const [part, setPart] = useState<(typeof PARTS)[number]>('curve')
-  if (tellingOf(protocol) === 'rumour') return children
+  if (displayModeOf(protocol) === 'rumour') return children
   const names = { curve: words.besideCurve, blocks: words.besideBlocks }
   return (
     <>

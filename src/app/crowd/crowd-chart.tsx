@@ -1,9 +1,9 @@
 /** The chart of an update's spread and of suspicions in a large cluster. */
 import type { Scenario } from '../../core/scenario.ts'
-import { useWords } from '../../ui/words.ts'
-import { Chart, type Field, fieldOf } from '../../views/spread/chart.tsx'
-import { Expected } from '../../views/spread/curve-chart.tsx'
-import { knownManner } from '../../views/spread/premise.ts'
+import { useMessages } from '../../ui/words.ts'
+import { Chart, type ChartLayout, chartLayout } from '../../views/spread/chart.tsx'
+import { TheoryBand } from '../../views/spread/curve-chart.tsx'
+import { modelledGossipMode } from '../../views/spread/premise.ts'
 import type { CrowdSummary } from './account/account.ts'
 
 interface Props {
@@ -13,23 +13,23 @@ interface Props {
 }
 
 const HEIGHT_PX = 240
-const LEAST_ROUNDS = 12
-const MOST_CORNERS = 250
+const MIN_ROUNDS = 12
+const MAX_CORNERS = 250
 
 /** Plots how many nodes have the member's update and how many suspect it, next to the theory. */
 export function CrowdChart({ account, scenario, width }: Props) {
-  const { crowd, spread, format } = useWords()
+  const { crowd, spread, format } = useMessages()
   const { points, theory, mode, patience, healing } = account
   const having = account.condition === 'up' ? crowd.having : crowd.havingLast
   const last = Math.max(
-    LEAST_ROUNDS,
+    MIN_ROUNDS,
     theory ? theory.band.to + 1 : 0,
     patience === null ? 0 : Math.ceil(patience) + 3,
     points.at(-1)?.rounds ?? 0,
   )
-  const field = fieldOf(width, HEIGHT_PX, 0, last, scenario.nodes)
+  const field = chartLayout(width, HEIGHT_PX, 0, last, scenario.nodes)
   // Thin the points to what can be seen.
-  const every = Math.ceil(points.length / MOST_CORNERS)
+  const every = Math.ceil(points.length / MAX_CORNERS)
   const drawn = points.filter((_, i) => i % every === 0 || i === points.length - 1)
   const pathOf = (what: 'having' | 'doubts'): string =>
     points.length === 0
@@ -38,7 +38,7 @@ export function CrowdChart({ account, scenario, width }: Props) {
   return (
     <figure>
       <Chart field={field} label={crowd.curve} xLabel={crowd.rounds} number={format.number}>
-        {theory && <Expected theory={theory} last={last} x={field.x} y={field.y} />}
+        {theory && <TheoryBand theory={theory} last={last} x={field.x} y={field.y} />}
         {patience !== null && <Mark field={field} rounds={patience} row={0} name={crowd.patience} />}
         {healing !== null && <Mark field={field} rounds={healing} row={1} name={crowd.healed} />}
         {mode !== 'beliefs' && <path className="measured" d={pathOf('having')} />}
@@ -62,11 +62,11 @@ export function CrowdChart({ account, scenario, width }: Props) {
 /** Whether there is no theory for this scenario, but would be in push mode. */
 function hasOtherTheory(scenario: Scenario): boolean {
   const pushing = { ...scenario, params: { ...scenario.params, exchange: 'push' } }
-  return knownManner(scenario) === null && knownManner(pushing) !== null
+  return modelledGossipMode(scenario) === null && modelledGossipMode(pushing) !== null
 }
 
 interface MarkProps {
-  readonly field: Field
+  readonly field: ChartLayout
   readonly rounds: number
   /** The label's row from the top, so that two labels do not overlap. */
   readonly row: number

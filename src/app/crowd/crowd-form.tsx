@@ -1,25 +1,25 @@
 /** The form that starts a large cluster. */
 import { type FormEvent, useState } from 'react'
 import type { Scenario } from '../../core/scenario.ts'
-import { actionInWords, choiceOf, labelOf, protocolName } from '../../locales/label.ts'
-import { MOST_SHARDS, shardsFor, unsharded } from '../../run/crowd/shards.ts'
+import { actionLabel, choiceLabel, parameterLabel, protocolName } from '../../locales/label.ts'
+import { firstUnshardableAction, MAX_SHARDS, shardsFor } from '../../run/crowd/shards.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import {
-  beginMany,
-  canBeAcquainted,
-  exchangesOf,
-  exchanging,
-  isImpatient,
-  manyOf,
-  speaking,
-  usualShards,
+  canStartConverged,
+  defaultShards,
+  gossipModesOf,
+  hasShortTimeout,
+  scaleUp,
+  startScaledUp,
+  withGossipMode,
+  withProtocol,
 } from './many.ts'
-import { megabytesOf } from './memory.ts'
-import { amplePatience, patienceOf } from './patience.ts'
-import { CROWD_PROTOCOLS, isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
+import { estimateMegabytes } from './memory.ts'
+import { safeTimeoutRounds, timeoutRoundsOf } from './patience.ts'
+import { CROWD_PROTOCOLS, crowdSizesFor, defaultCrowdSize, isBroadcast } from './sizes.ts'
 
 interface Props {
   readonly run: Run
@@ -29,38 +29,39 @@ interface Props {
   readonly wanted: number
 }
 
-const SHARDS = Array.from({ length: MOST_SHARDS }, (_, fewer) => fewer + 1)
+const SHARDS = Array.from({ length: MAX_SHARDS }, (_, fewer) => fewer + 1)
 
 /** The form that starts a large cluster: protocol, size, timeout and workers, with a memory estimate. */
 export function CrowdForm({ run, present, wanted }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const onPage = useRun(run, (state) => state.scenario)
   const [protocol, setProtocol] = useState<string | null>(null)
   const [exchange, setExchange] = useState<string | null>(null)
-  const base = speaking(protocol ?? present?.protocol ?? onPage.protocol, onPage, run.registry)
+  const base = withProtocol(protocol ?? present?.protocol ?? onPage.protocol, onPage, run.registry)
   const running = present?.protocol === base.protocol ? String(present.params.exchange) : null
-  const scenario = exchanging(exchange ?? running, base)
-  const exchanges = exchangesOf(base)
+  const scenario = withGossipMode(exchange ?? running, base)
+  const exchanges = gossipModesOf(base)
   const speaks = base === onPage ? words.crowd.speaks : words.crowd.speaksAsUsual
   const isPhone = useMedia(NARROW)
-  const sizes = sizesFor(scenario, isPhone)
+  const sizes = crowdSizesFor(scenario, isPhone)
   const canRun = sizes.length > 0
   const [selectedNodes, setNodes] = useState<number | null>(null)
   const [raisesTimeout, setRaisesTimeout] = useState(true)
   const [selectedShards, setShards] = useState<number | null>(null)
-  const shards = selectedShards ?? (present?.protocol === scenario.protocol ? wanted : usualShards(scenario))
-  const obstacle = present && wanted > 1 ? unsharded(present) : null
+  const shards =
+    selectedShards ?? (present?.protocol === scenario.protocol ? wanted : defaultShards(scenario))
+  const obstacle = present && wanted > 1 ? firstUnshardableAction(present) : null
   const sizeIn = (size: number | null) => sizes.find((one) => one === size)
   const nodes =
     sizeIn(selectedNodes) ??
     sizeIn(present?.nodes ?? null) ??
-    suggestedFor(scenario, isPhone) ??
+    defaultCrowdSize(scenario, isPhone) ??
     scenario.nodes
-  const scaled = manyOf(scenario, nodes)
+  const scaled = scaleUp(scenario, nodes)
   const nameOf = (one: Scenario): string => protocolName(words.protocolNames, one.protocol)
   const begin = (event: FormEvent): void => {
     event.preventDefault()
-    beginMany(scaled, raisesTimeout, shards)
+    startScaledUp(scaled, raisesTimeout, shards)
   }
   return (
     <form className="crowd-form" onSubmit={begin}>
@@ -68,10 +69,10 @@ export function CrowdForm({ run, present, wanted }: Props) {
         {present && <b>{words.crowd.running(present.nodes, nameOf(present))}</b>}{' '}
         {present &&
           (obstacle
-            ? words.crowd.gathered(actionInWords(words.faultWords, obstacle, present.params))
+            ? words.crowd.gathered(actionLabel(words.faultWords, obstacle, present.params))
             : words.crowd.hosted(present.nodes, shardsFor(present, wanted)))}{' '}
         {words.crowd.lead} {canRun && speaks(nameOf(scenario))}{' '}
-        {canRun && canBeAcquainted(scenario) && words.crowd.acquainted}
+        {canRun && canStartConverged(scenario) && words.crowd.acquainted}
       </p>
       <label>
         {words.crowd.protocol}{' '}
@@ -93,7 +94,7 @@ export function CrowdForm({ run, present, wanted }: Props) {
           <select name="nodes" value={nodes} onChange={({ target }) => setNodes(Number(target.value))}>
             {sizes.map((size) => (
               <option key={size} value={size}>
-                {words.crowd.size(size, megabytesOf(size, scenario, shards))}
+                {words.crowd.size(size, estimateMegabytes(size, scenario, shards))}
               </option>
             ))}
           </select>
@@ -101,7 +102,7 @@ export function CrowdForm({ run, present, wanted }: Props) {
       )}
       {canRun && exchanges.length > 0 && (
         <label>
-          {labelOf(words.parameters, 'exchange')}{' '}
+          {parameterLabel(words.parameters, 'exchange')}{' '}
           <select
             name="exchange"
             value={String(scenario.params.exchange)}
@@ -109,7 +110,7 @@ export function CrowdForm({ run, present, wanted }: Props) {
           >
             {exchanges.map((each) => (
               <option key={each} value={each}>
-                {choiceOf(words.choices, 'exchange', each)}
+                {choiceLabel(words.choices, 'exchange', each)}
               </option>
             ))}
           </select>
@@ -125,15 +126,15 @@ export function CrowdForm({ run, present, wanted }: Props) {
           </select>
         </label>
       )}
-      {canRun && isImpatient(scaled) && (
+      {canRun && hasShortTimeout(scaled) && (
         <label>
           {words.crowd.patience}{' '}
           <select
             value={String(raisesTimeout)}
             onChange={({ target }) => setRaisesTimeout(target.value === 'true')}
           >
-            <option value="true">{words.crowd.ample(amplePatience(scaled))}</option>
-            <option value="false">{words.crowd.short(patienceOf(scaled) ?? 0)}</option>
+            <option value="true">{words.crowd.ample(safeTimeoutRounds(scaled))}</option>
+            <option value="false">{words.crowd.short(timeoutRoundsOf(scaled) ?? 0)}</option>
           </select>
         </label>
       )}

@@ -1,11 +1,11 @@
 /** The legend of a large cluster's grid. */
 import { memo } from 'react'
 import { BELIEFS, LIVE, UNKNOWN } from '../../core/belief.ts'
-import { STILL, useMedia } from '../../ui/use-media.ts'
-import { useWords } from '../../ui/words.ts'
-import { DOWN, lookShapes, NEWS, OLDER } from './field/field.ts'
+import { REDUCED_MOTION, useMedia } from '../../ui/use-media.ts'
+import { useMessages } from '../../ui/words.ts'
+import { SQUARE_DOWN, SQUARE_INFORMED, SQUARE_OLDER, squareShapes } from './field/field.ts'
 import { SmallPicture } from './small-picture.tsx'
-import { beliefsIn, tellingOf } from './telling.ts'
+import { beliefsOfProtocol, displayModeOf } from './telling.ts'
 
 interface Props {
   readonly protocol: string
@@ -17,8 +17,8 @@ interface Props {
 }
 
 /** Returns a function that gives a belief's legend text. */
-export function useSquareWords(): (belief: number) => string {
-  const { crowd, beliefs } = useWords()
+export function useSquareLabel(): (belief: number) => string {
+  const { crowd, beliefs } = useMessages()
   return (belief) => {
     const name = BELIEFS[belief] ?? 'unknown'
     return crowd.squares[name] ?? beliefs[name]
@@ -26,12 +26,12 @@ export function useSquareWords(): (belief: number) => string {
 }
 
 /** A list of squares with their meanings. */
-export function Signs({ signs }: { readonly signs: readonly (readonly [number, string])[] }) {
+export function SquareLegend({ signs }: { readonly signs: readonly (readonly [number, string])[] }) {
   return (
     <ul className="crowd-signs">
       {signs.map(([look, meaning]) => (
         <li key={look}>
-          <SmallPicture className="crowd-sign" scene={({ width }) => lookShapes(look, width)} /> {meaning}
+          <SmallPicture className="crowd-sign" scene={({ width }) => squareShapes(look, width)} /> {meaning}
         </li>
       ))}
     </ul>
@@ -40,35 +40,35 @@ export function Signs({ signs }: { readonly signs: readonly (readonly [number, s
 
 /** The grid's legend. It is memoised so that it is not repainted every round. */
 export const CrowdLegend = memo(({ protocol, member, newsRound, looks }: Props) => {
-  const { crowd } = useWords()
-  const inWords = useSquareWords()
-  const telling = tellingOf(protocol)
+  const { crowd } = useMessages()
+  const inWords = useSquareLabel()
+  const telling = displayModeOf(protocol)
   const doubts = [
-    ...beliefsIn(protocol).filter((belief) => belief !== LIVE || telling === 'beliefs'),
+    ...beliefsOfProtocol(protocol).filter((belief) => belief !== LIVE || telling === 'beliefs'),
     UNKNOWN,
   ]
   const signs: readonly (readonly [number, string])[] =
     telling === 'rumour'
       ? [
-          [NEWS, crowd.heard],
-          [OLDER, crowd.unheard],
+          [SQUARE_INFORMED, crowd.heard],
+          [SQUARE_OLDER, crowd.unheard],
         ]
       : [
           ...(telling === 'news'
             ? ([
-                [NEWS, newsRound === null ? crowd.hasLast : crowd.has(newsRound)],
-                [OLDER, crowd.lacks],
+                [SQUARE_INFORMED, newsRound === null ? crowd.hasLast : crowd.has(newsRound)],
+                [SQUARE_OLDER, crowd.lacks],
               ] as const)
             : []),
           ...doubts.map((belief) => [belief, inWords(belief)] as const),
-          [DOWN, crowd.down],
+          [SQUARE_DOWN, crowd.down],
         ]
   const seen = new Set(looks.split(' '))
-  const isStill = useMedia(STILL)
+  const isStill = useMedia(REDUCED_MOTION)
   return (
     <section className="crowd-legend">
       <h3>{telling === 'rumour' ? crowd.squareOfRumour : crowd.squareOf(member)}</h3>
-      <Signs signs={signs.filter(([look]) => seen.has(String(look)))} />
+      <SquareLegend signs={signs.filter(([look]) => seen.has(String(look)))} />
       {!isStill && <p className="note">{crowd.flights}</p>}
     </section>
   )

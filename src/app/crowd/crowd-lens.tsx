@@ -1,24 +1,24 @@
 /** The close-up of one node in a large cluster. */
 import { BELIEFS } from '../../core/belief.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { type Column, type CrowdState, crowd } from '../../run/crowd/crowd.ts'
+import { type CrowdState, crowd, type RoundSample } from '../../run/crowd/crowd.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
-import { callsOf } from './counts.ts'
-import { lensScene } from './lens-scene.ts'
+import { useMessages } from '../../ui/words.ts'
+import { contactsOf } from './counts.ts'
+import { closeUpScene } from './lens-scene.ts'
 import { NodeInput } from './node-input.tsx'
 import { SmallPicture } from './small-picture.tsx'
 
 interface Props {
   readonly state: CrowdState
-  readonly now: Column
+  readonly now: RoundSample
 }
 
 /** A close-up of one node in the style of the graph: whom it sent to, whom it received from, and its member list. */
-export function CrowdLens({ state, now }: Props) {
-  const { crowd: words, beliefs, format } = useWords()
+export function NodeCloseUp({ state, now }: Props) {
+  const { crowd: words, beliefs, format } = useMessages()
   const { close, scenario } = state
-  const { called, missed, callers } = callsOf(now, close ?? -1)
+  const { called, missed, callers } = contactsOf(now, close ?? -1)
   const listed = (nodes: readonly number[]): string =>
     nodes.length === 0 ? words.nobody : format.list([...new Set(nodes)].map(nodeName))
   const list = now.close === close ? now.list : null
@@ -52,7 +52,7 @@ export function CrowdLens({ state, now }: Props) {
             <SmallPicture
               className="crowd-graph"
               label={spoke}
-              scene={(size, textScale) => lensScene(now, close, size, textScale)}
+              scene={(size, textScale) => closeUpScene(now, close, size, textScale)}
             />
           )}
           <p>

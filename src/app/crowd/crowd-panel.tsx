@@ -1,20 +1,20 @@
 import './crowd-panel.css'
 import { useEffect, useState } from 'react'
 import { shardName } from '../../core/shards.ts'
-import { crowd, hasStopped, shownOf } from '../../run/crowd/crowd.ts'
+import { crowd, hasStopped, shownSampleOf } from '../../run/crowd/crowd.ts'
 import type { Run } from '../../run/run.ts'
-import { coverPage } from '../../ui/painters.ts'
+import { suspendPainting } from '../../ui/painters.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { CrowdUndo } from './acts/crowd-undo.tsx'
-import { crowdInAddress, openCrowd } from './crowd-address.ts'
+import { crowdInUrl, openCrowd } from './crowd-address.ts'
 import { CrowdForm } from './crowd-form.tsx'
 import { CrowdStage } from './crowd-stage.tsx'
 import { HeavyLink, isHeavyLink } from './heavy-link.tsx'
-import { beginMany, manyOf } from './many.ts'
-import { megabytesOf } from './memory.ts'
-import { isBroadcast, sizesFor, suggestedFor } from './sizes.ts'
+import { scaleUp, startScaledUp } from './many.ts'
+import { estimateMegabytes } from './memory.ts'
+import { crowdSizesFor, defaultCrowdSize, isBroadcast } from './sizes.ts'
 import { useCrowdKeys } from './use-crowd-keys.ts'
 
 interface Props {
@@ -23,15 +23,15 @@ interface Props {
 
 /** Runs thousands of nodes and shows what they all believe about one member. */
 export function CrowdPanel({ run }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const isPhone = useMedia(NARROW)
   const state = useStore(crowd, ({ state }) => state)
-  const now = state && shownOf(state)
+  const now = state && shownSampleOf(state)
   const isStarting = state !== null && !hasStopped(state) && now === null
-  const [linked] = useState(crowdInAddress)
+  const [linked] = useState(crowdInUrl)
   const wanted = (linked?.ok && linked.value.view.scenario) || { nodes: 0, protocol: '', params: {} }
   // Computed once. Otherwise resizing the window would reopen the link and discard the user's changes.
-  const [maxNodes] = useState(sizesFor(wanted, isPhone).at(-1) ?? 0)
+  const [maxNodes] = useState(crowdSizesFor(wanted, isPhone).at(-1) ?? 0)
   const isTooLarge = wanted.nodes > maxNodes
   const [isHeavy] = useState(() => linked?.ok === true && isHeavyLink(linked.value))
   useEffect(() => {
@@ -40,10 +40,11 @@ export function CrowdPanel({ run }: Props) {
   // Start a cluster at once, so that the dialog does not open empty.
   useEffect(() => {
     const { scenario } = run.store.get()
-    const nodes = suggestedFor(scenario, isPhone)
-    if (linked === null && nodes !== null && crowd.get().state === null) beginMany(manyOf(scenario, nodes))
+    const nodes = defaultCrowdSize(scenario, isPhone)
+    if (linked === null && nodes !== null && crowd.get().state === null)
+      startScaledUp(scaleUp(scenario, nodes))
   }, [linked, run, isPhone])
-  useEffect(coverPage, [])
+  useEffect(suspendPainting, [])
   useCrowdKeys()
   // Pause on close, to leave the CPU to the page's own cluster.
   useEffect(() => () => crowd.pause(), [])
@@ -76,7 +77,7 @@ export function CrowdPanel({ run }: Props) {
       {isStarting && (
         <div className="crowd-stage">
           <p className="crowd-field crowd-starting" role="status">
-            {words.crowd.starting(megabytesOf(state.scenario.nodes, state.scenario, state.shards))}
+            {words.crowd.starting(estimateMegabytes(state.scenario.nodes, state.scenario, state.shards))}
           </p>
         </div>
       )}

@@ -1,25 +1,25 @@
 import '../share/share-panel.css'
 import { useMemo, useState } from 'react'
-import type { Column, CrowdState } from '../../run/crowd/crowd.ts'
+import type { CrowdState, RoundSample } from '../../run/crowd/crowd.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { CopyLine } from '../share/copy-line.tsx'
-import { accountOf, MOST_NAMED } from './account/account.ts'
-import { CrowdAccount } from './account/crowd-account.tsx'
-import { CrowdActs } from './acts/crowd-acts.tsx'
-import { useCrowdAddress } from './crowd-address.ts'
-import { CrowdBeside } from './crowd-beside.tsx'
+import { MAX_NAMED, summariseCrowd } from './account/account.ts'
+import { CrowdStatus } from './account/crowd-account.tsx'
+import { CrowdActions } from './acts/crowd-acts.tsx'
+import { useCrowdUrl } from './crowd-address.ts'
+import { CurveOrMatrix } from './crowd-beside.tsx'
 import { CrowdChart } from './crowd-chart.tsx'
 import { CrowdLegend } from './crowd-legend.tsx'
-import { CrowdLens } from './crowd-lens.tsx'
+import { NodeCloseUp } from './crowd-lens.tsx'
 import { CrowdTransport } from './crowd-transport.tsx'
-import { CrowdField } from './field/crowd-field.tsx'
-import { looksOf } from './field/field.ts'
-import { groupsOf } from './field/groups.ts'
+import { CrowdGrid } from './field/crowd-field.tsx'
+import { squareStylesOf } from './field/field.ts'
+import { partitionGroupsOf } from './field/groups.ts'
 
 interface Props {
   readonly state: CrowdState
-  readonly now: Column
+  readonly now: RoundSample
 }
 
 /** The longest that a message's animation may take. */
@@ -28,22 +28,22 @@ const NOBODY: readonly number[] = []
 
 /** Lays out the grid, the controls and the curve. */
 export function CrowdStage({ state, now }: Props) {
-  const { crowd: words, recording } = useWords()
+  const { crowd: words, recording } = useMessages()
   const [aside, width] = useWidth<HTMLDivElement>()
   const { scenario, samples, perSecond } = state
   const { nodes, protocol } = scenario
-  const summary = accountOf(state, now)
+  const summary = summariseCrowd(state, now)
   const { mode, since, division, detection } = summary
   const stamp = mode === 'beliefs' ? null : summary.stamp
   const sides = division?.spans.map(({ action }) => action.members).join(' ')
   const isOpen = division?.kind !== 'cut'
   // biome-ignore lint/correctness/useExhaustiveDependencies: the same sides give the same groups.
   const parts = useMemo(() => {
-    const groups = groupsOf(division?.spans ?? [], nodes)
+    const groups = partitionGroupsOf(division?.spans ?? [], nodes)
     return groups && { groups, isOpen }
   }, [sides, isOpen, nodes])
   const first = detection?.first?.nodes ?? NOBODY
-  const address = useCrowdAddress(state, now)
+  const address = useCrowdUrl(state, now)
   const before = state.isNext ? (samples[state.shown - 1] ?? null) : null
   // While a round's messages are animated, the grid and the text both show the previous round.
   const [landed, setLanded] = useState<number | null>(null)
@@ -51,14 +51,14 @@ export function CrowdStage({ state, now }: Props) {
   return (
     <div className="crowd-stage">
       <div className="crowd-picture">
-        <CrowdField
+        <CrowdGrid
           column={now}
           before={before}
           land={setLanded}
           isFrozen={summary.condition === 'frozen'}
           flightMs={Math.min(MAX_FLIGHT_MS, (state.playing ? 800 : 1000) / perSecond)}
           parts={parts}
-          first={first.length > MOST_NAMED ? NOBODY : first}
+          first={first.length > MAX_NAMED ? NOBODY : first}
           close={state.close}
           stamp={stamp}
           label={
@@ -69,28 +69,28 @@ export function CrowdStage({ state, now }: Props) {
           protocol={protocol}
           member={now.member}
           newsRound={now.up[now.member] === 1 && summary.makesNews ? since.newsRound : null}
-          looks={[...new Set(looksOf(now, stamp))].sort().join(' ')}
+          looks={[...new Set(squareStylesOf(now, stamp))].sort().join(' ')}
         />
       </div>
       <div className="crowd-aside" ref={aside}>
-        <CrowdAccount
+        <CrowdStatus
           state={state}
           now={painted}
-          account={painted === now ? summary : accountOf(state, painted)}
+          account={painted === now ? summary : summariseCrowd(state, painted)}
         />
         <CrowdTransport state={state} now={now} />
-        <CrowdActs
+        <CrowdActions
           state={state}
           now={now}
           condition={summary.condition}
           isCut={!isOpen}
           isTroubled={summary.isTroubled}
         />
-        <CrowdLens state={state} now={now} />
-        <CrowdBeside protocol={protocol} now={now}>
+        <NodeCloseUp state={state} now={now} />
+        <CurveOrMatrix protocol={protocol} now={now}>
           <h3>{words.since(since.round)}</h3>
           <CrowdChart account={summary} scenario={scenario} width={width} />
-        </CrowdBeside>
+        </CurveOrMatrix>
         <CopyLine label={words.link} text={address} copy={recording.share.copy} />
       </div>
     </div>

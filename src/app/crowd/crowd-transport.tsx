@@ -1,19 +1,19 @@
-import { type Column, type CrowdState, crowd } from '../../run/crowd/crowd.ts'
+import { type CrowdState, crowd, type RoundSample } from '../../run/crowd/crowd.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { CrowdUndo } from './acts/crowd-undo.tsx'
 
 interface Props {
   readonly state: CrowdState
-  readonly now: Column
+  readonly now: RoundSample
 }
 
 const SPEEDS = [1, 4, 8] as const
 
 /** Plays and steps the large cluster, and rewinds to any round already shown. */
 export function CrowdTransport({ state, now: { round } }: Props) {
-  const { crowd: words } = useWords()
-  const { transport } = useWords()
+  const { crowd: words } = useMessages()
+  const { transport } = useMessages()
   const { samples, shown, playing, perSecond, awaited, slowRound, past } = state
   const last = samples.length - 1
   return (

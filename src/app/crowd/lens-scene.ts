@@ -4,11 +4,11 @@ import type { Point } from '../../draw/point.ts'
 import type { Scene, Shape } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Column } from '../../run/crowd/crowd.ts'
+import type { RoundSample } from '../../run/crowd/crowd.ts'
 import { emptyFrame } from '../../trace/frame.ts'
 import { addBelieved } from '../../views/graph/believed-scene.ts'
-import { label } from '../../views/graph/node-parts.ts'
-import { callsOf } from './counts.ts'
+import { nodeNameLabel } from '../../views/graph/node-parts.ts'
+import { contactsOf } from './counts.ts'
 import { lostLine } from './lost-line.ts'
 
 const RADIUS = 20
@@ -16,12 +16,17 @@ const RADIUS = 20
 const OUTER_RADIUS = 1.6 * RADIUS
 const HEAD = { length: 9, turn: 0.5 }
 /** More peers than this do not fit. */
-const MOST_OTHERS = 10
+const MAX_OTHERS = 10
 
 /** Draws the node in the centre and its peers around it, each as the node believes it to be. */
-export function lensScene(sample: Column, close: number, { width, height }: Size, textScale: number): Scene {
-  const { called, missed, callers } = callsOf(sample, close)
-  const others = [...new Set([...called, ...callers])].filter((node) => node !== close).slice(0, MOST_OTHERS)
+export function closeUpScene(
+  sample: RoundSample,
+  close: number,
+  { width, height }: Size,
+  textScale: number,
+): Scene {
+  const { called, missed, callers } = contactsOf(sample, close)
+  const others = [...new Set([...called, ...callers])].filter((node) => node !== close).slice(0, MAX_OTHERS)
   const nodes = [close, ...others]
   const middle = { x: width / 2, y: height / 2 }
   // Avoid positions directly above and below the centre, where an arrow has no room.
@@ -45,7 +50,7 @@ export function lensScene(sample: Column, close: number, { width, height }: Size
   others.forEach((_, i) => void addBelieved(shapes, input, i + 1, 0))
   shapes.push(
     { shape: 'circle', ...middle, r: RADIUS * 1.25, fill: 'body', ink: 'ink', width: 2.5, dash: [] },
-    label(middle.x, middle.y, nodeName(close), RADIUS * 1.25, textScale),
+    nodeNameLabel(middle.x, middle.y, nodeName(close), RADIUS * 1.25, textScale),
   )
   return shapes
 }

@@ -1,7 +1,7 @@
 /** Estimates a large cluster's memory use. The figures are fitted to Chromium: `npm run bench -- --only crowd-shards`. */
 import type { Params } from '../../core/parameter.ts'
 import { PAGE, pagesFor } from '../../protocols/compact/lists.ts'
-import type { Setup } from './sizes.ts'
+import type { CrowdSetup } from './sizes.ts'
 
 const MEGABYTE = 1_000_000
 /** Apart from its lists, a thread's memory is mostly garbage, which grows roughly with the square root of its nodes. */
@@ -14,7 +14,7 @@ const BYTES_PER_PAIR = 32
 const REPLIES_UNDER_WAY = 0.8
 
 /** Returns the estimate in MB for a node count and a worker count. */
-export function megabytesOf(nodes: number, { protocol, params }: Setup, shards = 1): number {
+export function estimateMegabytes(nodes: number, { protocol, params }: CrowdSetup, shards = 1): number {
   if (protocol === 'swim') return Math.round(shards * SWIM.threadMegabytes + nodes * SWIM.nodeMegabytes)
   // A rumour leaves so little garbage that more threads need no more memory for it.
   const root = Math.sqrt(protocol === 'rumour' ? nodes : nodes * shards)

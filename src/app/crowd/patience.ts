@@ -8,18 +8,18 @@ import type { Scenario } from '../../core/scenario.ts'
 const ROUNDS_PER_DOUBLING = { both: 2, one: 3 } as const
 
 /** Returns T_fail in rounds; null if the protocol has no such timeout. */
-export function patienceOf({ params }: Scenario): number | null {
+export function timeoutRoundsOf({ params }: Scenario): number | null {
   return typeof params.tFailMs === 'number' ? params.tFailMs / params.roundMs : null
 }
 
 /** Returns a timeout, in rounds, that makes false positives rare. */
-export function amplePatience({ nodes, params }: Scenario): number {
+export function safeTimeoutRounds({ nodes, params }: Scenario): number {
   const perDoubling = ROUNDS_PER_DOUBLING[params.exchange === 'push-pull' ? 'both' : 'one']
   return Math.ceil(Math.log2(nodes)) * perDoubling
 }
 
 /** Returns the scenario with T_fail set to `rounds`, and T_cleanup scaled in proportion. */
-export function withPatience(scenario: Scenario, rounds: number): Scenario {
+export function withTimeoutRounds(scenario: Scenario, rounds: number): Scenario {
   const { params } = scenario
   const { tFailMs, tCleanupMs } = params
   if (typeof tFailMs !== 'number') return scenario

@@ -4,7 +4,7 @@ import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import { readPalette } from '../../draw/palette.ts'
 import type { Scene } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
-import { type StagedPicture, useStage } from '../../draw/use-stage.ts'
+import { type CanvasRenderer, useCanvasHost } from '../../draw/use-stage.ts'
 
 interface Props {
   readonly className: string
@@ -19,11 +19,11 @@ export function SmallPicture({ className, label, scene }: Props) {
   const stage = useRef<HTMLSpanElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const [{ size, density }, setStaged] = useState({ size: { width: 1, height: 1 }, density: 1 })
-  const staged = useRef<StagedPicture>({
+  const staged = useRef<CanvasRenderer>({
     resize: (size, density) => setStaged({ size, density }),
     repaintTheme: () => setStaged((old) => ({ ...old })),
   })
-  useStage(stage, staged)
+  useCanvasHost(stage, staged)
   useEffect(() => {
     const context = canvas.current?.getContext('2d')
     if (!context) return

@@ -7,9 +7,9 @@ import { DECLARATIONS } from '../../protocols/registry.ts'
  * every round. `beliefs`: who believes it alive, for protocols that are silent while all is well. `rumour`: who
  * has heard the single rumour.
  */
-export type Telling = 'news' | 'beliefs' | 'rumour'
+export type DisplayMode = 'news' | 'beliefs' | 'rumour'
 
-const MODE_BY_STAMP: Readonly<Record<Declaration['stamp'], Telling>> = {
+const MODE_BY_STAMP: Readonly<Record<Declaration['stamp'], DisplayMode>> = {
   timestamp: 'news',
   heartbeat: 'news',
   incarnation: 'beliefs',
@@ -20,12 +20,12 @@ const declarationOf = (protocol: string): Declaration | undefined =>
   DECLARATIONS.find(({ name }) => name === protocol)
 
 /** Returns the beliefs that a protocol uses. */
-export function beliefsIn(protocol: string): readonly number[] {
+export function beliefsOfProtocol(protocol: string): readonly number[] {
   return declarationOf(protocol)?.beliefs ?? []
 }
 
 /** Returns the display mode for a protocol. */
-export function tellingOf(protocol: string): Telling {
+export function displayModeOf(protocol: string): DisplayMode {
   const declaration = declarationOf(protocol)
   return declaration ? MODE_BY_STAMP[declaration.stamp] : 'beliefs'
 }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { crowd } from '../../run/crowd/crowd.ts'
-import { hearKeys, type KeyRules } from '../keys/hear-keys.ts'
-import { isFreeAfterClick, isKeptByFocus } from '../keys/key-owner.ts'
+import { addKeyListener, type KeyRules } from '../keys/hear-keys.ts'
+import { isFreeAfterClick, isHandledByFocus } from '../keys/key-owner.ts'
 
 const back = (): void => crowd.show((crowd.get().state?.shown ?? 0) - 1)
 const togglePlay = (): void => (crowd.get().state?.playing ? crowd.pause() : crowd.play())
@@ -24,7 +24,7 @@ const isUppermost = (): boolean => document.querySelector('dialog[open] dialog[o
 
 const RULES: KeyRules = {
   takesFirst: (event, key, clicked) => isUppermost() && clicked && isFreeAfterClick(event, key),
-  takesUnhandled: (event, key) => isUppermost() && !isKeptByFocus(event, key),
+  takesUnhandled: (event, key) => isUppermost() && !isHandledByFocus(event, key),
   commandOf({ ctrlKey, metaKey, shiftKey, repeat }, key) {
     const chord = key === 'z' ? (shiftKey ? crowd.redo : crowd.undo) : undefined
     const command = ctrlKey || metaKey ? chord : COMMANDS.get(key)
@@ -36,5 +36,5 @@ const RULES: KeyRules = {
 
 /** Redirects the playback keys, including a presenter's clicker, to the large cluster while its dialog is open. */
 export function useCrowdKeys(): void {
-  useEffect(() => hearKeys(RULES), [])
+  useEffect(() => addKeyListener(RULES), [])
 }

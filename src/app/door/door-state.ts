@@ -1,18 +1,18 @@
 /** Converts the run's state at the cursor to the scripting API's types. */
 import { clockAt, roundOf } from '../../core/clock.ts'
-import { readWhole } from '../../core/parameter.ts'
-import { good, type Result } from '../../core/problem.ts'
+import { readInteger } from '../../core/parameter.ts'
+import { ok, type Result } from '../../core/problem.ts'
 import { type Truth, truthAfter } from '../../core/truth.ts'
 import { FAULTS } from '../../faults/registry.ts'
 import type { Followed } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { type PlainFrame, toPlainFrame } from '../../trace/plain-frame.ts'
-import { nextOf } from '../../views/follow/followed.ts'
-import { paceOf } from '../../views/moment.ts'
+import { nextStampOf } from '../../views/follow/followed.ts'
+import { runTimeBase } from '../../views/moment.ts'
 import type { PlaygroundState } from './playground.ts'
 
 /** Returns the cursor position and each node's actual state. */
-export function stateOf(run: Run): PlaygroundState {
+export function playgroundStateOf(run: Run): PlaygroundState {
   const { cursorTick, playing } = run.player.store.get()
   const { scenario } = run.store.get()
   const { up, frozen } = run.frameAtCursor()
@@ -20,7 +20,7 @@ export function stateOf(run: Run): PlaygroundState {
     if (isUp !== 1) return 'down'
     return frozen[node] === 1 ? 'frozen' : 'up'
   })
-  const pace = paceOf(run)
+  const pace = runTimeBase(run)
   // The frame does not yet include actions at this very tick, but a caller expects to see its own action applied.
   for (const action of scenario.actions) {
     const fault = FAULTS.find(({ kind }) => kind === action.kind)
@@ -38,17 +38,17 @@ export function stateOf(run: Run): PlaygroundState {
 }
 
 /** Returns the nodes' beliefs at the cursor. */
-export function frameOf(run: Run): PlainFrame {
+export function plainFrameOf(run: Run): PlainFrame {
   return toPlainFrame(run.frameAtCursor())
 }
 
 /** Validates the stamp to follow. It defaults to the member's next stamp, or null while the member is down. */
-export function followedOf(run: Run, member: unknown, stamp: unknown): Result<Followed | null> {
-  if (member === null) return good(null)
-  const node = readWhole('node', member, 0, run.store.get().scenario.nodes - 1)
+export function readFollowedStamp(run: Run, member: unknown, stamp: unknown): Result<Followed | null> {
+  if (member === null) return ok(null)
+  const node = readInteger('node', member, 0, run.store.get().scenario.nodes - 1)
   if (!node.ok) return node
-  if (stamp === undefined) return good(nextOf(run.frameAtCursor(), node.value))
+  if (stamp === undefined) return ok(nextStampOf(run.frameAtCursor(), node.value))
   const { MIN_SAFE_INTEGER, MAX_SAFE_INTEGER } = Number
-  const read = readWhole('stamp', stamp, MIN_SAFE_INTEGER, MAX_SAFE_INTEGER)
-  return read.ok ? good({ member: node.value, stamp: read.value }) : read
+  const read = readInteger('stamp', stamp, MIN_SAFE_INTEGER, MAX_SAFE_INTEGER)
+  return read.ok ? ok({ member: node.value, stamp: read.value }) : read
 }

@@ -1,11 +1,11 @@
 /** Implements `window.playground`, the API that scripts, lessons, embedding pages and tests call. */
-import { readWhole } from '../../core/parameter.ts'
-import { bad, good, type Result } from '../../core/problem.ts'
+import { readInteger } from '../../core/parameter.ts'
+import { err, ok, type Result } from '../../core/problem.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
-import { FURTHEST_TICK, type Shared } from '../../run/share/link.ts'
-import { pageAddress } from '../page-address.ts'
-import { followedOf, frameOf, stateOf } from './door-state.ts'
+import { FURTHEST_TICK, type SharedRun } from '../../run/share/link.ts'
+import { pageUrl } from '../page-address.ts'
+import { plainFrameOf, playgroundStateOf, readFollowedStamp } from './door-state.ts'
 import type { Playground } from './playground.ts'
 
 declare global {
@@ -17,7 +17,7 @@ declare global {
 export type { Playground }
 
 /** Creates the API for a run. `fetchWords` loads the messages in the page's current language. */
-export function createDoor(run: Run, fetchWords: () => Promise<Messages>): Playground {
+export function createApi(run: Run, fetchWords: () => Promise<Messages>): Playground {
   const unwrap = async <T>(result: Result<T>): Promise<T> => {
     if (result.ok) return result.value
     const { problems } = await fetchWords()
@@ -26,11 +26,11 @@ export function createDoor(run: Run, fetchWords: () => Promise<Messages>): Playg
   /** Rejects a call that needs the cluster if the cluster has failed. */
   const requireCluster = async <T>(done: Promise<T>): Promise<T> => {
     const answer = await done
-    if (run.store.get().status === 'failed') await unwrap(bad('no-cluster'))
+    if (run.store.get().status === 'failed') await unwrap(err('no-cluster'))
     return answer
   }
   const readNode = (name: string, node: unknown): Promise<number> =>
-    unwrap(readWhole(name, node, 0, run.store.get().scenario.nodes - 1))
+    unwrap(readInteger(name, node, 0, run.store.get().scenario.nodes - 1))
 
   return {
     load: async (scenario) => unwrap(await requireCluster(run.load(scenario))),
@@ -39,29 +39,30 @@ export function createDoor(run: Run, fetchWords: () => Promise<Messages>): Playg
       const { ticksPerRound } = run.trace
       const maxRounds = Math.floor((FURTHEST_TICK - cursorTick) / ticksPerRound)
       await requireCluster(
-        run.player.step(await unwrap(readWhole('rounds', rounds, -FURTHEST_TICK, maxRounds))),
+        run.player.step(await unwrap(readInteger('rounds', rounds, -FURTHEST_TICK, maxRounds))),
       )
     },
     play: async () => requireCluster(Promise.resolve(run.player.play())),
     pause: async () => run.player.pause(),
     seek: async (tick) =>
-      requireCluster(run.player.seek(await unwrap(readWhole('tick', tick, 0, FURTHEST_TICK)))),
+      requireCluster(run.player.seek(await unwrap(readInteger('tick', tick, 0, FURTHEST_TICK)))),
     act: async (action) => unwrap(await requireCluster(run.act(action))),
     edit: async (index, action) => unwrap(await requireCluster(run.edit(index, action))),
     undo: async () => run.undo(),
     follow: async (member, stamp) =>
-      run.looks.set({ followed: await unwrap(followedOf(run, member, stamp)) }),
-    select: async (node) => run.looks.set({ selected: node === null ? null : await readNode('node', node) }),
-    state: async () => stateOf(run),
-    frame: async () => frameOf(run),
-    twin: async (scenario) => unwrap(await (await import('./twin-door.ts')).twinAfter(run, scenario)),
+      run.viewState.set({ followed: await unwrap(readFollowedStamp(run, member, stamp)) }),
+    select: async (node) =>
+      run.viewState.set({ selected: node === null ? null : await readNode('node', node) }),
+    state: async () => playgroundStateOf(run),
+    frame: async () => plainFrameOf(run),
+    twin: async (scenario) => unwrap(await (await import('./twin-door.ts')).setTwin(run, scenario)),
     digest: async () => run.digest(),
-    link: async () => unwrap(linkOf(run)),
+    link: async () => unwrap(runLink(run)),
   }
 }
 
 /** Returns the link to the run at its cursor, with optional overrides. Fails if the run is too long for a link. */
-export function linkOf(run: Run, overrides?: Partial<Shared>): Result<string> {
+export function runLink(run: Run, overrides?: Partial<SharedRun>): Result<string> {
   const fragment = run.fragment(overrides)
-  return fragment.ok ? good(new URL(fragment.value, pageAddress()).href) : fragment
+  return fragment.ok ? ok(new URL(fragment.value, pageUrl()).href) : fragment
 }

@@ -4,23 +4,23 @@ import type { Run } from '../../run/run.ts'
 import type { Playground } from './door.ts'
 
 /** Same interface as `createApi`, without adding it to the opening page. */
-export function openDoor(run: Run, fetchWords: () => Promise<Messages>): Playground {
-  const door = async (): Promise<Playground> => (await import('./door.ts')).createDoor(run, fetchWords)
+export function createLazyApi(run: Run, fetchWords: () => Promise<Messages>): Playground {
+  const api = async (): Promise<Playground> => (await import('./door.ts')).createApi(run, fetchWords)
   return {
-    load: async (scenario) => (await door()).load(scenario),
-    step: async (rounds) => (await door()).step(rounds),
-    play: async () => (await door()).play(),
-    pause: async () => (await door()).pause(),
-    seek: async (tick) => (await door()).seek(tick),
-    act: async (action) => (await door()).act(action),
-    edit: async (index, action) => (await door()).edit(index, action),
-    undo: async () => (await door()).undo(),
-    follow: async (member, stamp) => (await door()).follow(member, stamp),
-    select: async (node) => (await door()).select(node),
-    state: async () => (await door()).state(),
-    frame: async () => (await door()).frame(),
-    twin: async (...scenario) => (await door()).twin(...scenario),
-    digest: async () => (await door()).digest(),
-    link: async () => (await door()).link(),
+    load: async (scenario) => (await api()).load(scenario),
+    step: async (rounds) => (await api()).step(rounds),
+    play: async () => (await api()).play(),
+    pause: async () => (await api()).pause(),
+    seek: async (tick) => (await api()).seek(tick),
+    act: async (action) => (await api()).act(action),
+    edit: async (index, action) => (await api()).edit(index, action),
+    undo: async () => (await api()).undo(),
+    follow: async (member, stamp) => (await api()).follow(member, stamp),
+    select: async (node) => (await api()).select(node),
+    state: async () => (await api()).state(),
+    frame: async () => (await api()).frame(),
+    twin: async (...scenario) => (await api()).twin(...scenario),
+    digest: async () => (await api()).digest(),
+    link: async () => (await api()).link(),
   }
 }

@@ -6,7 +6,7 @@ import type { Playground } from '../door/door.ts'
 const THROTTLE_MS = 100
 
 /** Emits the run's state after each change, and the events that the cursor has passed. */
-export function watchRun(run: Run, door: Playground, emit: (event: object) => void): void {
+export function watchRun(run: Run, api: Playground, emit: (event: object) => void): void {
   let isScheduled = false
   let reportedTick = run.player.store.get().cursorTick
   const report = async (): Promise<void> => {
@@ -14,7 +14,7 @@ export function watchRun(run: Run, door: Playground, emit: (event: object) => vo
     const { cursorTick } = run.player.store.get()
     const news = run.events.filter(({ tick }) => reportedTick < tick && tick <= cursorTick)
     reportedTick = cursorTick
-    emit({ event: 'state', state: await door.state() })
+    emit({ event: 'state', state: await api.state() })
     if (news.length > 0) emit({ event: 'news', news })
   }
   const schedule = (): void => {

@@ -3,10 +3,10 @@ import './guide.css'
 import { useEffect } from 'react'
 import type { Run } from '../../run/run.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
 import { usePlayer } from '../../views/use-run.ts'
-import { stepOf } from './next-step.ts'
+import { guideStepOf } from './next-step.ts'
 
 interface Props {
   readonly run: Run
@@ -16,9 +16,9 @@ interface Props {
 /** Shows a new user the next step, and sets a data attribute so that CSS highlights its control. */
 export function Guide({ run, close }: Props) {
   useRefresh(run)
-  const { guide, dismiss } = useWords()
+  const { guide, dismiss } = useMessages()
   const playing = usePlayer(run, (state) => state.playing)
-  const now = stepOf(run)
+  const now = guideStepOf(run)
   const step = now?.step
   // If the run is paused, highlight Play.
   const waits = step === 'spread' || step === 'wait'

@@ -1,20 +1,20 @@
 import type { Run } from '../../run/run.ts'
-import { isConverged, noticeOf } from '../../trace/questions/notice.ts'
+import { detectionCountsOf, isConverged } from '../../trace/questions/notice.ts'
 
 /** The guide's steps, from the first click to a failure that every node has detected. */
 export type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
 
 /** Returns the current step and its node; null once the user has left the guided path. */
-export function stepOf(run: Run): { readonly step: GuideStep; readonly node: number } | null {
+export function guideStepOf(run: Run): { readonly step: GuideStep; readonly node: number } | null {
   const { frame } = run
   const { cursorTick, playing } = run.player.store.get()
   const [first, ...others] = run.store.get().scenario.actions
-  const { selected } = run.looks.get()
+  const { selected } = run.viewState.get()
   // The guide describes the timestamp protocol only, and a user who changed it needs no guide.
   if (run.protocol.stamp !== 'timestamp') return null
   if (first !== undefined) {
     if (others.length > 0 || first.kind !== 'kill') return null
-    const { truth, believers, detected, node } = noticeOf(frame, Number(first.node))
+    const { truth, believers, detected, node } = detectionCountsOf(frame, Number(first.node))
     return { step: truth === 'down' && believers === 0 && detected > 0 ? 'noticed' : 'wait', node }
   }
   const node = selected ?? 0

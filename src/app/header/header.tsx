@@ -2,9 +2,9 @@ import './header.css'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { scenarioInWords } from '../settings/scenario-words.ts'
+import { describeScenario } from '../settings/scenario-words.ts'
 import { PageMenu } from './page-menu.tsx'
 import { RunTools } from './run-tools.tsx'
 import { SizePresets } from './size-presets.tsx'
@@ -31,7 +31,7 @@ export function Header({
   openMeasure,
   openCrowd,
 }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const narrow = useMedia(NARROW)
   return (
@@ -39,7 +39,7 @@ export function Header({
       <h1>{words.title}</h1>
       <button type="button" className="chip" title={words.header.change} onClick={openSettings}>
         <Icon name="tune" />
-        <span>{scenarioInWords(scenario, words)}</span>
+        <span>{describeScenario(scenario, words)}</span>
       </button>
       <SizePresets run={run} />
       {narrow && <RunTools run={run} openBreaking={openBreaking} branches />}

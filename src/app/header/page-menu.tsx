@@ -4,7 +4,7 @@ import { useId } from 'react'
 import { LANGUAGE_NAMES, LANGUAGE_TAGS, LANGUAGES } from '../../locales/language.ts'
 import type { Run } from '../../run/run.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { THEMES } from '../preferences.ts'
 import { usePreferences } from '../use-preferences.ts'
 
@@ -15,7 +15,7 @@ interface Props {
 
 /** The menu for language, theme and help. */
 export function PageMenu({ run, openHelp }: Props) {
-  const { language, header } = useWords()
+  const { language, header } = useMessages()
   const [{ theme }, prefer] = usePreferences()
   const id = useId()
   return (
@@ -34,7 +34,7 @@ export function PageMenu({ run, openHelp }: Props) {
               popoverTarget={id}
               onClick={() => {
                 // The reader's choice overrides the language that a link asked for.
-                run.looks.set({ language: null })
+                run.viewState.set({ language: null })
                 prefer({ language: each })
               }}
             >

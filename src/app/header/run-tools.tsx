@@ -1,11 +1,11 @@
 import './run-tools.css'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 import { useRun } from '../../views/use-run.ts'
-import { BreakButton } from '../break/break-button.tsx'
+import { FaultButton } from '../break/break-button.tsx'
 
-const UndoButton = later(async () => (await import('../transport/undo-button.tsx')).UndoButton)
-const BranchesButton = later(async () => (await import('../transport/branches-button.tsx')).BranchesButton)
+const UndoButton = lazy(async () => (await import('../transport/undo-button.tsx')).UndoButton)
+const BranchesButton = lazy(async () => (await import('../transport/branches-button.tsx')).BranchesButton)
 
 interface Props {
   readonly run: Run
@@ -23,7 +23,7 @@ export function RunTools({ run, branches, openBreaking }: ToolsProps) {
   const acted = useRun(run, (state) => state.history.length > 0)
   return (
     <div className="run-tools">
-      <BreakButton open={openBreaking} />
+      <FaultButton open={openBreaking} />
       {acted && <UndoButton run={run} />}
       {branches && <OtherBranches run={run} />}
     </div>

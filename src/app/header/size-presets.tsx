@@ -1,5 +1,5 @@
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import { resize } from '../commands.ts'
 
@@ -8,7 +8,7 @@ const SIZES = [5, 12, 64]
 
 /** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
 export function SizePresets({ run }: { readonly run: Run }) {
-  const words = useWords()
+  const words = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.

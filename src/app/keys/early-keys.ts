@@ -1,5 +1,5 @@
 /** Buffers key presses until the keyboard handler has loaded. Returns a function that replays them. */
-export function keepEarlyKeys(): () => void {
+export function bufferEarlyKeys(): () => void {
   const buffered: KeyboardEvent[] = []
   const buffer = (event: KeyboardEvent): void => void buffered.push(event)
   window.addEventListener('keydown', buffer)

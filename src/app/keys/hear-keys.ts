@@ -14,7 +14,7 @@ export interface KeyRules {
 }
 
 /** Listens for keys on the window. Returns a function that stops listening. */
-export function hearKeys({ takesFirst, takesUnhandled, commandOf }: KeyRules): () => void {
+export function addKeyListener({ takesFirst, takesUnhandled, commandOf }: KeyRules): () => void {
   let clicked = false
   let taken: string | null = null
   const handle = (event: KeyboardEvent, isTaken: (key: string) => boolean): void => {

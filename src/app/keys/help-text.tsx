@@ -3,7 +3,7 @@ import '../../ui/kbd.css'
 import './help-text.css'
 import type { Messages } from '../../locales/index.ts'
 import { Explained } from '../../ui/explained.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 type KeyMeaning = keyof Messages['help']['does']
 
@@ -35,7 +35,7 @@ function keysOf({ keyNames }: Messages['help']): readonly (readonly [readonly st
 
 /** The help dialog: an introduction, the glossary and the keyboard shortcuts. */
 export function HelpText() {
-  const { help, glossary } = useWords()
+  const { help, glossary } = useMessages()
   return (
     <div className="help">
       {help.text.map((paragraph) => (

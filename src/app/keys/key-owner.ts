@@ -44,11 +44,11 @@ export function isLeftToPage(event: KeyboardEvent, key: string): boolean {
   if (isDialogOpen() && key !== PRESENT) return false
   // Escape closes an open menu, wherever the focus is.
   if (key === 'Escape' && document.querySelector(':popover-open')) return false
-  return !isKeptByFocus(event, key)
+  return !isHandledByFocus(event, key)
 }
 
 /** Whether the focused element handles a key natively. */
-export function isKeptByFocus({ target }: KeyboardEvent, key: string): boolean {
+export function isHandledByFocus({ target }: KeyboardEvent, key: string): boolean {
   if (!(target instanceof Element)) return false
   const isHandled = NATIVE.some(([selector, keys]) => keys.test(key) && target.closest(selector) !== null)
   return isHandled || target.closest(TEXT_INPUT) !== null

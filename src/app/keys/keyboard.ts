@@ -1,17 +1,17 @@
 /** The page's keyboard shortcuts. */
 import type { Run } from '../../run/run.ts'
 import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
-import { killOrRestart, toggleBeside, togglePlay, togglePresenting } from '../commands.ts'
+import { killOrRestart, togglePlay, togglePresenting, toggleSplitView } from '../commands.ts'
 import {
   changeSpeed,
-  click,
   playFaster,
   seekEnd,
   showNextView,
+  stepByClicker,
   toggleFollow,
   toggleObserver,
 } from '../later-commands.ts'
-import { hearKeys } from './hear-keys.ts'
+import { addKeyListener } from './hear-keys.ts'
 import { isForPage, isLeftToPage } from './key-owner.ts'
 
 /** Callbacks for the shortcuts that open dialogs. */
@@ -27,8 +27,8 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   ArrowRight: (run) => void run.player.nextRound(),
   ArrowLeft: (run) => void run.player.step(-1),
   // Presenters' clickers send these.
-  PageDown: (run) => click(run, 1),
-  PageUp: (run) => click(run, -1),
+  PageDown: (run) => stepByClicker(run, 1),
+  PageUp: (run) => stepByClicker(run, -1),
   '.': (run) => togglePlay(run),
   // As in video editors: backward, pause, forward. Pressing again speeds up.
   j: (run) => playFaster(run, true),
@@ -42,7 +42,7 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   r: (run) => void run.reset(),
   v: showNextView,
   e: toggleObserver,
-  b: toggleBeside,
+  b: toggleSplitView,
   f: followSelected,
   p: togglePresenting,
   i: () => requestZoom(ZOOM_STEP),
@@ -53,8 +53,8 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   Delete: killOrRestartSelected,
   Backspace: killOrRestartSelected,
   Escape: (run) => {
-    const { selected, present } = run.looks.get()
-    run.looks.set(selected === null && present ? { present: false } : { selected: null })
+    const { selected, present } = run.viewState.get()
+    run.viewState.set(selected === null && present ? { present: false } : { selected: null })
   },
   x: (_run, listener) => listener.openBreaking(),
   '?': (_run, listener) => listener.openHelp(),
@@ -64,8 +64,8 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
 const NO_REPEAT: ReadonlySet<string> = new Set([...' .rjklnvebfpx?', 'Delete', 'Backspace'])
 
 /** Installs the page's shortcuts. Returns a function that removes them. */
-export function listenToKeys(run: Run, listener: KeyboardListener): () => void {
-  return hearKeys({
+export function installShortcuts(run: Run, listener: KeyboardListener): () => void {
+  return addKeyListener({
     takesFirst: isForPage,
     takesUnhandled: isLeftToPage,
     commandOf({ ctrlKey, metaKey, shiftKey, repeat }, key) {
@@ -79,11 +79,11 @@ export function listenToKeys(run: Run, listener: KeyboardListener): () => void {
 }
 
 function followSelected(run: Run): void {
-  const { selected } = run.looks.get()
+  const { selected } = run.viewState.get()
   if (selected !== null) toggleFollow(run, selected)
 }
 
 function killOrRestartSelected(run: Run): void {
-  const { selected } = run.looks.get()
+  const { selected } = run.viewState.get()
   if (selected !== null) killOrRestart(run, selected)
 }

@@ -1,25 +1,25 @@
 /** Formats a student's answers as plain text to hand in. */
 import type { Answer, Lesson, Question } from '../../lessons/lesson.ts'
-import { type LessonWords, type QuestionWords, say } from '../../lessons/lesson-text.ts'
+import { fillFigures, type LessonText, type QuestionText } from '../../lessons/lesson-text.ts'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { SessionState } from './session/stage.ts'
+import type { LessonState } from './session/stage.ts'
 
 /** Lists each question with the student's guess and the actual result. */
-export function answersInWords(
+export function formatAnswers(
   { questions }: Lesson,
-  texts: LessonWords,
-  { guesses, outcomes }: Pick<SessionState, 'guesses' | 'outcomes'>,
+  texts: LessonText,
+  { guesses, outcomes }: Pick<LessonState, 'guesses' | 'outcomes'>,
   messages: Messages,
 ): string {
   const parts = questions.map((question, i) => {
-    const text = texts.questions[i] as QuestionWords
+    const text = texts.questions[i] as QuestionText
     const guess = guesses[i] ?? null
     const expected = guess
       ? messages.lessons.youSaid(formatGuess(question, guess, text, messages))
       : messages.lessons.noGuess
     const outcome = outcomes[i]
-    const happened = outcome?.didHappen ? say(text.happened, outcome.figures, messages) : ''
+    const happened = outcome?.didHappen ? fillFigures(text.happened, outcome.figures, messages) : ''
     return [`${i + 1}. ${text.question}`, expected, happened].filter(Boolean).join('\n')
   })
   return parts.join('\n\n')
@@ -28,7 +28,7 @@ export function answersInWords(
 function formatGuess(
   { form }: Question,
   guess: Answer,
-  { choices = [], events = [] }: QuestionWords,
+  { choices = [], events = [] }: QuestionText,
   { lessons, format }: Messages,
 ): string {
   const [first = 0] = guess

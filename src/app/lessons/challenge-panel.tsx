@@ -3,14 +3,14 @@ import './lesson-panel.css'
 import { useEffect } from 'react'
 import type { Challenge } from '../../lessons/challenge.ts'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
-import { say } from '../../lessons/lesson-text.ts'
+import { fillFigures } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { linkOf } from '../door/door.ts'
+import { useMessages } from '../../ui/words.ts'
+import { runLink } from '../door/door.ts'
 import { ShareLink } from '../share/share-link.tsx'
-import { ChosenNode } from './chosen-node.tsx'
-import { CHALLENGE, noteDone } from './done.ts'
-import { LessonHead } from './lesson-head.tsx'
+import { SelectedNodePanel } from './chosen-node.tsx'
+import { CHALLENGE_PREFIX, markCompleted } from './done.ts'
+import { LessonHeader } from './lesson-head.tsx'
 import { useChallengeRun } from './use-challenge-run.ts'
 import { useGoal } from './use-goal.ts'
 
@@ -38,7 +38,7 @@ interface OpenProps {
 }
 
 function OpenChallenge({ run, challenge, close }: OpenProps) {
-  const messages = useWords()
+  const messages = useMessages()
   const { lessons, challengeWords } = messages
   const { challenges: words } = lessons
   const text = challengeWords[challenge.name]
@@ -47,7 +47,7 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
   const { played, reachedTick, withstands } = useGoal(run, challenge, initialActions !== null)
   const isWon = reachedTick !== null && withstands === true
   useEffect(() => {
-    if (isWon) noteDone(CHALLENGE + challenge.name)
+    if (isWon) markCompleted(CHALLENGE_PREFIX + challenge.name)
   }, [challenge, isWon])
   const statusText = (): string => {
     if (reachedTick === null) return challenge.par === 0 ? words.notYetSet : words.notYet(challenge.par)
@@ -56,17 +56,19 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
     const round = Math.ceil(reachedTick / run.trace.ticksPerRound)
     return words.won(round, played.scenario.actions.length - (initialActions ?? 0))
   }
-  const link = isWon ? linkOf(run) : null
+  const link = isWon ? runLink(run) : null
   return (
     <section className="lesson" aria-label={title}>
-      <LessonHead title={words.one} leave={words.leave} close={close} />
+      <LessonHeader title={words.one} leave={words.leave} close={close} />
       <div className="lesson-place">
         <h2>{title}</h2>
         <p>{text?.goal}</p>
         <p role="status" className={isWon ? 'lesson-happened' : 'note'}>
           {statusText()}
         </p>
-        {challenge.figures && text?.soFar && <p>{say(text.soFar, challenge.figures(played), messages)}</p>}
+        {challenge.figures && text?.soFar && (
+          <p>{fillFigures(text.soFar, challenge.figures(played), messages)}</p>
+        )}
         {link?.ok && <ShareLink link={link.value} />}
         <details>
           <summary>{words.hint}</summary>
@@ -75,7 +77,7 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
         <button type="button" onClick={() => void run.load(challenge.scenario)}>
           {words.again}
         </button>
-        <ChosenNode run={run} />
+        <SelectedNodePanel run={run} />
       </div>
     </section>
   )

@@ -7,7 +7,7 @@ interface EntryProps {
   open(): void
 }
 
-export function Entry({ title, about, state, open }: EntryProps) {
+export function LessonListEntry({ title, about, state, open }: EntryProps) {
   return (
     <li>
       <button type="button" onClick={open}>

@@ -1,18 +1,18 @@
 /** Saves the student's own run when a lesson starts, and restores it afterwards. */
 import type { Scenario } from '../../core/scenario.ts'
-import type { Looks } from '../../run/looks.ts'
+import type { ViewState } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
 
 /** Replaces the view state, but keeps the page-level settings: hidden controls, language and presentation mode. */
-export function lookAt({ looks }: Run, changes: Partial<Looks>): void {
-  const { hide, language, present, clicker } = looks.get()
-  looks.open({ ...changes, hide, language, present, clicker })
+export function applyLessonView({ viewState }: Run, changes: Partial<ViewState>): void {
+  const { hide, language, present, clicker } = viewState.get()
+  viewState.open({ ...changes, hide, language, present, clicker })
 }
 
 /** Switches to the branch that has this scenario, or loads it as a new branch called `name`. */
-export async function putOn(run: Run, scenario: Scenario, name: string): Promise<void> {
+export async function openScenarioBranch(run: Run, scenario: Scenario, name: string): Promise<void> {
   const { branches, branch } = run.store.get()
-  const existing = branches.find((one) => one.id !== branch && isSame(one.scenario, scenario))
+  const existing = branches.find((one) => one.id !== branch && isSameScenario(one.scenario, scenario))
   if (existing) return run.switchBranch(existing.id)
   const loaded = await run.load(scenario)
   if (loaded.ok) run.rename(run.store.get().branch, name)
@@ -25,7 +25,7 @@ const pendingRestores = new WeakMap<Run, Promise<void>>()
  * Resolves when the previous lesson has restored the student's run, or at once if there was none. Await it before
  * `saveStudentRun`, which would otherwise mistake that lesson's run for the student's.
  */
-export async function backHome(run: Run): Promise<void> {
+export async function waitForRestore(run: Run): Promise<void> {
   // A failed restore must not block the next lesson.
   await pendingRestores.get(run)?.catch(() => undefined)
 }
@@ -34,10 +34,10 @@ export async function backHome(run: Run): Promise<void> {
  * Saves the current run under a temporary branch name, and returns a function that restores it. That function
  * discards the lesson's branches, which can be recreated, unless the student has added branches too.
  */
-export function homeOf(run: Run, name: string, lessons: readonly Scenario[]): () => Promise<void> {
-  const isLesson = (scenario: Scenario): boolean => lessons.some((one) => isSame(one, scenario))
+export function saveStudentRun(run: Run, name: string, lessons: readonly Scenario[]): () => Promise<void> {
+  const isLesson = (scenario: Scenario): boolean => lessons.some((one) => isSameScenario(one, scenario))
   const { branch, branches, history, scenario } = run.store.get()
-  const looks = run.looks.get()
+  const viewState = run.viewState.get()
   const { roundsPerSecond } = run.player.store.get()
   const oldName = branches[branch]?.name ?? null
   // A named branch is kept even if none of it has been played.
@@ -54,7 +54,7 @@ export function homeOf(run: Run, name: string, lessons: readonly Scenario[]): ()
     }
     run.rename(saved.id, saved.id === branch ? oldName : null)
     await run.switchBranch(saved.id)
-    lookAt(run, looks)
+    applyLessonView(run, viewState)
     const added = run.store.get().branches.slice(branches.length)
     if (added.every((one) => isLesson(one.scenario))) run.forget(branches.length, history.length)
   }
@@ -66,6 +66,6 @@ export function homeOf(run: Run, name: string, lessons: readonly Scenario[]): ()
 }
 
 /** Returns whether two scenarios are equal. */
-export function isSame(one: Scenario, other: Scenario): boolean {
+export function isSameScenario(one: Scenario, other: Scenario): boolean {
   return one === other || JSON.stringify(one) === JSON.stringify(other)
 }

@@ -1,26 +1,26 @@
 /** The body of an open lesson: the progress bar, the current question or the closing exercise, and navigation. */
 import { useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
-import type { LessonWords } from '../../lessons/lesson-text.ts'
+import type { LessonText } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useWords } from '../../ui/words.ts'
-import { useLooks } from '../../views/use-run.ts'
-import { answersInWords } from './answers.ts'
-import { ChosenNode } from './chosen-node.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { useViewState } from '../../views/use-run.ts'
+import { formatAnswers } from './answers.ts'
+import { SelectedNodePanel } from './chosen-node.tsx'
 import { QuestionCard } from './question-card.tsx'
-import type { Session } from './session.ts'
+import type { LessonSession } from './session.ts'
 
 interface Props {
   readonly run: Run
   readonly lesson: Lesson
-  readonly texts: LessonWords
-  readonly session: Session
+  readonly texts: LessonText
+  readonly session: LessonSession
   finish(): void
 }
 
 export function LessonCard({ run, lesson, texts, session, finish }: Props) {
-  const messages = useWords()
+  const messages = useMessages()
   const { lessons } = messages
   const state = useStore(session, (now) => now)
   const { question, phase, isAway } = state
@@ -40,7 +40,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
     }
   }, [question, phase])
   useEffect(() => listenToClicker(session), [session])
-  const isPresented = useLooks(run, (looks) => looks.present)
+  const isPresented = useViewState(run, (viewState) => viewState.present)
   useEffect(() => {
     if (isPresented) session.setInClass(true)
   }, [session, isPresented])
@@ -81,9 +81,9 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
             <button type="button" className="prime" onClick={finish}>
               {lessons.finish}
             </button>
-            <CopyButton text={answersInWords(lesson, texts, state, messages)} />
+            <CopyButton text={formatAnswers(lesson, texts, state, messages)} />
           </div>
-          <ChosenNode run={run} />
+          <SelectedNodePanel run={run} />
         </>
       )}
       <div className="lesson-ends">
@@ -104,7 +104,7 @@ export function LessonCard({ run, lesson, texts, session, finish }: Props) {
 
 /** Copies the student's answers to the clipboard. */
 function CopyButton({ text }: { readonly text: string }) {
-  const { lessons } = useWords()
+  const { lessons } = useMessages()
   const [copied, setCopied] = useState(false)
   const copy = async (): Promise<void> => {
     try {
@@ -125,7 +125,7 @@ function CopyButton({ text }: { readonly text: string }) {
 /**
  * Steps through the lesson with a presenter's remote (PageDown and PageUp). Returns a function that stops listening.
  */
-function listenToClicker(session: Session): () => void {
+function listenToClicker(session: LessonSession): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'PageDown' && event.key !== 'PageUp') return
     // In the closing exercise, the remote steps the run instead.

@@ -9,7 +9,7 @@ interface HeaderProps {
 }
 
 /** The panel's title and close button. */
-export function LessonHead({ title, leave, close }: HeaderProps) {
+export function LessonHeader({ title, leave, close }: HeaderProps) {
   return (
     <div className="lesson-head">
       <p>{title}</p>

@@ -2,10 +2,10 @@
 import './lesson-list.css'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { CHALLENGE, doneLessons } from './done.ts'
-import { Entry } from './entry.tsx'
-import { QuestionMaker } from './own/question-maker.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { CHALLENGE_PREFIX, completedLessons } from './done.ts'
+import { LessonListEntry } from './entry.tsx'
+import { QuestionEditor } from './own/question-maker.tsx'
 import { LESSONS } from './registry.ts'
 import { TaskEntries } from './task-list.tsx'
 
@@ -15,15 +15,15 @@ interface Props {
 }
 
 export function LessonList({ run, start }: Props) {
-  const { lessons, lessonTitles, challengeWords, ownText } = useWords()
-  const done = doneLessons()
+  const { lessons, lessonTitles, challengeWords, ownText } = useMessages()
+  const done = completedLessons()
   const completionMark = (name: string): string | null => (done.has(name) ? `✓ ${lessons.done}` : null)
   return (
     <div className="lesson-list">
       <p className="hint">{lessons.lead}</p>
       <ol>
         {LESSONS.map(({ name, minutes }) => (
-          <Entry
+          <LessonListEntry
             key={name}
             title={lessonTitles[name]?.title}
             about={lessonTitles[name]?.asks}
@@ -36,12 +36,12 @@ export function LessonList({ run, start }: Props) {
       <p className="hint">{lessons.challenges.lead}</p>
       <ol>
         {CHALLENGES.map(({ name }) => (
-          <Entry
+          <LessonListEntry
             key={name}
             title={challengeWords[name]?.title}
             about={challengeWords[name]?.goal}
-            state={completionMark(CHALLENGE + name)}
-            open={() => start(CHALLENGE + name)}
+            state={completionMark(CHALLENGE_PREFIX + name)}
+            open={() => start(CHALLENGE_PREFIX + name)}
           />
         ))}
       </ol>
@@ -49,7 +49,7 @@ export function LessonList({ run, start }: Props) {
       <TaskEntries start={start} />
       <details>
         <summary>{lessons.make.heading}</summary>
-        <QuestionMaker run={run} />
+        <QuestionEditor run={run} />
       </details>
     </div>
   )

@@ -2,22 +2,22 @@
 import './lesson-panel.css'
 import { useEffect, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
-import type { LessonTexts, LessonWords } from '../../lessons/lesson-text.ts'
+import type { LessonText, LessonTranslations } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
-import { useWords } from '../../ui/words.ts'
-import { CHALLENGE, noteDone, TASK } from './done.ts'
-import { backHome } from './home.ts'
+import { lazy } from '../../ui/later.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './done.ts'
+import { waitForRestore } from './home.ts'
 import { LessonCard } from './lesson-card.tsx'
-import { LessonHead } from './lesson-head.tsx'
+import { LessonHeader } from './lesson-head.tsx'
 import { NextSteps } from './next-steps.tsx'
-import { OWN, readOwnFragment } from './own/own-link.ts'
-import { placeIn, writePlace } from './place.ts'
+import { CUSTOM_LESSON, readCustomLessonFragment } from './own/own-link.ts'
+import { readLessonPosition, writeLessonPosition } from './place.ts'
 import { LESSONS } from './registry.ts'
-import { type Session, startSession } from './session.ts'
+import { type LessonSession, startLesson } from './session.ts'
 
-const ChallengePanel = later(async () => (await import('./challenge-panel.tsx')).ChallengePanel)
-const TaskPanel = later(async () => (await import('./task-panel.tsx')).TaskPanel)
+const ChallengePanel = lazy(async () => (await import('./challenge-panel.tsx')).ChallengePanel)
+const TaskPanel = lazy(async () => (await import('./task-panel.tsx')).TaskPanel)
 
 interface Props {
   readonly run: Run
@@ -31,28 +31,29 @@ interface OpenLesson {
   readonly title: string
   readonly lesson: Lesson
   /** A built-in lesson has every language; a custom lesson has only one. */
-  readonly texts: LessonTexts | LessonWords
-  readonly session: Session
+  readonly texts: LessonTranslations | LessonText
+  readonly session: LessonSession
 }
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
 export function LessonPanel({ run, name, learn }: Props) {
-  const { lessons, lessonTitles } = useWords()
+  const { lessons, lessonTitles } = useMessages()
   const [isDone, setDone] = useState(false)
   const close = (): void => learn(null)
-  if (name.startsWith(TASK)) return <TaskPanel run={run} name={name.slice(TASK.length)} learn={learn} />
-  if (name.startsWith(CHALLENGE))
-    return <ChallengePanel run={run} name={name.slice(CHALLENGE.length)} close={close} />
+  if (name.startsWith(TASK_PREFIX))
+    return <TaskPanel run={run} name={name.slice(TASK_PREFIX.length)} learn={learn} />
+  if (name.startsWith(CHALLENGE_PREFIX))
+    return <ChallengePanel run={run} name={name.slice(CHALLENGE_PREFIX.length)} close={close} />
   if (!isDone) {
     const finish = (): void => {
-      noteDone(name)
+      markCompleted(name)
       setDone(true)
     }
     return <ActiveLesson run={run} name={name} close={close} finish={finish} />
   }
   return (
     <section className="lesson" aria-label={lessons.done}>
-      <LessonHead title={lessonTitles[name]?.title ?? ''} leave={lessons.leave} close={close} />
+      <LessonHeader title={lessonTitles[name]?.title ?? ''} leave={lessons.leave} close={close} />
       <h2 className="lesson-done">{`✓ ${lessons.finished}`}</h2>
       <NextSteps learn={learn} />
       <button type="button" onClick={close}>
@@ -69,38 +70,38 @@ interface ActiveLessonProps extends Omit<Props, 'learn'> {
 
 /** Loads a lesson and runs its session while mounted. */
 function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
-  const messages = useWords()
+  const messages = useMessages()
   const { lessons, later: sentences, language } = messages
   const [open, setOpen] = useState<OpenLesson | null>(null)
   const [failed, setFailed] = useState(false)
   const title = messages.lessonTitles[name]?.title ?? open?.title ?? ''
   // biome-ignore lint/correctness/useExhaustiveDependencies: switching the language must not restart the lesson.
   useEffect(() => {
-    let session: Session | null = null
+    let session: LessonSession | null = null
     let isMounted = true
     const start = async (): Promise<void> => {
       const found = await findLesson(run, name)
-      await backHome(run)
+      await waitForRestore(run)
       if (!isMounted) return
       if (found === null) return close()
       const heading = messages.lessonTitles[name]?.title ?? found.title
       const branchName = (question: number): string => lessons.branch(heading, question + 1)
-      const at = placeIn(location.search, found.lesson)
-      session = startSession(run, found.lesson, { branchName, studentBranchName: lessons.home, at })
-      session.watch(() => session && writePlace(name, session.get()))
-      writePlace(name, session.get())
+      const at = readLessonPosition(location.search, found.lesson)
+      session = startLesson(run, found.lesson, { branchName, studentBranchName: lessons.home, at })
+      session.watch(() => session && writeLessonPosition(name, session.get()))
+      writeLessonPosition(name, session.get())
       setOpen({ ...found, session })
     }
     start().catch(() => setFailed(true))
     return () => {
       isMounted = false
       void session?.leave()
-      writePlace(null)
+      writeLessonPosition(null)
     }
   }, [run, name])
   return (
     <section className="lesson" aria-label={title}>
-      <LessonHead title={title} leave={lessons.leave} close={close} />
+      <LessonHeader title={title} leave={lessons.leave} close={close} />
       {failed && <p role="alert">{sentences.failed}</p>}
       {open && (
         <LessonCard
@@ -120,8 +121,8 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
  * lesson is invalid; the page reports the latter.
  */
 async function findLesson(run: Run, name: string): Promise<Omit<OpenLesson, 'session'> | null> {
-  if (name === OWN) {
-    const read = run.reportError(readOwnFragment(location.hash, run.registry))
+  if (name === CUSTOM_LESSON) {
+    const read = run.reportError(readCustomLessonFragment(location.hash, run.registry))
     return read.ok ? read.value : null
   }
   const entry = LESSONS.find((one) => one.name === name)

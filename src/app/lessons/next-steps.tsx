@@ -1,8 +1,8 @@
 /** Suggests the next unfinished lesson and challenge. */
 import './next-steps.css'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
-import { useWords } from '../../ui/words.ts'
-import { CHALLENGE, doneLessons, newestDone } from './done.ts'
+import { useMessages } from '../../ui/words.ts'
+import { CHALLENGE_PREFIX, completedLessons, lastCompleted } from './done.ts'
 import { LESSONS } from './registry.ts'
 
 interface Props {
@@ -10,12 +10,12 @@ interface Props {
 }
 
 export function NextSteps({ learn }: Props) {
-  const { lessons, lessonTitles, challengeWords } = useWords()
-  const done = doneLessons()
-  const last = LESSONS.findIndex(({ name }) => name === newestDone.get().name)
+  const { lessons, lessonTitles, challengeWords } = useMessages()
+  const done = completedLessons()
+  const last = LESSONS.findIndex(({ name }) => name === lastCompleted.get().name)
   const remaining = LESSONS.filter(({ name }) => !done.has(name))
   const lesson = remaining.find((one) => LESSONS.indexOf(one) > last) ?? remaining[0]
-  const challenge = CHALLENGES.find(({ name }) => !done.has(CHALLENGE + name))
+  const challenge = CHALLENGES.find(({ name }) => !done.has(CHALLENGE_PREFIX + name))
   return (
     <div className="next-steps">
       {lesson && (
@@ -25,7 +25,7 @@ export function NextSteps({ learn }: Props) {
         </button>
       )}
       {challenge && (
-        <button type="button" onClick={() => learn(CHALLENGE + challenge.name)}>
+        <button type="button" onClick={() => learn(CHALLENGE_PREFIX + challenge.name)}>
           <span>{lessons.yourTurn}</span>
           <strong>{challengeWords[challenge.name]?.title}</strong>
         </button>

@@ -1,5 +1,5 @@
 /** Reads the actual answer to a question from a run. */
-import type { Answer, Figures, Played, Question } from '../../lessons/lesson.ts'
+import type { Answer, Figures, Question, ScenarioTrace } from '../../lessons/lesson.ts'
 
 /** The actual answer to a question. */
 export interface QuestionOutcome {
@@ -13,7 +13,7 @@ export interface QuestionOutcome {
 }
 
 /** Returns the outcome, or null if the event has not occurred and the run has not reached `lastRound`. */
-export function outcomeOf(question: Question, played: Played): QuestionOutcome | null {
+export function readQuestionOutcome(question: Question, played: ScenarioTrace): QuestionOutcome | null {
   const { rounds, ticksPerRound } = played.trace
   const tick = question.end(played)
   if (tick !== null)

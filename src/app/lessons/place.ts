@@ -1,13 +1,16 @@
 /** Stores the open lesson, question and phase in the URL, so that links and reloads return to them. */
 import type { Lesson } from '../../lessons/lesson.ts'
-import type { Beat, SessionState } from './session/stage.ts'
+import type { LessonState, QuestionPhase } from './session/stage.ts'
 
 const LESSON_PARAM = 'lesson'
 const POSITION_PARAM = 'at'
-const PHASES: readonly Beat[] = ['ask', 'run', 'stopped', 'reveal', 'why']
+const PHASES: readonly QuestionPhase[] = ['ask', 'run', 'stopped', 'reveal', 'why']
 
 /** Parses the position: `at=2-why` is the explanation of question 2. A missing or invalid value means the start. */
-export function placeIn(search: string, { questions }: Lesson): { question: number; phase: Beat } {
+export function readLessonPosition(
+  search: string,
+  { questions }: Lesson,
+): { question: number; phase: QuestionPhase } {
   const [number, name] = (new URLSearchParams(search).get(POSITION_PARAM) ?? '').split('-')
   const question = Number(number) - 1
   const isValid = Number.isInteger(question) && question >= 0 && question <= questions.length
@@ -16,9 +19,9 @@ export function placeIn(search: string, { questions }: Lesson): { question: numb
 }
 
 /** Writes the lesson and position to the URL. A null `name` removes them. */
-export function writePlace(
+export function writeLessonPosition(
   name: string | null,
-  { question, phase }: Pick<SessionState, 'question' | 'phase'> = { question: 0, phase: 'ask' },
+  { question, phase }: Pick<LessonState, 'question' | 'phase'> = { question: 0, phase: 'ask' },
 ): void {
   const url = new URL(location.href)
   url.searchParams.delete(POSITION_PARAM)

@@ -1,27 +1,27 @@
 /** One question of a lesson in all its phases: the guess, the run, the result and the explanation. */
-import { type Answer, isWhole, type Question } from '../../lessons/lesson.ts'
-import { type QuestionWords, say } from '../../lessons/lesson-text.ts'
+import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
+import { fillFigures, type QuestionText } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
-import { AnyGuess } from './guess/any-guess.tsx'
-import { Tally } from './guess/tally.tsx'
-import type { SessionState } from './session/stage.ts'
-import type { Session } from './session.ts'
+import { GuessInput } from './guess/any-guess.tsx'
+import { LiveCount } from './guess/tally.tsx'
+import type { LessonState } from './session/stage.ts'
+import type { LessonSession } from './session.ts'
 import { OTHER_RUNS, useOtherRuns } from './use-other-runs.ts'
 
 interface Props {
   readonly run: Run
   readonly question: Question
-  readonly texts: QuestionWords
-  readonly session: Session
-  readonly state: SessionState
+  readonly texts: QuestionText
+  readonly session: LessonSession
+  readonly state: LessonState
 }
 
 /** The question stays in place while the content below it changes with the phase. */
 export function QuestionCard({ run, question, texts, session, state }: Props) {
   useRefresh(run)
-  const messages = useWords()
+  const messages = useMessages()
   const { lessons } = messages
   const { phase, inClass, isAway } = state
   const guess = state.guesses[state.question] ?? null
@@ -35,7 +35,7 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
       {phase === 'ask' && <p className="lesson-scene">{texts.scene}</p>}
       <h2 className={isOver ? 'past' : undefined}>{texts.question}</h2>
       {isOver && outcome && texts.happened !== '' && (
-        <p className="lesson-happened">{say(texts.happened, outcome.figures, messages)}</p>
+        <p className="lesson-happened">{fillFigures(texts.happened, outcome.figures, messages)}</p>
       )}
       {isOver && result?.didHappen === false && (
         <p className="lesson-happened">{lessons.didNotHappen(question.lastRound)}</p>
@@ -48,7 +48,7 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
         </div>
       )}
       {phase === 'ask' && inClass ? <p className="lesson-hands">{lessons.hands}</p> : null}
-      <AnyGuess
+      <GuessInput
         run={run}
         form={question.form}
         texts={texts}
@@ -67,9 +67,9 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
       />
       {showsOthers && (
         <p className="note">
-          <Tally longest={lessons.others(OTHER_RUNS)}>
+          <LiveCount longest={lessons.others(OTHER_RUNS)}>
             {others.length > 0 && lessons.others(others.length)}
-          </Tally>
+          </LiveCount>
         </p>
       )}
       <PhaseButtons
@@ -77,7 +77,7 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
         key={phase}
         session={session}
         state={state}
-        hasGuess={isWhole(question.form, guess)}
+        hasGuess={isCompleteAnswer(question.form, guess)}
         hasWhy={texts.why !== ''}
       />
     </>
@@ -85,14 +85,14 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
 }
 
 /** Returns the partial answer at the displayed frame, or null if the question has none. */
-function partialAnswer(run: Run, question: Question, beat: SessionState['phase']): Answer | null {
+function partialAnswer(run: Run, question: Question, beat: LessonState['phase']): Answer | null {
   if (!question.showsPartialAnswer || beat === 'stopped') return null
   return question.answer({ scenario: run.store.get().scenario, trace: run.trace }, Math.floor(run.frame.tick))
 }
 
 interface PhaseButtonsProps {
-  readonly session: Session
-  readonly state: SessionState
+  readonly session: LessonSession
+  readonly state: LessonState
   readonly hasGuess: boolean
   /** A custom lesson may omit the explanation. */
   readonly hasWhy: boolean
@@ -100,7 +100,7 @@ interface PhaseButtonsProps {
 
 /** The buttons that lead to the next phase. They are always in the same position. */
 function PhaseButtons({ session, state: { phase, inClass }, hasGuess, hasWhy }: PhaseButtonsProps) {
-  const { lessons } = useWords()
+  const { lessons } = useMessages()
   if (phase === 'run')
     return (
       <div className="lesson-foot">

@@ -1,18 +1,18 @@
 /** The list of lessons. Each lesson is loaded on demand, together with its texts. */
 import type { Lesson } from '../../lessons/lesson.ts'
-import type { LessonTexts } from '../../lessons/lesson-text.ts'
+import type { LessonTranslations } from '../../lessons/lesson-text.ts'
 
 export interface LessonEntry {
   /** The lesson's folder, and its name in `?lesson=`. */
   readonly name: string
   /** Estimated duration at a relaxed pace. */
   readonly minutes: number
-  load(): Promise<readonly [Lesson, LessonTexts]>
+  load(): Promise<readonly [Lesson, LessonTranslations]>
 }
 
 interface LessonModule {
   readonly lesson: Lesson
-  readonly texts: LessonTexts
+  readonly texts: LessonTranslations
 }
 
 /** All lessons, in the recommended order. */

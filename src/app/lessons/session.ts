@@ -5,12 +5,12 @@
 import type { Answer, Lesson } from '../../lessons/lesson.ts'
 import type { Run } from '../../run/run.ts'
 import type { Watched } from '../../run/store.ts'
-import { homeOf } from './home.ts'
+import { saveStudentRun } from './home.ts'
 import { followRun } from './session/follow.ts'
-import { type Beat, type SessionState, setStage } from './session/stage.ts'
-import { createWay } from './session/way.ts'
+import { createLessonContext, type LessonState, type QuestionPhase } from './session/stage.ts'
+import { createLessonNavigator } from './session/way.ts'
 
-export interface Session extends Watched<SessionState> {
+export interface LessonSession extends Watched<LessonState> {
   guess(answer: Answer): void
   /** Advances to the next phase, skipping the rest of the playback. */
   next(): void
@@ -26,22 +26,22 @@ export interface Session extends Watched<SessionState> {
   leave(): Promise<void>
 }
 
-export interface SessionOptions {
+export interface LessonSessionOptions {
   /** Returns the branch name for a question's run. */
   branchName(question: number): string
   /** The temporary branch name of the student's own run. */
   readonly studentBranchName: string
   /** The position to start at. */
-  readonly at?: { readonly question: number; readonly phase: Beat }
+  readonly at?: { readonly question: number; readonly phase: QuestionPhase }
 }
 
 /** Starts a lesson on a run. */
-export function startSession(run: Run, lesson: Lesson, options: SessionOptions): Session {
-  const context = setStage(run, lesson, options.at ?? { question: 0, phase: 'ask' })
+export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOptions): LessonSession {
+  const context = createLessonContext(run, lesson, options.at ?? { question: 0, phase: 'ask' })
   const { store, currentQuestion } = context
-  const restore = homeOf(run, options.studentBranchName, context.scenarios)
-  const nav = createWay(context, options.branchName)
-  const goTo = (change: Partial<SessionState>): void => {
+  const restore = saveStudentRun(run, options.studentBranchName, context.scenarios)
+  const nav = createLessonNavigator(context, options.branchName)
+  const goTo = (change: Partial<LessonState>): void => {
     store.set(change)
     void nav.show()
   }
@@ -62,7 +62,7 @@ export function startSession(run: Run, lesson: Lesson, options: SessionOptions):
       else if (phase === 'run') void nav.skip()
       else if (phase === 'stopped') {
         store.set({ phase: 'reveal' })
-        run.looks.set({ selected: store.get().outcomes[question]?.marked ?? null })
+        run.viewState.set({ selected: store.get().outcomes[question]?.marked ?? null })
       } else if (phase === 'reveal') store.set({ phase: 'why' })
       else goTo({ question: question + 1, phase: 'ask' })
     },

@@ -1,9 +1,9 @@
 /** The list of debugging tasks. */
 import './lesson-list.css'
 import { TASKS } from '../../lessons/tasks.ts'
-import { useWords } from '../../ui/words.ts'
-import { doneLessons, TASK } from './done.ts'
-import { Entry } from './entry.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { completedLessons, TASK_PREFIX } from './done.ts'
+import { LessonListEntry } from './entry.tsx'
 
 interface Props {
   start(name: string): void
@@ -20,19 +20,19 @@ export function TaskList({ start }: Props) {
 
 /** The introduction and one row per task. */
 export function TaskEntries({ start }: Props) {
-  const { lessons, ownText, taskWords } = useWords()
-  const done = doneLessons()
+  const { lessons, ownText, taskWords } = useMessages()
+  const done = completedLessons()
   return (
     <>
       <p className="hint">{ownText.tasksLead}</p>
       <ol>
         {TASKS.map(({ name }) => (
-          <Entry
+          <LessonListEntry
             key={name}
             title={taskWords[name]?.title}
             about={taskWords[name]?.seen}
-            state={done.has(TASK + name) ? `✓ ${lessons.done}` : null}
-            open={() => start(TASK + name)}
+            state={done.has(TASK_PREFIX + name) ? `✓ ${lessons.done}` : null}
+            open={() => start(TASK_PREFIX + name)}
           />
         ))}
       </ol>

@@ -1,18 +1,18 @@
 /** The side panel of a debugging task, in which the student finds and fixes a bug in the protocol's script. */
 import './lesson-panel.css'
 import { useEffect, useMemo } from 'react'
-import { teachingTextOf } from '../../code/texts/registry.ts'
-import { TASKS, TASKS_OF, type Task, withMistake } from '../../lessons/tasks.ts'
+import { protocolListingOf } from '../../code/texts/registry.ts'
+import { plantBug, TASK_PROTOCOL, TASKS, type Task } from '../../lessons/tasks.ts'
 import type { Run } from '../../run/run.ts'
-import { ROOMY } from '../../ui/use-media.ts'
-import { useWords } from '../../ui/words.ts'
+import { EXTRA_WIDE } from '../../ui/use-media.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import { CannotRun } from '../text/cannot-run.tsx'
-import { useTrying } from '../text/use-trying.ts'
-import { Verdicts } from '../text/verdicts.tsx'
-import { WayBack } from '../text/way-back.tsx'
-import { CHALLENGE, doneLessons, noteDone, TASK } from './done.ts'
-import { LessonHead } from './lesson-head.tsx'
+import { useScriptTests } from '../text/use-trying.ts'
+import { ScriptResults } from '../text/verdicts.tsx'
+import { BackToOwnRun } from '../text/way-back.tsx'
+import { CHALLENGE_PREFIX, completedLessons, markCompleted, TASK_PREFIX } from './done.ts'
+import { LessonHeader } from './lesson-head.tsx'
 import { useChallengeRun } from './use-challenge-run.ts'
 
 interface Props {
@@ -41,21 +41,21 @@ interface OpenProps extends Omit<Props, 'name'> {
 const TEST_OPTIONS = { runs: 100, hasTrueClocks: true }
 
 function OpenTask({ run, task, learn }: OpenProps) {
-  const { lessons, ownText, taskWords } = useWords()
+  const { lessons, ownText, taskWords } = useMessages()
   const taskText = taskWords[task.name]
   const title = taskText?.title ?? ''
   const experiment = useMemo(() => taskExperiment(task), [task])
   useChallengeRun(run, experiment, { title, home: lessons.home })
   const text = useRun(run, ({ scenario }) => scenario.code?.text)
-  const { verdict, complaint, example, isLost, start } = useTrying(run, TEST_OPTIONS)
+  const { verdict, complaint, example, isLost, start } = useScriptTests(run, TEST_OPTIONS)
   const isTesting = verdict?.isOver === false && !isLost
   const isFixed = verdict?.isOver === true && verdict.broken.length === 0
   useEffect(() => {
-    if (isFixed) noteDone(TASK + task.name)
+    if (isFixed) markCompleted(TASK_PREFIX + task.name)
   }, [task, isFixed])
   return (
     <section className="lesson" aria-label={title}>
-      <LessonHead title={ownText.task} leave={lessons.challenges.leave} close={() => learn(null)} />
+      <LessonHeader title={ownText.task} leave={lessons.challenges.leave} close={() => learn(null)} />
       <div className="lesson-place own-text">
         <h2>{title}</h2>
         <p>{taskText?.seen}</p>
@@ -77,9 +77,9 @@ function OpenTask({ run, task, learn }: OpenProps) {
             {ownText.judge}
           </button>
         )}
-        {verdict && !isFixed && <Verdicts run={run} verdict={verdict} example={example} />}
+        {verdict && !isFixed && <ScriptResults run={run} verdict={verdict} example={example} />}
         {verdict?.isOver && !isFixed && <p>{ownText.notYet}</p>}
-        {example.law !== null && <WayBack leave={example.leave} />}
+        {example.law !== null && <BackToOwnRun leave={example.leave} />}
         {complaint && <CannotRun complaint={complaint} />}
         {isLost && <p>{ownText.lost}</p>}
         <details>
@@ -96,15 +96,15 @@ function OpenTask({ run, task, learn }: OpenProps) {
 
 /** Links to the next unsolved task, wrapping around to the first. */
 function NextTask({ after, learn }: { readonly after: Task; readonly learn: Props['learn'] }) {
-  const { ownText, taskWords } = useWords()
-  const done = doneLessons()
+  const { ownText, taskWords } = useMessages()
+  const done = completedLessons()
   const index = TASKS.indexOf(after)
   const next = [...TASKS.slice(index + 1), ...TASKS.slice(0, index)].find(
-    ({ name }) => !done.has(TASK + name),
+    ({ name }) => !done.has(TASK_PREFIX + name),
   )
   if (!next) return <p>{ownText.allMended}</p>
   return (
-    <button type="button" className="prime" onClick={() => learn(TASK + next.name)}>
+    <button type="button" className="prime" onClick={() => learn(TASK_PREFIX + next.name)}>
       {ownText.nextTask(taskWords[next.name]?.title ?? next.name)}
     </button>
   )
@@ -112,12 +112,12 @@ function NextTask({ after, learn }: { readonly after: Task; readonly learn: Prop
 
 /** Builds the run that a task starts with. Its name is the task's name as a challenge. */
 function taskExperiment(task: Task): Parameters<typeof useChallengeRun>[1] {
-  const text = withMistake(teachingTextOf(TASKS_OF)?.text ?? '', task)
+  const text = plantBug(protocolListingOf(TASK_PROTOCOL)?.text ?? '', task)
   return {
-    name: `${TASK.slice(CHALLENGE.length)}${task.name}`,
-    scenario: { protocol: TASKS_OF, nodes: 8, seed: 7, code: { text } },
+    name: `${TASK_PREFIX.slice(CHALLENGE_PREFIX.length)}${task.name}`,
+    scenario: { protocol: TASK_PROTOCOL, nodes: 8, seed: 7, code: { text } },
     // On a narrow screen, the code and its inline values need the full width.
-    looks: { view: 'code', ...(matchMedia(ROOMY).matches && { beside: 'graph' }) },
+    viewState: { view: 'code', ...(matchMedia(EXTRA_WIDE).matches && { beside: 'graph' }) },
     roundsPerSecond: 2,
   }
 }

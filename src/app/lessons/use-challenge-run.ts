@@ -1,11 +1,11 @@
 /** Loads the run of a challenge or a task while its panel is open. */
 import { useEffect, useState } from 'react'
 import { readScenario } from '../../core/scenario.ts'
-import type { Experiment } from '../../lessons/lesson.ts'
+import type { LessonSetup } from '../../lessons/lesson.ts'
 import type { Run } from '../../run/run.ts'
-import { CHALLENGE } from './done.ts'
-import { backHome, homeOf, lookAt } from './home.ts'
-import { writePlace } from './place.ts'
+import { CHALLENGE_PREFIX } from './done.ts'
+import { applyLessonView, saveStudentRun, waitForRestore } from './home.ts'
+import { writeLessonPosition } from './place.ts'
 
 /**
  * Loads the challenge's run, and restores the student's own on unmount. `names` holds the two branch names. Returns
@@ -13,7 +13,7 @@ import { writePlace } from './place.ts'
  */
 export function useChallengeRun(
   run: Run,
-  challenge: Experiment & { readonly name: string },
+  challenge: LessonSetup & { readonly name: string },
   names: { readonly title: string; readonly home: string },
 ): number | null {
   const [initialActions, setInitialActions] = useState<number | null>(null)
@@ -23,27 +23,27 @@ export function useChallengeRun(
     let restore: (() => Promise<void>) | null = null
     let isMounted = true
     const begin = async (): Promise<void> => {
-      await backHome(run)
+      await waitForRestore(run)
       if (!isMounted) return
-      restore = homeOf(run, names.home, start.ok ? [start.value] : [])
+      restore = saveStudentRun(run, names.home, start.ok ? [start.value] : [])
       // Set the view before loading, so that the nodes start under it, and again afterwards, because loading resets
       // the run-specific view state.
-      lookAt(run, challenge.looks)
+      applyLessonView(run, challenge.viewState)
       await run.load(challenge.scenario)
       if (!isMounted) return
       run.rename(run.store.get().branch, names.title)
-      lookAt(run, challenge.looks)
+      applyLessonView(run, challenge.viewState)
       run.player.setSpeed(challenge.roundsPerSecond)
       setInitialActions(run.store.get().scenario.actions.length)
     }
     void begin()
-    writePlace(CHALLENGE + challenge.name)
+    writeLessonPosition(CHALLENGE_PREFIX + challenge.name)
     return () => {
       isMounted = false
       run.player.hold(null)
       run.player.pause()
       void restore?.()
-      writePlace(null)
+      writeLessonPosition(null)
     }
   }, [run, challenge])
   return initialActions

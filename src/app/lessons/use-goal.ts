@@ -1,13 +1,13 @@
 import { useEffect, useMemo } from 'react'
 import type { Challenge } from '../../lessons/challenge.ts'
-import type { Played } from '../../lessons/lesson.ts'
+import type { ScenarioTrace } from '../../lessons/lesson.ts'
 import type { Run } from '../../run/run.ts'
 import { usePlayer, useRun } from '../../views/use-run.ts'
-import { useRival } from './use-rival.ts'
+import { useControlRun } from './use-rival.ts'
 
 /** The progress of a challenge in the current run. */
-export interface Standing {
-  readonly played: Played
+export interface ChallengeProgress {
+  readonly played: ScenarioTrace
   /** The tick at which the goal was reached; null until the cursor gets there. */
   readonly reachedTick: number | null
   /** Whether the control run avoids the goal: true if there is no control run, null while it is pending. */
@@ -15,7 +15,7 @@ export interface Standing {
 }
 
 /** Marks the goal on the timeline and stops playback there. The goal is not checked until `began` is true. */
-export function useGoal(run: Run, challenge: Challenge, began: boolean): Standing {
+export function useGoal(run: Run, challenge: Challenge, began: boolean): ChallengeProgress {
   const scenario = useRun(run, (state) => state.scenario)
   const settled = usePlayer(run, (state) => state.settledRounds)
   const cursorTick = usePlayer(run, (state) => state.cursorTick)
@@ -26,8 +26,8 @@ export function useGoal(run: Run, challenge: Challenge, began: boolean): Standin
   const stopTick = goal?.isReached ? goal.tick : null
   const isAtGoal = stopTick !== null && cursorTick >= stopTick
   const reachedTick = isAtGoal ? stopTick : null
-  useEffect(() => run.looks.set({ goal: goalTick }), [run, goalTick])
+  useEffect(() => run.viewState.set({ goal: goalTick }), [run, goalTick])
   // Release the hold once the cursor is at the goal.
   useEffect(() => run.player.hold(isAtGoal ? null : stopTick), [run, stopTick, isAtGoal])
-  return { played, reachedTick, withstands: useRival(run, challenge, scenario, reachedTick) }
+  return { played, reachedTick, withstands: useControlRun(run, challenge, scenario, reachedTick) }
 }

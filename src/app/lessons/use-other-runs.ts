@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { readScenario } from '../../core/scenario.ts'
-import { type Answer, isWhole, type Question } from '../../lessons/lesson.ts'
+import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
 import { runOthers, withOtherSeeds } from '../../run/other-runs.ts'
 import type { Run } from '../../run/run.ts'
 
@@ -21,7 +21,7 @@ export function useOtherRuns(run: Run, question: Question | null, isEnabled: boo
       const tick = question.end(played)
       const answer = tick === null ? [] : question.answer(played, tick)
       // With another seed, the question may have no answer.
-      if (isWhole(question.form, answer)) setAnswers((previous) => [...previous, answer])
+      if (isCompleteAnswer(question.form, answer)) setAnswers((previous) => [...previous, answer])
     })
   }, [run, question, isEnabled])
   return answers

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Challenge } from '../../lessons/challenge.ts'
-import type { Played } from '../../lessons/lesson.ts'
+import type { ScenarioTrace } from '../../lessons/lesson.ts'
 import { runOthers } from '../../run/other-runs.ts'
 import type { Run } from '../../run/run.ts'
 
@@ -12,7 +12,7 @@ const MAX_ATTEMPTS = 4
  * Replays the student's actions up to `tick` with the challenge's control parameters. Returns whether that run avoids
  * the goal, or null while it is pending. Returns true if the challenge has no control run.
  */
-export function useRival(run: Run, challenge: Challenge, scenario: Scenario, tick: number | null) {
+export function useControlRun(run: Run, challenge: Challenge, scenario: Scenario, tick: number | null) {
   const { controlParams } = challenge
   const [withstands, setWithstands] = useState<boolean | null>(null)
   useEffect(() => {
@@ -20,7 +20,8 @@ export function useRival(run: Run, challenge: Challenge, scenario: Scenario, tic
     if (!controlParams || tick === null) return
     const control = { ...scenario, params: { ...scenario.params, ...controlParams } }
     const rounds = Math.ceil(tick / scenario.params.ticksPerRound)
-    const onResult = (played: Played): void => setWithstands(challenge.goal(played)?.isReached !== true)
+    const onResult = (played: ScenarioTrace): void =>
+      setWithstands(challenge.goal(played)?.isReached !== true)
     let cancel = (): void => undefined
     const attempt = (remaining: number): void => {
       if (remaining > 0)

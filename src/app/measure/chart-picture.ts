@@ -19,7 +19,7 @@ const STYLE_PROPERTIES = [
 ]
 
 /** Serialises the results' chart as an SVG document; null if there is no chart. */
-export function chartPicture(results: Element, plan: string): string | null {
+export function chartToSvg(results: Element, plan: string): string | null {
   const chart = results.querySelector<SVGSVGElement>('svg.chart')
   if (chart === null) return null
   const { ink = '', paper = '' } = coloursOf(results)

@@ -2,7 +2,7 @@
 import { CLUSTER_PARAMETERS, parametersOf } from '../../core/cluster-parameters.ts'
 import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../core/parameter.ts'
 import { type Declaration, detectsFailures, findProtocol } from '../../core/protocol.ts'
-import { leanScenario, type Registry, type Scenario } from '../../core/scenario.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../../core/scenario.ts'
 import { LOSS, steadyLoss, withLoss } from '../../core/steady-loss.ts'
 import type { Measure } from '../../lab/sweep/measure.ts'
 import { MEASURES } from '../../lab/sweep/measures/registry.ts'
@@ -10,8 +10,8 @@ import { readPlan } from '../../lab/sweep/plan.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { withoutActions } from '../../run/edit.ts'
 import { PRESET, PROTOCOL } from '../../views/compare/value-words.ts'
-import { amplePatience, patienceOf, withPatience } from '../crowd/patience.ts'
-import { typedNumbers } from './typed-numbers.ts'
+import { safeTimeoutRounds, timeoutRoundsOf, withTimeoutRounds } from '../crowd/patience.ts'
+import { parseNumberList } from './typed-numbers.ts'
 
 export interface PlanDraft {
   readonly measure: string
@@ -25,8 +25,8 @@ export interface PlanDraft {
 }
 
 /** More lines than this cannot be told apart. */
-export const MOST_LINES = 7
-const MOST_VALUES = 12
+export const MAX_LINES = 7
+const MAX_VALUES = 12
 
 /** The page's scenario and its registry. */
 export interface PageCluster {
@@ -37,7 +37,7 @@ export interface PageCluster {
 const NODES = 'nodes'
 
 /** Returns the parameters that a sweep can vary: node count, loss, and the protocol's own. */
-export function axesOf({ scenario, registry }: PageCluster): readonly Parameter[] {
+export function sweepAxesOf({ scenario, registry }: PageCluster): readonly Parameter[] {
   const { protocol, params } = scenario
   const nodes = number(NODES, { unit: 'count', default: 12, minimum: 2, maximum: registry.maximumNodes })
   const declared = DECLARATIONS.find(({ name }) => name === protocol)
@@ -61,13 +61,13 @@ const MEASURE_APPLIES: Readonly<Record<string, (protocol: Declaration) => boolea
 }
 
 /** Returns the measures that apply to a cluster. */
-export function measuresOf({ scenario, registry }: PageCluster): readonly Measure[] {
+export function applicableMeasures({ scenario, registry }: PageCluster): readonly Measure[] {
   const protocol = findProtocol(scenario, registry)
   return MEASURES.filter(({ name }) => MEASURE_APPLIES[name]?.(protocol) ?? true)
 }
 
 /** Suggests an axis's values: around the current one, or powers of two. */
-export function firstValues(parameter: Parameter, { scenario }: PageCluster): string {
+export function suggestAxisValues(parameter: Parameter, { scenario }: PageCluster): string {
   if (parameter.name === NODES) return nodesAround(scenario.nodes)
   if (parameter.name === LOSS.name) return '0 10 30'
   if (parameter.kind !== 'number') return ''
@@ -85,26 +85,26 @@ export function nodesAround(nodes: number): string {
 }
 
 /** Parses an axis's values; null if the input is invalid. */
-export function valuesOf(parameter: Parameter, typed: string): readonly ParameterValue[] | null {
+export function parseAxisValues(parameter: Parameter, typed: string): readonly ParameterValue[] | null {
   if (parameter.kind === 'choice') return parameter.choices
   if (parameter.kind === 'switch') return [false, true]
-  const values = typedNumbers(typed)
+  const values = parseNumberList(typed)
   const isValid = values.every((value) => readValue(parameter, value).ok)
-  const isFew = values.length > 0 && values.length <= MOST_VALUES
+  const isFew = values.length > 0 && values.length <= MAX_VALUES
   return isValid && isFew && new Set(values).size === values.length ? [...values].sort((a, b) => a - b) : null
 }
 
 /** Returns the default draft for a cluster. */
-export function firstDraft(cluster: PageCluster): PlanDraft {
-  const measure = measuresOf(cluster)[0]?.name ?? ''
+export function defaultPlanDraft(cluster: PageCluster): PlanDraft {
+  const measure = applicableMeasures(cluster)[0]?.name ?? ''
   const acrossValues = nodesAround(cluster.scenario.nodes)
   return { measure, across: NODES, acrossValues, lines: '', lineValues: '', trials: 20 }
 }
 
 /** Whether a draft is valid for a cluster. Some parameters belong to one protocol. */
-export function fits({ measure, across, lines }: PlanDraft, cluster: PageCluster): boolean {
-  const names = ['', ...otherLines(cluster), ...axesOf(cluster).map(({ name }) => name)]
-  const isApplicable = measuresOf(cluster).some(({ name }) => name === measure)
+export function draftFitsCluster({ measure, across, lines }: PlanDraft, cluster: PageCluster): boolean {
+  const names = ['', ...nonParameterAxes(cluster), ...sweepAxesOf(cluster).map(({ name }) => name)]
+  const isApplicable = applicableMeasures(cluster).some(({ name }) => name === measure)
   return isApplicable && names.includes(across) && names.includes(lines)
 }
 
@@ -116,14 +116,14 @@ const TIMEOUT_AXES = ['tFailMs', 'tCleanupMs', PRESET, PROTOCOL]
  * time, so the timeout is raised to what the slowest cluster needs, unless the sweep varies it.
  */
 export function measuredScenario(draft: PlanDraft, { scenario, registry }: PageCluster): Scenario {
-  const rounds = patienceOf(scenario)
+  const rounds = timeoutRoundsOf(scenario)
   const variesTimeouts = TIMEOUT_AXES.some((name) => [draft.across, draft.lines].includes(name))
   if (draft.measure !== 'spreading' || rounds === null || variesTimeouts) return scenario
   const plan = readPlan(planIn(draft, { scenario, registry }), registry)
   const clusters = [scenario, ...(plan.ok ? plan.value.cells.map((cell) => cell.scenario) : [])]
-  const longestMs = Math.max(...clusters.map((one) => amplePatience(one) * one.params.roundMs))
+  const longestMs = Math.max(...clusters.map((one) => safeTimeoutRounds(one) * one.params.roundMs))
   const safeRounds = Math.ceil(longestMs / scenario.params.roundMs)
-  return safeRounds > rounds ? withPatience(scenario, safeRounds) : scenario
+  return safeRounds > rounds ? withTimeoutRounds(scenario, safeRounds) : scenario
 }
 
 /** Builds the plan's JSON; null if a value is invalid. Scheduled actions are dropped, except constant loss. */
@@ -136,20 +136,20 @@ function planIn(draft: PlanDraft, cluster: PageCluster): object | null {
   const across = axisOf(draft.across, draft.acrossValues, cluster)
   const lines = draft.lines === '' ? null : axisOf(draft.lines, draft.lineValues, cluster)
   if (across === null || (draft.lines !== '' && lines === null)) return null
-  const { seed, ...rest } = leanScenario(withoutActions(scenario, registry), registry) as Scenario
+  const { seed, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
   const base = { ...rest, actions: withLoss([], steadyLoss(scenario)) }
   const { measure, trials } = draft
   return { version: 1, measure, scenario: base, across, ...(lines ? { lines } : {}), trials, seed }
 }
 
 /** Returns the line axes that are not parameters. */
-export function otherLines({ scenario }: PageCluster): readonly string[] {
+export function nonParameterAxes({ scenario }: PageCluster): readonly string[] {
   return presetsOf(scenario).length > 1 ? [PROTOCOL, PRESET] : [PROTOCOL]
 }
 
 function presetsOf({ protocol }: Scenario): readonly string[] {
   const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
-  return presets.map(({ name }) => name).slice(0, MOST_LINES)
+  return presets.map(({ name }) => name).slice(0, MAX_LINES)
 }
 
 function axisOf(
@@ -159,10 +159,10 @@ function axisOf(
 ): { readonly name: string; readonly values: readonly ParameterValue[] } | null {
   if (name === PROTOCOL) {
     const values = DECLARATIONS.filter(detectsFailures).map((protocol) => protocol.name)
-    return { name, values: values.slice(0, MOST_LINES) }
+    return { name, values: values.slice(0, MAX_LINES) }
   }
   if (name === PRESET) return { name, values: presetsOf(cluster.scenario) }
-  const parameter = axesOf(cluster).find((one) => one.name === name)
-  const values = parameter ? valuesOf(parameter, typed) : null
+  const parameter = sweepAxesOf(cluster).find((one) => one.name === name)
+  const values = parameter ? parseAxisValues(parameter, typed) : null
   return values && { name, values }
 }

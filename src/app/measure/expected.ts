@@ -1,22 +1,22 @@
 /** Theoretical values for the measured outcomes, and a logarithmic fit where no theory applies. */
 import type { Scenario } from '../../core/scenario.ts'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
-import { type Lack, theoryIn } from '../../views/spread/premise.ts'
+import { type TheoryMismatch, theoryForScenario } from '../../views/spread/premise.ts'
 
 /** The theory that gives the value, which also decides how to read it. */
-export type Theory = 'spread' | 'mistake' | 'firstDetection' | 'lists'
+export type TheoryName = 'spread' | 'mistake' | 'firstDetection' | 'lists'
 
-export interface Expected {
+export interface ExpectedValues {
   /** By cell; null where no theory applies. */
   readonly values: readonly (number | null)[]
   /** Null if no cell has a value. */
-  readonly theory: Theory | null
+  readonly theory: TheoryName | null
   /** Why there is no theory where the user might expect one. */
-  readonly lack: Lack | null
+  readonly lack: TheoryMismatch | null
 }
 
 interface Source {
-  readonly theory: Theory
+  readonly theory: TheoryName
   valueIn(scenario: Scenario): number | null
 }
 
@@ -25,7 +25,7 @@ const BYTES_PER_ENTRY = 8
 
 const SOURCES: Readonly<Record<string, Readonly<Record<string, Source>>>> = {
   spreading: {
-    allKnow: { theory: 'spread', valueIn: (scenario) => theoryIn(scenario).theory?.mean ?? null },
+    allKnow: { theory: 'spread', valueIn: (scenario) => theoryForScenario(scenario).theory?.mean ?? null },
   },
   noticing: { firstSuspicion: { theory: 'firstDetection', valueIn: firstDetectionMs } },
   calm: {
@@ -36,12 +36,12 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, Source>>>> = {
 }
 
 /** Returns an outcome's theoretical value for each cell of a plan. */
-export function expectedOf({ measure, cells }: SweepPlan, outcome: string): Expected {
+export function expectedValuesOf({ measure, cells }: SweepPlan, outcome: string): ExpectedValues {
   const source = SOURCES[measure.name]?.[outcome]
   const values = cells.map(({ scenario }) => source?.valueIn(scenario) ?? null)
   if (source && values.some((value) => value !== null)) return { values, theory: source.theory, lack: null }
   const [first] = cells
-  const lack = source?.theory === 'spread' && first ? theoryIn(first.scenario).lack : null
+  const lack = source?.theory === 'spread' && first ? theoryForScenario(first.scenario).lack : null
   return { values, theory: null, lack }
 }
 
@@ -61,7 +61,7 @@ function firstDetectionMs({ protocol, nodes, params, actions }: Scenario): numbe
 
 /** An upper bound: a false positive needs an update from T_fail earlier that has not reached every node. */
 function maxFalsePositives(scenario: Scenario): number | null {
-  const { theory } = theoryIn(scenario)
+  const { theory } = theoryForScenario(scenario)
   const { roundMs, tFailMs } = scenario.params
   if (theory === null || scenario.protocol !== 'timestamps') return null
   const reached = theory.done[Math.floor(Number(tFailMs) / roundMs)] ?? 1

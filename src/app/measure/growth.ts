@@ -3,7 +3,7 @@ import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import type { Row } from '../../lab/sweep/table.ts'
 
 /** `first + each · log₂ n`. */
-export interface Growth {
+export interface LogFit {
   readonly intercept: number
   readonly slope: number
 }
@@ -15,7 +15,7 @@ const MIN_POINTS = 3
  * Fits each line's means by least squares; null if there are too few points or the sweep is not spread time over
  * node count.
  */
-export function growthOf({ measure, across }: SweepPlan, rows: readonly Row[]): readonly (Growth | null)[] {
+export function logFitsOf({ measure, across }: SweepPlan, rows: readonly Row[]): readonly (LogFit | null)[] {
   const count = across.values.length
   const lines = Array.from({ length: rows.length / count }, (_, line) =>
     rows.slice(line * count, (line + 1) * count),
@@ -30,7 +30,10 @@ export function growthOf({ measure, across }: SweepPlan, rows: readonly Row[]): 
 }
 
 /** Evaluates the fit at each measured cell. It does not extrapolate. */
-export function grown(growth: readonly (Growth | null)[], rows: readonly Row[]): readonly (number | null)[] {
+export function fittedValues(
+  growth: readonly (LogFit | null)[],
+  rows: readonly Row[],
+): readonly (number | null)[] {
   const count = rows.length / growth.length
   return rows.map(({ across: nodes, mean }, at) => {
     const line = growth[Math.floor(at / count)] ?? null
@@ -38,7 +41,7 @@ export function grown(growth: readonly (Growth | null)[], rows: readonly Row[]):
   })
 }
 
-function leastSquares(points: readonly { readonly x: number; readonly y: number }[]): Growth {
+function leastSquares(points: readonly { readonly x: number; readonly y: number }[]): LogFit {
   const meanOf = (values: readonly number[]): number =>
     values.reduce((sum, value) => sum + value, 0) / values.length
   const x = meanOf(points.map((point) => point.x))

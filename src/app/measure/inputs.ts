@@ -6,7 +6,7 @@ import { steadyLoss } from '../../core/steady-loss.ts'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
 import { createStore } from '../../run/store.ts'
 import { type PageCluster, type PlanDraft, planOfDraft } from './draft.ts'
-import { planOf, settingOf, type TimeoutQuestion } from './timeout/question.ts'
+import { type TimeoutQuestion, timeoutPlanOf, timeoutSettingOf } from './timeout/question.ts'
 
 interface FormState {
   /** Null until the user types or something is measured. */
@@ -14,23 +14,23 @@ interface FormState {
   readonly question: TimeoutQuestion | null
 }
 
-export const inputs = createStore<FormState>({ draft: null, question: null })
+export const formState = createStore<FormState>({ draft: null, question: null })
 
 /** Fills in the forms from a plan, unless the user has already typed in them. */
-export function recallInputs(plan: SweepPlan): void {
-  const { draft, question } = inputs.get()
-  if (plan.measure.name === 'weighing') inputs.set({ question: question ?? questionOf(plan) })
-  else inputs.set({ draft: draft ?? draftOf(plan) })
+export function fillFormsFromPlan(plan: SweepPlan): void {
+  const { draft, question } = formState.get()
+  if (plan.measure.name === 'weighing') formState.set({ question: question ?? timeoutQuestionOf(plan) })
+  else formState.set({ draft: draft ?? planDraftOf(plan) })
 }
 
 /** Returns a key that is equal for plans that differ only in their number of trials. */
-export function askedBy(plan: SweepPlan): string {
-  const filledIn = plan.measure.name === 'weighing' ? questionOf(plan) : draftOf(plan)
+export function planKey(plan: SweepPlan): string {
+  const filledIn = plan.measure.name === 'weighing' ? timeoutQuestionOf(plan) : planDraftOf(plan)
   return JSON.stringify({ ...filledIn, trials: null })
 }
 
 /** Whether the visible form no longer matches the measured plan. */
-export function asksOther(
+export function formDiffersFromPlan(
   { draft, question }: FormState,
   form: 'cluster' | 'timeout',
   plan: SweepPlan,
@@ -40,13 +40,13 @@ export function asksOther(
   const typed = form === 'timeout' ? question : draft
   // An untouched form has not changed.
   if (typed === null) return false
-  const raw = form === 'timeout' ? question && planOf(question) : draft && planOfDraft(draft, cluster)
+  const raw = form === 'timeout' ? question && timeoutPlanOf(question) : draft && planOfDraft(draft, cluster)
   const asked = readPlan(raw, cluster.registry)
-  return !asked.ok || askedBy(asked.value) !== askedBy(plan)
+  return !asked.ok || planKey(asked.value) !== planKey(plan)
 }
 
 /** Converts a plan to a form draft. */
-export function draftOf({ measure, across, lines, trials }: SweepPlan): PlanDraft {
+export function planDraftOf({ measure, across, lines, trials }: SweepPlan): PlanDraft {
   return {
     measure: measure.name,
     across: across.name,
@@ -58,9 +58,9 @@ export function draftOf({ measure, across, lines, trials }: SweepPlan): PlanDraf
 }
 
 /** Recovers the form's values from a timeout plan. Latencies are as measured, rounded to whole ticks. */
-export function questionOf({ cells, across, trials }: SweepPlan): TimeoutQuestion | null {
+export function timeoutQuestionOf({ cells, across, trials }: SweepPlan): TimeoutQuestion | null {
   const scenario = cells[0]?.scenario
-  const systems = new Set(across.values.flatMap((name) => settingOf(name)?.system.name ?? []))
+  const systems = new Set(across.values.flatMap((name) => timeoutSettingOf(name)?.system.name ?? []))
   if (scenario === undefined || systems.size === 0) return null
   const { nodes, params, actions } = scenario
   const tickMs = params.roundMs / params.ticksPerRound

@@ -1,32 +1,36 @@
 /** Persists results across a reload, in the command's format of one line per block. */
 
-import { RULES } from '../../core/digest.ts'
+import { RULES_EDITION } from '../../core/digest.ts'
 import type { Registry } from '../../core/scenario.ts'
-import type { Found } from '../../lab/sweep/block.ts'
-import { headLine, lineOf, type Results, readResults } from '../../lab/sweep/results.ts'
+import type { BlockResult } from '../../lab/sweep/block.ts'
+import { formatBlockLine, formatPlanLine, type Results, readResults } from '../../lab/sweep/results.ts'
 
 const KEY = 'gossip-playground-measured'
 
 /** Stores a plan's results in sessionStorage if possible; null removes them. */
-export function keepMeasured(
-  measured: { readonly text: string; readonly found: readonly Found[] } | null,
+export function storeResults(
+  measured: { readonly text: string; readonly found: readonly BlockResult[] } | null,
 ): void {
   try {
     if (measured === null) sessionStorage.removeItem(KEY)
-    else sessionStorage.setItem(KEY, headLine(measured.text) + measured.found.map(lineOf).join(''))
+    else
+      sessionStorage.setItem(
+        KEY,
+        formatPlanLine(measured.text) + measured.found.map(formatBlockLine).join(''),
+      )
   } catch {
     // Results too large to store can be measured again: the plan gives the same numbers.
   }
 }
 
 /** Returns the stored results; null if there are none or they are unreadable. */
-export function readMeasured(registry: Registry): Results | null {
+export function readStoredResults(registry: Registry): Results | null {
   try {
     const stored = sessionStorage.getItem(KEY)
     const results = stored === null ? null : readResults(stored, registry)
     if (!results?.ok) return null
     // Discard results from another rules edition.
-    const found = results.value.found.filter(({ rules }) => rules === RULES)
+    const found = results.value.found.filter(({ rules }) => rules === RULES_EDITION)
     return { ...results.value, found }
   } catch {
     return null

@@ -2,14 +2,14 @@ import './measure-chart.css'
 import { useState } from 'react'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import type { Row } from '../../lab/sweep/table.ts'
-import { useWords } from '../../ui/words.ts'
-import { fieldOf } from '../../views/spread/chart.tsx'
-import { type ChartScale, evenScale, placesOf, powerScale } from './places.ts'
-import { SeriesSign, seriesClass } from './series.tsx'
-import { placeInWords } from './value-words.ts'
+import { useMessages } from '../../ui/words.ts'
+import { chartLayout } from '../../views/spread/chart.tsx'
+import { axisPositionsOf, type ChartScale, linearChartScale, logChartScale } from './places.ts'
+import { SeriesMarker, seriesClass } from './series.tsx'
+import { axisValueLabel } from './value-words.ts'
 
 /** One trial's value. */
-export interface Dot {
+export interface TrialDot {
   readonly cell: number
   readonly trial: number
   readonly value: number
@@ -19,13 +19,13 @@ interface Props {
   readonly plan: SweepPlan
   /** One outcome's statistics, by cell. */
   readonly rows: readonly Row[]
-  readonly dots: readonly Dot[]
+  readonly dots: readonly TrialDot[]
   /** The theoretical value by cell; null where there is none. */
   readonly expected: readonly (number | null)[]
   readonly width: number
   /** The text alternative. */
   readonly label: string
-  addressOf(dot: Dot): string
+  addressOf(dot: TrialDot): string
 }
 
 const HEIGHT_PX = 320
@@ -40,7 +40,7 @@ const LOG_SCALE_RATIO = 100
  * Returns the median of a time or the mean of a count. Counts are often 0 or a few integers, so their median hides
  * the trend.
  */
-export function middleOf({ unit, mean, p50 }: Row): number | null {
+export function centralValueOf({ unit, mean, p50 }: Row): number | null {
   return unit === 'ms' ? p50 : mean
 }
 
@@ -49,19 +49,21 @@ function isWide(values: readonly number[]): boolean {
 }
 
 function scaleOf(values: readonly number[]): ChartScale {
-  return isWide(values) ? powerScale(values) : evenScale(values.length > 0 ? Math.max(...values) : 1, STEPS)
+  return isWide(values)
+    ? logChartScale(values)
+    : linearChartScale(values.length > 0 ? Math.max(...values) : 1, STEPS)
 }
 
 /** Plots each series' central value and the band that holds 90 % of the runs. */
-export function MeasureChart({ plan, rows, dots, expected, width, label, addressOf }: Props) {
-  const words = useWords()
+export function SweepChart({ plan, rows, dots, expected, width, label, addressOf }: Props) {
+  const words = useMessages()
   const unit = rows[0]?.unit ?? 'count'
-  const tops = rows.flatMap((row) => [row.p95 ?? 0, middleOf(row) ?? 0])
+  const tops = rows.flatMap((row) => [row.p95 ?? 0, centralValueOf(row) ?? 0])
   const values = [...tops, ...dots.map(({ value }) => value)].filter((value) => value > 0)
   const scale = scaleOf(values)
-  const field = fieldOf(width, HEIGHT_PX, 0, 1, 1)
+  const field = chartLayout(width, HEIGHT_PX, 0, 1, 1)
   const y = (value: number | null): number => field.y(Math.min(1, scale.at(value ?? 0)))
-  const positions = placesOf(plan.across.values)
+  const positions = axisPositionsOf(plan.across.values)
   const across = plan.across.values.length
   const lines = plan.lines?.values ?? [null]
   /** With a single x value the series would overlap, so they are placed side by side. */
@@ -91,7 +93,7 @@ export function MeasureChart({ plan, rows, dots, expected, width, label, address
       ))}
       {plan.across.values.map((value, at) => (
         <text key={String(value)} className="tick x" x={field.x(positions[at] ?? 0)} y={field.bottom + 16}>
-          {placeInWords(plan.across.name, value, plan, words)}
+          {axisValueLabel(plan.across.name, value, plan, words)}
         </text>
       ))}
       {lines.map((_, at) => {
@@ -100,7 +102,7 @@ export function MeasureChart({ plan, rows, dots, expected, width, label, address
           .map((row, i) => ({ ...row, x: x(i, at) }))
           .filter(({ p50 }) => p50 !== null)
         const lower = own.map((row) => `${row.x},${y(row.p05)}`)
-        const middle = own.map((row) => `${row.x},${y(middleOf(row))}`)
+        const middle = own.map((row) => `${row.x},${y(centralValueOf(row))}`)
         const theory = expected
           .slice(at * across, (at + 1) * across)
           .flatMap((mean, i) => (mean === null ? [] : [`${x(i, at)},${y(mean)}`]))
@@ -123,7 +125,7 @@ export function MeasureChart({ plan, rows, dots, expected, width, label, address
                 />
               ))}
             {own.map((row) => (
-              <SeriesSign key={row.x} series={at} x={row.x} y={y(middleOf(row))} />
+              <SeriesMarker key={row.x} series={at} x={row.x} y={y(centralValueOf(row))} />
             ))}
           </g>
         )
@@ -153,7 +155,7 @@ interface DotLinkProps {
  * hover.
  */
 function DotLink({ series, x, y, findAddress }: DotLinkProps) {
-  const { measure } = useWords()
+  const { measure } = useMessages()
   const [address, setAddress] = useState<string>()
   const point = (): void => setAddress(findAddress())
   return (
@@ -168,7 +170,7 @@ function DotLink({ series, x, y, findAddress }: DotLinkProps) {
       onPointerDown={point}
     >
       <title>{measure.openRun}</title>
-      <SeriesSign series={series} x={x} y={y} scale={0.7} />
+      <SeriesMarker series={series} x={x} y={y} scale={0.7} />
     </a>
   )
 }

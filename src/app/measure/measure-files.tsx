@@ -1,19 +1,19 @@
 import type { MouseEvent } from 'react'
-import { asCsv, asJson, rowsOf } from '../../lab/sweep/table.ts'
-import { useWords } from '../../ui/words.ts'
+import { asCsv, asJson, sweepRows } from '../../lab/sweep/table.ts'
+import { useMessages } from '../../ui/words.ts'
 import { CopyLine } from '../share/copy-line.tsx'
 import { download } from '../share/download.ts'
-import { chartPicture } from './chart-picture.ts'
+import { chartToSvg } from './chart-picture.ts'
 import type { MeasurementProgress } from './measurement.ts'
-import { planAddress } from './plan-link.ts'
+import { planUrl } from './plan-link.ts'
 
 /** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
-export function MeasureFiles({ progress }: { readonly progress: MeasurementProgress }) {
-  const { measure, recording } = useWords()
+export function ResultDownloads({ progress }: { readonly progress: MeasurementProgress }) {
+  const { measure, recording } = useMessages()
   const { plan, found, text } = progress
   const savePicture = ({ currentTarget }: MouseEvent): void => {
     const results = currentTarget.closest('.measure-results')
-    const picture = results && chartPicture(results, text)
+    const picture = results && chartToSvg(results, text)
     if (picture) download('measured.svg', [picture], 'image/svg+xml')
   }
   return (
@@ -21,13 +21,15 @@ export function MeasureFiles({ progress }: { readonly progress: MeasurementProgr
       <div className="measure-files">
         <button
           type="button"
-          onClick={() => download('measured.csv', [asCsv(rowsOf(plan, found), text)], 'text/csv')}
+          onClick={() => download('measured.csv', [asCsv(sweepRows(plan, found), text)], 'text/csv')}
         >
           {measure.csv}
         </button>
         <button
           type="button"
-          onClick={() => download('measured.json', [asJson(rowsOf(plan, found), text)], 'application/json')}
+          onClick={() =>
+            download('measured.json', [asJson(sweepRows(plan, found), text)], 'application/json')
+          }
         >
           {measure.results}
         </button>
@@ -39,7 +41,7 @@ export function MeasureFiles({ progress }: { readonly progress: MeasurementProgr
         </button>
       </div>
       <p className="hint">{measure.planHint}</p>
-      <CopyLine label={measure.link} text={planAddress(text)} copy={recording.share.copy} />
+      <CopyLine label={measure.link} text={planUrl(text)} copy={recording.share.copy} />
     </>
   )
 }

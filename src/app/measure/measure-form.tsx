@@ -2,21 +2,21 @@
 import { type ReactNode, useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import {
-  axesOf,
-  firstDraft,
-  firstValues,
-  fits,
+  applicableMeasures,
+  defaultPlanDraft,
+  draftFitsCluster,
   measuredScenario,
-  measuresOf,
-  otherLines,
+  nonParameterAxes,
   type PageCluster,
   type PlanDraft,
   planOfDraft,
+  suggestAxisValues,
+  sweepAxesOf,
 } from './draft.ts'
-import { inputs } from './inputs.ts'
-import { axisInWords } from './value-words.ts'
+import { formState } from './inputs.ts'
+import { axisLabel } from './value-words.ts'
 
 interface Props {
   readonly cluster: PageCluster
@@ -26,24 +26,24 @@ interface Props {
 const TRIALS = [20, 100, 400, 1000]
 
 /** The form for a sweep: the measure, the axes and the number of trials. */
-export function MeasureForm({ cluster, start }: Props) {
-  const words = useWords()
+export function SweepForm({ cluster, start }: Props) {
+  const words = useMessages()
   const { measure } = words
-  const axes = axesOf(cluster)
-  const measures = measuresOf(cluster)
-  const typed = useStore(inputs, ({ draft }) => draft)
-  const draft = typed !== null && fits(typed, cluster) ? typed : firstDraft(cluster)
+  const axes = sweepAxesOf(cluster)
+  const measures = applicableMeasures(cluster)
+  const typed = useStore(formState, ({ draft }) => draft)
+  const draft = typed !== null && draftFitsCluster(typed, cluster) ? typed : defaultPlanDraft(cluster)
   const [isInvalid, setInvalid] = useState(false)
   const change = (part: Partial<PlanDraft>): void => {
     setInvalid(false)
-    inputs.set({ draft: { ...draft, ...part } })
+    formState.set({ draft: { ...draft, ...part } })
   }
   const firstOf = (name: string): string => {
     const parameter = axes.find((one) => one.name === name)
-    return parameter ? firstValues(parameter, cluster) : ''
+    return parameter ? suggestAxisValues(parameter, cluster) : ''
   }
   const isNumeric = (name: string): boolean => axes.find((one) => one.name === name)?.kind === 'number'
-  const nameOf = (name: string): string => axisInWords(name, words)
+  const nameOf = (name: string): string => axisLabel(name, words)
   const [set, raised] = [cluster.scenario, measuredScenario(draft, cluster)].map(
     ({ params }) => params.tFailMs,
   )
@@ -58,14 +58,14 @@ export function MeasureForm({ cluster, start }: Props) {
         else setInvalid(true)
       }}
     >
-      <Choice label={measure.what} value={draft.measure} change={(name) => change({ measure: name })}>
+      <LabelledSelect label={measure.what} value={draft.measure} change={(name) => change({ measure: name })}>
         {measures.map(({ name }) => (
           <option key={name} value={name}>
             {measure.names[name]}
           </option>
         ))}
-      </Choice>
-      <Choice
+      </LabelledSelect>
+      <LabelledSelect
         label={measure.across}
         value={draft.across}
         change={(across) => change({ across, acrossValues: firstOf(across) })}
@@ -77,26 +77,26 @@ export function MeasureForm({ cluster, start }: Props) {
               {nameOf(name)}
             </option>
           ))}
-      </Choice>
+      </LabelledSelect>
       <Values typed={draft.acrossValues} change={(acrossValues) => change({ acrossValues })} />
-      <Choice
+      <LabelledSelect
         label={measure.lines}
         value={draft.lines}
         change={(lines) => change({ lines, lineValues: firstOf(lines) })}
       >
         <option value="">{measure.oneLine}</option>
-        {[...otherLines(cluster), ...axes.map(({ name }) => name)]
+        {[...nonParameterAxes(cluster), ...axes.map(({ name }) => name)]
           .filter((name) => name !== draft.across)
           .map((name) => (
             <option key={name} value={name}>
               {nameOf(name)}
             </option>
           ))}
-      </Choice>
+      </LabelledSelect>
       {isNumeric(draft.lines) && (
         <Values typed={draft.lineValues} change={(lineValues) => change({ lineValues })} />
       )}
-      <Choice
+      <LabelledSelect
         label={measure.trials}
         value={String(draft.trials)}
         change={(trials) => change({ trials: Number(trials) })}
@@ -106,7 +106,7 @@ export function MeasureForm({ cluster, start }: Props) {
             {words.format.number(count)}
           </option>
         ))}
-      </Choice>
+      </LabelledSelect>
       <button type="submit" className="prime">
         {measure.start}
       </button>
@@ -131,7 +131,7 @@ interface ChoiceProps {
 }
 
 /** A labelled select. */
-export function Choice({ label, value, children, change }: ChoiceProps) {
+export function LabelledSelect({ label, value, children, change }: ChoiceProps) {
   const id = useId()
   return (
     <div>
@@ -144,7 +144,7 @@ export function Choice({ label, value, children, change }: ChoiceProps) {
 }
 
 function Values({ typed, change }: { readonly typed: string; change(typed: string): void }) {
-  const { measure } = useWords()
+  const { measure } = useMessages()
   const id = useId()
   return (
     <div>

@@ -1,4 +1,4 @@
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
 
 interface Props {
@@ -6,8 +6,8 @@ interface Props {
 }
 
 /** Shows the progress and the time left, with buttons to pause, cancel and clear. */
-export function MeasureProgress({ progress: { plan, done, state, leftMs } }: Props) {
-  const { measure } = useWords()
+export function ExperimentProgress({ progress: { plan, done, state, leftMs } }: Props) {
+  const { measure } = useMessages()
   const all = runsOf(plan)
   const clear = (
     <button type="button" className="quiet" onClick={measurement.clear}>

@@ -1,22 +1,22 @@
 import '../../ui/table.css'
 import type { ParameterValue } from '../../core/parameter.ts'
-import { LONGEST_ROUNDS } from '../../lab/sweep/measure.ts'
+import { MAX_TRIAL_ROUNDS } from '../../lab/sweep/measure.ts'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import type { Row } from '../../lab/sweep/table.ts'
-import { useWords } from '../../ui/words.ts'
-import type { Dot } from './measure-chart.tsx'
-import { axisInWords, placeInWords } from './value-words.ts'
+import { useMessages } from '../../ui/words.ts'
+import type { TrialDot } from './measure-chart.tsx'
+import { axisLabel, axisValueLabel } from './value-words.ts'
 
 interface SweepTableProps {
   readonly plan: SweepPlan
   readonly rows: readonly Row[]
-  readonly dots: readonly Dot[]
-  addressOf(dot: Dot): string
+  readonly dots: readonly TrialDot[]
+  addressOf(dot: TrialDot): string
 }
 
 /** The chart as a table, with links to each cell's median and highest run. */
-export function MeasureTable({ plan, rows, dots, addressOf }: SweepTableProps) {
-  const words = useWords()
+export function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
+  const words = useMessages()
   const { measure, format } = words
   const figureOf = (row: Row, value: number | null): string =>
     value === null
@@ -32,18 +32,18 @@ export function MeasureTable({ plan, rows, dots, addressOf }: SweepTableProps) {
     return `${figureOf(row, mean)} (${figureOf(row, low)} – ${figureOf(row, high)})`
   }
   const name = (axis: { readonly name: string } | null, value: ParameterValue | null): string =>
-    axis === null || value === null ? '' : placeInWords(axis.name, value, plan, words)
+    axis === null || value === null ? '' : axisValueLabel(axis.name, value, plan, words)
   const isAllHappened = rows.every(({ happened, trials }) => happened === trials)
   return (
     <table className="twin">
       <thead>
         <tr>
-          {plan.lines && <th scope="col">{axisInWords(plan.lines.name, words)}</th>}
-          <th scope="col">{axisInWords(plan.across.name, words)}</th>
+          {plan.lines && <th scope="col">{axisLabel(plan.lines.name, words)}</th>}
+          <th scope="col">{axisLabel(plan.across.name, words)}</th>
           <th scope="col">{measure.table.median}</th>
           <th scope="col">{measure.table.ninth}</th>
           <th scope="col">{measure.table.mean}</th>
-          {!isAllHappened && <th scope="col">{measure.table.never(LONGEST_ROUNDS)}</th>}
+          {!isAllHappened && <th scope="col">{measure.table.never(MAX_TRIAL_ROUNDS)}</th>}
           <th scope="col">{measure.table.look}</th>
         </tr>
       </thead>

@@ -1,21 +1,21 @@
 /** Turns a comparison of two runs into an experiment: the same two clusters, with many seeds each. */
 import type { ParameterValue } from '../../core/parameter.ts'
 import { detectsFailures } from '../../core/protocol.ts'
-import { leanScenario, type Scenario } from '../../core/scenario.ts'
+import { type Scenario, withoutDefaults } from '../../core/scenario.ts'
 import { LOSS, steadyLoss, withLoss } from '../../core/steady-loss.ts'
 import { readPlan } from '../../lab/sweep/plan.ts'
 import { withoutActions } from '../../run/edit.ts'
 import type { Run } from '../../run/run.ts'
-import type { MeasureWish } from '../../views/measure-wish.ts'
+import type { ExperimentRequest } from '../../views/measure-wish.ts'
 import { measurement } from './measurement.ts'
 
 const TRIALS = 100
 
 /** Starts the experiment. If the comparison cannot be expressed as a plan, the user fills in the form. */
-export function measureWished(run: Run, { change }: MeasureWish): void {
+export function startComparisonExperiment(run: Run, { change }: ExperimentRequest): void {
   const { registry, protocol } = run
   const { scenario } = run.store.get()
-  const { seed, nodes, ...rest } = leanScenario(withoutActions(scenario, registry), registry) as Scenario
+  const { seed, nodes, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
   const now = change && valueNow(change.name, scenario)
   const isSize = change?.name === 'nodes'
   const lines =

@@ -4,20 +4,20 @@
  */
 
 import type { Registry } from '../../core/scenario.ts'
-import { type Measuring, startMeasuring } from '../../lab/page/measuring.ts'
-import type { Found } from '../../lab/sweep/block.ts'
-import { type Gathered, gather } from '../../lab/sweep/gathered.ts'
+import { type SweepPool, startSweepPool } from '../../lab/page/measuring.ts'
+import type { BlockResult } from '../../lab/sweep/block.ts'
+import { createTrialCollector, type TrialCollector } from '../../lab/sweep/gathered.ts'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
-import { type Tried, turnsOf } from '../../lab/sweep/turn.ts'
+import { pendingBatches, type TrialResult } from '../../lab/sweep/turn.ts'
 import { createStore, type Watched } from '../../run/store.ts'
-import { keepMeasured, readMeasured } from './kept.ts'
+import { readStoredResults, storeResults } from './kept.ts'
 import { createTimeLeft, type TimeLeft } from './time-left.ts'
 
 export interface MeasurementProgress {
   readonly plan: SweepPlan
   /** The plan's original JSON, for reproducing the experiment. */
   readonly text: string
-  readonly found: readonly Found[]
+  readonly found: readonly BlockResult[]
   /** The number of finished runs. */
   readonly done: number
   readonly state: 'running' | 'paused' | 'cancelled' | 'done' | 'failed'
@@ -49,8 +49,8 @@ export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): 
 
 function createMeasurement(): Measurement {
   const store = createStore<{ readonly progress: MeasurementProgress | null }>({ progress: null })
-  let measuring: Measuring | null = null
-  let gathered: Gathered | null = null
+  let measuring: SweepPool | null = null
+  let gathered: TrialCollector | null = null
   let timeLeft: TimeLeft = createTimeLeft()
   let isScheduled = false
 
@@ -74,22 +74,22 @@ function createMeasurement(): Measurement {
     change({ found: gathered.found(), done, leftMs, ...(isDone ? { state: 'done' } : {}) })
     if (isDone) end()
   }
-  const onTrial = ({ cell, trial, outcomes, tookMs }: Tried): void => {
+  const onTrial = ({ cell, trial, outcomes, tookMs }: TrialResult): void => {
     gathered?.add(cell, trial, outcomes)
     timeLeft.record(cell, tookMs)
     if (!isScheduled) setTimeout(publish, THROTTLE_MS)
     isScheduled = true
   }
   /** Runs the plan's missing trials. */
-  const measure = ({ text, plan }: MeasurementProgress, { has }: Gathered): void => {
-    measuring = startMeasuring(text, turnsOf(plan, has), {
+  const measure = ({ text, plan }: MeasurementProgress, { has }: TrialCollector): void => {
+    measuring = startSweepPool(text, pendingBatches(plan, has), {
       tried: onTrial,
       failed: () => change({ state: 'failed', leftMs: null }),
     })
   }
-  const open = (text: string, plan: SweepPlan, found: readonly Found[]): void => {
+  const open = (text: string, plan: SweepPlan, found: readonly BlockResult[]): void => {
     end()
-    gathered = gather(plan, found)
+    gathered = createTrialCollector(plan, found)
     timeLeft = createTimeLeft()
     const { count: done } = gathered
     const state = done === runsOf(plan) ? 'done' : 'paused'
@@ -104,7 +104,7 @@ function createMeasurement(): Measurement {
 
   addEventListener('pagehide', () => {
     const { progress } = store.get()
-    if (progress && gathered) keepMeasured({ text: progress.text, found: gathered.found() })
+    if (progress && gathered) storeResults({ text: progress.text, found: gathered.found() })
   })
   return {
     get: store.get,
@@ -123,7 +123,7 @@ function createMeasurement(): Measurement {
       resume()
     },
     restore(registry) {
-      const stored = store.get().progress === null ? readMeasured(registry) : null
+      const stored = store.get().progress === null ? readStoredResults(registry) : null
       if (stored) open(stored.text, stored.plan, stored.found)
     },
     pause() {
@@ -140,7 +140,7 @@ function createMeasurement(): Measurement {
     clear() {
       end()
       gathered = null
-      keepMeasured(null)
+      storeResults(null)
       store.set({ progress: null })
     },
   }

@@ -13,7 +13,7 @@ export function isLogarithmic(values: readonly ParameterValue[]): boolean {
 }
 
 /** Returns each value's position from 0 to 1, with a margin at both ends. Non-numeric values are spaced evenly. */
-export function placesOf(values: readonly ParameterValue[]): readonly number[] {
+export function axisPositionsOf(values: readonly ParameterValue[]): readonly number[] {
   const numbers = values.filter((value) => typeof value === 'number')
   const isOrdered = numbers.length === values.length && numbers.length > 1
   const sizes = isOrdered
@@ -35,7 +35,7 @@ export interface ChartScale {
 }
 
 /** Returns a linear scale with about `count` ticks, from 0 to a round number at or above the maximum. */
-export function evenScale(max: number, count: number): ChartScale {
+export function linearChartScale(max: number, count: number): ChartScale {
   const rough = max / count
   const power = 10 ** Math.floor(Math.log10(rough))
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= rough) ?? rough
@@ -45,7 +45,7 @@ export function evenScale(max: number, count: number): ChartScale {
 }
 
 /** Returns a scale in powers of ten around the values. Zero sits on the baseline, one step below the rest. */
-export function powerScale(values: readonly number[]): ChartScale {
+export function logChartScale(values: readonly number[]): ChartScale {
   const logs = values.filter((value) => value > 0).map(Math.log10)
   const baseline = Math.floor(Math.min(...logs)) - 1
   const last = Math.ceil(Math.max(...logs)) - baseline
@@ -54,7 +54,7 @@ export function powerScale(values: readonly number[]): ChartScale {
 }
 
 /** Returns the ticks 1, 2 and 5 of each power of ten between two bounds. */
-export function logSteps(from: number, to: number): readonly number[] {
+export function logTicks(from: number, to: number): readonly number[] {
   const first = Math.floor(Math.log10(from))
   const powers = Array.from({ length: Math.ceil(Math.log10(to)) - first + 1 }, (_, at) => 10 ** (first + at))
   return powers

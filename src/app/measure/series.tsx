@@ -23,7 +23,7 @@ export function seriesClass(series: number): string {
 }
 
 /** A series' marker, which identifies it without colour. When the colours repeat, each gets a different marker. */
-export function SeriesSign({ series, x, y, scale = 1 }: MarkerProps) {
+export function SeriesMarker({ series, x, y, scale = 1 }: MarkerProps) {
   const transform = `translate(${x} ${y}) scale(${scale})`
   const marker = MARKERS[(series + Math.floor(series / MARKERS.length)) % MARKERS.length]
   return <path className="series-sign" transform={transform} d={marker} />

@@ -8,7 +8,7 @@ const MAX_SEQUENCE_LENGTH = 1000
  * Parses the list; invalid entries become NaN. Two numbers continue arithmetically, and three geometrically if
  * they fit.
  */
-export function typedNumbers(typed: string): readonly number[] {
+export function parseNumberList(typed: string): readonly number[] {
   const tokens = typed
     .replace(/\.{2,}|…+/g, ` ${ELLIPSIS} `)
     .split(/[\s,;，、]+/)

@@ -1,7 +1,7 @@
 import type { Run } from '../../run/run.ts'
-import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { useLooks } from '../../views/use-run.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { useViewState } from '../../views/use-run.ts'
 import { toggleFollow } from '../later-commands.ts'
 
 interface Props {
@@ -12,8 +12,8 @@ interface Props {
 
 /** Follows the node's next update from the moment it is created. */
 export function FollowNext({ run, node, up }: Props) {
-  const words = useWords()
-  const followed = useLooks(run, (looks) => looks.followed?.member === node)
+  const words = useMessages()
+  const followed = useViewState(run, (viewState) => viewState.followed?.member === node)
   return (
     <button
       type="button"
@@ -22,7 +22,7 @@ export function FollowNext({ run, node, up }: Props) {
       disabled={!up && !followed}
       onClick={() => toggleFollow(run, node)}
     >
-      <LaterIcon name="follow" />{' '}
+      <LazyIcon name="follow" />{' '}
       {followed ? words.followed.stop : words.followed.followNext(words.stamps[run.protocol.stamp].name)}
     </button>
   )

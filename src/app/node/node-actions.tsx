@@ -1,15 +1,15 @@
 /** The fault buttons in a node's panel. */
 import './node-actions.css'
 import type { Truth } from '../../core/truth.ts'
-import { wordOf } from '../../locales/label.ts'
+import { lookUpLabel } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { middleOf, usePointing } from '../../views/pointing.ts'
-import { choicesFor } from '../break/choices.ts'
-import { draftFor } from '../break/fault-draft.ts'
-import { momentOf } from '../break/moment.ts'
-import { perform } from '../break/perform.ts'
+import { useMessages } from '../../ui/words.ts'
+import { elementCentre, useOpenMenu } from '../../views/pointing.ts'
+import { faultChoicesFor } from '../break/choices.ts'
+import { defaultFaultDraft } from '../break/fault-draft.ts'
+import { faultContextOf } from '../break/moment.ts'
+import { injectFault } from '../break/perform.ts'
 
 interface Props {
   readonly run: Run
@@ -25,11 +25,11 @@ const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
 
 /** The fault buttons for a node. */
 export function NodeActions({ run, node }: Props) {
-  const words = useWords()
-  const point = usePointing()
-  const moment = momentOf(run)
+  const words = useMessages()
+  const point = useOpenMenu()
+  const moment = faultContextOf(run)
   const offered = OFFERED[moment.truths[node] ?? 'down']
-  const choices = choicesFor({ kind: 'node', node }, moment).filter(({ fault }) =>
+  const choices = faultChoicesFor({ kind: 'node', node }, moment).filter(({ fault }) =>
     offered.includes(fault.kind),
   )
   return (
@@ -37,7 +37,7 @@ export function NodeActions({ run, node }: Props) {
     <div className="actions" role="group" aria-label={words.node.actions(node)}>
       {choices.map((choice) => {
         const { kind } = choice.fault
-        const name = wordOf(words.faults, kind)
+        const name = lookUpLabel(words.faults, kind)
         return (
           <button
             key={kind}
@@ -45,7 +45,7 @@ export function NodeActions({ run, node }: Props) {
             className={kind}
             aria-label={words.faultOn(words.faultWords[kind]?.brief ?? name, node)}
             title={words.faultWords[kind]?.does}
-            onClick={() => void perform(run, choice, draftFor(choice, moment))}
+            onClick={() => void injectFault(run, choice, defaultFaultDraft(choice, moment))}
           >
             {words.faultWords[kind]?.brief ?? name}
           </button>
@@ -56,7 +56,9 @@ export function NodeActions({ run, node }: Props) {
         className="quiet"
         aria-haspopup="dialog"
         aria-label={words.acting.menu.moreFor(node)}
-        onClick={({ currentTarget }) => point({ target: { kind: 'node', node }, ...middleOf(currentTarget) })}
+        onClick={({ currentTarget }) =>
+          point({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
+        }
       >
         {words.node.more} <Icon name="more" />
       </button>

@@ -5,15 +5,15 @@ import { workerName } from '../../core/shards.ts'
 import { nodeAddress, nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
-import { stateInWords } from '../../views/node-state.ts'
+import { useMessages } from '../../ui/words.ts'
+import { describeNodeState } from '../../views/node-state.ts'
 import { HealthLine } from '../../views/panel/health-line.tsx'
 import { Holders } from '../../views/panel/holders.tsx'
 import { MemberList } from '../../views/panel/member-list.tsx'
-import { PairAnswer } from '../../views/panel/pair-answer.tsx'
-import { panelOf } from '../../views/panel/registry.ts'
+import { PairDetails } from '../../views/panel/pair-answer.tsx'
+import { protocolPanel } from '../../views/panel/registry.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
-import { useLooks } from '../../views/use-run.ts'
+import { useViewState } from '../../views/use-run.ts'
 import { FollowNext } from './follow-next.tsx'
 import { NodeActions } from './node-actions.tsx'
 import { ObserverButton } from './observer-button.tsx'
@@ -26,14 +26,14 @@ interface Props {
 /** Shows a node's state, actions and member list. */
 export function NodePanel({ run, node }: Props) {
   useRefresh(run)
-  const words = useWords()
-  const pair = useLooks(run, (looks) => looks.pair)
+  const words = useMessages()
+  const pair = useViewState(run, (viewState) => viewState.pair)
   const { frame } = run
   const up = frame.up[node] === 1
   // A node that is down has no view of the cluster and produces no stamp to follow.
   const isLookedAt =
-    useLooks(run, (looks) => looks.observer === node || looks.followed?.member === node) || up
-  const Panel = panelOf(run.protocol.panel)
+    useViewState(run, (viewState) => viewState.observer === node || viewState.followed?.member === node) || up
+  const Panel = protocolPanel(run.protocol.panel)
   const section = useRef<HTMLElement>(null)
   // Scroll to the top for each node. The result is discarded because some browsers return a promise from
   // `scrollTo`, which an effect must not return.
@@ -42,11 +42,11 @@ export function NodePanel({ run, node }: Props) {
     <section className="node-panel" ref={section}>
       <div className="panel-head">
         <h2>{nodeName(node)}</h2>
-        <p className={up ? 'truth' : 'truth down'}>{stateInWords(run, node, words)}</p>
+        <p className={up ? 'truth' : 'truth down'}>{describeNodeState(run, node, words)}</p>
         <RoundButton
           icon="close"
           label={words.node.close}
-          onClick={() => run.looks.set({ selected: null })}
+          onClick={() => run.viewState.set({ selected: null })}
         />
       </div>
       <p className="note figure">
@@ -60,7 +60,7 @@ export function NodePanel({ run, node }: Props) {
           <ObserverButton run={run} node={node} />
         </div>
       )}
-      {pair?.observer === node && <PairAnswer run={run} pair={pair} />}
+      {pair?.observer === node && <PairDetails run={run} pair={pair} />}
       {Panel && <Panel run={run} node={node} />}
       {up && (
         <>

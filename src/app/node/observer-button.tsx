@@ -1,7 +1,7 @@
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { useLooks } from '../../views/use-run.ts'
+import { useMessages } from '../../ui/words.ts'
+import { useViewState } from '../../views/use-run.ts'
 
 interface Props {
   readonly run: Run
@@ -10,15 +10,15 @@ interface Props {
 
 /** Shows the whole cluster as this node believes it to be. */
 export function ObserverButton({ run, node }: Props) {
-  const words = useWords().observer
-  const sees = useLooks(run, (looks) => looks.observer === node)
+  const words = useMessages().observer
+  const sees = useViewState(run, (viewState) => viewState.observer === node)
   return (
     <button
       type="button"
       className="quiet"
       aria-pressed={sees}
       title={words.seeTitle}
-      onClick={() => run.looks.set({ observer: sees ? null : node })}
+      onClick={() => run.viewState.set({ observer: sees ? null : node })}
     >
       <Icon name="eye" /> {words.see(node)}
     </button>

@@ -1,9 +1,9 @@
 /** The ARIA live region that announces the run's events. */
 import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../run/run.ts'
-import type { NewsItem } from '../../trace/questions/news-lines.ts'
-import { useWords } from '../../ui/words.ts'
-import { useNewsFeed } from '../../views/news/news-feed.ts'
+import type { LogEvent } from '../../trace/questions/news-lines.ts'
+import { useMessages } from '../../ui/words.ts'
+import { useEventFeed } from '../../views/news/news-feed.ts'
 
 interface Props {
   readonly run: Run
@@ -11,10 +11,10 @@ interface Props {
 
 /** Speech takes time, so events within this interval are announced together. */
 const PAUSE_MS = 2500
-const MOST_SENTENCES = 3
+const MAX_SENTENCES = 3
 
 /** Priority when there are too many events to announce: failures first, false positives last. */
-const RANKS: Readonly<Record<NewsItem['kind'], number>> = {
+const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
   down: 0,
   up: 1,
   'all-noticed': 2,
@@ -32,8 +32,8 @@ const RANKS: Readonly<Record<NewsItem['kind'], number>> = {
 
 /** Announces events to screen readers, a few at a time. */
 export function LiveRegion({ run }: Props) {
-  const words = useWords()
-  const { items: news, lines, describe } = useNewsFeed(run)
+  const words = useMessages()
+  const { items: news, lines, describe } = useEventFeed(run)
   const [text, setText] = useState('')
   const items = useRef(0)
   const announcedAtMs = useRef(0)
@@ -50,8 +50,8 @@ export function LiveRegion({ run }: Props) {
       )
       items.current = count
       announcedAtMs.current = performance.now()
-      const sentences = fresh.slice(0, MOST_SENTENCES).map(describe)
-      if (fresh.length > MOST_SENTENCES) sentences.push(words.news.more(fresh.length - MOST_SENTENCES))
+      const sentences = fresh.slice(0, MAX_SENTENCES).map(describe)
+      if (fresh.length > MAX_SENTENCES) sentences.push(words.news.more(fresh.length - MAX_SENTENCES))
       setText(words.happened.joined(sentences))
     }
     const timer = setTimeout(announce, Math.max(0, announcedAtMs.current + PAUSE_MS - performance.now()))

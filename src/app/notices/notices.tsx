@@ -1,14 +1,14 @@
 import './notices.css'
 import { useState } from 'react'
-import { unpackComplaint } from '../../core/complaint.ts'
+import { unpackDiagnostic } from '../../core/complaint.ts'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 import { Notice } from '../../ui/notice.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { OwnText } from './own-text.tsx'
+import { CustomScriptNotice } from './own-text.tsx'
 
-const ErrorNotice = later(async () => (await import('./problem-notice.tsx')).ProblemNotice)
+const ErrorNotice = lazy(async () => (await import('./problem-notice.tsx')).ErrorNotice)
 
 interface Props {
   readonly run: Run
@@ -16,16 +16,16 @@ interface Props {
 
 /** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
 export function Notices({ run }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const problem = useRun(run, (state) => state.problem)
   const failed = useRun(run, (state) => state.status === 'failed')
   const crashes = useRun(run, (state) => state.crashes)
   const [read, setRead] = useState<typeof crashes>([])
   const crash = read === crashes ? undefined : crashes.at(-1)
-  const diagnostic = crash && unpackComplaint(crash.message)
+  const diagnostic = crash && unpackDiagnostic(crash.message)
   return (
     <div className="notices-stack">
-      <OwnText run={run} />
+      <CustomScriptNotice run={run} />
       {failed && <Notice text={words.news.failed} label={words.later.again} act={() => location.reload()} />}
       {crash && (
         <Notice

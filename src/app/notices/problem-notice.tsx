@@ -1,14 +1,14 @@
-import type { Problem } from '../../core/problem.ts'
+import type { InputError } from '../../core/problem.ts'
 import { Notice } from '../../ui/notice.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface Props {
-  readonly problem: Problem
+  readonly problem: InputError
   dismiss(): void
 }
 
 /** Shows an error and how to fix it. */
-export function ProblemNotice({ problem, dismiss }: Props) {
-  const words = useWords()
+export function ErrorNotice({ problem, dismiss }: Props) {
+  const words = useMessages()
   return <Notice text={words.problems[problem.code](problem.values)} label={words.dismiss} act={dismiss} />
 }

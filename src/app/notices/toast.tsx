@@ -3,7 +3,7 @@ import './toast.css'
 import { useEffect, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
 import { NewVersion } from './new-version.tsx'
 
@@ -16,7 +16,7 @@ const SHOWN_FOR_MS = 20_000
 
 /** After a reset or a load, offers to restore the previous run. */
 export function Toast({ run }: Props) {
-  const words = useWords()
+  const words = useMessages()
   // A run that never advanced is not worth restoring.
   const previous = useRun(run, ({ previous, branches }) =>
     branches.some(({ id, seenTick }) => id === previous && seenTick > 0) ? previous : null,

@@ -1,20 +1,25 @@
 /** The hints next to the settings fields: the value in other units, its consequences, and its name in real systems. */
 
 import { parametersOf, ROUND_MS } from '../../core/cluster-parameters.ts'
-import { gossipMistake, SMALLEST_MISTAKE } from '../../core/mistake.ts'
-import { isReadBy, type Parameter, type Params, valueIn } from '../../core/parameter.ts'
+import { falsePositiveAfterRounds, MIN_FALSE_POSITIVE } from '../../core/mistake.ts'
+import { type Parameter, type Params, satisfiesParameters, valueIn } from '../../core/parameter.ts'
 import { workersFor } from '../../core/shards.ts'
 import type { Messages } from '../../locales/index.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
-import { patienceAmong, retransmitLimit } from '../../protocols/swim/limits.ts'
+import { retransmitLimit, suspicionBounds } from '../../protocols/swim/limits.ts'
 import { SWIM_PARAMETERS, type SwimSettings } from '../../protocols/swim/settings.ts'
-import { nodesUpTo, numberIn, problemWith, type SettingsDraft } from './settings-draft.ts'
+import {
+  nodeCountParameter,
+  parseDraftNumber,
+  type SettingsDraft,
+  validateDraftValue,
+} from './settings-draft.ts'
 
 /** DefaultLANConfig in memberlist's config.go. */
 const MEMBERLIST_PROBE_TIMEOUT_MS = 500
 
 /** Returns a field's hint: a duration in seconds and rounds, or what follows from the value. */
-export function asideOf(
+export function fieldHint(
   parameter: Parameter,
   draft: SettingsDraft,
   values: Params,
@@ -23,8 +28,8 @@ export function asideOf(
 ): string | undefined {
   const value = values[parameter.name]
   const swimHint = SWIM_HINTS[parameter.name]
-  const nodes = numberIn(draft.nodes)
-  if (swimHint && nodes > 0 && isReadBy(values, parametersOf({ parameters: SWIM_PARAMETERS })))
+  const nodes = parseDraftNumber(draft.nodes)
+  if (swimHint && nodes > 0 && satisfiesParameters(values, parametersOf({ parameters: SWIM_PARAMETERS })))
     return swimHint(nodes, values, words)
   const roundMs = valueIn(values, ROUND_MS)
   if (parameter.kind !== 'number' || typeof value !== 'number' || !(value > 0)) return undefined
@@ -39,18 +44,18 @@ export function asideOf(
 }
 
 /** Describes how many workers the nodes would run in. */
-export function workersOf(
+export function workerCountHint(
   { nodes }: SettingsDraft,
   mostNodes: number,
   { settings }: Messages,
 ): string | undefined {
-  if (problemWith(nodesUpTo(mostNodes), nodes) !== null) return undefined
+  if (validateDraftValue(nodeCountParameter(mostNodes), nodes) !== null) return undefined
   const workers = workersFor(Number(nodes))
   return settings.workers(workers, Number(nodes) / workers)
 }
 
 /** Notes the real system's default where ours differs. The timing assumptions in sim/protocols/swim explain why. */
-export function noteOn(
+export function realDefaultNote(
   { name }: Parameter,
   { protocol, own }: SettingsDraft,
   { settings, format }: Messages,
@@ -65,7 +70,7 @@ export function noteOn(
 const SWIM_HINTS: Readonly<Record<string, (nodes: number, values: SwimSettings, words: Messages) => string>> =
   {
     suspicionMult(nodes, values, { settings, format }) {
-      const { minMs, maxMs, confirmations } = patienceAmong(nodes, values)
+      const { minMs, maxMs, confirmations } = suspicionBounds(nodes, values)
       const { suspicionMult, roundMs } = values
       const factor = Math.round((100 * minMs) / (suspicionMult * roundMs)) / 100
       const product = [format.number(suspicionMult), format.number(factor), format.duration(roundMs)].join(
@@ -86,12 +91,16 @@ function falsePositiveHint(
   { mistake }: Messages,
 ): string | undefined {
   const protocol = DECLARATIONS.find(({ name }) => name === draft.protocol)
-  if (!protocol?.mistake || !isReadBy(values, parametersOf(protocol))) return undefined
-  if (problemWith(nodesUpTo(mostNodes), draft.nodes) !== null) return undefined
+  if (!protocol?.mistake || !satisfiesParameters(values, parametersOf(protocol))) return undefined
+  if (validateDraftValue(nodeCountParameter(mostNodes), draft.nodes) !== null) return undefined
   const gossiping = protocol.mistake(values)
   if (gossiping === null) return undefined
-  const probability = gossipMistake(numberIn(draft.nodes), gossiping.fanout, gossiping.rounds)
+  const probability = falsePositiveAfterRounds(
+    parseDraftNumber(draft.nodes),
+    gossiping.fanout,
+    gossiping.rounds,
+  )
   // The bound sums over all members, so it can reach 1, where it says nothing.
   if (probability >= 1) return mistake.unbounded
-  return probability < SMALLEST_MISTAKE ? mistake.below(SMALLEST_MISTAKE) : mistake.atMost(probability)
+  return probability < MIN_FALSE_POSITIVE ? mistake.below(MIN_FALSE_POSITIVE) : mistake.atMost(probability)
 }

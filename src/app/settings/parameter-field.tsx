@@ -1,17 +1,17 @@
 import '../../ui/form.css'
 import { useId } from 'react'
 import type { Parameter } from '../../core/parameter.ts'
-import type { Problem } from '../../core/problem.ts'
-import type { ParameterWords } from '../../locales/declared-words.ts'
-import { choiceOf, labelOf, wordOf } from '../../locales/label.ts'
+import type { InputError } from '../../core/problem.ts'
+import type { ParameterText } from '../../locales/declared-words.ts'
+import { choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
 import { Explained } from '../../ui/explained.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import type { DraftValue } from './settings-draft.ts'
 
 interface Props {
   readonly parameter: Parameter
   /** Labels and hints by parameter name. Defaults to those of the scenario's parameters. */
-  readonly named?: Readonly<Record<string, ParameterWords>>
+  readonly named?: Readonly<Record<string, ParameterText>>
   readonly value: DraftValue
   /** The parameter's name in the real system. */
   readonly real?: string | undefined
@@ -23,19 +23,19 @@ interface Props {
   readonly aside?: string
   /** A note on this value, shown after the hint. */
   readonly note?: string | undefined
-  readonly problem: Problem | null
+  readonly problem: InputError | null
   change(value: DraftValue): void
 }
 
 /** The input for one parameter, generated from its declaration. */
 export function ParameterField(props: Props) {
   const { parameter, named, real, value, unit, fractional, aside, note, problem, change } = props
-  const words = useWords()
+  const words = useMessages()
   const names = named ?? words.parameters
   const id = useId()
   const label = (
     <>
-      {labelOf(names, parameter.name)} {real && <code>{real}</code>}
+      {parameterLabel(names, parameter.name)} {real && <code>{real}</code>}
     </>
   )
   const hint = names[parameter.name]?.hint
@@ -57,7 +57,7 @@ export function ParameterField(props: Props) {
               onChange={(event) => change(event.target.value)}
               {...described}
             />
-            <span>{unit ?? wordOf(words.units, parameter.unit)}</span>
+            <span>{unit ?? lookUpLabel(words.units, parameter.unit)}</span>
             <small>{aside}</small>
           </span>
         </>
@@ -75,7 +75,7 @@ export function ParameterField(props: Props) {
                   checked={value === choice}
                   onChange={() => change(choice)}
                 />
-                <span>{choiceOf(words.choices, parameter.name, choice)}</span>
+                <span>{choiceLabel(words.choices, parameter.name, choice)}</span>
               </label>
             ))}
           </div>

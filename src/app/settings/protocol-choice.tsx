@@ -1,11 +1,11 @@
 import './protocol-choice.css'
-import { OWN } from '../../core/own-protocol.ts'
+import { CUSTOM_PROTOCOL } from '../../core/own-protocol.ts'
 import type { Params } from '../../core/parameter.ts'
-import type { ProtocolWords } from '../../locales/declared-words.ts'
-import { protocolName, wordOf } from '../../locales/label.ts'
+import type { ProtocolText } from '../../locales/declared-words.ts'
+import { lookUpLabel, protocolName } from '../../locales/label.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { Explained } from '../../ui/explained.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface ProtocolChoiceProps {
   readonly protocol: string
@@ -16,8 +16,8 @@ interface ProtocolChoiceProps {
 
 /** Selects a protocol and shows its description and presets. */
 export function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
-  const words = useWords()
-  const about: ProtocolWords | undefined = words.protocols[protocol]
+  const words = useMessages()
+  const about: ProtocolText | undefined = words.protocols[protocol]
   const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
   return (
     <div className="protocol-choice">
@@ -31,7 +31,7 @@ export function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps
             {protocolName(words.protocolNames, name)}
           </option>
         ))}
-        <option value={OWN}>{protocolName(words.protocolNames, OWN)}</option>
+        <option value={CUSTOM_PROTOCOL}>{protocolName(words.protocolNames, CUSTOM_PROTOCOL)}</option>
       </select>
       {about && (
         <dl>
@@ -52,7 +52,7 @@ export function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps
           <span className="hint">{words.settings.presets}</span>
           {presets.map(({ name, params }) => (
             <button key={name} type="button" className="small" onClick={() => preset(params)}>
-              {wordOf(about?.presets ?? {}, name)}
+              {lookUpLabel(about?.presets ?? {}, name)}
             </button>
           ))}
         </div>

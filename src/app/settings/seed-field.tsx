@@ -1,7 +1,7 @@
-import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { useMessages } from '../../ui/words.ts'
 import { ParameterField } from './parameter-field.tsx'
-import { problemWith, SEED } from './settings-draft.ts'
+import { SEED, validateDraftValue } from './settings-draft.ts'
 
 interface SeedFieldProps {
   readonly seed: string
@@ -12,13 +12,13 @@ const SEEDS = 100_000
 
 /** The seed input, with a button that picks a random seed. */
 export function SeedField({ seed, change }: SeedFieldProps) {
-  const { settings } = useWords()
+  const { settings } = useMessages()
   return (
     <div className="with-button">
       <ParameterField
         parameter={SEED}
         value={seed}
-        problem={problemWith(SEED, seed)}
+        problem={validateDraftValue(SEED, seed)}
         change={(typed) => change(String(typed))}
       />
       <button
@@ -28,7 +28,7 @@ export function SeedField({ seed, change }: SeedFieldProps) {
         title={settings.anotherSeed}
         onClick={() => change(String(Math.floor(Math.random() * SEEDS)))}
       >
-        <LaterIcon name="dice" />
+        <LazyIcon name="dice" />
       </button>
     </div>
   )

@@ -1,22 +1,22 @@
 /** The settings form's state before it becomes a scenario. Numbers are kept as typed. */
 
-import { inTicks } from '../../core/change.ts'
-import type { Pace } from '../../core/clock.ts'
+import { rescaleAction } from '../../core/change.ts'
+import type { TimeBase } from '../../core/clock.ts'
 import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../core/cluster-parameters.ts'
 import type { Code } from '../../core/code.ts'
-import { declarationOf, OWN } from '../../core/own-protocol.ts'
+import { CUSTOM_PROTOCOL, customDeclarationOf } from '../../core/own-protocol.ts'
 import {
   defaultOf,
-  isReadBy,
   type NumberParameter,
   number,
   type Parameter,
   type ParameterValue,
   type Params,
   readValue,
+  satisfiesParameters,
   valueIn,
 } from '../../core/parameter.ts'
-import type { Problem } from '../../core/problem.ts'
+import type { InputError } from '../../core/problem.ts'
 import type { Declaration } from '../../core/protocol.ts'
 import { type Action, DEFAULT_NODES, DEFAULT_SEED, readAction, type Scenario } from '../../core/scenario.ts'
 import { LOSS, steadyLoss, withLoss } from '../../core/steady-loss.ts'
@@ -40,27 +40,27 @@ export interface SettingsDraft {
 export const SEED = number('seed', { unit: 'count', default: DEFAULT_SEED, minimum: 0, maximum: 4294967295 })
 
 /** Declares the node count parameter with the given maximum. */
-export function nodesUpTo(maximum: number): NumberParameter {
+export function nodeCountParameter(maximum: number): NumberParameter {
   return number('nodes', { unit: 'count', default: DEFAULT_NODES, minimum: 1, maximum })
 }
 
 /** Returns the declaration of a draft's protocol. */
 function declaredIn({ protocol, code }: Pick<SettingsDraft, 'protocol' | 'code'>): Declaration | undefined {
-  if (protocol === OWN) return code?.declares && declarationOf(code.declares)
+  if (protocol === CUSTOM_PROTOCOL) return code?.declares && customDeclarationOf(code.declares)
   return DECLARATIONS.find(({ name }) => name === protocol)
 }
 
 /** Returns the parameters of a draft's protocol. */
-export function declarationsOf(draft: Pick<SettingsDraft, 'protocol' | 'code'>): readonly Parameter[] {
+export function draftParameters(draft: Pick<SettingsDraft, 'protocol' | 'code'>): readonly Parameter[] {
   const found = declaredIn(draft)
   return found ? parametersOf(found) : []
 }
 
 /** Converts a scenario to a draft. */
-export function draftOf(scenario: Scenario): SettingsDraft {
+export function settingsDraftOf(scenario: Scenario): SettingsDraft {
   const { protocol, nodes, seed, params, code } = scenario
   const own: Record<string, DraftValue> = {}
-  for (const parameter of declarationsOf(scenario)) {
+  for (const parameter of draftParameters(scenario)) {
     const value = params[parameter.name]
     if (value === undefined || value === defaultOf(parameter, params)) continue
     own[parameter.name] = typeof value === 'number' ? String(value) : value
@@ -70,24 +70,25 @@ export function draftOf(scenario: Scenario): SettingsDraft {
 }
 
 /** Converts parameter values to their typed form. */
-export function ownOf(params: Params): SettingsDraft['own'] {
+export function toDraftValues(params: Params): SettingsDraft['own'] {
   return Object.fromEntries(
     Object.entries(params).map(([name, value]) => [name, typeof value === 'number' ? String(value) : value]),
   )
 }
 
 /** Returns the effective values: the typed ones, and defaults for the rest. */
-export function valuesOf(draft: SettingsDraft): Params {
+export function draftParams(draft: SettingsDraft): Params {
   const values: Record<string, ParameterValue> = {}
-  for (const parameter of declarationsOf(draft)) {
+  for (const parameter of draftParameters(draft)) {
     const typed = draft.own[parameter.name]
-    values[parameter.name] = typed === undefined ? defaultOf(parameter, values) : meantBy(parameter, typed)
+    values[parameter.name] =
+      typed === undefined ? defaultOf(parameter, values) : parseDraftValue(parameter, typed)
   }
   return values
 }
 
 /** The time base of these values. A field that is invalid, as it is while being retyped, counts as its default. */
-export function paceIn(values: Params): Pace {
+export function timeBaseIn(values: Params): TimeBase {
   const valid = (parameter: NumberParameter): number =>
     readValue(parameter, values[parameter.name]).ok
       ? valueIn(values, parameter)
@@ -96,45 +97,45 @@ export function paceIn(values: Params): Pace {
 }
 
 /** Parses a typed value. */
-export function meantBy(parameter: NumberParameter, typed: DraftValue): number
-export function meantBy(parameter: Parameter, typed: DraftValue): ParameterValue
-export function meantBy(parameter: Parameter, typed: DraftValue): ParameterValue {
-  return parameter.kind === 'number' ? numberIn(typed) : typed
+export function parseDraftValue(parameter: NumberParameter, typed: DraftValue): number
+export function parseDraftValue(parameter: Parameter, typed: DraftValue): ParameterValue
+export function parseDraftValue(parameter: Parameter, typed: DraftValue): ParameterValue {
+  return parameter.kind === 'number' ? parseDraftNumber(typed) : typed
 }
 
 /** Parses a typed number; NaN if it is not one. */
-export function numberIn(typed: DraftValue): number {
+export function parseDraftNumber(typed: DraftValue): number {
   return String(typed).trim() === '' ? Number.NaN : Number(typed)
 }
 
 /** Validates one value on its own. */
-export function problemWith(parameter: Parameter, typed: DraftValue): Problem | null {
-  const read = readValue(parameter, meantBy(parameter, typed))
+export function validateDraftValue(parameter: Parameter, typed: DraftValue): InputError | null {
+  const read = readValue(parameter, parseDraftValue(parameter, typed))
   return read.ok ? null : read.problem
 }
 
 /** Returns the protocol's timing assumption that these values break, or null. */
-export function brokenPremise(draft: SettingsDraft, values: Params): Problem | null {
+export function brokenTimingAssumption(draft: SettingsDraft, values: Params): InputError | null {
   const found = declaredIn(draft)
-  return found?.premise && isReadBy(values, parametersOf(found)) ? found.premise(values) : null
+  return found?.premise && satisfiesParameters(values, parametersOf(found)) ? found.premise(values) : null
 }
 
 /** A run's actions, split by whether they survive new settings. */
-export interface Replanned {
+export interface AdaptedActions {
   readonly retained: readonly Action[]
   /** Actions that no longer apply: their node is gone, or they target a message of the old run. */
   readonly dropped: readonly Action[]
 }
 
 /** Adapts a run's actions to a draft. Each stays in its round, even if the ticks per round change. */
-export function replan(draft: SettingsDraft, { actions, params }: Scenario): Replanned {
-  const nodes = numberIn(draft.nodes)
-  const scale = valueIn(valuesOf(draft), TICKS_PER_ROUND) / params.ticksPerRound
+export function adaptActions(draft: SettingsDraft, { actions, params }: Scenario): AdaptedActions {
+  const nodes = parseDraftNumber(draft.nodes)
+  const scale = valueIn(draftParams(draft), TICKS_PER_ROUND) / params.ticksPerRound
   const retained: Action[] = []
   const dropped: Action[] = []
   for (const action of actions) {
     const fault = FAULTS.find(({ kind }) => kind === action.kind)
-    const moved = fault && fault.strikes !== 'message' ? inTicks(action, fault, scale) : null
+    const moved = fault && fault.strikes !== 'message' ? rescaleAction(action, fault, scale) : null
     const read = moved && readAction(moved, { faults: FAULTS, nodes })
     if (read?.ok) retained.push(read.value)
     else dropped.push(action)
@@ -143,19 +144,19 @@ export function replan(draft: SettingsDraft, { actions, params }: Scenario): Rep
 }
 
 /** Builds the scenario to load, keeping the scheduled actions that still apply. */
-export function scenarioOf(draft: SettingsDraft, scenario: Scenario): unknown {
+export function draftToScenario(draft: SettingsDraft, scenario: Scenario): unknown {
   const params: Record<string, unknown> = {}
-  for (const parameter of declarationsOf(draft)) {
+  for (const parameter of draftParameters(draft)) {
     const typed = draft.own[parameter.name]
-    if (typed !== undefined) params[parameter.name] = meantBy(parameter, typed)
+    if (typed !== undefined) params[parameter.name] = parseDraftValue(parameter, typed)
   }
   return {
     version: 1,
     protocol: draft.protocol,
-    nodes: numberIn(draft.nodes),
-    seed: meantBy(SEED, draft.seed),
+    nodes: parseDraftNumber(draft.nodes),
+    seed: parseDraftValue(SEED, draft.seed),
     params,
-    actions: withLoss(replan(draft, scenario).retained, meantBy(LOSS, draft.loss)),
+    actions: withLoss(adaptActions(draft, scenario).retained, parseDraftValue(LOSS, draft.loss)),
     ...(draft.code && { code: draft.code }),
   }
 }

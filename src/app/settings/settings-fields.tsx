@@ -1,27 +1,27 @@
 import { CLUSTER_PARAMETERS, LATENCY_MAX_TICKS, LATENCY_MIN_TICKS } from '../../core/cluster-parameters.ts'
-import { OWN } from '../../core/own-protocol.ts'
+import { CUSTOM_PROTOCOL } from '../../core/own-protocol.ts'
 import { type Parameter, valueIn } from '../../core/parameter.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { ownCode } from '../../views/code/editor/own-code.ts'
+import { useMessages } from '../../ui/words.ts'
+import { savedOrBlankScript } from '../../views/code/editor/own-code.ts'
 import { isTickDuration } from '../../views/rounds-input.ts'
-import { asideOf, noteOn, workersOf } from './aside.ts'
+import { fieldHint, realDefaultNote, workerCountHint } from './aside.ts'
 import { ParameterField } from './parameter-field.tsx'
 import { ProtocolChoice } from './protocol-choice.tsx'
 import { realName } from './real-names.ts'
 import { RoundsField } from './rounds-field.tsx'
 import { SeedField } from './seed-field.tsx'
 import {
-  brokenPremise,
+  brokenTimingAssumption,
   type DraftValue,
-  declarationsOf,
-  nodesUpTo,
-  ownOf,
-  paceIn,
-  problemWith,
+  draftParameters,
+  draftParams,
+  nodeCountParameter,
   type SettingsDraft,
-  valuesOf,
+  timeBaseIn,
+  toDraftValues,
+  validateDraftValue,
 } from './settings-draft.ts'
 
 interface Props {
@@ -36,26 +36,26 @@ const SHARED = new Set<string>(CLUSTER_PARAMETERS.map(({ name }) => name))
 
 /** The draft's fields. Advanced network and clock settings are collapsed. */
 export function SettingsFields({ draft, maximumNodes, change }: Props) {
-  const words = useWords()
-  const values = valuesOf(draft)
-  const nodes = nodesUpTo(maximumNodes)
+  const words = useMessages()
+  const values = draftParams(draft)
+  const nodes = nodeCountParameter(maximumNodes)
   const fieldOf = (parameter: Parameter) => {
     const value = draft.own[parameter.name] ?? valueIn(values, parameter)
     const typed = typeof value === 'number' ? String(value) : value
     const field = {
       real: realName(draft.protocol, parameter.name, values),
       value: typed,
-      note: noteOn(parameter, draft, words),
-      problem: problemWith(parameter, typed),
+      note: realDefaultNote(parameter, draft, words),
+      problem: validateDraftValue(parameter, typed),
       change: (next: DraftValue) => change({ own: { ...draft.own, [parameter.name]: next } }),
     }
     if (isTickDuration(parameter))
-      return <RoundsField key={parameter.name} parameter={parameter} pace={paceIn(values)} {...field} />
-    const aside = asideOf(parameter, draft, values, maximumNodes, words)
+      return <RoundsField key={parameter.name} parameter={parameter} pace={timeBaseIn(values)} {...field} />
+    const aside = fieldHint(parameter, draft, values, maximumNodes, words)
     return <ParameterField key={parameter.name} parameter={parameter} aside={aside} {...field} />
   }
-  const declared = declarationsOf(draft).filter(({ applies }) => applies?.(values) ?? true)
-  const broken = brokenPremise(draft, values)
+  const declared = draftParameters(draft).filter(({ applies }) => applies?.(values) ?? true)
+  const broken = brokenTimingAssumption(draft, values)
   return (
     <div className="settings-body">
       <p className="note">{words.settings.lead}</p>
@@ -64,8 +64,8 @@ export function SettingsFields({ draft, maximumNodes, change }: Props) {
         <ParameterField
           parameter={nodes}
           value={draft.nodes}
-          aside={workersOf(draft, maximumNodes, words)}
-          problem={problemWith(nodes, draft.nodes)}
+          aside={workerCountHint(draft, maximumNodes, words)}
+          problem={validateDraftValue(nodes, draft.nodes)}
           change={(typed) => change({ nodes: String(typed) })}
         />
         <SeedField seed={draft.seed} change={(seed) => change({ seed })} />
@@ -74,8 +74,14 @@ export function SettingsFields({ draft, maximumNodes, change }: Props) {
         <legend>{words.settings.protocol}</legend>
         <ProtocolChoice
           protocol={draft.protocol}
-          choose={(protocol) => change({ protocol, own: {}, code: protocol === OWN ? ownCode() : undefined })}
-          preset={(params) => change({ own: ownOf(params) })}
+          choose={(protocol) =>
+            change({
+              protocol,
+              own: {},
+              code: protocol === CUSTOM_PROTOCOL ? savedOrBlankScript() : undefined,
+            })
+          }
+          preset={(params) => change({ own: toDraftValues(params) })}
         />
         {declared.filter((parameter) => !isLatency(parameter) && !isAdvanced(parameter)).map(fieldOf)}
       </fieldset>
@@ -85,7 +91,7 @@ export function SettingsFields({ draft, maximumNodes, change }: Props) {
         <ParameterField
           parameter={LOSS}
           value={draft.loss}
-          problem={problemWith(LOSS, draft.loss)}
+          problem={validateDraftValue(LOSS, draft.loss)}
           change={(loss) => change({ loss: String(loss) })}
         />
         {broken && (

@@ -1,12 +1,12 @@
 import './settings-form.css'
 import type { FormEvent } from 'react'
-import { actionInWords } from '../../locales/label.ts'
+import { actionLabel } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { replan } from './settings-draft.ts'
+import { useMessages } from '../../ui/words.ts'
+import { adaptActions } from './settings-draft.ts'
 import { SettingsFields } from './settings-fields.tsx'
-import { useDraft } from './use-draft.ts'
+import { useSettingsDraft } from './use-draft.ts'
 
 interface Props {
   readonly run: Run
@@ -14,13 +14,16 @@ interface Props {
 }
 
 /** Further actions are shown as a count. */
-const MOST_NAMED = 6
+const MAX_NAMED = 6
 
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
 export function SettingsForm({ run, close }: Props) {
-  const words = useWords()
-  const { draft, scenario, isOther, refused, isStarting, change, apply, compare } = useDraft(run, close)
-  const { dropped } = replan(draft, scenario)
+  const words = useMessages()
+  const { draft, scenario, isOther, refused, isStarting, change, apply, compare } = useSettingsDraft(
+    run,
+    close,
+  )
+  const { dropped } = adaptActions(draft, scenario)
   const submit = (event: FormEvent): void => {
     event.preventDefault()
     void apply()
@@ -33,9 +36,9 @@ export function SettingsForm({ run, close }: Props) {
           <Icon name="warning" />{' '}
           {words.settings.goes(
             dropped
-              .slice(0, MOST_NAMED)
-              .map((action) => actionInWords(words.faultWords, action, scenario.params)),
-            Math.max(0, dropped.length - MOST_NAMED),
+              .slice(0, MAX_NAMED)
+              .map((action) => actionLabel(words.faultWords, action, scenario.params)),
+            Math.max(0, dropped.length - MAX_NAMED),
           )}
         </p>
       )}

@@ -1,6 +1,6 @@
 /** A line of text with a copy button. */
 import { useRef, useState } from 'react'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface Props {
   readonly label: string
@@ -11,7 +11,7 @@ interface Props {
 
 /** A read-only line of text with a copy button. */
 export function CopyLine({ label, text, copy: offer }: Props) {
-  const { share } = useWords().recording
+  const { share } = useMessages().recording
   const line = useRef<HTMLInputElement>(null)
   const [copied, setCopied] = useState<string | null>(null)
   const isCopied = copied === text

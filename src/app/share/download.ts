@@ -12,6 +12,6 @@ export function download(name: string, parts: readonly BlobPart[], mime: string)
 }
 
 /** Builds a file name from the seed and the round. */
-export function fileName(seed: number, round: number, extension: string): string {
+export function runFileName(seed: number, round: number, extension: string): string {
   return `gossip-seed-${seed}-round-${round}.${extension}`
 }

@@ -2,10 +2,10 @@
 import './file-drop.css'
 import { useEffect, useState } from 'react'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
-import { useWords } from '../../ui/words.ts'
+import { lazy } from '../../ui/later.tsx'
+import { useMessages } from '../../ui/words.ts'
 
-const FileOpener = later(async () => (await import('./file-opener.tsx')).FileOpener)
+const FileOpener = lazy(async () => (await import('./file-opener.tsx')).FileOpener)
 
 declare global {
   interface Window {
@@ -22,7 +22,7 @@ interface Props {
 
 /** Accepts a saved run or a lesson dropped anywhere on the page. */
 export function FileDrop({ run, learn }: Props) {
-  const { dropHere } = useWords()
+  const { dropHere } = useMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<File | null>(window.droppedEarly ?? null)
   useEffect(() => {

@@ -2,8 +2,8 @@ import { flushSync } from 'react-dom'
 import type { Run } from '../../run/run.ts'
 import { MAXIMUM_CHARACTERS, parseJson } from '../../run/share/link.ts'
 import { openFile } from '../../run/share/saving.ts'
-import { OWN, ownFragment, readOwnFragment } from '../lessons/own/own-link.ts'
-import { writePlace } from '../lessons/place.ts'
+import { CUSTOM_LESSON, customLessonFragment, readCustomLessonFragment } from '../lessons/own/own-link.ts'
+import { writeLessonPosition } from '../lessons/place.ts'
 
 /** Opens a saved run or a lesson. A lesson is put in the URL as if it came from a link. Anything else shows an error. */
 export async function openAnyFile(
@@ -17,12 +17,12 @@ export async function openAnyFile(
     await openFile(run, text)
     return
   }
-  const fragment = ownFragment(raw)
-  if (!run.reportError(readOwnFragment(fragment, run.registry)).ok) return
+  const fragment = customLessonFragment(raw)
+  if (!run.reportError(readCustomLessonFragment(fragment, run.registry)).ok) return
   // Close any open lesson first.
   flushSync(() => learn(null))
   history.replaceState(null, '', fragment)
   // The URL now belongs to the lesson, which may still be loading.
-  writePlace(OWN)
-  learn(OWN)
+  writeLessonPosition(CUSTOM_LESSON)
+  learn(CUSTOM_LESSON)
 }

@@ -1,16 +1,16 @@
 /** Exports the current view as a standalone picture, with the round, the caption and the legend below it. */
 import { clockAt, roundOf } from '../../core/clock.ts'
 import { paintScene } from '../../draw/canvas.ts'
-import { densityNow } from '../../draw/density.ts'
-import { createPen, textWidth, wrap } from '../../draw/pen.ts'
-import type { Painted, PictureSource } from '../../draw/picture-source.ts'
+import { pixelRatio } from '../../draw/density.ts'
+import { createPen, textWidth, wrapText } from '../../draw/pen.ts'
+import type { PaintedScene, PictureSource } from '../../draw/picture-source.ts'
 import type { Scene, Shape } from '../../draw/shape.ts'
 import { sceneSvg } from '../../draw/svg.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { legendItems } from '../../views/legend/items.ts'
-import { SIGN_SIZE } from '../../views/legend/signs.ts'
-import { paceOf } from '../../views/moment.ts'
+import { SYMBOL_SIZE } from '../../views/legend/signs.ts'
+import { runTimeBase } from '../../views/moment.ts'
 
 const MARGIN = 12
 const LINE_HEIGHT = 22
@@ -21,9 +21,9 @@ interface Footer {
   readonly shapes: Scene
 }
 
-function footerOf(run: Run, words: Messages, { size, palette, caption }: Painted): Footer {
+function footerOf(run: Run, words: Messages, { size, palette, caption }: PaintedScene): Footer {
   const { tick } = run.frame
-  const pace = paceOf(run)
+  const pace = runTimeBase(run)
   const shapes: Shape[] = []
   const scale = palette.textScale
   const width = size.width / scale - 2 * MARGIN
@@ -31,16 +31,16 @@ function footerOf(run: Run, words: Messages, { size, palette, caption }: Painted
   const pen = createPen(shapes, origin, scale)
   let y = LINE_HEIGHT / 2 + MARGIN / 2
   const position = `${words.transport.round(roundOf(tick, pace))} · ${words.transport.time(clockAt(tick, pace))}`
-  for (const line of wrap(caption ? `${position} — ${caption}` : position, TEXT_SIZE + 1, width)) {
+  for (const line of wrapText(caption ? `${position} — ${caption}` : position, TEXT_SIZE + 1, width)) {
     pen.text(line, 0, y, { size: TEXT_SIZE + 1 })
     y += LINE_HEIGHT
   }
   let x = 0
   for (const { sign, text } of legendItems(run, words)) {
-    const itemWidth = SIGN_SIZE + 4 + textWidth(text, TEXT_SIZE)
+    const itemWidth = SYMBOL_SIZE + 4 + textWidth(text, TEXT_SIZE)
     if (x > 0 && x + itemWidth > width) [x, y] = [0, y + LINE_HEIGHT]
-    shapes.push(...sign({ x: origin.x + (x + SIGN_SIZE / 2) * scale, y: origin.y + y * scale }, scale))
-    pen.text(text, x + SIGN_SIZE + 4, y, { size: TEXT_SIZE, ink: 'soft' })
+    shapes.push(...sign({ x: origin.x + (x + SYMBOL_SIZE / 2) * scale, y: origin.y + y * scale }, scale))
+    pen.text(text, x + SYMBOL_SIZE + 4, y, { size: TEXT_SIZE, ink: 'soft' })
     x += itemWidth + MARGIN
   }
   const height = (y + LINE_HEIGHT) * scale
@@ -58,7 +58,7 @@ function footerOf(run: Run, words: Messages, { size, palette, caption }: Painted
   return { height, shapes: [{ shape: 'rect', ...paper }, ...shapes] }
 }
 
-export function pictureSvg(run: Run, words: Messages, painted: Painted): string {
+export function pictureSvg(run: Run, words: Messages, painted: PaintedScene): string {
   const { height, shapes } = footerOf(run, words, painted)
   const { scene, palette, size } = painted
   return sceneSvg([...scene, ...shapes], palette, { width: size.width, height: size.height + height })
@@ -77,8 +77,8 @@ export function paintPicture(
   const { scene, palette, size } = painted
   const footer = footerOf(run, words, painted)
   if (!keepsSize) {
-    canvas.width = Math.round(size.width * densityNow())
-    canvas.height = Math.round((size.height + footer.height) * densityNow())
+    canvas.width = Math.round(size.width * pixelRatio())
+    canvas.height = Math.round((size.height + footer.height) * pixelRatio())
   }
   const scale = Math.min(canvas.width / size.width, canvas.height / (size.height + footer.height))
   const context = canvas.getContext('2d') as CanvasRenderingContext2D

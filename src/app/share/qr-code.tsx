@@ -1,22 +1,22 @@
 import './qr-code.css'
 import { generate } from 'lean-qr'
 import { useMemo, useState } from 'react'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface QrCodeProps {
   readonly text: string
 }
 
 /** A camera at the back of a room cannot read a denser code from a screen. */
-const MOST_CHARACTERS = 1800
+const MAX_CHARACTERS = 1800
 /** The quiet zone that the standard requires, in modules. */
 const QUIET = 4
 
 /** Draws text as a QR code in one path. A click toggles full screen. */
 export function QrCode({ text }: QrCodeProps) {
-  const { share } = useWords().recording
+  const { share } = useMessages().recording
   const [large, setLarge] = useState(false)
-  const code = useMemo(() => (text.length > MOST_CHARACTERS ? null : drawCode(text)), [text])
+  const code = useMemo(() => (text.length > MAX_CHARACTERS ? null : drawCode(text)), [text])
   if (code === null) return <p className="hint">{share.codeTooLong}</p>
   const size = code.size + 2 * QUIET
   return (

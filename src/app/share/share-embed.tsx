@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
-import { useWords } from '../../ui/words.ts'
-import { heightFor } from '../embed/height.ts'
+import { useMessages } from '../../ui/words.ts'
+import { embedHeightFor } from '../embed/height.ts'
 import { CopyLine } from './copy-line.tsx'
 
 interface ShareEmbedProps {
@@ -14,9 +14,9 @@ const SCALE = 1 / 8
 
 /** Shows the iframe code that embeds this run, with a preview of its size. */
 export function ShareEmbed({ link }: ShareEmbedProps) {
-  const { embed, title } = useWords()
+  const { embed, title } = useMessages()
   const [width, setWidth] = useState(DEFAULT_WIDTH)
-  const [height, setHeight] = useState(heightFor(DEFAULT_WIDTH))
+  const [height, setHeight] = useState(embedHeightFor(DEFAULT_WIDTH))
   const [panel, setPanel] = useState(false)
   const id = useId()
   const url = new URL(link)
@@ -37,7 +37,7 @@ export function ShareEmbed({ link }: ShareEmbedProps) {
               value={width}
               onChange={(event) => {
                 setWidth(event.target.valueAsNumber || DEFAULT_WIDTH)
-                setHeight(heightFor(event.target.valueAsNumber || DEFAULT_WIDTH))
+                setHeight(embedHeightFor(event.target.valueAsNumber || DEFAULT_WIDTH))
               }}
             />
           </label>
@@ -47,7 +47,7 @@ export function ShareEmbed({ link }: ShareEmbedProps) {
               type="number"
               {...LIMITS}
               value={height}
-              onChange={(event) => setHeight(event.target.valueAsNumber || heightFor(width))}
+              onChange={(event) => setHeight(event.target.valueAsNumber || embedHeightFor(width))}
             />
           </label>
           <label htmlFor={id}>

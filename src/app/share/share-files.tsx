@@ -1,13 +1,13 @@
 /** The share dialog's file and export buttons. */
 import { useRef } from 'react'
-import { currentPicture } from '../../draw/picture-source.ts'
-import { wordOf } from '../../locales/label.ts'
+import { currentPictureSource } from '../../draw/picture-source.ts'
+import { lookUpLabel } from '../../locales/label.ts'
 import { EXPORTS } from '../../run/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../run/exports/shiviz.ts'
 import type { Run } from '../../run/run.ts'
 import { saveFile } from '../../run/share/saving.ts'
-import { useWords } from '../../ui/words.ts'
-import { download, fileName } from './download.ts'
+import { useMessages } from '../../ui/words.ts'
+import { download, runFileName } from './download.ts'
 import { openAnyFile } from './open-any-file.ts'
 import { paintPicture, pictureSvg } from './picture-export.ts'
 
@@ -20,13 +20,13 @@ interface Props {
 
 /** Saves and opens run files, and exports the trace for other tools. */
 export function ShareFiles({ run, learn, close }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const { share } = words.recording
   const input = useRef<HTMLInputElement>(null)
   const nameOf = (extension: string): string => {
     const { scenario } = run.store.get()
     const { cursorTick } = run.player.store.get()
-    return fileName(scenario.seed, Math.floor(cursorTick / run.trace.ticksPerRound), extension)
+    return runFileName(scenario.seed, Math.floor(cursorTick / run.trace.ticksPerRound), extension)
   }
   const open = async (file: File | undefined): Promise<void> => {
     if (!file) return
@@ -40,12 +40,12 @@ export function ShareFiles({ run, learn, close }: Props) {
     else close()
   }
   const saveSvg = (): void => {
-    const painted = currentPicture()?.painted()
+    const painted = currentPictureSource()?.painted()
     if (!painted) return
     download(nameOf('svg'), [pictureSvg(run, words, painted)], 'image/svg+xml')
   }
   const savePng = (): void => {
-    const source = currentPicture()
+    const source = currentPictureSource()
     if (!source) return
     const canvas = document.createElement('canvas')
     paintPicture(canvas, run, words, source)
@@ -83,7 +83,7 @@ export function ShareFiles({ run, learn, close }: Props) {
               type="button"
               onClick={async () => download(nameOf(each.extension), await run.export(each), each.mime)}
             >
-              {wordOf(words.exports, each.name)}
+              {lookUpLabel(words.exports, each.name)}
             </button>
           ))}
           <button type="button" onClick={saveSvg}>

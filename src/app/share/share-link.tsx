@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
-import type { Problem } from '../../core/problem.ts'
-import { useWords } from '../../ui/words.ts'
+import type { InputError } from '../../core/problem.ts'
+import { useMessages } from '../../ui/words.ts'
 import { CopyLine } from './copy-line.tsx'
 import { QrCode } from './qr-code.tsx'
 
 interface NoLinkProps {
-  readonly problem: Problem
+  readonly problem: InputError
 }
 
 /** Explains why the run has no link. */
 export function NoLink({ problem }: NoLinkProps) {
-  const { recording, problems } = useWords()
+  const { recording, problems } = useMessages()
   return (
     <section>
       <h3>{recording.share.link}</h3>
@@ -30,7 +30,7 @@ const LOCAL_URL = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
 
 /** Shows the link to the current moment, as text and as a QR code. */
 export function ShareLink({ link, options }: Props) {
-  const { share } = useWords().recording
+  const { share } = useMessages().recording
   return (
     <section>
       <h3>{share.link}</h3>

@@ -1,8 +1,8 @@
 import { LANGUAGE_NAMES } from '../../locales/language.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 /** The options that a link can carry in addition to the run. */
-export interface LinkWish {
+export interface ShareLinkOptions {
   readonly caption: string
   /** Whether the link opens at the start instead of the current moment. */
   readonly fromStart: boolean
@@ -11,16 +11,21 @@ export interface LinkWish {
   readonly present: boolean
 }
 
-export const NO_WISH: LinkWish = { caption: '', fromStart: false, inLanguage: false, present: false }
+export const DEFAULT_LINK_OPTIONS: ShareLinkOptions = {
+  caption: '',
+  fromStart: false,
+  inLanguage: false,
+  present: false,
+}
 
 interface ShareOptionsProps {
-  readonly wish: LinkWish
-  change(wish: LinkWish): void
+  readonly wish: ShareLinkOptions
+  change(wish: ShareLinkOptions): void
 }
 
 /** The inputs for a link's options. */
 export function ShareOptions({ wish, change }: ShareOptionsProps) {
-  const { language, recording } = useWords()
+  const { language, recording } = useMessages()
   const { options } = recording.share
   const box = (name: 'fromStart' | 'inLanguage' | 'present', label: string) => (
     <label>

@@ -1,12 +1,12 @@
 import './share-panel.css'
 import { useState } from 'react'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { linkOf } from '../door/door.ts'
+import { useMessages } from '../../ui/words.ts'
+import { runLink } from '../door/door.ts'
 import { ShareEmbed } from './share-embed.tsx'
 import { ShareFiles } from './share-files.tsx'
 import { NoLink, ShareLink } from './share-link.tsx'
-import { NO_WISH, ShareOptions } from './share-options.tsx'
+import { DEFAULT_LINK_OPTIONS, ShareOptions } from './share-options.tsx'
 
 interface Props {
   readonly run: Run
@@ -17,16 +17,16 @@ interface Props {
 
 /** The share dialog: link, embed code, files and exports. */
 export function SharePanel({ run, learn, close }: Props) {
-  const { language } = useWords()
-  const [options, setOptions] = useState(NO_WISH)
-  const looks = run.looks.get()
-  const link = linkOf(run, {
+  const { language } = useMessages()
+  const [options, setOptions] = useState(DEFAULT_LINK_OPTIONS)
+  const viewState = run.viewState.get()
+  const link = runLink(run, {
     ...(options.fromStart ? { tick: 0, digest: null } : {}),
     looks: {
-      ...looks,
-      caption: options.caption.trim() || looks.caption,
-      language: options.inLanguage ? language : looks.language,
-      present: options.present || looks.present,
+      ...viewState,
+      caption: options.caption.trim() || viewState.caption,
+      language: options.inLanguage ? language : viewState.language,
+      present: options.present || viewState.present,
     },
   })
   return (

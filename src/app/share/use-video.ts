@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
-import { currentPicture } from '../../draw/picture-source.ts'
+import { currentPictureSource } from '../../draw/picture-source.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { paintPicture } from './picture-export.ts'
 
 const FRAMES_PER_SECOND = 30
@@ -18,7 +18,7 @@ export function useVideo(
   run: Run,
   saved: (video: Blob) => void,
 ): { readonly recording: boolean; toggle(): void } {
-  const words = useWords()
+  const words = useMessages()
   const recorder = useRef<MediaRecorder | null>(null)
   const [recording, setRecording] = useState(false)
   useEffect(() => () => recorder.current?.stop(), [])
@@ -29,7 +29,7 @@ export function useVideo(
         recorder.current.stop()
         return
       }
-      const picture = currentPicture()
+      const picture = currentPictureSource()
       const mimeType = videoType()
       if (picture === null || mimeType === null) return
       const parts: Blob[] = []

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { download, fileName } from './download.ts'
+import { useMessages } from '../../ui/words.ts'
+import { download, runFileName } from './download.ts'
 import { useVideo, videoType } from './use-video.ts'
 
 interface Props {
@@ -12,13 +12,13 @@ interface Props {
 
 /** Starts recording the view. A second press saves the video. */
 export function VideoButton({ run, onRecording }: Props) {
-  const { share } = useWords().recording
+  const { share } = useMessages().recording
   const { recording, toggle } = useVideo(run, (video) => {
     const { scenario } = run.store.get()
     const { cursorTick } = run.player.store.get()
     const extension = video.type.includes('mp4') ? 'mp4' : 'webm'
     const round = Math.floor(cursorTick / run.trace.ticksPerRound)
-    download(fileName(scenario.seed, round, extension), [video], video.type)
+    download(runFileName(scenario.seed, round, extension), [video], video.type)
   })
   useEffect(() => onRecording(recording), [recording, onRecording])
   if (videoType() === null) return <p className="hint">{share.noVideo}</p>

@@ -1,21 +1,21 @@
 import './stage-head.css'
-import { showBeside, showView } from '../../run/look-commands.ts'
+import { showSecondaryView, showView } from '../../run/look-commands.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia, WIDE } from '../../ui/use-media.ts'
-import { useWords } from '../../ui/words.ts'
-import { besideOf, viewOf } from '../../views/registry.ts'
-import { useLooks } from '../../views/use-run.ts'
-import { toggleBeside, togglePresenting } from '../commands.ts'
+import { useMessages } from '../../ui/words.ts'
+import { secondaryViewOf, viewByName } from '../../views/registry.ts'
+import { useViewState } from '../../views/use-run.ts'
+import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { OtherBranches, RunTools } from '../header/run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
 
-const ObserverBanner = later(
+const ObserverBanner = lazy(
   async () => (await import('../../views/panel/observer-banner.tsx')).ObserverBanner,
 )
-const FollowCaption = later(async () => (await import('../../views/follow/follow-caption.tsx')).FollowCaption)
+const FollowCaption = lazy(async () => (await import('../../views/follow/follow-caption.tsx')).FollowCaption)
 
 interface Props {
   readonly run: Run
@@ -24,17 +24,17 @@ interface Props {
 
 /** The row above the views: their tabs, the run's tools, and the caption of the followed update. */
 export function StageHead({ run, openBreaking }: Props) {
-  const { views } = useWords()
-  const view = useLooks(run, (looks) => viewOf(looks.view).name)
-  const beside = useLooks(run, (looks) => besideOf(looks)?.name ?? null)
-  const observer = useLooks(run, (looks) => looks.observer)
-  const followed = useLooks(run, (looks) => looks.followed)
-  const caption = useLooks(run, (looks) => looks.caption)
-  const present = useLooks(run, (looks) => looks.present)
+  const { views } = useMessages()
+  const view = useViewState(run, (viewState) => viewByName(viewState.view).name)
+  const beside = useViewState(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
+  const observer = useViewState(run, (viewState) => viewState.observer)
+  const followed = useViewState(run, (viewState) => viewState.followed)
+  const caption = useViewState(run, (viewState) => viewState.caption)
+  const present = useViewState(run, (viewState) => viewState.present)
   const wide = useMedia(WIDE)
   const narrow = useMedia(NARROW)
   // On a phone the tools are in the header, unless a link hides it.
-  const hasTools = useLooks(run, ({ hide }) => hide.includes('header')) || !narrow
+  const hasTools = useViewState(run, ({ hide }) => hide.includes('header')) || !narrow
   const two = wide && beside !== null
   return (
     <div className={two ? 'stage-head two' : 'stage-head'}>
@@ -48,14 +48,14 @@ export function StageHead({ run, openBreaking }: Props) {
         />
       )}
       <div className="head-first">
-        <ViewTabs place="first" view={view} choose={(name) => showView(run.looks, name)}>
+        <ViewTabs place="first" view={view} choose={(name) => showView(run.viewState, name)}>
           {wide && (
             <button
               type="button"
               className="quiet"
               aria-pressed={two}
               title={views.besideTitle}
-              onClick={() => toggleBeside(run)}
+              onClick={() => toggleSplitView(run)}
             >
               <Icon name="columns" /> {views.beside}
             </button>
@@ -67,7 +67,7 @@ export function StageHead({ run, openBreaking }: Props) {
       </div>
       {two && (
         <div className="head-second">
-          <ViewTabs place="second" view={beside} choose={(name) => showBeside(run.looks, name)} />
+          <ViewTabs place="second" view={beside} choose={(name) => showSecondaryView(run.viewState, name)} />
           <RunTools run={run} openBreaking={openBreaking} branches={false} />
         </div>
       )}

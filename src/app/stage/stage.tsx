@@ -5,10 +5,10 @@ import { showView } from '../../run/look-commands.ts'
 import type { Run } from '../../run/run.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { VisibleContext } from '../../ui/visible.ts'
-import { useWords } from '../../ui/words.ts'
-import { besideOf, VIEWS, type View, viewOf } from '../../views/registry.ts'
-import { useLooks } from '../../views/use-run.ts'
-import { usePages } from './use-pages.ts'
+import { useMessages } from '../../ui/words.ts'
+import { secondaryViewOf, VIEWS, type View, viewByName } from '../../views/registry.ts'
+import { useViewState } from '../../views/use-run.ts'
+import { useSwipePages } from './use-pages.ts'
 
 interface Props {
   readonly run: Run
@@ -18,12 +18,12 @@ const NAMES = VIEWS.map(({ name }) => name)
 
 /** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
 export function Stage({ run }: Props) {
-  const view = useLooks(run, (looks) => viewOf(looks.view).name)
-  const beside = useLooks(run, (looks) => besideOf(looks)?.name ?? null)
-  const show = useCallback((name: string) => showView(run.looks, name), [run])
+  const view = useViewState(run, (viewState) => viewByName(viewState.view).name)
+  const beside = useViewState(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
+  const show = useCallback((name: string) => showView(run.viewState, name), [run])
   const wide = useMedia(WIDE)
   const row = useRef<HTMLDivElement>(null)
-  const { seen } = usePages(row, !wide, NAMES, view, show)
+  const { seen } = useSwipePages(row, !wide, NAMES, view, show)
   const two = wide && beside !== null
   return (
     <div className={wide ? (two ? 'stage two' : 'stage') : 'stage pages'} ref={row}>
@@ -57,7 +57,7 @@ interface PaneProps extends Props {
 
 /** Holds one view. A hidden view is unmounted or idle. */
 function Pane({ run, view, place, chosen, visible }: PaneProps) {
-  const { views } = useWords()
+  const { views } = useMessages()
   const { name, Component, scrolls, keepMounted } = view
   // A persistent view is not loaded or mounted until it is first shown.
   const [wasSeen, setWasSeen] = useState(visible)

@@ -1,8 +1,8 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
-import { STILL } from '../../ui/use-media.ts'
+import { REDUCED_MOTION } from '../../ui/use-media.ts'
 import { watchUserScroll } from './user-scroll.ts'
 
-export interface Pages {
+export interface SwipePages {
   /** The pages that are at least partly visible during a swipe. */
   readonly seen: ReadonlySet<string>
 }
@@ -13,13 +13,13 @@ const NONE: ReadonlySet<string> = new Set()
  * Keeps a row of swipeable pages in step with the selected view, in both directions. The pages are the children of
  * `row`, in the order of `names`.
  */
-export function usePages(
+export function useSwipePages(
   row: RefObject<HTMLElement | null>,
   active: boolean,
   names: readonly string[],
   view: string,
   show: (view: string) => void,
-): Pages {
+): SwipePages {
   const [seen, setSeen] = useState(NONE)
   const current = useRef(view)
   current.current = view
@@ -67,7 +67,7 @@ export function usePages(
     // A swipe is already heading there.
     if (!active || !box || nearestPage(box) === page) return
     goal.current = page
-    turnTo(box, page, matchMedia(STILL).matches ? 'instant' : 'smooth')
+    turnTo(box, page, matchMedia(REDUCED_MOTION).matches ? 'instant' : 'smooth')
   }, [row, active, names, view])
 
   return { seen }

@@ -4,7 +4,7 @@ import './view-tabs.css'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { VIEWS } from '../../views/registry.ts'
 
 interface Props {
@@ -35,7 +35,7 @@ function tabId(place: 'first' | 'second', view: string): string {
 
 /** The tabs that select a view. */
 export function ViewTabs({ place, view, choose, children }: Props) {
-  const { views } = useWords()
+  const { views } = useMessages()
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {

@@ -1,13 +1,13 @@
 /** Keeps the page's URL in step with the run. */
 import type { Run } from '../../run/run.ts'
 import { dialogOf } from '../../run/share/link.ts'
-import type { Returning } from './leaving.ts'
+import type { SessionRestore } from './leaving.ts'
 
 /** The URL is updated after this much quiet, because browsers reject more than a few changes a second. */
-export const REST_MS = 400
+export const URL_DEBOUNCE_MS = 400
 
 /** Keeps the URL in step with the run, without adding history entries. Returns a function that stops. */
-export function keepAddress(run: Run, { isRestored, recordFormerUrl }: Returning): () => void {
+export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestore): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
     // A lesson has its own URL, and the run to return to afterwards keeps its fragment.
@@ -28,9 +28,9 @@ export function keepAddress(run: Run, { isRestored, recordFormerUrl }: Returning
   const schedule = (): void => {
     clearTimeout(timer)
     // During playback the URL would always be out of date.
-    if (!run.player.store.get().playing) timer = setTimeout(write, REST_MS)
+    if (!run.player.store.get().playing) timer = setTimeout(write, URL_DEBOUNCE_MS)
   }
-  const stops = [run.store, run.player.store, run.looks].map(({ watch }) => watch(schedule))
+  const stops = [run.store, run.player.store, run.viewState].map(({ watch }) => watch(schedule))
   return () => {
     clearTimeout(timer)
     for (const stop of stops) stop()

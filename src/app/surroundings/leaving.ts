@@ -1,16 +1,16 @@
 /** Saves the run when the user leaves the page, and restores it when they return. */
 
 import type { Run } from '../../run/run.ts'
-import { writeFile } from '../../run/share/file.ts'
+import { serializeRunFile } from '../../run/share/file.ts'
 import { dialogOf, isRunFragment } from '../../run/share/link.ts'
 import { openFile } from '../../run/share/saving.ts'
-import { forgetLeft, readLeft, writeLeft } from './left.ts'
+import { clearTabSnapshot, readTabSnapshot, writeTabSnapshot } from './left.ts'
 
 /** How many replaced URLs still restore the run. */
 const MAX_FORMER_URLS = 4
 
 /** What the URL writer needs from session restore. */
-export interface Returning {
+export interface SessionRestore {
   /** Whether the run has reached the linked or the saved position. */
   isRestored(): boolean
   /** Records a URL that is about to be replaced. */
@@ -18,8 +18,8 @@ export interface Returning {
 }
 
 /** Restores the saved branches, and saves the session whenever the page is left. */
-export function keepForReturn(run: Run): Returning {
-  const snapshot = readLeft()
+export function setUpSessionRestore(run: Run): SessionRestore {
+  const snapshot = readTabSnapshot()
   let isBack = false
   let former: readonly string[] = []
   // The file also contains the run that the URL has already opened.
@@ -34,11 +34,11 @@ export function keepForReturn(run: Run): Returning {
     location.reload()
   })
   addEventListener('pagehide', () => {
-    if (isOpeningAnotherLink) forgetLeft()
+    if (isOpeningAnotherLink) clearTabSnapshot()
     else if (isBack) saveSession(run, former)
     // Left again before the restore finished: keep the earlier snapshot, or else just the link.
-    else if (snapshot !== null) writeLeft({ ...snapshot, address: location.hash })
-    else forgetLeft()
+    else if (snapshot !== null) writeTabSnapshot({ ...snapshot, address: location.hash })
+    else clearTabSnapshot()
   })
   addEventListener('pageshow', ({ persisted }) => {
     if (!persisted) return
@@ -61,8 +61,8 @@ export function keepForReturn(run: Run): Returning {
 function saveSession(run: Run, former: readonly string[]): void {
   const fragment = run.fragment()
   const saved = run.saved()
-  const written = saved.branches.length > 1 ? writeFile(saved) : null
-  writeLeft({
+  const written = saved.branches.length > 1 ? serializeRunFile(saved) : null
+  writeTabSnapshot({
     address: location.hash,
     former,
     fragment: fragment.ok ? fragment.value : location.hash,

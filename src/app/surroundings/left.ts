@@ -4,7 +4,7 @@
  * What a tab showed when it was left, for a return or a reload. The URL lags during playback and holds only one
  * branch, so it is just the fallback for browsers without storage.
  */
-export interface Left {
+export interface TabSnapshot {
   /** The URL without its fragment. It differs for a lesson and for another copy of the page on the same host. */
   readonly place: string
   /** The fragment that was in the URL. */
@@ -23,11 +23,11 @@ const KEY = 'gossip-playground-left'
 const currentPath = (): string => location.pathname + location.search
 
 /** Returns the snapshot saved for this URL; null on a fresh navigation. */
-export function readLeft(): Left | null {
+export function readTabSnapshot(): TabSnapshot | null {
   const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (arrival?.type === 'navigate') return null
   try {
-    const snapshot = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Left | null
+    const snapshot = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as TabSnapshot | null
     if (snapshot?.place !== currentPath()) return null
     return [snapshot.address, snapshot.fragment, ...(snapshot.former ?? [])].includes(location.hash)
       ? snapshot
@@ -38,7 +38,7 @@ export function readLeft(): Left | null {
 }
 
 /** Removes the snapshot. */
-export function forgetLeft(): void {
+export function clearTabSnapshot(): void {
   try {
     sessionStorage.removeItem(KEY)
   } catch {
@@ -47,11 +47,11 @@ export function forgetLeft(): void {
 }
 
 /** Stores the snapshot, if the browser allows it. */
-export function writeLeft(snapshot: Omit<Left, 'place'>): void {
+export function writeTabSnapshot(snapshot: Omit<TabSnapshot, 'place'>): void {
   try {
     sessionStorage.setItem(KEY, JSON.stringify({ ...snapshot, place: currentPath() }))
   } catch {
     // If it is too large, retry without the other branches. The URL remains as the fallback.
-    if (snapshot.file !== null) writeLeft({ ...snapshot, file: null })
+    if (snapshot.file !== null) writeTabSnapshot({ ...snapshot, file: null })
   }
 }

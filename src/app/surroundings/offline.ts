@@ -5,7 +5,7 @@ import { createStore, type Store } from '../../run/store.ts'
 export const newVersion: Store<{ readonly isThere: boolean }> = createStore({ isThere: false })
 
 /** Registers the service worker, where supported. `trusted` wraps its URL for Trusted Types. */
-export async function keepPage(trusted: (url: string) => unknown): Promise<void> {
+export async function registerServiceWorker(trusted: (url: string) => unknown): Promise<void> {
   // Development must load the current sources, and the single-file build needs no cache.
   if (import.meta.env.MODE !== 'production' || !('serviceWorker' in navigator)) return
   try {

@@ -2,7 +2,7 @@ import './printing.css'
 import { paintAll } from '../../ui/painters.ts'
 
 /** Switches to the light theme while printing. */
-export function mindPrinting(): void {
+export function setUpPrinting(): void {
   const { dataset } = document.documentElement
   let { theme } = dataset
   window.addEventListener('beforeprint', () => {

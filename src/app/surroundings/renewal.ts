@@ -5,7 +5,7 @@ const KEY = 'gossip-playground-renewed'
 const LEAVING_MS = 30_000
 
 /** Reloads when a chunk fails to load: once per version, and only if the server is reachable. */
-export function renewWhenParted(): void {
+export function reloadOnMissingChunk(): void {
   let unloadMs = Number.NEGATIVE_INFINITY
   // Navigating away aborts pending fetches, and that must not trigger a reload.
   addEventListener('beforeunload', () => {

@@ -1,13 +1,13 @@
-import type { Complaint } from '../../core/complaint.ts'
-import { useWords } from '../../ui/words.ts'
-import { WithCode } from '../../views/code/with-code.tsx'
+import type { Diagnostic } from '../../core/complaint.ts'
+import { useMessages } from '../../ui/words.ts'
+import { InlineCode } from '../../views/code/with-code.tsx'
 
 /** Explains why a script cannot be tested. */
-export function CannotRun({ complaint }: { readonly complaint: Complaint }) {
-  const { code, ownText } = useWords()
+export function CannotRun({ complaint }: { readonly complaint: Diagnostic }) {
+  const { code, ownText } = useMessages()
   return (
     <p role="alert">
-      {ownText.cannotRun} <WithCode>{code.complaint(complaint)}</WithCode>
+      {ownText.cannotRun} <InlineCode>{code.complaint(complaint)}</InlineCode>
     </p>
   )
 }

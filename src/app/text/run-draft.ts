@@ -1,5 +1,5 @@
 import { compile } from '../../code/program.ts'
-import type { Complaint } from '../../core/complaint.ts'
+import type { Diagnostic } from '../../core/complaint.ts'
 import { readDraft, settleDraft } from '../../run/drafts.ts'
 import type { Run } from '../../run/run.ts'
 
@@ -7,7 +7,7 @@ import type { Run } from '../../run/run.ts'
  * Loads the editor's draft if it is not running yet, since the user means to test the code on screen. Calls
  * `leave` first to return from a counterexample to the user's own run. Returns the first compile error, or null.
  */
-export async function runDraft(run: Run, leave: () => Promise<void>): Promise<Complaint | null> {
+export async function loadScriptDraft(run: Run, leave: () => Promise<void>): Promise<Diagnostic | null> {
   const { code } = run.store.get().scenario
   if (!code) return null
   const draft = readDraft(code.text)

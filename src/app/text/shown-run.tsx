@@ -1,22 +1,24 @@
 import { clockAt, roundOf } from '../../core/clock.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { eventInWords } from '../../views/compare/parting-words.ts'
-import { paceOf } from '../../views/moment.ts'
-import type { ExampleLaw } from './use-example.ts'
+import { useMessages } from '../../ui/words.ts'
+import { describePlainEvent } from '../../views/compare/parting-words.ts'
+import { runTimeBase } from '../../views/moment.ts'
+import type { ViolatedInvariant } from './use-example.ts'
 
 interface CounterexampleNoteProps {
   readonly run: Run
-  readonly broken: ExampleLaw
+  readonly broken: ViolatedInvariant
 }
 
 /** Explains the counterexample that is on the page. */
-export function ShownRun({ run, broken: { tick, parting } }: CounterexampleNoteProps) {
-  const words = useWords()
+export function CounterexampleNote({ run, broken: { tick, parting } }: CounterexampleNoteProps) {
+  const words = useMessages()
   const { ownText, transport } = words
   const when = (at: number): string =>
-    transport.positionOf(roundOf(at, paceOf(run)), clockAt(at, paceOf(run)))
-  const [here, there] = [parting?.first, parting?.second].map((event) => event && eventInWords(event, words))
+    transport.positionOf(roundOf(at, runTimeBase(run)), clockAt(at, runTimeBase(run)))
+  const [here, there] = [parting?.first, parting?.second].map(
+    (event) => event && describePlainEvent(event, words),
+  )
   if (!parting) return null
   return (
     <div className="own-text-shown" role="status">

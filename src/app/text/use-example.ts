@@ -1,15 +1,15 @@
 import { useState } from 'react'
-import type { TextVerdict } from '../../lab/page/trying-text.ts'
+import type { ScriptCheckResult } from '../../lab/page/trying-text.ts'
 import type { Run } from '../../run/run.ts'
 import { useRun } from '../../views/use-run.ts'
 
-export type ExampleLaw = TextVerdict['broken'][number]
+export type ViolatedInvariant = ScriptCheckResult['broken'][number]
 
 /** A run that violates an invariant. It replaces the user's own run until they go back. */
-export interface Example {
+export interface CounterexampleState {
   /** The violated invariant; null while the user's own run is shown. */
   readonly law: string | null
-  show(broken: ExampleLaw): Promise<void>
+  show(broken: ViolatedInvariant): Promise<void>
   leave(): Promise<void>
 }
 
@@ -20,7 +20,7 @@ interface Shown {
 }
 
 /** Switches between the user's own run and a counterexample. */
-export function useExample(run: Run): Example {
+export function useCounterexample(run: Run): CounterexampleState {
   const [shown, setShown] = useState<Shown | null>(null)
   const branch = useRun(run, (state) => state.branch)
   // Editing a counterexample creates a branch, which is still not the user's own run.
@@ -33,9 +33,9 @@ export function useExample(run: Run): Example {
       if (!opened.ok) return
       setShown({ law, home })
       const first = line ?? parting?.first ?? parting?.second
-      if (first) run.looks.set({ selected: first.node })
+      if (first) run.viewState.set({ selected: first.node })
       await run.player.seek(line?.position ?? (parting?.tick ?? tick) + 1)
-      run.looks.set({ step: line && { position: line.position, step: line.step } })
+      run.viewState.set({ step: line && { position: line.position, step: line.step } })
     },
     async leave() {
       if (away) await run.switchBranch(away.home)

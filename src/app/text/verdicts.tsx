@@ -1,19 +1,19 @@
-import type { TextVerdict } from '../../lab/page/trying-text.ts'
-import { wordOf } from '../../locales/label.ts'
+import type { ScriptCheckResult } from '../../lab/page/trying-text.ts'
+import { lookUpLabel } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { ShownRun } from './shown-run.tsx'
-import type { Example } from './use-example.ts'
+import { useMessages } from '../../ui/words.ts'
+import { CounterexampleNote } from './shown-run.tsx'
+import type { CounterexampleState } from './use-example.ts'
 
 interface Props {
   readonly run: Run
-  readonly verdict: TextVerdict
-  readonly example: Example
+  readonly verdict: ScriptCheckResult
+  readonly example: CounterexampleState
 }
 
 /** Lists the violated invariants, each with a button that opens a counterexample. */
-export function Verdicts({ run, verdict: { runs, broken, isOver }, example }: Props) {
-  const { ownText } = useWords()
+export function ScriptResults({ run, verdict: { runs, broken, isOver }, example }: Props) {
+  const { ownText } = useMessages()
   return (
     <>
       <p className="note" aria-live="polite">
@@ -23,10 +23,11 @@ export function Verdicts({ run, verdict: { runs, broken, isOver }, example }: Pr
         {broken.map((one) => (
           <li key={one.law}>
             <p>
-              {wordOf(ownText.laws, one.law)} <span className="note">{ownText.brokenIn(one.runs, runs)}</span>
+              {lookUpLabel(ownText.laws, one.law)}{' '}
+              <span className="note">{ownText.brokenIn(one.runs, runs)}</span>
             </p>
             {example.law === one.law ? (
-              <ShownRun run={run} broken={one} />
+              <CounterexampleNote run={run} broken={one} />
             ) : (
               <button type="button" disabled={!isOver} onClick={() => void example.show(one)}>
                 {ownText.show}

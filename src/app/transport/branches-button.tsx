@@ -2,8 +2,8 @@ import './branches-button.css'
 import { useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { Dialog } from '../../ui/dialog.tsx'
-import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { useMessages } from '../../ui/words.ts'
 import { BranchTree } from '../../views/panel/branch-tree.tsx'
 import { useRun } from '../../views/use-run.ts'
 
@@ -13,7 +13,7 @@ interface Props {
 
 /** Shows the current branch and opens the branch tree. */
 export function BranchesButton({ run }: Props) {
-  const { branches } = useWords().recording
+  const { branches } = useMessages().recording
   const branch = useRun(run, (state) => state.branch)
   const count = useRun(run, (state) => state.branches.length)
   const [open, setOpen] = useState(false)
@@ -25,7 +25,7 @@ export function BranchesButton({ run }: Props) {
         aria-label={branches.open(branch + 1, count)}
         onClick={() => setOpen(true)}
       >
-        <LaterIcon name="branch" />
+        <LazyIcon name="branch" />
         <span className="word">{branches.open(branch + 1, count)}</span>
         <span className="short">{branches.short(branch + 1, count)}</span>
       </button>

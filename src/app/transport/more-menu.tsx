@@ -3,20 +3,20 @@ import './more-menu.css'
 import { useId, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { later } from '../../ui/later.tsx'
-import { useWords } from '../../ui/words.ts'
-import type { Spared } from './more-ways.tsx'
+import { lazy } from '../../ui/later.tsx'
+import { useMessages } from '../../ui/words.ts'
+import type { OverflowDialog } from './more-ways.tsx'
 
-const MoreWays = later(async () => (await import('./more-ways.tsx')).MoreWays)
+const MoreWays = lazy(async () => (await import('./more-ways.tsx')).MoreMenuItems)
 
 interface Props {
   readonly run: Run
-  open(dialog: Spared): void
+  open(dialog: OverflowDialog): void
 }
 
 /** The menu of less common playback controls. */
 export function MoreMenu({ run, open }: Props) {
-  const { ways, recording: recordingWords } = useWords().transport
+  const { ways, recording: recordingWords } = useMessages().transport
   const id = useId()
   // The content stays mounted once opened, because recording continues while the menu is closed.
   const [opened, setOpened] = useState(false)

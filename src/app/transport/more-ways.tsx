@@ -3,35 +3,35 @@ import '../../ui/form.css'
 import '../../ui/kbd.css'
 import './more-ways.css'
 import { CLICKER_STEPS } from '../../run/look-values.ts'
-import type { WantedNews } from '../../run/player/player-state.ts'
+import type { EventFilter } from '../../run/player/player-state.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { useWords } from '../../ui/words.ts'
-import { useLooks, usePlayer, useRun } from '../../views/use-run.ts'
+import { useMessages } from '../../ui/words.ts'
+import { usePlayer, useRun, useViewState } from '../../views/use-run.ts'
 import { togglePresenting } from '../commands.ts'
-import { clearPlan } from '../later-commands.ts'
+import { clearSchedule } from '../later-commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 
 /** The dialogs that move to this menu when the header has no room for their buttons. */
-export type Spared = 'measure' | 'crowd'
+export type OverflowDialog = 'measure' | 'crowd'
 
 interface Props {
   readonly run: Run
-  open(dialog: Spared): void
+  open(dialog: OverflowDialog): void
   onRecording(recording: boolean): void
 }
 
-const SPARED: readonly Spared[] = ['measure', 'crowd']
-const NEWS: readonly WantedNews[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
+const SPARED: readonly OverflowDialog[] = ['measure', 'crowd']
+const NEWS: readonly EventFilter[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
 
 /** The menu's entries: play backward, step by message, run until an event, present, and record a video. */
-export function MoreWays({ run, open, onRecording }: Props) {
-  const { more } = useWords().recording
-  const { dialogs } = useWords()
+export function MoreMenuItems({ run, open, onRecording }: Props) {
+  const { more } = useMessages().recording
+  const { dialogs } = useMessages()
   const isNarrow = useMedia(NARROW)
   // Presentation mode has no header.
-  const isPresenting = useLooks(run, (looks) => looks.present)
-  const clicker = useLooks(run, (looks) => looks.clicker)
+  const isPresenting = useViewState(run, (viewState) => viewState.present)
+  const clicker = useViewState(run, (viewState) => viewState.clicker)
   const planned = useRun(run, (state) => state.scenario.actions.length > 0)
   const wanted = usePlayer(run, (state) => state.eventFilter)
   return (
@@ -55,7 +55,7 @@ export function MoreWays({ run, open, onRecording }: Props) {
           {more.untilNews}
           <select
             value={wanted}
-            onChange={(event) => run.player.setEventFilter(event.target.value as WantedNews)}
+            onChange={(event) => run.player.setEventFilter(event.target.value as EventFilter)}
           >
             {NEWS.map((each) => (
               <option key={each} value={each}>
@@ -78,7 +78,7 @@ export function MoreWays({ run, open, onRecording }: Props) {
                 type="radio"
                 name="clicker"
                 checked={clicker === step}
-                onChange={() => run.looks.set({ clicker: step })}
+                onChange={() => run.viewState.set({ clicker: step })}
               />
               <span>{more.clickerSteps[step]}</span>
             </label>
@@ -90,7 +90,7 @@ export function MoreWays({ run, open, onRecording }: Props) {
         <kbd>P</kbd>
       </button>
       {planned && (
-        <button type="button" className="bare" onClick={() => clearPlan(run)}>
+        <button type="button" className="bare" onClick={() => clearSchedule(run)}>
           {more.clearPlan}
         </button>
       )}

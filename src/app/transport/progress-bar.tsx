@@ -1,6 +1,6 @@
 import './progress-bar.css'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { usePlayer } from '../../views/use-run.ts'
 
 interface Props {
@@ -9,7 +9,7 @@ interface Props {
 
 /** A thin progress bar, shown when computing or replaying rounds takes a while. */
 export function ProgressBar({ run }: Props) {
-  const { computing: label } = useWords().transport
+  const { computing: label } = useMessages().transport
   const computing = usePlayer(run, (state) => state.computing)
   return computing ? <progress className="computing" aria-label={label} /> : null
 }

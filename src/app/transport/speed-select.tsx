@@ -1,6 +1,6 @@
 import './speed-select.css'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { usePlayer } from '../../views/use-run.ts'
 import { SPEEDS } from '../commands.ts'
 
@@ -10,7 +10,7 @@ interface Props {
 
 /** Selects the rounds per second, and shows the actual rate if the browser cannot keep up. */
 export function SpeedSelect({ run }: Props) {
-  const { transport } = useWords()
+  const { transport } = useMessages()
   const speed = usePlayer(run, (state) => state.roundsPerSecond)
   const reached = usePlayer(run, (state) => state.reachedPerSecond)
   const title = reached === null ? transport.speed : transport.reachedTitle(reached)

@@ -1,30 +1,30 @@
 import './transport.css'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { isSteppingMessages } from '../../views/lists/merge.ts'
 import { Timeline } from '../../views/timeline/timeline.tsx'
-import { useLooks, usePlayer } from '../../views/use-run.ts'
+import { usePlayer, useViewState } from '../../views/use-run.ts'
 import { togglePlay } from '../commands.ts'
 import { KillButton } from './kill-button.tsx'
 import { MoreMenu } from './more-menu.tsx'
-import type { Spared } from './more-ways.tsx'
+import type { OverflowDialog } from './more-ways.tsx'
 import { Position } from './position.tsx'
 import { SpeedSelect } from './speed-select.tsx'
 
 interface Props {
   readonly run: Run
   /** Opens a dialog whose button does not fit in a phone's header. */
-  open(dialog: Spared): void
+  open(dialog: OverflowDialog): void
 }
 
 /** The playback controls: buttons, speed and timeline. */
 export function Transport({ run, open }: Props) {
-  const { transport } = useWords()
+  const { transport } = useMessages()
   const playing = usePlayer(run, (state) => state.playing)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
   const byMessage = usePlayer(run, () => isSteppingMessages(run))
-  const isPresenting = useLooks(run, (looks) => looks.present)
+  const isPresenting = useViewState(run, (viewState) => viewState.present)
   return (
     <footer>
       <section className="transport" aria-label={transport.label}>

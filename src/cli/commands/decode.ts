@@ -1,7 +1,7 @@
 import { Command } from 'commander'
-import { linesOf } from '../../wire/capture/in-words.ts'
+import { formatCapture } from '../../wire/capture/in-words.ts'
 import { readCapture } from '../../wire/capture/pcap.ts'
-import { captureInWords } from '../../wire/words.ts'
+import { formatCaptureError } from '../../wire/words.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_FAILURE } from '../errors.ts'
 import { readInput } from '../input.ts'
@@ -15,7 +15,7 @@ export function decodeCommand(context: Context): Command {
     .addHelpText('after', examples('decode serf.pcap'))
     .action((path: string) => {
       const packets = readCapture(readInput(path, EXIT_FAILURE))
-      if (typeof packets === 'string') throw new CliError(captureInWords(path, packets), EXIT_FAILURE)
-      for (const line of linesOf(packets)) context.stdout(`${line}\n`)
+      if (typeof packets === 'string') throw new CliError(formatCaptureError(path, packets), EXIT_FAILURE)
+      for (const line of formatCapture(packets)) context.stdout(`${line}\n`)
     })
 }

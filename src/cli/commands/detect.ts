@@ -3,7 +3,7 @@ import { parametersOf } from '../../core/cluster-parameters.ts'
 import { choice, type Params } from '../../core/parameter.ts'
 import { type Declaration, findProtocol } from '../../core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
-import { MOST_COPIED } from '../../lab/cluster.ts'
+import { MAX_COPIED_NODES } from '../../lab/cluster.ts'
 import { type DetectOptions, detect, NETWORK } from '../../lab/detect.ts'
 import { timestamps } from '../../protocols/timestamps.ts'
 import type { Context } from '../context.ts'
@@ -87,7 +87,7 @@ Times are in periods since the kill. firstDetection counts whole periods, as the
 SWIM paper does: 1 is the first. "Suspicion" means stale or suspect, and "dead"
 means dead or removed.
 
-Above ${MOST_COPIED} nodes, timestamps and SWIM kill several nodes in one run (at most
+Above ${MAX_COPIED_NODES} nodes, timestamps and SWIM kill several nodes in one run (at most
 0.1% per period), sample once per period and count no false positives. SWIM's
 members then know each other from the start.
 

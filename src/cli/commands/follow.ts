@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { teachingTextOf } from '../../code/texts/registry.ts'
+import { protocolListingOf } from '../../code/texts/registry.ts'
 import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
 import { followNode } from '../../lab/follow.ts'
 import type { Context } from '../context.ts'
@@ -19,7 +19,7 @@ export function followCommand(context: Context): Command {
     .addHelpText('after', examples('follow scenario.json --node 3 --tick 120'))
     .action(async (path: string, { node, tick }: { node: number; tick: number }) => {
       const scenario = await loadScenario(path, context)
-      const script = teachingTextOf(scenario.protocol)
+      const script = protocolListingOf(scenario.protocol)
       if (!script) throw new CliError(`The protocol "${scenario.protocol}" has no script to trace.`)
       const report = followNode(scenario, script, node, tick)
       if (!report) throw new CliError(`Node ${node} is not running at or after tick ${tick}.`)

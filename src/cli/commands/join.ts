@@ -1,10 +1,10 @@
 import { Command } from 'commander'
 import { choice } from '../../core/parameter.ts'
-import { type Address, readAddress } from '../../wire/address.ts'
+import { type Address, parseHostPort } from '../../wire/address.ts'
 import { createStopwatch } from '../../wire/clock.ts'
 import { type JoinOptions, join, PROFILES } from '../../wire/join.ts'
-import type { AgentNews } from '../../wire/news.ts'
-import { newsInWords, troubleInWords } from '../../wire/words.ts'
+import type { AgentEvent } from '../../wire/news.ts'
+import { formatAgentEvent, formatConnectionError } from '../../wire/words.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_FAILURE, EXIT_INTERRUPTED } from '../errors.ts'
 import { optionFor } from '../options.ts'
@@ -40,11 +40,11 @@ export function joinCommand(context: Context): Command {
 async function runNode(at: Address, options: Options, context: Context): Promise<void> {
   const { name = null, bind = null, profile, json } = options
   const elapsedMs = createStopwatch()
-  const print = (event: AgentNews): void => {
+  const print = (event: AgentEvent): void => {
     const atMs = Math.round(elapsedMs())
     const line = json
       ? JSON.stringify({ atMs, ...event })
-      : `${(atMs / 1000).toFixed(3).padStart(9)}  ${newsInWords(event)}`
+      : `${(atMs / 1000).toFixed(3).padStart(9)}  ${formatAgentEvent(event)}`
     context.stdout(`${line}\n`)
   }
   let stop = (): void => context.exit(EXIT_INTERRUPTED)
@@ -53,7 +53,7 @@ async function runNode(at: Address, options: Options, context: Context): Promise
     print(event)
     if (event.event === 'over') stop()
   })
-  if (!node.ok) throw new CliError(troubleInWords(node.trouble), EXIT_FAILURE)
+  if (!node.ok) throw new CliError(formatConnectionError(node.trouble), EXIT_FAILURE)
 
   await new Promise<void>((resolve) => {
     stop = resolve
@@ -69,7 +69,7 @@ async function runNode(at: Address, options: Options, context: Context): Promise
 }
 
 function parseAddress(text: string, minPort: number): Address {
-  const address = readAddress(text)
+  const address = parseHostPort(text)
   if (address !== null && address.port >= minPort) return address
   throw new CliError(`"${text}" is not an address such as 127.0.0.1:7946.`)
 }

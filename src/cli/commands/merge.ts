@@ -1,6 +1,6 @@
 import { Command } from 'commander'
-import { RULES } from '../../core/digest.ts'
-import { asCsv, asJson, tableOf } from '../../lab/sweep/table.ts'
+import { RULES_EDITION } from '../../core/digest.ts'
+import { asCsv, asJson, sweepTable } from '../../lab/sweep/table.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { loadResults } from '../input.ts'
@@ -19,14 +19,14 @@ export function mergeCommand(context: Context): Command {
         const results = loadResults(path)
         if (results.plan.key !== plan.key)
           throw new CliError(`${path} and ${paths[0]} hold the results of different plans.`)
-        const outdated = results.found.find(({ rules }) => rules !== RULES)
+        const outdated = results.found.find(({ rules }) => rules !== RULES_EDITION)
         if (outdated)
           throw new CliError(
-            `${path} was measured under rules edition ${outdated.rules}, and this is edition ${RULES}. Run the sweep again.`,
+            `${path} was measured under rules edition ${outdated.rules}, and this is edition ${RULES_EDITION}. Run the sweep again.`,
           )
         return results.found
       })
-      const rows = tableOf(plan, found)
+      const rows = sweepTable(plan, found)
       if (rows.ok) return context.stdout(`${(csv ? asCsv : asJson)(rows.value, text)}\n`)
       const { code, values } = rows.problem
       if (code === 'other-rules')

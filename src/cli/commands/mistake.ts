@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
-import { reportMistake } from '../../lab/mistake.ts'
+import { reportFalsePositives } from '../../lab/mistake.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { countOption, lossOption, nodesOption, tfailOption } from '../options.ts'
@@ -24,6 +24,6 @@ export function mistakeCommand(context: Context): Command {
     .addHelpText('after', examples('mistake --nodes 50 --loss 5'))
     .action(({ nodes, failed, loss, tfailRounds }: Options) => {
       if (failed > nodes - 2) throw new CliError('--failed must leave at least two nodes running.')
-      printReport(context, reportMistake(nodes, failed, loss, tfailRounds))
+      printReport(context, reportFalsePositives(nodes, failed, loss, tfailRounds))
     })
 }

@@ -1,7 +1,7 @@
 import { Command } from 'commander'
 import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
-import { LAWS } from '../../lab/laws/registry.ts'
-import { blow, holds } from '../../lab/storm/storm.ts'
+import { INVARIANTS } from '../../lab/laws/registry.ts'
+import { fuzzPassed, runFuzzer } from '../../lab/storm/storm.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_FAILURE } from '../errors.ts'
 import { countOption, seedOption } from '../options.ts'
@@ -19,10 +19,10 @@ export function stormCommand(context: Context): Command {
     .addHelpText('after', examples('storm --schedules 100000 --seed 1'))
     .action(async ({ schedules, seed }: { schedules: number; seed: number }) => {
       const report = await withProgress(context, (onProgress) =>
-        blow(seed, schedules, LOCAL_REGISTRY, LAWS, onProgress),
+        runFuzzer(seed, schedules, LOCAL_REGISTRY, INVARIANTS, onProgress),
       )
       printReport(context, report)
-      if (holds(report)) return
+      if (fuzzPassed(report)) return
       throw new CliError(
         report.broken.length > 0
           ? 'An invariant was violated. See "broken" in the report.'

@@ -1,12 +1,12 @@
 import { appendFileSync, existsSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
-import { RULES } from '../../core/digest.ts'
+import { RULES_EDITION } from '../../core/digest.ts'
 import { CROWD_REGISTRY } from '../../fleet/registry.ts'
-import { blocksOf, type Found } from '../../lab/sweep/block.ts'
+import { type BlockResult, blocksOf } from '../../lab/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
-import { headLine, lineOf } from '../../lab/sweep/results.ts'
-import { asJson, tableOf } from '../../lab/sweep/table.ts'
+import { formatBlockLine, formatPlanLine } from '../../lab/sweep/results.ts'
+import { asJson, sweepTable } from '../../lab/sweep/table.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_INTERRUPTED, reasonOf, unwrap } from '../errors.ts'
 import { loadResults, parseJson, readInput } from '../input.ts'
@@ -45,7 +45,7 @@ async function sweep(path: string, options: Options, context: Context): Promise<
     options.out ?? `${path.replace(/\.json$/, '')}${shards > 1 ? `.${shard}-of-${shards}` : ''}.jsonl`
   const partial = `${out}.part`
   const found = savedResults(plan, [out, partial])
-  const save = (): void => writeFileSync(partial, headLine(text) + found.map(lineOf).join(''))
+  const save = (): void => writeFileSync(partial, formatPlanLine(text) + found.map(formatBlockLine).join(''))
   // Rewriting the file drops a torn last line, so that new lines follow whole ones.
   writing(out, save)
 
@@ -61,7 +61,7 @@ async function sweep(path: string, options: Options, context: Context): Promise<
       { text, jobs, workerFile: context.workerFile, signal: interruption.signal },
       (result) => {
         found.push(result)
-        writing(out, () => appendFileSync(partial, lineOf(result)))
+        writing(out, () => appendFileSync(partial, formatBlockLine(result)))
         onProgress?.(++done, pending.length)
       },
     ),
@@ -77,7 +77,7 @@ async function sweep(path: string, options: Options, context: Context): Promise<
     save()
     renameSync(partial, out)
   })
-  context.stdout(`${shards > 1 ? out : asJson(unwrap(tableOf(plan, found), out), text)}\n`)
+  context.stdout(`${shards > 1 ? out : asJson(unwrap(sweepTable(plan, found), out), text)}\n`)
 }
 
 function parseShard(text: string): Options['shard'] {
@@ -87,14 +87,14 @@ function parseShard(text: string): Options['shard'] {
 }
 
 /** The results that earlier sweeps of this plan saved under the current rules, each block once. */
-function savedResults(plan: SweepPlan, paths: readonly string[]): Found[] {
-  const blocks = new Map<string, Found>()
+function savedResults(plan: SweepPlan, paths: readonly string[]): BlockResult[] {
+  const blocks = new Map<string, BlockResult>()
   for (const path of paths.filter((one) => existsSync(one))) {
     const results = loadResults(path)
     if (results.plan.key !== plan.key)
       throw new CliError(`${path} holds the results of another plan. Delete it, or choose another --out.`)
     for (const found of results.found)
-      if (found.rules === RULES) blocks.set(`${found.cell}/${found.block}`, found)
+      if (found.rules === RULES_EDITION) blocks.set(`${found.cell}/${found.block}`, found)
   }
   return [...blocks.values()]
 }

@@ -13,7 +13,7 @@ import { RUMOUR } from './rumour.ts'
 import { SWIM } from './swim.ts'
 import { TIMESTAMPS } from './timestamps.ts'
 
-export interface TeachingText {
+export interface ProtocolListing {
   readonly protocol: string
   readonly text: string
   /**
@@ -25,7 +25,7 @@ export interface TeachingText {
   readonly rule?: readonly string[]
 }
 
-export const TEACHING_TEXTS: readonly TeachingText[] = [
+export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
   { protocol: 'timestamps', text: TIMESTAMPS, without: { snapshot: false, maxFutureMs: 0 } },
   { protocol: 'heartbeats', text: HEARTBEATS, without: { generation: false, maxFutureMs: 0 } },
   {
@@ -58,6 +58,6 @@ export const TEACHING_TEXTS: readonly TeachingText[] = [
 ]
 
 /** Returns a protocol's listing, if it has one. */
-export function teachingTextOf(protocol: string): TeachingText | undefined {
-  return TEACHING_TEXTS.find((listing) => listing.protocol === protocol)
+export function protocolListingOf(protocol: string): ProtocolListing | undefined {
+  return PROTOCOL_LISTINGS.find((listing) => listing.protocol === protocol)
 }

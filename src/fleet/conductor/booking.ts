@@ -1,16 +1,16 @@
 /** Counts the messages that were sent, delivered and dropped in each window. */
 import { DROP, GONE, headWord, LINK_COPY } from '../../core/event.ts'
-import { isCopy, isStream, lostOf, receiverOf } from '../posting.ts'
-import type { Account, TickWindow } from '../tick-window.ts'
-import type { Ledger } from './ledger.ts'
+import { isDuplicatePosting, isStreamPosting, postingDropReason, postingReceiver } from '../posting.ts'
+import type { TickWindow, WindowReport } from '../tick-window.ts'
+import type { TraceWriter } from './ledger.ts'
 import type { Lookahead } from './lookahead.ts'
-import type { NodeAccount } from './node-account.ts'
+import type { NodeStatus } from './node-account.ts'
 import type { Roster } from './roster.ts'
 import { NO_LIFE, type Traffic } from './traffic.ts'
 
-export interface Booking {
+export interface MessageAccounting {
   /** Records a node's sent messages and its next wake tick. */
-  record(account: Account): void
+  record(account: WindowReport): void
   /** Resolves the messages that were due in a window: read, dropped or still waiting. */
   closeWindow(window: TickWindow): void
 }
@@ -27,24 +27,24 @@ interface Lost {
   readonly reason: number
 }
 
-export function createBooking(
+export function createMessageAccounting(
   roster: Roster,
   traffic: Traffic,
-  ledger: Ledger,
+  ledger: TraceWriter,
   { firstActive }: Pick<Lookahead, 'firstActive'>,
-): Booking {
+): MessageAccounting {
   const { nodes } = roster
   return {
     record({ node, posted, wakeTick, sendTick, quitTick }) {
-      const sender = nodes[node] as NodeAccount
+      const sender = nodes[node] as NodeStatus
       for (let i = 0; i < posted.length; i += 2) {
         const posting = posted[i] as number
-        const to = receiverOf(posting)
-        const seq = isCopy(posting) ? sender.nextSeq - 1 + LINK_COPY : sender.nextSeq++
-        const receiver = nodes[to] as NodeAccount
-        const lost = lostOf(posting)
+        const to = postingReceiver(posting)
+        const seq = isDuplicatePosting(posting) ? sender.nextSeq - 1 + LINK_COPY : sender.nextSeq++
+        const receiver = nodes[to] as NodeStatus
+        const lost = postingDropReason(posting)
         const life = lost >= 0 ? LOST_LIFE - lost : receiver.up ? receiver.life : NO_LIFE
-        const row = { from: node, seq, to, life, isStream: isStream(posting) ? 1 : 0 }
+        const row = { from: node, seq, to, life, isStream: isStreamPosting(posting) ? 1 : 0 }
         traffic.post(posted[i + 1] as number, row)
       }
       Object.assign(sender, { wakeTick, sendTick, quitTick })

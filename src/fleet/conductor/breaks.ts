@@ -3,40 +3,40 @@
  * and nodes that quit.
  */
 import { NEVER } from '../../core/clock.ts'
-import { reasonOf } from '../../core/event.ts'
-import { clockTurnsOf, incidentsOf } from '../../core/incident.ts'
-import type { Plan } from '../../core/plan.ts'
-import type { Opening } from '../tick-window.ts'
-import { createComing } from './coming.ts'
-import type { Ledger } from './ledger.ts'
-import { changeProcess } from './process-change.ts'
+import { faultReasonCode } from '../../core/event.ts'
+import { clockChangesOf, scheduledEventsOf } from '../../core/incident.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
+import type { NodeOpening } from '../tick-window.ts'
+import { createEventQueue } from './coming.ts'
+import type { TraceWriter } from './ledger.ts'
+import { applyProcessChange } from './process-change.ts'
 import type { Roster } from './roster.ts'
-import { createTouching } from './touching.ts'
+import { createMessageFaultInjector } from './touching.ts'
 import type { Traffic } from './traffic.ts'
 
 /** The events that no window may span. */
-export interface Breaks {
+export interface ScheduledEvents {
   /** The tick of the next event, or NEVER. */
   nextTick(): number
   /**
    * Applies the events due at `now`. Stops early and returns the opening of a node that must leave or run an
    * operator command.
    */
-  applyDue(now: number): Opening | null
+  applyDue(now: number): NodeOpening | null
 }
 
 /** Queues the events from `firstTick` on. */
-export function createBreaks(
-  plan: Plan,
+export function createScheduledEvents(
+  plan: FaultSchedule,
   roster: Roster,
   traffic: Traffic,
-  ledger: Ledger,
+  ledger: TraceWriter,
   firstTick: number,
-): Breaks {
+): ScheduledEvents {
   const { nodes, pauses } = roster
-  const injectMessageFault = createTouching(roster, traffic, ledger)
-  const incidents = createComing(incidentsOf(plan), firstTick)
-  const clockChanges = createComing(clockTurnsOf(plan), firstTick)
+  const injectMessageFault = createMessageFaultInjector(roster, traffic, ledger)
+  const incidents = createEventQueue(scheduledEventsOf(plan), firstTick)
+  const clockChanges = createEventQueue(clockChangesOf(plan), firstTick)
   return {
     nextTick() {
       const nextQuit = nodes.reduce(
@@ -52,8 +52,8 @@ export function createBreaks(
         roster.wake(turn.node, now)
       for (let incident = incidents.take(now); incident !== null; incident = incidents.take(now)) {
         const { change, touch, kind } = incident
-        if (touch) injectMessageFault(touch, reasonOf(kind), now)
-        const opening = change ? changeProcess(roster, change, now) : null
+        if (touch) injectMessageFault(touch, faultReasonCode(kind), now)
+        const opening = change ? applyProcessChange(roster, change, now) : null
         if (opening !== null) return opening
       }
       return null

@@ -1,7 +1,7 @@
 /** A read-once queue of events sorted by tick. */
 import { NEVER } from '../../core/clock.ts'
 
-export interface Coming<Item> {
+export interface EventQueue<Item> {
   /** The tick of the next event, or NEVER. */
   readonly nextTick: number
   /** Removes and returns the next event if it is due by `tick`. */
@@ -9,10 +9,10 @@ export interface Coming<Item> {
 }
 
 /** Creates a queue of the items at or after `now`. `items` must be sorted by tick. */
-export function createComing<Item extends { readonly at: number }>(
+export function createEventQueue<Item extends { readonly at: number }>(
   items: readonly Item[],
   now: number,
-): Coming<Item> {
+): EventQueue<Item> {
   let next = 0
   while ((items[next]?.at ?? NEVER) < now) next++
   return {

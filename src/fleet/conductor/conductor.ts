@@ -9,21 +9,21 @@ import type { Digest } from '../../core/digest.ts'
 import { CRASHED } from '../../core/event.ts'
 import type { Fault } from '../../core/fault.ts'
 import { thawTick } from '../../core/incident.ts'
-import { planOf } from '../../core/plan.ts'
+import { scheduleOf } from '../../core/plan.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import type { Account, TickWindow } from '../tick-window.ts'
-import { createBooking } from './booking.ts'
-import { createBreaks } from './breaks.ts'
-import { type Chunk, createLedger } from './ledger.ts'
+import type { TickWindow, WindowReport } from '../tick-window.ts'
+import { createMessageAccounting } from './booking.ts'
+import { createScheduledEvents } from './breaks.ts'
+import { type Chunk, createTraceWriter } from './ledger.ts'
 import { createLookahead } from './lookahead.ts'
-import type { NodeAccount } from './node-account.ts'
+import type { NodeStatus } from './node-account.ts'
 import { createRoster } from './roster.ts'
 import { createTraffic, type TrafficSnapshot } from './traffic.ts'
 
-export type { Account, TickWindow } from '../tick-window.ts'
+export type { TickWindow, WindowReport } from '../tick-window.ts'
 export type { Chunk } from './ledger.ts'
 
-export interface Conductor {
+export interface Coordinator {
   /** The first tick that is not settled yet. */
   readonly now: number
   isUp(node: number): boolean
@@ -36,23 +36,23 @@ export interface Conductor {
   /**
    * Settles a window with the reports of its nodes. A node without a report crashed at the window's start.
    */
-  settle(window: TickWindow, accounts: readonly Account[]): void
+  settle(window: TickWindow, accounts: readonly WindowReport[]): void
   /** Writes the settled windows to the trace. `settle` does this itself unless `defersWrite` is set. */
   write(): void
   /** Returns the rounds completed since the last call. */
   takeChunks(): Chunk[]
-  snapshot(): ConductorSnapshot
+  snapshot(): CoordinatorSnapshot
 }
 
 /** The coordinator's state as plain data. */
-export interface ConductorSnapshot {
+export interface CoordinatorSnapshot {
   readonly now: number
   readonly digest: Digest
-  readonly nodes: readonly NodeAccount[]
+  readonly nodes: readonly NodeStatus[]
   readonly traffic: TrafficSnapshot
 }
 
-export interface ConductorOptions {
+export interface CoordinatorOptions {
   readonly scenario: Scenario
   readonly faults: readonly Fault[]
   /** Whether handling a message can itself send one. */
@@ -62,27 +62,27 @@ export interface ConductorOptions {
    * are written.
    */
   readonly defersWrite?: boolean
-  readonly from?: ConductorSnapshot
+  readonly from?: CoordinatorSnapshot
 }
 
 /** Creates a coordinator at the start of a scenario, or from a snapshot. */
-export function createConductor({
+export function createCoordinator({
   scenario,
   faults,
   answers,
   defersWrite,
   from,
-}: ConductorOptions): Conductor {
-  const plan = planOf(scenario, faults)
+}: CoordinatorOptions): Coordinator {
+  const plan = scheduleOf(scenario, faults)
   const { ticksPerRound } = plan.timeBase
-  const writer = createLedger(ticksPerRound, from)
+  const writer = createTraceWriter(ticksPerRound, from)
   const traffic = createTraffic(from?.traffic)
   const roster = createRoster(scenario.nodes, writer, traffic, from?.nodes)
   const { nodes, orders, pauses } = roster
   const lookahead = createLookahead(plan, answers, roster, traffic)
-  const accounting = createBooking(roster, traffic, writer, lookahead)
+  const accounting = createMessageAccounting(roster, traffic, writer, lookahead)
   let now = from?.now ?? 0
-  const breaks = createBreaks(plan, roster, traffic, writer, now)
+  const breaks = createScheduledEvents(plan, roster, traffic, writer, now)
   if (from) pauses.renew((node) => thawTick(plan, node, from.now))
   let started = now > 0
   let lost: readonly number[] = []
@@ -105,7 +105,7 @@ export function createConductor({
       return now
     },
     isUp: (node) => nodes[node]?.up === true,
-    lastTick: (node) => (pauses.isFrozen(node) ? (nodes[node] as NodeAccount).frozenFrom : now) - 1,
+    lastTick: (node) => (pauses.isFrozen(node) ? (nodes[node] as NodeStatus).frozenFrom : now) - 1,
 
     plan(limit) {
       if (now >= limit) return null

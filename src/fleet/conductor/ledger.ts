@@ -3,7 +3,7 @@
  */
 import { type Digest, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
 import { createEventWriter, headWord, TICK } from '../../core/event.ts'
-import type { Account } from '../tick-window.ts'
+import type { WindowReport } from '../tick-window.ts'
 import { byTickAndNode, type Segment, segmentsOf } from './segment.ts'
 
 /** One round of the trace. */
@@ -14,7 +14,7 @@ export interface Chunk {
   readonly digest: Digest
 }
 
-export interface Ledger {
+export interface TraceWriter {
   /** The digest of the completed rounds. */
   readonly digest: Digest
   /** Records an event of the coordinator itself. */
@@ -23,7 +23,7 @@ export interface Ledger {
    * Queues a window's events and settles all ticks before `until`. The reports must stay valid until they are
    * written.
    */
-  enqueue(accounts: readonly Account[], until: number): void
+  enqueue(accounts: readonly WindowReport[], until: number): void
   /** Writes the queued windows. Every read does this first. */
   write(): void
   takeChunks(): Chunk[]
@@ -32,15 +32,15 @@ export interface Ledger {
 /** A settled window that has not been written yet. */
 interface Entry {
   readonly noted: readonly Segment[]
-  readonly accounts: readonly Account[]
+  readonly accounts: readonly WindowReport[]
   readonly until: number
 }
 
 /** Creates a trace writer, optionally resuming at a round boundary. */
-export function createLedger(
+export function createTraceWriter(
   ticksPerRound: number,
   from?: { readonly now: number; readonly digest: Digest },
-): Ledger {
+): TraceWriter {
   const writer = createEventWriter()
   let digest = from?.digest ?? EMPTY_DIGEST
   let chunks: Chunk[] = []

@@ -1,7 +1,7 @@
 /** Computes how far the next window may extend and which nodes have work in it. */
 import { NEVER } from '../../core/clock.ts'
-import type { Plan } from '../../core/plan.ts'
-import type { Opening } from '../tick-window.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
+import type { NodeOpening } from '../tick-window.ts'
 import type { Roster } from './roster.ts'
 import type { Traffic } from './traffic.ts'
 
@@ -12,11 +12,16 @@ export interface Lookahead {
   /** The first tick at which anything can happen, and the first at which a message can be sent. */
   horizon(now: number): { readonly active: number; readonly sends: number }
   /** Returns an opening for each node that has work before `until` or has pending orders. */
-  busyNodes(until: number, now: number): readonly Opening[]
+  busyNodes(until: number, now: number): readonly NodeOpening[]
 }
 
 /** `canReply` is true if handling a message can send one. */
-export function createLookahead(plan: Plan, canReply: boolean, roster: Roster, traffic: Traffic): Lookahead {
+export function createLookahead(
+  plan: FaultSchedule,
+  canReply: boolean,
+  roster: Roster,
+  traffic: Traffic,
+): Lookahead {
   const { nodes, orders, pauses } = roster
   const strides = nodes.map((_, node) => plan.slowdownOf(node))
 
@@ -58,7 +63,7 @@ export function createLookahead(plan: Plan, canReply: boolean, roster: Roster, t
         if (roster.isAlive(to, life) && firstActive(to, dueTick, now) < until) busy[to] = true
       })
       for (const node of traffic.waiters()) if (firstActive(node, now, now) < until) busy[node] = true
-      const opens: Opening[] = []
+      const opens: NodeOpening[] = []
       busy.forEach((isBusy, node) => {
         if (isBusy) opens.push(roster.opening(node))
       })

@@ -1,8 +1,8 @@
 import { NEVER } from '../../core/clock.ts'
-import type { Guise } from '../../core/fault.ts'
+import type { ClaimedIdentity } from '../../core/fault.ts'
 
 /** The coordinator's record of one node. Plain data, mutated in place. */
-export interface NodeAccount {
+export interface NodeStatus {
   up: boolean
   /** How many processes the node has started. */
   life: number
@@ -14,7 +14,7 @@ export interface NodeAccount {
   /** When its process quits by itself, or NEVER. */
   quitTick: number
   /** The wrong name or address in its configuration; usually null. */
-  guise: Guise | null
+  guise: ClaimedIdentity | null
   /** When it resumes: NEVER if paused indefinitely, 0 if not paused. */
   frozenUntil: number
   /** When the current pause began. */
@@ -22,7 +22,7 @@ export interface NodeAccount {
 }
 
 /** Creates the records of `count` nodes that have never been up. */
-export function firstAccounts(count: number): NodeAccount[] {
+export function initialNodeStatuses(count: number): NodeStatus[] {
   return Array.from({ length: count }, () => ({
     up: false,
     life: 0,

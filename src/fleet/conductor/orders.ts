@@ -1,10 +1,10 @@
 /** Collects the instructions that the coordinator sends to the nodes with the next window. */
-import type { Down, InboxEdit, Opening, Start } from '../tick-window.ts'
+import type { InboxEdit, NodeOpening, ProcessEnd, StartOrder } from '../tick-window.ts'
 
-export interface Orders {
+export interface NodeOrders {
   /** Orders a process to end and returns whether it ever ran. A pending start is cancelled instead. */
   end(node: number, crash: boolean): boolean
-  start(start: Start): void
+  start(start: StartOrder): void
   /** Whether the node must be opened even if it has no work in the window. */
   mustOpen(node: number): boolean
   hasPending(): boolean
@@ -18,19 +18,19 @@ export interface Orders {
   /** Discards the orders for a node that went down. */
   forget(node: number): void
   /** Builds the node's opening from its pending orders. */
-  opening(node: number, frozen: boolean): Opening
+  opening(node: number, frozen: boolean): NodeOpening
   /** Returns the processes to end and to start since the last call. */
-  takeProcesses(): { readonly downs: readonly Down[]; readonly starts: readonly Start[] }
+  takeProcesses(): { readonly downs: readonly ProcessEnd[]; readonly starts: readonly StartOrder[] }
   /** Clears the orders once their nodes have been opened. */
   clear(): void
 }
 
-export function createOrders(): Orders {
+export function createNodeOrders(): NodeOrders {
   const mustOpen = new Set<number>()
   const thawed = new Set<number>()
   const edits = new Map<number, InboxEdit[]>()
-  let downs: Down[] = []
-  let starts: Start[] = []
+  let downs: ProcessEnd[] = []
+  let starts: StartOrder[] = []
   return {
     end(node, crash) {
       const others = starts.filter((start) => start.node !== node)

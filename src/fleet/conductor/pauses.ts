@@ -1,8 +1,8 @@
 import { NEVER } from '../../core/clock.ts'
-import { FROZE, GOES_ON, headWord, PAUSE } from '../../core/event.ts'
-import type { Ledger } from './ledger.ts'
-import type { NodeAccount } from './node-account.ts'
-import type { Orders } from './orders.ts'
+import { FROZE, headWord, PAUSE, RESUMED } from '../../core/event.ts'
+import type { TraceWriter } from './ledger.ts'
+import type { NodeStatus } from './node-account.ts'
+import type { NodeOrders } from './orders.ts'
 
 /** Tracks the paused nodes and when they resume. */
 export interface Pauses {
@@ -22,9 +22,9 @@ export interface Pauses {
 }
 
 /** Creates the tracker from the pauses in the nodes' records. */
-export function createPauses(nodes: readonly NodeAccount[], orders: Orders, ledger: Ledger): Pauses {
+export function createPauses(nodes: readonly NodeStatus[], orders: NodeOrders, ledger: TraceWriter): Pauses {
   const frozen = new Set(nodes.flatMap(({ frozenUntil }, node) => (frozenUntil > 0 ? [node] : [])))
-  const statusOf = (node: number): NodeAccount => nodes[node] as NodeAccount
+  const statusOf = (node: number): NodeStatus => nodes[node] as NodeStatus
 
   const forget = (node: number): void => {
     statusOf(node).frozenUntil = 0
@@ -32,7 +32,7 @@ export function createPauses(nodes: readonly NodeAccount[], orders: Orders, ledg
   }
   const resume = (node: number, tick: number): void => {
     forget(node)
-    ledger.note(tick, headWord(PAUSE, node, GOES_ON))
+    ledger.note(tick, headWord(PAUSE, node, RESUMED))
     orders.thaw(node)
   }
 

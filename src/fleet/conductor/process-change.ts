@@ -1,17 +1,17 @@
 import { NEVER } from '../../core/clock.ts'
 import { CRASHED, KILLED } from '../../core/event.ts'
 import type { ProcessChange } from '../../core/fault.ts'
-import type { Opening } from '../tick-window.ts'
-import type { NodeAccount } from './node-account.ts'
+import type { NodeOpening } from '../tick-window.ts'
+import type { NodeStatus } from './node-account.ts'
 import type { Roster } from './roster.ts'
 
 /**
  * Applies a process change. Returns an opening if the node must run in order to leave or execute a command.
  */
-export function changeProcess(roster: Roster, change: ProcessChange, tick: number): Opening | null {
+export function applyProcessChange(roster: Roster, change: ProcessChange, tick: number): NodeOpening | null {
   const { pauses, end, startProcess } = roster
   const { node } = change
-  const account = roster.nodes[node] as NodeAccount
+  const account = roster.nodes[node] as NodeStatus
   const { up } = account
   const isFrozen = pauses.isFrozen(node)
   switch (change.does) {

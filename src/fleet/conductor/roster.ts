@@ -1,22 +1,22 @@
 /** The coordinator's record of every node, and how processes start, pause and end. */
 import { NEVER } from '../../core/clock.ts'
 import { CRASHED, DOWN, DROP, GONE, headWord, QUIT, UP } from '../../core/event.ts'
-import type { Opening, Start } from '../tick-window.ts'
-import type { Ledger } from './ledger.ts'
-import { firstAccounts, type NodeAccount } from './node-account.ts'
-import { createOrders, type Orders } from './orders.ts'
+import type { NodeOpening, StartOrder } from '../tick-window.ts'
+import type { TraceWriter } from './ledger.ts'
+import { initialNodeStatuses, type NodeStatus } from './node-account.ts'
+import { createNodeOrders, type NodeOrders } from './orders.ts'
 import { createPauses, type Pauses } from './pauses.ts'
 import type { Traffic } from './traffic.ts'
 
 export interface Roster {
-  readonly nodes: readonly NodeAccount[]
+  readonly nodes: readonly NodeStatus[]
   /** Instructions for the next window. */
-  readonly orders: Orders
+  readonly orders: NodeOrders
   readonly pauses: Pauses
   /** Whether the process that a message was addressed to is still running. */
   isAlive(node: number, life: number): boolean
   /** Starts the node's next process. */
-  startProcess(node: number, tick: number, how?: Pick<Start, 'memory' | 'through'>): void
+  startProcess(node: number, tick: number, how?: Pick<StartOrder, 'memory' | 'through'>): void
   /** Ends the processes that quit by themselves by `tick`. */
   quitDue(tick: number): void
   bringDown(node: number, reason: number, tick: number): void
@@ -28,20 +28,20 @@ export interface Roster {
   markDown(node: number, tick: number): void
   /** Makes a node check its timers at a tick. */
   wake(node: number, tick: number): void
-  opening(node: number): Opening
+  opening(node: number): NodeOpening
 }
 
 /** Creates a roster from a snapshot, or with `count` nodes that are all down. */
 export function createRoster(
   count: number,
-  ledger: Ledger,
+  ledger: TraceWriter,
   traffic: Traffic,
-  from?: readonly NodeAccount[],
+  from?: readonly NodeStatus[],
 ): Roster {
-  const nodes: NodeAccount[] = from ? structuredClone([...from]) : firstAccounts(count)
-  const orders = createOrders()
+  const nodes: NodeStatus[] = from ? structuredClone([...from]) : initialNodeStatuses(count)
+  const orders = createNodeOrders()
   const pauses = createPauses(nodes, orders, ledger)
-  const statusOf = (node: number): NodeAccount => nodes[node] as NodeAccount
+  const statusOf = (node: number): NodeStatus => nodes[node] as NodeStatus
 
   const markDown = (node: number, tick: number): void => {
     statusOf(node).up = false
@@ -79,7 +79,7 @@ export function createRoster(
     Object.assign(status, fresh, { life: life + 1 })
     orders.start({ node, tick, firstSeq: nextSeq, ...(guise ? { guise } : {}), ...how })
   }
-  const opening = (node: number): Opening => orders.opening(node, pauses.isFrozen(node))
+  const opening = (node: number): NodeOpening => orders.opening(node, pauses.isFrozen(node))
 
   return {
     nodes,

@@ -1,4 +1,4 @@
-import { EVENT_WORDS, kindOf, TICK } from '../../core/event.ts'
+import { EVENT_WORDS, eventKind, TICK } from '../../core/event.ts'
 
 /** The events of one node at one tick, as a range of its reported words. Node −1 is the coordinator. */
 export interface Segment {
@@ -18,8 +18,8 @@ export function segmentsOf(node: number, words: Uint32Array): Segment[] {
     const tick = words[at + 1] as number
     const start = at + 2
     at = start
-    while (at < words.length && kindOf(words[at] as number) !== TICK)
-      at += EVENT_WORDS[kindOf(words[at] as number)] as number
+    while (at < words.length && eventKind(words[at] as number) !== TICK)
+      at += EVENT_WORDS[eventKind(words[at] as number)] as number
     segments.push({ tick, node, words, start, end: at })
   }
   return segments

@@ -1,9 +1,9 @@
 /** Drops, delays, duplicates or corrupts a single in-flight message. */
 import { NEVER } from '../../core/clock.ts'
-import { COPIED, DROP, GARBLED, HAND_COPY, headWord, MOVED, TOUCH } from '../../core/event.ts'
-import type { Touch } from '../../core/fault.ts'
+import { COPIED, DROP, GARBLED, headWord, MANUAL_COPY, MOVED, TOUCH } from '../../core/event.ts'
+import type { MessageOperation } from '../../core/fault.ts'
 import type { InboxChange } from '../tick-window.ts'
-import type { Ledger } from './ledger.ts'
+import type { TraceWriter } from './ledger.ts'
 import type { Roster } from './roster.ts'
 import type { Traffic } from './traffic.ts'
 
@@ -12,9 +12,13 @@ import type { Traffic } from './traffic.ts'
  * receiver's inbox. Delivered and unknown messages are ignored, and streams are never duplicated or
  * corrupted. `reason` identifies the fault.
  */
-export type TouchMessage = (touch: Touch, reason: number, now: number) => void
+export type InjectMessageFault = (touch: MessageOperation, reason: number, now: number) => void
 
-export function createTouching(roster: Roster, traffic: Traffic, ledger: Ledger): TouchMessage {
+export function createMessageFaultInjector(
+  roster: Roster,
+  traffic: Traffic,
+  ledger: TraceWriter,
+): InjectMessageFault {
   return (touch, reason, now) => {
     const found = traffic.take(touch.from, touch.seq)
     if (found === null) return
@@ -31,8 +35,8 @@ export function createTouching(roster: Roster, traffic: Traffic, ledger: Ledger)
       editInbox({ does: 'move', dueTick: tick })
     }
     const copy = (tick: number): void => {
-      const copySeq = seq + HAND_COPY
-      if (isStream || seq >= HAND_COPY || traffic.has(from, copySeq)) return
+      const copySeq = seq + MANUAL_COPY
+      if (isStream || seq >= MANUAL_COPY || traffic.has(from, copySeq)) return
       traffic.post(tick, { ...row, seq: copySeq })
       ledger.note(now, headWord(TOUCH, to, COPIED), from, copySeq, tick)
       editInbox({ does: 'copy', dueTick: tick })

@@ -4,7 +4,7 @@
  */
 
 /** A message that has not been read yet. */
-export interface Unread {
+export interface UnreadMessage {
   readonly from: number
   readonly seq: number
   readonly to: number
@@ -24,18 +24,18 @@ export interface TrafficSnapshot {
 }
 
 export interface Traffic {
-  post(dueTick: number, row: Unread): void
+  post(dueTick: number, row: UnreadMessage): void
   dueTicks(): IterableIterator<number>
   /** Visits every message due before a tick. */
-  eachBefore(until: number, visit: (row: Unread, dueTick: number) => void): void
+  eachBefore(until: number, visit: (row: UnreadMessage, dueTick: number) => void): void
   /** Removes the messages due before a tick. */
   forgetBefore(until: number): void
   has(from: number, seq: number): boolean
   /** Removes and returns a message that is not due yet, or null if there is none. */
-  take(from: number, seq: number): { readonly dueTick: number; readonly row: Unread } | null
+  take(from: number, seq: number): { readonly dueTick: number; readonly row: UnreadMessage } | null
   /** Removes and returns a node's in-flight streams, except those that the network drops anyway. */
-  takeStreams(from: number): readonly Unread[]
-  wait(row: Unread, dueTick: number): void
+  takeStreams(from: number): readonly UnreadMessage[]
+  wait(row: UnreadMessage, dueTick: number): void
   /** The nodes that have waiting messages. */
   waiters(): readonly number[]
   /** Removes a node's waiting messages for which `isRead` is true. */
@@ -97,7 +97,7 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
     has: (from, seq) => find(from, seq) !== null,
     take,
     takeStreams(sender) {
-      const taken: Unread[] = []
+      const taken: UnreadMessage[] = []
       for (const rows of pending.values())
         for (let at = 0; at < rows.length; at += WIDTH)
           if (rows[at] === sender && rows[at + 4] === 1 && (rows[at + 3] as number) >= NO_LIFE)
@@ -135,8 +135,8 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
 function readRow(
   rows: readonly number[],
   at: number,
-  into: { -readonly [key in keyof Unread]: number },
-): Unread {
+  into: { -readonly [key in keyof UnreadMessage]: number },
+): UnreadMessage {
   into.from = rows[at] as number
   into.seq = rows[at + 1] as number
   into.to = rows[at + 2] as number

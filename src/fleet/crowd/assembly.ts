@@ -1,4 +1,4 @@
-import { type ListMemory, type ListWork, PAGE } from '../../protocols/compact/lists.ts'
+import { type ListMemory, type ListOps, PAGE } from '../../protocols/compact/lists.ts'
 
 /** The part of the WebAssembly API used here. Node has it too, but its type declarations lack it. */
 interface Assembly {
@@ -7,7 +7,7 @@ interface Assembly {
   readonly Instance: new (
     module: object,
     imports: { readonly room: { readonly memory: ListMemory } },
-  ) => { readonly exports: ListWork }
+  ) => { readonly exports: ListOps }
 }
 
 declare const WebAssembly: Assembly
@@ -34,6 +34,6 @@ export function createListMemory(pages: number): ListMemory {
  * Instantiates a module on `memory` and returns its exports.
  * @throws if WebAssembly is missing or may not be compiled.
  */
-export function instantiate(bytes: Uint8Array, memory: ListMemory): ListWork {
+export function instantiateListModule(bytes: Uint8Array, memory: ListMemory): ListOps {
   return new WebAssembly.Instance(new WebAssembly.Module(bytes), { room: { memory } }).exports
 }

@@ -1,12 +1,12 @@
 /** Round samples: what every node of a large cluster believes about one member at the end of a round. */
 import { ABSENT, UNKNOWN } from '../../core/belief.ts'
-import type { LeanFleet } from '../lean/lean.ts'
-import type { Blocks } from './blocks.ts'
+import type { FastEngine } from '../lean/lean.ts'
+import type { BeliefBlocks } from './blocks.ts'
 
 /**
  * All beliefs about one member at the end of a round. Recording every pair would take megabytes per round.
  */
-export interface Column {
+export interface RoundSample {
   readonly round: number
   readonly member: number
   /** By node: 1 if it is up. */
@@ -26,27 +26,27 @@ export interface Column {
   /** The selected node's belief about each member; null if none is selected or it is down. */
   readonly list: Uint8Array<ArrayBuffer> | null
   /** The sampled belief matrix. It is slow to read, so it is present only on request. */
-  readonly blocks?: Blocks
+  readonly blocks?: BeliefBlocks
   /** The fraction of all beliefs that are live: 1 in a converged cluster without suspicions. */
   readonly live: number
 }
 
 /** The messages sent in a round: (sender, receiver) pairs, and whether each was dropped. */
-export interface Overheard {
+export interface RoundSends {
   readonly calls: number[]
   readonly lost: number[]
 }
 
-const NO_SENDS: Overheard = { calls: [], lost: [] }
+const NO_SENDS: RoundSends = { calls: [], lost: [] }
 
 /** Reads a round sample from the nodes. */
-export function readColumn(
-  { hosts }: Pick<LeanFleet, 'hosts'>,
+export function readRoundSample(
+  { hosts }: Pick<FastEngine, 'hosts'>,
   member: number,
   round: number,
   close: number | null = null,
-  sends: Overheard = NO_SENDS,
-): Column {
+  sends: RoundSends = NO_SENDS,
+): RoundSample {
   const nodes = hosts.length
   const up = new Uint8Array(nodes)
   const beliefs = new Uint8Array(nodes).fill(UNKNOWN)
@@ -81,7 +81,7 @@ export function readColumn(
  * Sorts by sender so that the order does not depend on the shard count. A counting sort, since there are tens
  * of thousands.
  */
-function bySender(sends: Overheard, nodes: number): Pick<Column, 'calls' | 'lost'> {
+function bySender(sends: RoundSends, nodes: number): Pick<RoundSample, 'calls' | 'lost'> {
   const [calls, lost] = [new Uint16Array(sends.calls.length), new Uint8Array(sends.lost.length)]
   const ends = new Uint32Array(nodes)
   for (let call = 0; call < lost.length; call++) {
@@ -100,6 +100,6 @@ function bySender(sends: Overheard, nodes: number): Pick<Column, 'calls' | 'lost
   return { calls, lost }
 }
 
-function listOf(host: LeanFleet['hosts'][number] | undefined): Uint8Array<ArrayBuffer> | null {
+function listOf(host: FastEngine['hosts'][number] | undefined): Uint8Array<ArrayBuffer> | null {
   return host ? Uint8Array.from(host.members().beliefs) : null
 }

@@ -1,12 +1,12 @@
 /** The message channels between the shards of a large cluster, one per pair. */
-import { rowOf } from '../shard/block.ts'
+import { blockRow } from '../shard/block.ts'
 import type { Handover, Neighbours } from './crowd-shard.ts'
 
 /** By shard: the port to it, or null at the owner's own index. */
-export type Ports = readonly (MessagePort | null)[]
+export type ShardPorts = readonly (MessagePort | null)[]
 
 /** Connects every pair of shards and returns each shard's ports. */
-export function connect(shards: number): readonly Ports[] {
+export function connectShards(shards: number): readonly ShardPorts[] {
   const all = Array.from({ length: shards }, (): (MessagePort | null)[] => [])
   for (const [shard, ports] of all.entries()) {
     ports.push(null)
@@ -20,7 +20,7 @@ export function connect(shards: number): readonly Ports[] {
 }
 
 /** Wraps a shard's ports in functions that exchange handovers. */
-export function neighboursBehind(ports: Ports): Neighbours {
+export function neighboursFromPorts(ports: ShardPorts): Neighbours {
   const swaps = ports.map((port) => port && swapThrough(port))
   return { shard: ports.indexOf(null), swaps }
 }
@@ -34,7 +34,7 @@ function swapThrough(port: MessagePort): (mine: Handover) => Promise<Handover> {
     })
   let next = listen()
   return async (mine) => {
-    const rows = [rowOf(mine.block), ...(mine.cargo?.crates ?? [])]
+    const rows = [blockRow(mine.block), ...(mine.cargo?.crates ?? [])]
     port.postMessage(
       mine,
       rows.map(({ buffer }) => buffer),

@@ -4,17 +4,17 @@
  */
 import type { Message } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { rangeOf, shardOf } from '../../core/shards.ts'
-import { createLeanFleet, type LeanFleet, type LeanOptions, type LeanShard } from '../lean/lean.ts'
-import type { FleetRegistry } from '../registry.ts'
-import { type Block, packBlock, unpackBlock } from '../shard/block.ts'
-import { compactOf } from './crowd-fleet.ts'
-import type { Cargo } from './shipping.ts'
+import { shardOf, shardRange } from '../../core/shards.ts'
+import { createFastEngine, type FastEngine, type FastEngineOptions, type FastShard } from '../lean/lean.ts'
+import type { EngineRegistry } from '../registry.ts'
+import { type MessageBlock, packBlock, unpackBlock } from '../shard/block.ts'
+import { compactVariantOf } from './crowd-fleet.ts'
+import type { ListPayload } from './shipping.ts'
 
 /** What one shard sends another between two ticks. */
 export interface Handover {
-  readonly block: Block
-  readonly cargo: Cargo | undefined
+  readonly block: MessageBlock
+  readonly cargo: ListPayload | undefined
   /** The sender's next event, or the due tick of one of its messages if that is earlier. */
   readonly nextTick: number
   /** The sender's nodes that quit at that tick. */
@@ -28,7 +28,7 @@ export interface Neighbours {
   readonly swaps: readonly (((mine: Handover) => Promise<Handover>) | null)[]
 }
 
-export interface CrowdShard extends Pick<LeanFleet, 'hosts' | 'follow'> {
+export interface CrowdShard extends Pick<FastEngine, 'hosts' | 'follow'> {
   /** Settles all ticks before `tick`. Every shard must be called with the same tick. */
   run(tick: number): Promise<void>
 }
@@ -39,35 +39,35 @@ export interface CrowdShard extends Pick<LeanFleet, 'hosts' | 'follow'> {
  */
 export function createCrowdShard(
   scenario: Scenario,
-  registry: FleetRegistry,
+  registry: EngineRegistry,
   { shard, swaps }: Neighbours,
-  onSend?: LeanOptions['overhear'],
+  onSend?: FastEngineOptions['overhear'],
 ): CrowdShard {
   const shards = swaps.length
-  const range = rangeOf(shard, scenario.nodes, shards)
+  const range = shardRange(shard, scenario.nodes, shards)
   const outgoing = Array.from({ length: shards }, (): Message[] => [])
   const forward = (message: Message): void => {
     outgoing[shardOf(message.to, scenario.nodes, shards)]?.push(message)
   }
   let bodies = (): Iterable<unknown> => []
-  const { protocol, shipping } = compactOf(scenario, () => bodies(), range) ?? {}
+  const { protocol, shipping } = compactVariantOf(scenario, () => bodies(), range) ?? {}
   const protocols = protocol ? [protocol] : registry.protocols
-  const fleet: LeanShard = createLeanFleet({
+  const engine: FastShard = createFastEngine({
     scenario,
     registry: { ...registry, protocols },
     part: { ...range, forward },
     overhear: onSend,
   })
-  bodies = () => [...fleet.bodies(), ...outgoing.flat().map(({ body }) => body)]
+  bodies = () => [...engine.bodies(), ...outgoing.flat().map(({ body }) => body)]
 
   /**
    * Exchanges handovers with all shards. Returns the common next tick and the remote nodes that quit then.
    */
   const exchange = async (): Promise<Pick<Handover, 'nextTick' | 'quitters'>> => {
     const sent = outgoing.map((messages) => messages.splice(0))
-    const mine = sent.flat().reduce((tick, { dueTick }) => Math.min(tick, dueTick), fleet.nextTick())
+    const mine = sent.flat().reduce((tick, { dueTick }) => Math.min(tick, dueTick), engine.nextTick())
     const cargoes = shipping?.load(sent)
-    const status = { nextTick: mine, quitters: fleet.quitters(mine) }
+    const status = { nextTick: mine, quitters: engine.quitters(mine) }
     const theirs = await Promise.all(
       sent.flatMap(
         (messages, other) =>
@@ -75,8 +75,8 @@ export function createCrowdShard(
       ),
     )
     for (const { block, cargo } of theirs)
-      if (cargo) shipping?.unload(cargo, unpackBlock(block), fleet.receive)
-      else unpackBlock(block).forEach(fleet.receive)
+      if (cargo) shipping?.unload(cargo, unpackBlock(block), engine.receive)
+      else unpackBlock(block).forEach(engine.receive)
     const nextTick = Math.min(mine, ...theirs.map((other) => other.nextTick))
     return {
       nextTick,
@@ -85,14 +85,14 @@ export function createCrowdShard(
   }
 
   return {
-    hosts: fleet.hosts,
-    follow: fleet.follow,
+    hosts: engine.hosts,
+    follow: engine.follow,
     async run(until) {
       for (let next = await exchange(); next.nextTick < until; next = await exchange()) {
-        for (const node of next.quitters) fleet.hangUp(node)
-        fleet.settle(next.nextTick)
+        for (const node of next.quitters) engine.hangUp(node)
+        engine.settle(next.nextTick)
       }
-      fleet.run(until)
+      engine.run(until)
     },
   }
 }

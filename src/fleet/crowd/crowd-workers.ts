@@ -2,12 +2,12 @@
  * The page's client for the workers of a large cluster: sends each request to every shard and joins the
  * responses.
  */
-import type { Manner, SpreadTheory } from '../../core/theory.ts'
+import type { GossipMode, SpreadTheory } from '../../core/theory.ts'
 import type { Thread } from '../thread/wire.ts'
-import type { Column } from './column.ts'
-import { connect } from './crowd-mesh.ts'
-import type { CrowdAnswer, CrowdOrder, MemoryRefusal, TheoryOrder, ToCrowd } from './crowd-thread.ts'
-import { joinColumns } from './whole-column.ts'
+import type { RoundSample } from './column.ts'
+import { connectShards } from './crowd-mesh.ts'
+import type { CrowdRequest, CrowdResponse, OutOfMemory, TheoryRequest, ToCrowd } from './crowd-thread.ts'
+import { joinRoundSamples } from './whole-column.ts'
 
 /** A shard's worker ended unexpectedly, as happens when memory runs out. */
 export interface LostShard {
@@ -20,35 +20,35 @@ export interface LostShard {
 /** Only one request may be pending at a time. */
 export interface CrowdWorkers {
   /** If a worker is lost or out of memory, all are terminated and every later call returns that failure. */
-  run(request: CrowdOrder): Promise<Column | MemoryRefusal | LostShard>
+  run(request: CrowdRequest): Promise<RoundSample | OutOfMemory | LostShard>
   /**
    * Computes the theoretical spread curve, or null if the worker is lost. Use separate workers from those
    * that `run`.
    */
-  computeTheory(nodes: number, manner: Manner): Promise<SpreadTheory | null>
+  computeTheory(nodes: number, manner: GossipMode): Promise<SpreadTheory | null>
   dispose(): void
 }
 
 /** A thread that runs `runCrowd`. */
-export interface CrowdWorker extends Thread<CrowdAnswer, ToCrowd> {
+export interface CrowdWorker extends Thread<CrowdResponse, ToCrowd> {
   onerror: ((event: ErrorEvent) => void) | null
   terminate(): void
 }
 
 /** Launches and connects the workers. More than one shard requires `supportsFastEngine`. */
 export function createCrowdWorkers(shards: number, launch: (shard: number) => CrowdWorker): CrowdWorkers {
-  let failure: MemoryRefusal | LostShard | null = null
-  let onFailure = (_: MemoryRefusal | LostShard): void => undefined
+  let failure: OutOfMemory | LostShard | null = null
+  let onFailure = (_: OutOfMemory | LostShard): void => undefined
   const dispose = (): void => {
     for (const worker of workers) worker.terminate()
   }
   /** Terminates all workers, which would otherwise wait for the failed one forever and hold their memory. */
-  const abort = (reason: MemoryRefusal | LostShard): void => {
+  const abort = (reason: OutOfMemory | LostShard): void => {
     failure ??= reason
     dispose()
     onFailure(failure)
   }
-  const workers = connect(shards).map((ports, shard) => {
+  const workers = connectShards(shards).map((ports, shard) => {
     const worker = launch(shard)
     worker.onerror = (event) => {
       event.preventDefault()
@@ -61,8 +61,8 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
       )
     return worker
   })
-  const broadcast = <Answer extends Column | SpreadTheory>(request: CrowdOrder | TheoryOrder) =>
-    new Promise<Answer[] | MemoryRefusal | LostShard>((resolve) => {
+  const broadcast = <Answer extends RoundSample | SpreadTheory>(request: CrowdRequest | TheoryRequest) =>
+    new Promise<Answer[] | OutOfMemory | LostShard>((resolve) => {
       if (failure) return resolve(failure)
       onFailure = resolve
       const responses: Answer[] = []
@@ -80,8 +80,8 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
   return {
     dispose,
     async run(request) {
-      const result = await broadcast<Column>(request)
-      return Array.isArray(result) ? joinColumns(result) : result
+      const result = await broadcast<RoundSample>(request)
+      return Array.isArray(result) ? joinRoundSamples(result) : result
     },
     async computeTheory(nodes, manner) {
       const result = await broadcast<SpreadTheory>({ nodes, manner })

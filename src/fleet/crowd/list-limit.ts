@@ -3,7 +3,7 @@ import { isRecord } from '../../core/scenario.ts'
 import { PUSH_PULL, PUSH_PULL_REPLY } from '../../protocols/swim/wire.ts'
 
 /** Per round. 10,000 nodes with distinct lists, syncing as often as memberlist does, send seven million. */
-export const MOST_ENTRIES = 12_000_000
+export const MAX_SYNC_ENTRIES = 12_000_000
 
 /**
  * Returns a send listener that throws a RangeError when one round's SWIM push/pull messages exceed

@@ -10,7 +10,7 @@ import type { Numbering } from '../../protocols/compact/numbering.ts'
 type ListBuffer = Uint16Array<ArrayBuffer>
 
 /** The data that accompanies the messages for one shard. */
-export interface Cargo {
+export interface ListPayload {
   /** The lists' ids at the sender, in the order in which they are stored in the buffers. */
   readonly names: readonly number[]
   readonly crates: readonly ListBuffer[]
@@ -18,13 +18,13 @@ export interface Cargo {
   readonly stamps: Float64Array
 }
 
-export interface Shipping {
+export interface ListTransfer {
   /** The numbering for this shard's nodes; it logs their new timestamps for the other shards. */
   readonly numbering: Numbering
   /** Builds the payload for each shard's messages. */
-  load(byShard: readonly (readonly Message[])[]): Cargo[]
+  load(byShard: readonly (readonly Message[])[]): ListPayload[]
   /** Copies a payload's lists into local memory and delivers the messages with the new ids. */
-  unload(cargo: Cargo, messages: readonly Message[], receive: (message: Message) => void): void
+  unload(cargo: ListPayload, messages: readonly Message[], receive: (message: Message) => void): void
 }
 
 interface Options {
@@ -38,7 +38,7 @@ interface Options {
 
 const LISTS_PER_BUFFER = 32
 
-export function createShipping({ nodes, range, lists, numbering, held }: Options): Shipping {
+export function createListTransfer({ nodes, range, lists, numbering, held }: Options): ListTransfer {
   const stamped: number[] = []
   /** Received buffers are reused for sending, since allocating takes longer than filling. */
   const spare: ListBuffer[] = []
@@ -47,7 +47,7 @@ export function createShipping({ nodes, range, lists, numbering, held }: Options
     const start = (index % LISTS_PER_BUFFER) * nodes
     return (buffers[Math.floor(index / LISTS_PER_BUFFER)] as ListBuffer).subarray(start, start + nodes)
   }
-  const payloadOf = (messages: readonly Message[], stamps: Float64Array): Cargo => {
+  const payloadOf = (messages: readonly Message[], stamps: Float64Array): ListPayload => {
     const names = [...new Set(messages.map(({ body }) => body))].filter((body) => typeof body === 'number')
     const length = Math.ceil(names.length / LISTS_PER_BUFFER)
     const buffers = Array.from({ length }, () => spare.pop() ?? new Uint16Array(LISTS_PER_BUFFER * nodes))

@@ -1,13 +1,13 @@
-import { rangeOf } from '../../core/shards.ts'
-import { type Blocks, KINDS, SILENT } from './blocks.ts'
-import type { Column } from './column.ts'
+import { shardRange } from '../../core/shards.ts'
+import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from './blocks.ts'
+import type { RoundSample } from './column.ts'
 
 /**
  * Combines the samples of all shards, in shard order, into the one that a single thread would have read. Each
  * shard reports the other shards' nodes as down.
  */
-export function joinColumns(parts: readonly Column[]): Column {
-  const head = parts[0] as Column
+export function joinRoundSamples(parts: readonly RoundSample[]): RoundSample {
+  const head = parts[0] as RoundSample
   if (parts.length === 1) return head
   const nodes = head.up.length
   const stamps = [...new Set(parts.flatMap((part) => part.stamps))].sort((a, b) => a - b)
@@ -17,7 +17,7 @@ export function joinColumns(parts: readonly Column[]): Column {
   const calls = new Uint16Array(2 * lost.length)
   let called = 0
   for (const [shard, part] of parts.entries()) {
-    const { first, end } = rangeOf(shard, nodes, parts.length)
+    const { first, end } = shardRange(shard, nodes, parts.length)
     const renumbered = part.stamps.map((stamp) => stampIndexes.get(stamp))
     up.set(part.up.subarray(first, end), first)
     beliefs.set(part.beliefs.subarray(first, end), first)
@@ -39,12 +39,13 @@ export function joinColumns(parts: readonly Column[]): Column {
 }
 
 /** An observer is down only if both shards report it as down. */
-function joinBlocks(one: Blocks, other: Blocks): Blocks {
+function joinBlocks(one: BeliefBlocks, other: BeliefBlocks): BeliefBlocks {
   return {
     ...one,
     counts: one.counts.map(
-      (count, at) => count + (other.counts[at] as number) - (at % KINDS === SILENT ? one.asked : 0),
+      (count, at) =>
+        count + (other.counts[at] as number) - (at % BLOCK_KINDS === OBSERVER_DOWN ? one.asked : 0),
     ),
-    pairs: one.pairs.map((kind, at) => (kind === SILENT ? (other.pairs[at] as number) : kind)),
+    pairs: one.pairs.map((kind, at) => (kind === OBSERVER_DOWN ? (other.pairs[at] as number) : kind)),
   }
 }

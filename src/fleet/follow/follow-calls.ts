@@ -1,17 +1,17 @@
-import { type FollowedInvocation, followCall, watchLine } from '../../code/follow.ts'
-import { declarationIn } from '../../core/own-protocol.ts'
+import { type ReplayedCall, replayCall, watchLine } from '../../code/follow.ts'
+import { scenarioDeclaration } from '../../core/own-protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import type { FleetRegistry } from '../registry.ts'
-import { type CallName, createReplay } from './replay.ts'
+import type { EngineRegistry } from '../registry.ts'
+import { type CallId, createCallReplay } from './replay.ts'
 
 /** Steps through the handler calls of a scripted run. */
 export interface FollowedRun {
   /** Returns the lines that ran in a call, or null if no script code ran. */
-  follow(call: CallName): FollowedInvocation | null
+  follow(call: CallId): ReplayedCall | null
   /**
    * Returns the next call in which a line (1-based) runs, or null if there is none within the search limit.
    */
-  find(after: CallName, line: number): CallName | null
+  find(after: CallId, line: number): CallId | null
 }
 
 const MAX_SEARCH_ROUNDS = 100
@@ -20,15 +20,15 @@ const MAX_SEARCH_ROUNDS = 100
  * Runs a scenario with a script, whether or not the scenario carries it. The replay keeps its position, so
  * stepping to the next call is fast.
  */
-export function followRun(scenario: Scenario, script: string, registry: FleetRegistry): FollowedRun {
-  const base = declarationIn(scenario, registry)
+export function followRun(scenario: Scenario, script: string, registry: EngineRegistry): FollowedRun {
+  const base = scenarioDeclaration(scenario, registry)
   const coded = { ...scenario, code: { members: '', ...scenario.code, text: script } }
-  const replay = createReplay(coded, registry)
+  const replay = createCallReplay(coded, registry)
   return {
     follow(name) {
-      let followed: FollowedInvocation | null = null
+      let followed: ReplayedCall | null = null
       replay.visit(name, (call, state, env) => {
-        if (!followed?.complaint) followed = followCall(script, base, call, structuredClone(state), env)
+        if (!followed?.complaint) followed = replayCall(script, base, call, structuredClone(state), env)
       })
       return followed
     },

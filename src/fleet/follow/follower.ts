@@ -1,24 +1,24 @@
 /** The page's client for the worker that steps through scripts. */
 import { startWorker } from '../thread/script-url.ts'
 import followScript from './follow.worker.ts?worker&url'
-import type { FollowedCall, FollowOrder } from './follow-thread.ts'
+import type { FollowedCall, FollowRequest } from './follow-thread.ts'
 
 export interface Follower {
   /**
    * Steps through a call, or the next call in which a line runs. Only the latest request of each kind
    * resolves; to null if no script code ran or the worker was lost.
    */
-  follow(order: FollowOrder): Promise<FollowedCall | null>
+  follow(order: FollowRequest): Promise<FollowedCall | null>
   dispose(): void
 }
 
 interface PendingRequest {
-  readonly order: FollowOrder
+  readonly order: FollowRequest
   readonly answer: (followed: FollowedCall | null) => void
 }
 
 /** Whether a request is for the displayed call or searches for a line. */
-const kindOf = ({ line }: FollowOrder): 'call' | 'line' => (line === undefined ? 'call' : 'line')
+const kindOf = ({ line }: FollowRequest): 'call' | 'line' => (line === undefined ? 'call' : 'line')
 
 export function startFollower(): Follower {
   const worker = startWorker(followScript, 'follower')

@@ -3,18 +3,18 @@
  * by line. Nothing is recorded in advance: the node's state is read just before the call.
  */
 import type { Invocation } from '../../code/follow.ts'
-import { type Listener, overhear } from '../../code/overhear.ts'
+import { type CallListener, interceptCalls } from '../../code/overhear.ts'
 import type { Env } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { type Checkpoint, createCheckpoints } from '../checkpoint.ts'
-import { createLocalFleet, type LocalFleet } from '../local.ts'
-import type { FleetRegistry } from '../registry.ts'
+import { createLocalEngine, type LocalEngine } from '../local.ts'
+import type { EngineRegistry } from '../registry.ts'
 
 /**
  * Identifies a handler call by its trace event. `down` is the call that crashed the node, with the tick of
  * the down event.
  */
-export interface CallName {
+export interface CallId {
   readonly kind: 'up' | 'wake' | 'deliver' | 'down'
   readonly node: number
   readonly tick: number
@@ -23,56 +23,56 @@ export interface CallName {
   readonly seq: number
 }
 
-export interface Replay {
+export interface CallReplay {
   /**
    * Calls `inspect` just before the call happens; returns false if it never does. The call that crashes a
    * node is only known afterwards, so for `down` every candidate is reported and the last is the right one.
    */
-  visit(name: CallName, inspect: Listener): boolean
+  visit(name: CallId, inspect: CallListener): boolean
   /**
    * Returns the first call between `after` and `beforeTick` that satisfies `predicate`. Calls within a tick
    * are visited in execution order, which differs from trace order.
    */
   find(
-    after: CallName,
+    after: CallId,
     beforeTick: number,
-    predicate: (...call: Parameters<Listener>) => boolean,
-  ): CallName | null
+    predicate: (...call: Parameters<CallListener>) => boolean,
+  ): CallId | null
 }
 
 /** Checkpoints are frequent so that stepping back is fast. */
 const CHECKPOINT_ROUNDS = 16
 
 /** Creates a replay at tick 0. The scenario must carry the script. */
-export function createReplay(scenario: Scenario, { compile, ...registry }: FleetRegistry): Replay {
+export function createCallReplay(scenario: Scenario, { compile, ...registry }: EngineRegistry): CallReplay {
   const { ticksPerRound } = scenario.params
   const stride = CHECKPOINT_ROUNDS * ticksPerRound
   const checkpoints = createCheckpoints(scenario.nodes)
-  let listener: Listener | null = null
-  const notify: Listener = (call, state, env) => listener?.(call, state, env)
-  const observed: FleetRegistry = {
+  let listener: CallListener | null = null
+  const notify: CallListener = (call, state, env) => listener?.(call, state, env)
+  const observed: EngineRegistry = {
     ...registry,
-    ...(compile && { compile: (text, told) => overhear(compile(text, told), notify) }),
+    ...(compile && { compile: (text, told) => interceptCalls(compile(text, told), notify) }),
   }
-  const open = (from?: Checkpoint): LocalFleet =>
-    createLocalFleet({ scenario, registry: observed, records: false, from })
+  const open = (from?: Checkpoint): LocalEngine =>
+    createLocalEngine({ scenario, registry: observed, records: false, from })
 
-  let fleet = open()
+  let engine = open()
   /** All before this tick has happened. */
   let now = 0
   const runTo = (tick: number): void => {
     while (now < tick) {
-      if (now % stride === 0) checkpoints.add(fleet.checkpoint())
+      if (now % stride === 0) checkpoints.add(engine.checkpoint())
       const next = Math.min(tick, now - (now % stride) + stride)
-      fleet.run(next)
+      engine.run(next)
       now = next
     }
   }
   const seek = (tick: number): void => {
     if (tick < now) {
       const near = checkpoints.nearest(tick)
-      fleet = open(near)
-      now = near?.conductor.now ?? 0
+      engine = open(near)
+      now = near?.coordinator.now ?? 0
       checkpoints.cut(now - 1)
     }
     runTo(tick)
@@ -95,7 +95,7 @@ export function createReplay(scenario: Scenario, { compile, ...registry }: Fleet
     find(after, beforeTick, predicate) {
       seek(after.tick)
       let isAfter = false
-      let found: CallName | null = null
+      let found: CallId | null = null
       listener = (call, state, env) => {
         if (found !== null) return
         if (!isAfter && env.tick === after.tick) isAfter = matches(after, call, env)
@@ -110,7 +110,7 @@ export function createReplay(scenario: Scenario, { compile, ...registry }: Fleet
 }
 
 /** Returns the call's identity in the trace. */
-function callIdOf(call: Invocation, { self: node, tick }: Env): CallName {
+function callIdOf(call: Invocation, { self: node, tick }: Env): CallId {
   if (call.does === 'message') {
     const { from, seq } = call.message
     return { kind: 'deliver', node, tick, from, seq }
@@ -119,7 +119,7 @@ function callIdOf(call: Invocation, { self: node, tick }: Env): CallName {
   return { kind: isStart ? 'up' : 'wake', node, tick, from: -1, seq: -1 }
 }
 
-function matches(name: CallName, call: Invocation, env: Env): boolean {
+function matches(name: CallId, call: Invocation, env: Env): boolean {
   const { kind, node, tick, from, seq } = callIdOf(call, env)
   if (name.kind === 'down') return name.node === node
   const isThen = name.node === node && name.tick === tick

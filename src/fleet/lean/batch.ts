@@ -4,7 +4,7 @@ import type { Message } from '../../core/protocol.ts'
  * The messages due at one tick. A large cluster has tens of thousands, so they are stored as rows of numbers,
  * which spares the garbage collector.
  */
-export interface Batch {
+export interface MessageBatch {
   put(message: Message): void
   /** Sorts by receiver, then sender, then sequence number. */
   sort(): void
@@ -21,7 +21,7 @@ const WIDTH = 8
 const MIN_CAPACITY = 16
 const NO_RECEIVER = -1
 
-export function createBatch(nodes: number): Batch {
+export function createMessageBatch(nodes: number): MessageBatch {
   let rows = new Uint32Array(MIN_CAPACITY * WIDTH)
   /** By message: its body. */
   let bodies: unknown[] = []

@@ -8,7 +8,7 @@ const POOL_LENGTH = 2048
  * Returns a function that copies lists into a shared pool. For one thread only: posting or cloning a copy
  * takes the whole pool along.
  */
-export function createCopies(): (list: Float64Array) => Float64Array {
+export function createPooledCopier(): (list: Float64Array) => Float64Array {
   let pool = new Float64Array(0)
   let used = 0
   return (list) => {

@@ -1,10 +1,10 @@
 /** The fast engine's in-flight messages, batched by due tick. */
 import { NEVER } from '../../core/clock.ts'
 import type { Message } from '../../core/protocol.ts'
-import { type Batch, createBatch } from './batch.ts'
+import { createMessageBatch, type MessageBatch } from './batch.ts'
 
 /** In-flight messages by due tick. */
-export interface Flights {
+export interface MessageQueue {
   /** The next due tick, or NEVER. */
   nextTick(): number
   put(message: Message): void
@@ -19,16 +19,16 @@ export interface Flights {
 }
 
 /** Creates a queue that holds `messages`. */
-export function createFlights(nodes: number, messages: readonly Message[] = []): Flights {
-  const byTick = new Map<number, Batch>()
+export function createMessageQueue(nodes: number, messages: readonly Message[] = []): MessageQueue {
+  const byTick = new Map<number, MessageBatch>()
   /** Empty batches for reuse. */
-  const free: Batch[] = []
-  let due = createBatch(nodes)
+  const free: MessageBatch[] = []
+  let due = createMessageBatch(nodes)
   let next = 0
   const put = (message: Message): void => {
     let batch = byTick.get(message.dueTick)
     if (batch === undefined) {
-      batch = free.pop() ?? createBatch(nodes)
+      batch = free.pop() ?? createMessageBatch(nodes)
       byTick.set(message.dueTick, batch)
     }
     batch.put(message)

@@ -1,25 +1,25 @@
 /** Runs the protocol's handlers for all processes of the fast engine. */
 import type { Members } from '../../core/belief.ts'
-import type { Guise } from '../../core/fault.ts'
-import { nodePlanOf, seedsOf } from '../../core/node-plan.ts'
-import type { Plan } from '../../core/plan.ts'
-import type { Glance, Message, NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
+import type { ClaimedIdentity } from '../../core/fault.ts'
+import { nodeScheduleOf, seedsOf } from '../../core/node-plan.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
+import type { MemberSummary, Message, NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
 import { createDispatch } from '../node/dispatch.ts'
 import type { HostSnapshot } from '../node/host.ts'
 import { glanceAt, resumeFrom } from '../node/means.ts'
-import type { NodeRecord } from '../node/node-record.ts'
-import { createWorld } from '../node/world.ts'
-import { createCopies } from './copies.ts'
+import type { NodeRecorder } from '../node/node-record.ts'
+import { createNodeEnvironment } from '../node/world.ts'
+import { createPooledCopier } from './copies.ts'
 
 /** The state that belongs to one process. */
-export interface LeanProcess {
+export interface FastProcess {
   readonly node: number
   readonly state: NodeState
   readonly seeds: readonly number[]
   /** The wrong name or address that it uses, if any. */
-  readonly guise: Guise | null
+  readonly guise: ClaimedIdentity | null
   /** Receives its events, if anyone listens. */
-  readonly record: NodeRecord | null
+  readonly record: NodeRecorder | null
   /** The sequence number of its next message. */
   nextSeq: number
   /** The last tick in which it ran. */
@@ -32,54 +32,54 @@ export interface LeanProcess {
  * Only one process runs at a time, so all share one environment. That keeps the per-process state of
  * thousands small enough for the CPU cache.
  */
-export interface LeanHost {
+export interface FastHost {
   /** Starts a node, or resumes it from a snapshot, of which it takes ownership. */
-  start(node: number, from?: HostSnapshot, beginning?: Beginning): LeanProcess
-  read(process: LeanProcess, message: Message, tick: number): void
-  wake(process: LeanProcess, tick: number): void
+  start(node: number, from?: HostSnapshot, beginning?: ProcessStart): FastProcess
+  read(process: FastProcess, message: Message, tick: number): void
+  wake(process: FastProcess, tick: number): void
   /** Lets idle time pass up to the end of a tick. */
-  elapse(process: LeanProcess, tick: number): void
+  elapse(process: FastProcess, tick: number): void
   /** Returns its member list. The caller must not retain it. */
-  members(process: LeanProcess): Members
+  members(process: FastProcess): Members
   /** Returns its entry for one member. */
-  glance(process: LeanProcess, member: number): Glance
+  glance(process: FastProcess, member: number): MemberSummary
   /** Switches to a schedule that agrees with the old one up to now. */
-  follow(plan: Plan): void
+  follow(plan: FaultSchedule): void
 }
 
 /** How a process starts during a run. */
-export interface Beginning {
+export interface ProcessStart {
   readonly tick: number
   readonly nextSeq: number
   /** The previous process's state to resume from, or null. The host takes ownership of it. */
   readonly memory: NodeState | null
 }
 
-export interface LeanHostOptions {
-  readonly plan: Plan
+export interface FastHostOptions {
+  readonly plan: FaultSchedule
   // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
   readonly protocol: Protocol<any>
-  recordOf?(node: number): NodeRecord
+  recordOf?(node: number): NodeRecorder
   post(message: Message): void
   overhear?(message: Message, isLost: boolean): void
 }
 
-const INITIAL_START: Beginning = { tick: 0, nextSeq: 0, memory: null }
+const INITIAL_START: ProcessStart = { tick: 0, nextSeq: 0, memory: null }
 
-export function createLeanHost({
+export function createFastHost({
   protocol,
   recordOf,
   post,
   overhear,
   ...options
-}: LeanHostOptions): LeanHost {
+}: FastHostOptions): FastHost {
   let { plan } = options
   const { scenario } = plan
   // All clocks are correct and the network is shared, so node 0's schedule serves for every node.
-  const world = createWorld(scenario, 0, nodePlanOf(plan, 0))
-  const env = Object.assign(world.env, { copyOf: createCopies() })
+  const world = createNodeEnvironment(scenario, 0, nodeScheduleOf(plan, 0))
+  const env = Object.assign(world.env, { copyOf: createPooledCopier() })
   /** The recorder of the running process. */
-  let record: NodeRecord | null = null
+  let record: NodeRecorder | null = null
   const dispatch = createDispatch({
     protocol,
     nodes: scenario.nodes,
@@ -91,7 +91,7 @@ export function createLeanHost({
     },
   })
 
-  const switchTo = (process: LeanProcess, tick: number): void => {
+  const switchTo = (process: FastProcess, tick: number): void => {
     world.moveTo(process.node)
     world.setSeeds(process.seeds)
     if (process.guise) world.pose(process.guise)
@@ -99,10 +99,10 @@ export function createLeanHost({
     process.tick = tick
     record = process.record
   }
-  const send = (process: LeanProcess, outgoing: readonly Outgoing[], tick: number): void => {
+  const send = (process: FastProcess, outgoing: readonly Outgoing[], tick: number): void => {
     for (const one of outgoing) dispatch(process.node, process.nextSeq++, one, tick)
   }
-  const elapse = (process: LeanProcess, tick: number): void => {
+  const elapse = (process: FastProcess, tick: number): void => {
     if (!protocol.elapse || tick < process.tick || (tick === process.tick && !process.hasRead)) return
     switchTo(process, tick)
     process.hasRead = false
@@ -118,7 +118,7 @@ export function createLeanHost({
       world.setTick(from?.tick ?? tick, from ? from.tick + 1 : tick)
       const begin = (): NodeState =>
         memory === null ? protocol.start(env) : resumeFrom(protocol, memory, env)
-      const process: LeanProcess = {
+      const process: FastProcess = {
         node,
         state: from?.state ?? begin(),
         seeds,
@@ -160,7 +160,7 @@ export function createLeanHost({
     },
     follow(next) {
       plan = next
-      world.plan = nodePlanOf(next, 0)
+      world.plan = nodeScheduleOf(next, 0)
     },
   }
 }

@@ -3,14 +3,14 @@ import { NEVER } from '../../core/clock.ts'
 import type { ProcessChange } from '../../core/fault.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import type { Host } from '../node/host.ts'
-import type { LeanHost, LeanProcess } from './lean-host.ts'
+import type { FastHost, FastProcess } from './lean-host.ts'
 import { createQuits } from './quits.ts'
 
-export type LeanReader = Pick<Host, 'members' | 'memory' | 'glance'>
+export type FastNodeReader = Pick<Host, 'members' | 'memory' | 'glance'>
 
-export interface LeanRoster {
+export interface FastRoster {
   /** By node; null where it is down. */
-  readonly hosts: readonly (LeanReader | null)[]
+  readonly hosts: readonly (FastNodeReader | null)[]
   /** The next tick at which a node wakes, resumes or quits. */
   nextTick(): number
   /** The nodes that quit by `tick`. */
@@ -31,11 +31,11 @@ export interface LeanRoster {
 }
 
 /** Creates a roster of `processes`. `onEnd` is called whenever a process ends. */
-export function createLeanRoster(
-  host: LeanHost,
-  processes: (LeanProcess | null)[],
+export function createFastRoster(
+  host: FastHost,
+  processes: (FastProcess | null)[],
   onEnd: (node: number) => void,
-): LeanRoster {
+): FastRoster {
   const hosts = processes.map((process) => process && readerOf(process, host))
   /** By node: the final state of its previous process. */
   const previous: ({ readonly memory: NodeState; readonly nextSeq: number } | undefined)[] = []
@@ -56,7 +56,7 @@ export function createLeanRoster(
     }
   }
   const wake = (node: number, tick: number): void => {
-    const process = processes[node] as LeanProcess
+    const process = processes[node] as FastProcess
     if (process.state.wakeTick <= tick) host.wake(process, tick)
     nextTicks[node] = process.state.wakeTick
     quits.track(process)
@@ -79,7 +79,7 @@ export function createLeanRoster(
     quits.forget(node)
     onEnd(node)
   }
-  const pause = (process: LeanProcess, forTicks: number, tick: number): void => {
+  const pause = (process: FastProcess, forTicks: number, tick: number): void => {
     const { node } = process
     if (!held[node]) host.elapse(process, tick - 1)
     held[node] ??= []
@@ -128,7 +128,7 @@ export function createLeanRoster(
 }
 
 /** Returns a read-only view of a process. */
-function readerOf(process: LeanProcess, host: LeanHost): LeanReader {
+function readerOf(process: FastProcess, host: FastHost): FastNodeReader {
   return {
     members: () => host.members(process),
     glance: (member) => host.glance(process, member),

@@ -3,25 +3,25 @@
  * next. It reaches the same states as the traced engine.
  */
 import type { ProcessChange } from '../../core/fault.ts'
-import { type Incident, incidentsOf } from '../../core/incident.ts'
-import { planOf } from '../../core/plan.ts'
+import { type ScheduledEvent, scheduledEventsOf } from '../../core/incident.ts'
+import { scheduleOf } from '../../core/plan.ts'
 import { findProtocol, type Message } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { NodeRange } from '../../core/shards.ts'
-import type { Span } from '../../core/span.ts'
+import type { ActiveFault } from '../../core/span.ts'
 import type { Checkpoint } from '../checkpoint.ts'
-import { type Coming, createComing } from '../conductor/coming.ts'
-import type { NodeRecord } from '../node/node-record.ts'
-import type { FleetRegistry } from '../registry.ts'
-import { createFlights } from './flights.ts'
-import { createLeanHost } from './lean-host.ts'
-import { createLeanRoster, type LeanReader } from './lean-roster.ts'
+import { createEventQueue, type EventQueue } from '../conductor/coming.ts'
+import type { NodeRecorder } from '../node/node-record.ts'
+import type { EngineRegistry } from '../registry.ts'
+import { createMessageQueue } from './flights.ts'
+import { createFastHost } from './lean-host.ts'
+import { createFastRoster, type FastNodeReader } from './lean-roster.ts'
 
-export interface LeanFleet {
+export interface FastEngine {
   /** Settles all ticks before `tick`. */
   run(tick: number): void
   /** By node; null where it is down. */
-  readonly hosts: readonly (LeanReader | null)[]
+  readonly hosts: readonly (FastNodeReader | null)[]
   /** The bodies of all unread messages. */
   bodies(): Iterable<unknown>
   /** Switches to a scenario that agrees with the old one up to now and passes `supportsFastEngine`. */
@@ -29,7 +29,7 @@ export interface LeanFleet {
 }
 
 /** Tick-by-tick control, for a shard that runs some of the nodes in step with the other shards. */
-export interface LeanShard extends LeanFleet {
+export interface FastShard extends FastEngine {
   /** The next local event, if no message arrives. */
   nextTick(): number
   settle(tick: number): void
@@ -41,16 +41,16 @@ export interface LeanShard extends LeanFleet {
   hangUp(node: number): void
 }
 
-export interface LeanOptions {
+export interface FastEngineOptions {
   /** The local node range, and where messages to other nodes go. Defaults to all nodes. */
   readonly part?: NodeRange & { forward(message: Message): void }
   /** Must pass `supportsFastEngine`. */
   readonly scenario: Scenario
-  readonly registry: FleetRegistry
+  readonly registry: EngineRegistry
   /** None of its nodes may be paused. */
   readonly from?: Checkpoint
   /** Returns a recorder for a node's events. By default nothing is recorded. */
-  recordOf?(node: number): NodeRecord
+  recordOf?(node: number): NodeRecorder
   /** Called for every sent message, with whether the network drops it. */
   overhear?(message: Message, isLost: boolean): void
 }
@@ -59,39 +59,39 @@ export interface LeanOptions {
  * Whether the fast engine can run a scenario. It supports link faults, kills, restarts and pauses. Scripts
  * can fail and need the traced engine.
  */
-export function isLean(scenario: Scenario, { faults }: Pick<FleetRegistry, 'faults'>): boolean {
-  return scenario.code === undefined && planOf(scenario, faults).activeFaults.every(isKnown)
+export function supportsFastEngine(scenario: Scenario, { faults }: Pick<EngineRegistry, 'faults'>): boolean {
+  return scenario.code === undefined && scheduleOf(scenario, faults).activeFaults.every(isFastEngineFault)
 }
 
 /** Whether the fast engine supports one scheduled fault. */
-export function isKnown({ fault, action }: Span): boolean {
+export function isFastEngineFault({ fault, action }: ActiveFault): boolean {
   if (fault.question === 'life') return ['kill', 'freeze', 'restart'].includes(fault.change(action).does)
   return !['pace', 'clock', 'flight'].includes(fault.question)
 }
 
 /** Creates a synchronous fast engine. */
-export function createLeanFleet(options: LeanOptions): LeanShard {
+export function createFastEngine(options: FastEngineOptions): FastShard {
   const { scenario, registry, from, part, recordOf, overhear } = options
   const { nodes } = scenario
   const { first, end } = part ?? { first: 0, end: nodes }
   const isLocal = (node: number): boolean => node >= first && node < end
-  const plan = planOf(scenario, registry.faults)
+  const plan = scheduleOf(scenario, registry.faults)
   const snapshots = structuredClone(from?.hosts)
   const held = snapshots?.flatMap((host) => host?.inbox ?? [])
-  const queue = createFlights(nodes, held)
+  const queue = createMessageQueue(nodes, held)
   /** A message to a node that is down is lost, even if the node restarts before it is due. */
   const post = (message: Message): void => {
     if (processes[message.to]) queue.put(message)
     else if (!isLocal(message.to)) part?.forward(message)
   }
-  const host = createLeanHost({ plan, protocol: findProtocol(scenario, registry), recordOf, post, overhear })
+  const host = createFastHost({ plan, protocol: findProtocol(scenario, registry), recordOf, post, overhear })
   const processes = Array.from({ length: nodes }, (_, node) => {
     const snapshot = snapshots?.[node]
     return snapshot === null || !isLocal(node) ? null : host.start(node, snapshot)
   })
-  const roster = createLeanRoster(host, processes, queue.hangUp)
-  let settled = from?.conductor.now ?? 0
-  let incidents = createComing(incidentsOf(plan), settled)
+  const roster = createFastRoster(host, processes, queue.hangUp)
+  let settled = from?.coordinator.now ?? 0
+  let incidents = createEventQueue(scheduledEventsOf(plan), settled)
 
   const nextTick = (): number => Math.min(incidents.nextTick, queue.nextTick(), roster.nextTick())
   const settle = (tick: number): void => {
@@ -126,15 +126,15 @@ export function createLeanFleet(options: LeanOptions): LeanShard {
       for (const { body } of roster.held()) yield body
     },
     follow(next) {
-      const plan = planOf(next, registry.faults)
-      incidents = createComing(incidentsOf(plan), settled)
+      const plan = scheduleOf(next, registry.faults)
+      incidents = createEventQueue(scheduledEventsOf(plan), settled)
       host.follow(plan)
     },
   }
 }
 
 /** Takes the process changes due at a tick. */
-function changesAt(incidents: Coming<Incident>, tick: number): readonly ProcessChange[] {
+function changesAt(incidents: EventQueue<ScheduledEvent>, tick: number): readonly ProcessChange[] {
   const changes: ProcessChange[] = []
   for (let incident = incidents.take(tick); incident !== null; incident = incidents.take(tick))
     if (incident.change) changes.push(incident.change)

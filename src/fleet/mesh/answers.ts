@@ -1,17 +1,17 @@
 import type { HostSnapshot } from '../node/host.ts'
-import { type CalledShard, unpackReports } from '../shard/parcel.ts'
-import type { Account } from '../tick-window.ts'
+import { type BlockRecipient, unpackReports } from '../shard/parcel.ts'
+import type { WindowReport } from '../tick-window.ts'
 
 /**
  * Collects the shards' responses in a window, in any order, and counts the message blocks that they sent to
  * each other.
  */
-export interface Answers {
+export interface ShardResponses {
   /**
    * Stores a shard's report. Returns the shards to which it opened a channel, in the order of the attached
    * ports.
    */
-  report(parcel: Uint32Array): readonly CalledShard[]
+  report(parcel: Uint32Array): readonly BlockRecipient[]
   /** Stores node snapshots. */
   copy(hosts: ReadonlyMap<number, HostSnapshot>): void
   /** The blocks sent to a shard in completed windows since its worker started or was restored. */
@@ -19,14 +19,14 @@ export interface Answers {
   /** Resets the block count of a shard whose worker starts or is restored. */
   begin(shard: number): void
   /** Ends the window and returns its nodes' reports. */
-  takeAccounts(): readonly Account[]
+  takeAccounts(): readonly WindowReport[]
   takeCopies(): ReadonlyMap<number, HostSnapshot>
 }
 
-export function createAnswers(shards: number): Answers {
+export function createShardResponses(shards: number): ShardResponses {
   const posted: number[] = Array.from({ length: shards }, () => 0)
-  let accounts: Account[] = []
-  let calls: CalledShard[] = []
+  let accounts: WindowReport[] = []
+  let calls: BlockRecipient[] = []
   let copies = new Map<number, HostSnapshot>()
   return {
     report(parcel) {

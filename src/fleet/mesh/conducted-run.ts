@@ -1,33 +1,37 @@
 /** A run whose nodes live in workers: advances it, forks it and recovers from lost workers. */
-import { unpackComplaint } from '../../core/complaint.ts'
+import { unpackDiagnostic } from '../../core/complaint.ts'
 import { type Scenario, withAction } from '../../core/scenario.ts'
-import { answersIn } from '../behaviour.ts'
+import { canReplyIn } from '../behaviour.ts'
 import { CHECKPOINT_ROUNDS, type Checkpoint, createCheckpoints } from '../checkpoint.ts'
-import { type Conductor, type ConductorSnapshot, createConductor } from '../conductor/conductor.ts'
+import { type Coordinator, type CoordinatorSnapshot, createCoordinator } from '../conductor/conductor.ts'
 import type { Chunk } from '../conductor/ledger.ts'
-import type { Crash, Fleet } from '../fleet.ts'
+import type { Crash, Engine } from '../fleet.ts'
 import { createInspector } from '../inspector.ts'
-import { recallCheckpoint, recallMemories, recallRounds } from '../recall.ts'
-import type { FleetRegistry } from '../registry.ts'
+import { replayFinalStates, replayRounds, replayToCheckpoint } from '../recall.ts'
+import type { EngineRegistry } from '../registry.ts'
 import type { NodeLoss } from './losses.ts'
 import { createMesh, type MeshOptions } from './mesh.ts'
 
-export type ConductedRun = Omit<Fleet, 'dispose'>
+export type CoordinatedRun = Omit<Engine, 'dispose'>
 
-export interface ConductedRunOptions extends Omit<MeshOptions, 'crashed'> {
-  readonly registry: FleetRegistry
+export interface CoordinatedRunOptions extends Omit<MeshOptions, 'crashed'> {
+  readonly registry: EngineRegistry
   crashed(crash: Crash): void
 }
 
 /** Creates a run at tick 0; workers start on demand. Only one call may be pending at a time. */
-export function createConductedRun({ registry, crashed, ...options }: ConductedRunOptions): ConductedRun {
+export function createCoordinatedRun({
+  registry,
+  crashed,
+  ...options
+}: CoordinatedRunOptions): CoordinatedRun {
   let { scenario } = options
   const { ticksPerRound } = scenario.params
-  const coordinate = (next: Scenario, from?: ConductorSnapshot): Conductor => {
-    const answers = answersIn(next, registry)
-    return createConductor({ scenario: next, faults: registry.faults, answers, defersWrite: true, from })
+  const coordinate = (next: Scenario, from?: CoordinatorSnapshot): Coordinator => {
+    const answers = canReplyIn(next, registry)
+    return createCoordinator({ scenario: next, faults: registry.faults, answers, defersWrite: true, from })
   }
-  let conductor = coordinate(scenario)
+  let coordinator = coordinate(scenario)
   /** The end of the last window sent to the nodes. */
   let windowEnd = 0
   const checkpoints = createCheckpoints(scenario.nodes)
@@ -36,69 +40,69 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
 
   /** Adds unscheduled crashes to the scenario. */
   function recordCrashes(lost: readonly NodeLoss[]): void {
-    const tick = conductor.now
+    const tick = coordinator.now
     const crashes = lost.map((loss) => crashOf(loss, tick))
     // Add all of them before replaying, or a node that threw would throw again.
     scenario = crashes.reduce(withCrash, scenario)
     const until = Math.max(windowEnd, tick + 1)
-    const memories = recallMemories(scenario, registry, checkpoints.nearest(tick), until)
+    const memories = replayFinalStates(scenario, registry, checkpoints.nearest(tick), until)
     const nodes = lost.flatMap((loss) => loss.nodes)
     for (const node of nodes) mesh.remember(node, memories[node] ?? null)
-    conductor.markCrashed(nodes)
+    coordinator.markCrashed(nodes)
     crashes.forEach(crashed)
   }
 
   async function checkpoint(): Promise<Checkpoint> {
-    const snapshot = conductor.snapshot()
+    const snapshot = coordinator.snapshot()
     const states = await mesh.snapshots()
     const hosts = snapshot.nodes.map((_, node) => states.get(node) ?? null)
-    return { conductor: snapshot, hosts, memories: [...mesh.memories] }
+    return { coordinator: snapshot, hosts, memories: [...mesh.memories] }
   }
 
   /** Settles all ticks before `tick`, window by window. */
   async function settle(tick: number, calmly: boolean): Promise<void> {
-    for (let window = conductor.plan(tick); window !== null; window = conductor.plan(tick)) {
+    for (let window = coordinator.plan(tick); window !== null; window = coordinator.plan(tick)) {
       windowEnd = window.until
       const reports = mesh.settle(window, calmly)
       // Write the previous window while the nodes run this one.
-      conductor.write()
-      conductor.settle(window, await reports)
+      coordinator.write()
+      coordinator.settle(window, await reports)
     }
   }
 
   return {
     async advance(round, calmly = false) {
       const chunks: Chunk[] = []
-      while (conductor.now < round * ticksPerRound) {
-        const settled = conductor.now / ticksPerRound
+      while (coordinator.now < round * ticksPerRound) {
+        const settled = coordinator.now / ticksPerRound
         if (settled > 0 && settled % CHECKPOINT_ROUNDS === 0) checkpoints.add(await checkpoint())
         const nextCheckpoint = (Math.floor(settled / CHECKPOINT_ROUNDS) + 1) * CHECKPOINT_ROUNDS
         await settle(Math.min(round, nextCheckpoint) * ticksPerRound, calmly)
-        chunks.push(...conductor.takeChunks())
+        chunks.push(...coordinator.takeChunks())
       }
       return chunks
     },
 
     async recall(from, to) {
-      return recallRounds(scenario, registry, checkpoints.nearest(from * ticksPerRound), from, to)
+      return replayRounds(scenario, registry, checkpoints.nearest(from * ticksPerRound), from, to)
     },
 
     inspect: async (round) => inspect(scenario, round),
 
     async fork(next, tick) {
-      let round = conductor.now / ticksPerRound
-      let from = conductor.now > 0 ? conductor.snapshot() : undefined
-      if (tick < conductor.now) {
+      let round = coordinator.now / ticksPerRound
+      let from = coordinator.now > 0 ? coordinator.snapshot() : undefined
+      if (tick < coordinator.now) {
         round = Math.floor(tick / ticksPerRound)
         const began = round * ticksPerRound
-        const found = recallCheckpoint(scenario, registry, checkpoints.nearest(began), round)
+        const found = replayToCheckpoint(scenario, registry, checkpoints.nearest(began), round)
         checkpoints.cut(began - 1)
         await mesh.restore(found)
-        from = found.conductor
+        from = found.coordinator
       }
       mesh.follow(next)
       scenario = next
-      conductor = coordinate(next, from)
+      coordinator = coordinate(next, from)
       return round
     },
   }
@@ -106,7 +110,7 @@ export function createConductedRun({ registry, crashed, ...options }: ConductedR
 
 /** A crash caused by a script recurs on every run and needs no scheduled action. */
 function crashOf(loss: NodeLoss, tick: number): Crash {
-  return unpackComplaint(loss.message) === null ? { ...loss, tick } : { ...loss, tick, recurs: true }
+  return unpackDiagnostic(loss.message) === null ? { ...loss, tick } : { ...loss, tick, recurs: true }
 }
 
 /** Returns the scenario with the crash scheduled. */

@@ -3,18 +3,18 @@ import { workersFor } from '../../core/shards.ts'
 import { WORKER_REGISTRY } from '../browser-registry.ts'
 import type { Chunk } from '../conductor/ledger.ts'
 import type { Crash } from '../fleet.ts'
-import { withLanguage } from '../language.ts'
-import type { FromConductor, Thread, ToConductor } from '../thread/wire.ts'
-import { type ConductedRun, createConductedRun } from './conducted-run.ts'
-import { launcherOf } from './launch.ts'
+import { withScriptCompiler } from '../language.ts'
+import type { FromCoordinator, Thread, ToCoordinator } from '../thread/wire.ts'
+import { type CoordinatedRun, createCoordinatedRun } from './conducted-run.ts'
+import { shardLauncher } from './launch.ts'
 
 /** Starts handling requests from the page. */
-export function runConductor(thread: Thread<ToConductor, FromConductor>): void {
-  let run: ConductedRun
+export function runCoordinator(thread: Thread<ToCoordinator, FromCoordinator>): void {
+  let run: CoordinatedRun
   /** Requests run one at a time, in order of arrival. */
   let last: Promise<unknown> = Promise.resolve()
 
-  const post = (message: FromConductor, transfer: Transferable[] = []): void =>
+  const post = (message: FromCoordinator, transfer: Transferable[] = []): void =>
     thread.postMessage(message, transfer)
   const postChunks = (call: number, chunks: readonly Chunk[]): void =>
     post(
@@ -22,13 +22,13 @@ export function runConductor(thread: Thread<ToConductor, FromConductor>): void {
       chunks.map(({ words }) => words.buffer),
     )
 
-  const handle = async (command: ToConductor): Promise<void> => {
+  const handle = async (command: ToCoordinator): Promise<void> => {
     switch (command.type) {
       case 'begin': {
         const { scenario, script, shards = workersFor(scenario.nodes) } = command
-        const registry = await withLanguage(scenario, WORKER_REGISTRY)
+        const registry = await withScriptCompiler(scenario, WORKER_REGISTRY)
         const crashed = (crash: Crash): void => post({ type: 'crashed', crash })
-        run = createConductedRun({ scenario, registry, shards, launch: launcherOf(script), crashed })
+        run = createCoordinatedRun({ scenario, registry, shards, launch: shardLauncher(script), crashed })
         break
       }
       case 'advance':

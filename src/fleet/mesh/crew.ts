@@ -6,16 +6,16 @@ import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { shardName } from '../../core/shards.ts'
 import type { FromShard } from '../thread/wire.ts'
-import { type Answers, createAnswers } from './answers.ts'
-import { createErrands } from './errands.ts'
+import { createShardResponses, type ShardResponses } from './answers.ts'
+import { createPendingRequests } from './errands.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
 import { createLosses, type NodeLoss } from './losses.ts'
 import type { Placement } from './placement.ts'
 import { createShardWorkers, type ShardWorker, type ShardWorkers } from './shard-workers.ts'
 
-export interface Crew {
+export interface Supervisor {
   readonly workers: ShardWorkers
-  readonly responses: Answers
+  readonly responses: ShardResponses
   readonly lifecycle: Lifecycle
   /**
    * Sends a request to each shard, with limited concurrency, and waits until each has responded or is lost.
@@ -24,7 +24,7 @@ export interface Crew {
   setBackground(calmly: boolean): void
 }
 
-export interface CrewOptions {
+export interface SupervisorOptions {
   readonly scenario: Scenario
   /** The number of workers, at most one per node. */
   readonly shards: number
@@ -41,8 +41,15 @@ const RESPONSE_TIMEOUT_MS = 15_000
 /** In the background, few shards run at a time so that they do not starve the page's thread. */
 const BACKGROUND_CONCURRENCY = 2
 
-export function createCrew({ scenario, shards, launch, placement, remember, crashed }: CrewOptions): Crew {
-  const responses = createAnswers(shards)
+export function createSupervisor({
+  scenario,
+  shards,
+  launch,
+  placement,
+  remember,
+  crashed,
+}: SupervisorOptions): Supervisor {
+  const responses = createShardResponses(shards)
   const losses = createLosses(crashed)
   const nameOf = (shard: number): string => shardName(shard, scenario.nodes, shards)
   let concurrency = Number.POSITIVE_INFINITY
@@ -72,7 +79,7 @@ export function createCrew({ scenario, shards, launch, placement, remember, cras
     heard: onMessage,
     threw: (shard, message) => (message === undefined ? failToStart(shard) : lifecycle.lose(shard, message)),
   })
-  const requests = createErrands({
+  const requests = createPendingRequests({
     timeoutMs: RESPONSE_TIMEOUT_MS,
     isThere: workers.isThere,
     onTimeout(silent) {
@@ -82,7 +89,7 @@ export function createCrew({ scenario, shards, launch, placement, remember, cras
     },
     onComplete: losses.flush,
   })
-  const ask: Crew['ask'] = (asked, send) => requests.ask([...asked], concurrency, send)
+  const ask: Supervisor['ask'] = (asked, send) => requests.ask([...asked], concurrency, send)
   const lifecycle = createLifecycle({ placement, workers, errands: requests, losses, ask })
   return {
     workers,

@@ -5,7 +5,7 @@ import type { ToShard } from '../thread/wire.ts'
  * Buffers the ports of new channels. In the first rounds every shard connects to every other, so a port
  * travels with the next work order instead of waking the worker on its own.
  */
-export interface Dials {
+export interface PortRelay {
   add(from: number, to: number, end: MessagePort): void
   /** Posts a message to a shard, with or after its buffered ports. */
   post(shard: number, message: ToShard): void
@@ -14,7 +14,9 @@ export interface Dials {
 }
 
 /** `post` sends a message to a shard's worker. */
-export function createDials(post: (shard: number, message: ToShard, ends?: MessagePort[]) => void): Dials {
+export function createPortRelay(
+  post: (shard: number, message: ToShard, ends?: MessagePort[]) => void,
+): PortRelay {
   const waiting = new Map<number, { readonly callers: number[]; readonly ends: MessagePort[] }>()
   const flush = (): void => {
     for (const [shard, { callers, ends }] of waiting) post(shard, { type: 'dialled', callers }, ends)

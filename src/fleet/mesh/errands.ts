@@ -1,7 +1,7 @@
 /** Sends a request to many shards with limited concurrency, and waits until each has responded or is lost. */
 import { createWatchdog } from '../thread/watchdog.ts'
 
-export interface Errands {
+export interface PendingRequests {
   /** Whether any response is outstanding. */
   isPending(): boolean
   /** Sends to the shards that have a worker, `concurrency` at a time. Calls must not overlap. */
@@ -21,7 +21,7 @@ interface RequestBatch {
   fail(error: Error): void
 }
 
-export interface ErrandsOptions {
+export interface PendingRequestsOptions {
   /** How long to wait without any response. */
   readonly timeoutMs: number
   isThere(shard: number): boolean
@@ -31,7 +31,12 @@ export interface ErrandsOptions {
   onComplete(): void
 }
 
-export function createErrands({ timeoutMs, isThere, onTimeout, onComplete }: ErrandsOptions): Errands {
+export function createPendingRequests({
+  timeoutMs,
+  isThere,
+  onTimeout,
+  onComplete,
+}: PendingRequestsOptions): PendingRequests {
   let batch: RequestBatch | null = null
   const watchdog = createWatchdog(timeoutMs, () => onTimeout([...(batch?.asked ?? [])]))
   return {

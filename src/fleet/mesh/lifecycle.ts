@@ -1,5 +1,5 @@
-import type { Down } from '../tick-window.ts'
-import type { Errands } from './errands.ts'
+import type { ProcessEnd } from '../tick-window.ts'
+import type { PendingRequests } from './errands.ts'
 import type { Losses } from './losses.ts'
 import type { Placement } from './placement.ts'
 import type { ShardWorkers } from './shard-workers.ts'
@@ -7,7 +7,7 @@ import type { ShardWorkers } from './shard-workers.ts'
 /** Ends processes, scheduled or not. A worker ends with its last process. */
 export interface Lifecycle {
   /** Ends processes after they have reported their final state. */
-  end(downs: readonly Down[]): Promise<void>
+  end(downs: readonly ProcessEnd[]): Promise<void>
   /** Handles the loss of a worker and all its processes. */
   lose(shard: number, message: string): void
   /** Handles the loss of one node, and ends its worker if it was the last one there. */
@@ -17,7 +17,7 @@ export interface Lifecycle {
 export interface LifecycleParts {
   readonly placement: Placement
   readonly workers: ShardWorkers
-  readonly errands: Errands
+  readonly errands: PendingRequests
   readonly losses: Losses
   /** Sends a request to each shard, with the current window's concurrency. */
   ask(shards: Iterable<number>, send: (shard: number) => void): Promise<void>

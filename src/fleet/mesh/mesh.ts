@@ -1,11 +1,11 @@
 /** The coordinator's view of all shards: runs windows on them, takes snapshots and restores checkpoints. */
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { type Checkpoint, hostsOf } from '../checkpoint.ts'
+import { type Checkpoint, liveHostSnapshots } from '../checkpoint.ts'
 import type { HostSnapshot } from '../node/host.ts'
-import { packWork, type Work } from '../shard/work-order.ts'
-import type { Account, Start, TickWindow } from '../tick-window.ts'
-import { type CrewOptions, createCrew } from './crew.ts'
+import { packWork, type ShardWork } from '../shard/work-order.ts'
+import type { StartOrder, TickWindow, WindowReport } from '../tick-window.ts'
+import { createSupervisor, type SupervisorOptions } from './crew.ts'
 import { createPlacement } from './placement.ts'
 
 export interface Mesh {
@@ -13,7 +13,7 @@ export interface Mesh {
    * Runs a window. Nodes missing from the returned reports have crashed.
    * @throws if a worker does not start, as do the other methods.
    */
-  settle(window: TickWindow, calmly: boolean): Promise<readonly Account[]>
+  settle(window: TickWindow, calmly: boolean): Promise<readonly WindowReport[]>
   /** Takes a snapshot of every running node. Call it between windows. */
   snapshots(): Promise<ReadonlyMap<number, HostSnapshot>>
   /** Restores every node from a checkpoint. */
@@ -26,7 +26,7 @@ export interface Mesh {
   remember(node: number, memory: NodeState | null): void
 }
 
-export type MeshOptions = Omit<CrewOptions, 'placement' | 'remember'>
+export type MeshOptions = Omit<SupervisorOptions, 'placement' | 'remember'>
 
 /** Creates a mesh without workers. A shard's worker lives as long as it has a process. */
 export function createMesh(options: MeshOptions): Mesh {
@@ -38,13 +38,13 @@ export function createMesh(options: MeshOptions): Mesh {
   const remember = (node: number, memory: NodeState | null): void => {
     memories = memories.with(node, memory)
   }
-  const { workers, responses, lifecycle, ask, setBackground } = createCrew({
+  const { workers, responses, lifecycle, ask, setBackground } = createSupervisor({
     ...options,
     placement,
     remember,
   })
 
-  const withMemory = (start: Start) => ({
+  const withMemory = (start: StartOrder) => ({
     start,
     memory: start.memory ? (memories[start.node] ?? null) : null,
   })
@@ -76,7 +76,7 @@ export function createMesh(options: MeshOptions): Mesh {
       window++
       const starting = placement.sort(starts, ({ node }) => node)
       const opening = placement.sort(opens, ({ node }) => node)
-      const workOf = (shard: number): Work => ({
+      const workOf = (shard: number): ShardWork => ({
         window,
         expect: responses.posted(shard),
         from,
@@ -106,10 +106,10 @@ export function createMesh(options: MeshOptions): Mesh {
       // The user waits for a rewind, so run at full speed.
       setBackground(false)
       memories = checkpoint.memories
-      const hosts = placement.sort(hostsOf(checkpoint), ([node]) => node)
+      const hosts = placement.sort(liveHostSnapshots(checkpoint), ([node]) => node)
       workers.terminate(workers.running().filter((shard) => !hosts.has(shard)))
       for (let node = 0; node < first.nodes; node++) placement.remove(node)
-      ensureWorkers(hostsOf(checkpoint).keys())
+      ensureWorkers(liveHostSnapshots(checkpoint).keys())
       for (let shard = 0; shard < shards; shard++) responses.begin(shard)
       await ask(hosts.keys(), (shard) =>
         workers.post(shard, { type: 'restore', window, hosts: new Map(hosts.get(shard)) }),

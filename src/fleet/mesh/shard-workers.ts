@@ -1,7 +1,7 @@
 /** Starts and terminates the shard workers, and relays the ports of new channels between them. */
 import type { Scenario } from '../../core/scenario.ts'
 import type { FromShard, Thread, ToShard } from '../thread/wire.ts'
-import { createDials } from './dials.ts'
+import { createPortRelay } from './dials.ts'
 
 /** The part of a browser or Node worker that the coordinator uses. */
 export interface ShardWorker extends Thread<FromShard, ToShard> {
@@ -49,7 +49,7 @@ export function createShardWorkers({
   /** By shard without a worker: the peers that connected to it meanwhile and hold a dead channel. */
   const deadChannels = new Map<number, number[]>()
 
-  const dials = createDials((shard, message, ends) =>
+  const dials = createPortRelay((shard, message, ends) =>
     ends ? workers[shard]?.postMessage(message, ends) : workers[shard]?.postMessage(message),
   )
   const { post } = dials

@@ -4,8 +4,8 @@
  */
 import { LINK_COPY } from '../../core/event.ts'
 import type { Message, Outgoing, Protocol } from '../../core/protocol.ts'
-import { garbleAny } from './garble.ts'
-import type { World } from './world.ts'
+import { corruptRandomStamp } from './garble.ts'
+import type { NodeEnvironment } from './world.ts'
 
 /**
  * Sends one message with sequence number `seq` through the network.
@@ -17,7 +17,7 @@ export interface DispatchOptions {
   readonly protocol: Pick<Protocol<never>, 'garble'>
   readonly nodes: number
   /** Its schedule holds the current network. */
-  readonly world: Pick<World, 'plan'>
+  readonly world: Pick<NodeEnvironment, 'plan'>
   /** Called for each message and duplicate. `lost` is the drop reason, or −1. */
   put(message: Message, lost: number, isGarbled: boolean): void
 }
@@ -28,7 +28,7 @@ export function createDispatch({ protocol, nodes, world, put }: DispatchOptions)
     if (!(to >= 0 && to < nodes) || to === from) throw new Error(`a message to node ${to} cannot be`)
     const { network } = world.plan
     const { ticks, lost, copyTicks, garbling } = network.judge(from, to, seq, kind, sentTick, transport)
-    const body = garbling === null ? original : garbleAny(protocol, original, nodes, garbling)
+    const body = garbling === null ? original : corruptRandomStamp(protocol, original, nodes, garbling)
     const dueTick = sentTick + ticks
     const message = { from, to, seq, kind, body, bytes, transport, sentTick, dueTick }
     put(message, lost, body !== original)

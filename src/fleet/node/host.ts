@@ -4,26 +4,26 @@
  */
 import type { Members } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
-import type { Fault, Guise } from '../../core/fault.ts'
-import { nodePlanOf } from '../../core/node-plan.ts'
-import { planOf } from '../../core/plan.ts'
-import type { Glance, Message, NodeState, Protocol } from '../../core/protocol.ts'
+import type { ClaimedIdentity, Fault } from '../../core/fault.ts'
+import { nodeScheduleOf } from '../../core/node-plan.ts'
+import { scheduleOf } from '../../core/plan.ts'
+import type { MemberSummary, Message, NodeState, Protocol } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import type { Account, Opening, Start, TickWindow } from '../tick-window.ts'
+import type { NodeOpening, StartOrder, TickWindow, WindowReport } from '../tick-window.ts'
 import { createInbox } from './inbox.ts'
 import { glanceAt, resumeFrom } from './means.ts'
-import { createNodeRecord, type NodeRecord } from './node-record.ts'
+import { createNodeRecorder, type NodeRecorder } from './node-record.ts'
 import { createOutbox, type OutboxOptions } from './outbox.ts'
 import { createProcess, type Process } from './process.ts'
-import { createWorld } from './world.ts'
+import { createNodeEnvironment } from './world.ts'
 
 export interface Host {
   readonly node: number
   receive(message: Message): void
   /** Starts the node at a tick. `memory` is the previous process's state to resume from, or null. */
-  start(start: Omit<Start, 'node' | 'memory'>, memory: NodeState | null): void
+  start(start: Omit<StartOrder, 'node' | 'memory'>, memory: NodeState | null): void
   /** Runs the window's ticks. All messages due in it must have been received. */
-  open(window: Pick<TickWindow, 'from' | 'until'>, opening?: Omit<Opening, 'node'>): Report
+  open(window: Pick<TickWindow, 'from' | 'until'>, opening?: Omit<NodeOpening, 'node'>): HostReport
   /** Lets idle time pass up to the end of a tick. */
   elapse(tick: number): void
   /** Switches to a scenario that agrees with the old one up to now. */
@@ -31,7 +31,7 @@ export interface Host {
   /** Returns the node's member list. The caller must not retain it. */
   members(): Members
   /** Returns the node's entry for one member. */
-  glance(member: number): Glance
+  glance(member: number): MemberSummary
   /** The bodies of the messages in its inbox and outbox. */
   bodies(): readonly unknown[]
   /** The process's current state, not copied. */
@@ -42,7 +42,7 @@ export interface Host {
 }
 
 /** The result of one window: the coordinator's report, plus the messages to deliver. */
-export interface Report extends Account {
+export interface HostReport extends WindowReport {
   readonly messages: readonly Message[]
   readonly posted: readonly number[]
   /** The events in tick order, each tick starting with a tick event. Valid until the node is opened again. */
@@ -56,7 +56,7 @@ export interface HostSnapshot {
   readonly inbox: readonly Message[]
   readonly nextSeq: number
   readonly seeds: readonly number[]
-  readonly guise: Guise
+  readonly guise: ClaimedIdentity
 }
 
 export interface HostOptions extends Pick<OutboxOptions, 'overhear'> {
@@ -68,16 +68,16 @@ export interface HostOptions extends Pick<OutboxOptions, 'overhear'> {
   /** Whether to record events. Experiments on large clusters do not. */
   readonly records: boolean
   /** A custom recorder to use instead. */
-  readonly record?: NodeRecord
+  readonly record?: NodeRecorder
 }
 
 /** Creates a host without a process. Call `start` or `restore` next. */
 export function createHost(options: HostOptions): Host {
   const { scenario, faults, protocol, node, records, overhear } = options
   const { nodes } = scenario
-  const world = createWorld(scenario, node, nodePlanOf(planOf(scenario, faults), node))
+  const world = createNodeEnvironment(scenario, node, nodeScheduleOf(scheduleOf(scenario, faults), node))
   const { env, setTick, setSeeds, pose } = world
-  const record = options.record ?? (records ? createNodeRecord(node, nodes) : null)
+  const record = options.record ?? (records ? createNodeRecorder(node, nodes) : null)
   const outbox = createOutbox({ protocol, node, nodes, world, record, overhear })
   let inbox = createInbox()
   let process: Process | null = null
@@ -113,7 +113,7 @@ export function createHost(options: HostOptions): Host {
     },
     elapse: (tick) => running().elapse(tick),
     follow(next) {
-      world.plan = nodePlanOf(planOf(next, faults), node)
+      world.plan = nodeScheduleOf(scheduleOf(next, faults), node)
     },
     members: () => protocol.members(running().state, env),
     glance: (member) => glanceAt(protocol, running().state, member, env),

@@ -1,5 +1,5 @@
 /** A node's inbox and outbox. */
-import { HAND_COPY } from '../../core/event.ts'
+import { MANUAL_COPY } from '../../core/event.ts'
 import type { Message } from '../../core/protocol.ts'
 import type { InboxEdit } from '../tick-window.ts'
 
@@ -45,7 +45,7 @@ export function createInbox(messages: readonly Message[] = []): Inbox {
           held[at] = { ...message, dueTick: change.dueTick }
           break
         case 'copy':
-          held.push({ ...message, seq: message.seq + HAND_COPY, dueTick: change.dueTick })
+          held.push({ ...message, seq: message.seq + MANUAL_COPY, dueTick: change.dueTick })
           break
         case 'flip':
           held[at] = { ...message, body: flip(message.body) }

@@ -1,5 +1,11 @@
 /** Default implementations of a protocol's optional methods. */
-import { type Env, type Glance, glanceIn, type NodeState, type Protocol } from '../../core/protocol.ts'
+import {
+  type Env,
+  type MemberSummary,
+  type NodeState,
+  type Protocol,
+  summarizeMember,
+} from '../../core/protocol.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
 type Any = Protocol<any>
@@ -13,6 +19,6 @@ export function resumeFrom(protocol: Any, memory: NodeState, env: Env): NodeStat
 }
 
 /** Returns a node's entry for one member. */
-export function glanceAt(protocol: Any, state: NodeState, member: number, env: Env): Glance {
-  return protocol.glance?.(state, member, env) ?? glanceIn(protocol.members(state, env), member)
+export function glanceAt(protocol: Any, state: NodeState, member: number, env: Env): MemberSummary {
+  return protocol.glance?.(state, member, env) ?? summarizeMember(protocol.members(state, env), member)
 }

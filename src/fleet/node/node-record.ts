@@ -17,7 +17,7 @@ import {
 import type { Message } from '../../core/protocol.ts'
 import { createMemberDiff } from './member-diff.ts'
 
-export interface NodeRecord {
+export interface NodeRecorder {
   /** The node started. */
   began(tick: number, members: Members): void
   /** The node read a message. */
@@ -38,7 +38,7 @@ export interface NodeRecord {
 
 const TICK_HEAD = headWord(TICK, 0, 0)
 
-export function createNodeRecord(node: number, nodes: number): NodeRecord {
+export function createNodeRecorder(node: number, nodes: number): NodeRecorder {
   const writer = createEventWriter()
   let diff = createMemberDiff(nodes)
   let writtenTick = -1

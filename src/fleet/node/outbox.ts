@@ -2,7 +2,7 @@ import { LINK_COPY } from '../../core/event.ts'
 import type { Message, Outgoing } from '../../core/protocol.ts'
 import { packPosting } from '../posting.ts'
 import { createDispatch, type DispatchOptions } from './dispatch.ts'
-import type { NodeRecord } from './node-record.ts'
+import type { NodeRecorder } from './node-record.ts'
 
 /** Numbers outgoing messages, passes them through the network and holds them until the window ends. */
 export interface Outbox {
@@ -20,7 +20,7 @@ export interface Outbox {
 export interface OutboxOptions extends Omit<DispatchOptions, 'put'> {
   readonly node: number
   /** Null if nothing is recorded. */
-  readonly record: NodeRecord | null
+  readonly record: NodeRecorder | null
   /** Called for every sent message, with whether the network drops it. */
   overhear?(message: Message, isLost: boolean): void
 }

@@ -1,18 +1,18 @@
 /** Runs a protocol's handlers through the ticks of a window, for one process of a node. */
 import type { NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
-import type { InboxEdit, Opening, TickWindow } from '../tick-window.ts'
-import { garbleStamp } from './garble.ts'
+import type { InboxEdit, NodeOpening, TickWindow } from '../tick-window.ts'
+import { corruptStamp } from './garble.ts'
 import type { Inbox } from './inbox.ts'
-import type { NodeRecord } from './node-record.ts'
+import type { NodeRecorder } from './node-record.ts'
 import type { Outbox } from './outbox.ts'
-import type { World } from './world.ts'
+import type { NodeEnvironment } from './world.ts'
 
 export interface Process {
   readonly state: NodeState
   /** Records the start of the process. */
   begin(): void
   /** Runs the window's ticks: all messages due in it must be in the inbox. */
-  run(window: Pick<TickWindow, 'from' | 'until'>, how: Omit<Opening, 'node'>): void
+  run(window: Pick<TickWindow, 'from' | 'until'>, how: Omit<NodeOpening, 'node'>): void
   /** Lets idle time pass up to the end of a tick. */
   elapse(tick: number): void
 }
@@ -21,10 +21,10 @@ export interface ProcessParts {
   // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
   readonly protocol: Protocol<any, any>
   readonly node: number
-  readonly world: World
+  readonly world: NodeEnvironment
   readonly inbox: Inbox
   readonly outbox: Outbox
-  readonly record: NodeRecord | null
+  readonly record: NodeRecorder | null
 }
 
 /** Creates a process at the environment's current tick. */
@@ -135,7 +135,7 @@ function join({ protocol, world }: ProcessParts, state: NodeState, through: numb
 function editInbox({ protocol, node, inbox }: ProcessParts, edits: readonly InboxEdit[]): void {
   for (const change of edits) {
     const flip = (body: unknown): unknown =>
-      change.does === 'flip' ? garbleStamp(protocol, body, change.subject, change.bit) : body
+      change.does === 'flip' ? corruptStamp(protocol, body, change.subject, change.bit) : body
     if (!inbox.edit(change, flip))
       throw new Error(`node ${node} has no message ${change.seq} of ${change.from}`)
   }

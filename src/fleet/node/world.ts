@@ -1,29 +1,29 @@
 /** Builds the `Env` that a protocol sees (identity, clocks and RNG) and lets the host advance it. */
-import { openDice } from '../../core/dice.ts'
-import type { Guise } from '../../core/fault.ts'
-import type { NodePlan } from '../../core/node-plan.ts'
+import { createRng } from '../../core/dice.ts'
+import type { ClaimedIdentity } from '../../core/fault.ts'
+import type { NodeSchedule } from '../../core/node-plan.ts'
 import type { Env } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 
 /** The environment of one node at a time. */
-export interface World {
+export interface NodeEnvironment {
   readonly env: Env
   /** The node's schedule. Replaced when the scenario changes. */
-  plan: NodePlan
+  plan: NodeSchedule
   /** Advances to a tick. The node's next round begins no earlier than `earliestRoundTick`. */
   setTick(tick: number, earliestRoundTick: number): void
   setSeeds(seeds: readonly number[]): void
   /** Switches to another node with the same clocks and network. */
   moveTo(node: number): void
   /** Makes the process use another node's name or address. */
-  pose(guise: Guise): void
+  pose(guise: ClaimedIdentity): void
 }
 
 /** Creates a node's environment at tick 0. */
-export function createWorld(scenario: Scenario, node: number, plan: NodePlan): World {
+export function createNodeEnvironment(scenario: Scenario, node: number, plan: NodeSchedule): NodeEnvironment {
   const { params, nodes, seed } = scenario
   const ticksPerRound = params.ticksPerRound
-  let phase = phaseOf(scenario, node)
+  let phase = roundPhaseOf(scenario, node)
   const env = {
     self: node,
     nodeIndex: node,
@@ -39,9 +39,9 @@ export function createWorld(scenario: Scenario, node: number, plan: NodePlan): W
     tickAfterClock: (ms: number) => world.plan.clock.tickAfter(ms, env.tick),
     tickAfterMonotonic: (ms: number) => world.plan.monotonic.tickAfter(ms, env.tick),
     generation: () => world.plan.clock.latest(env.tick),
-    dice: (purpose: string) => openDice(seed, env.nodeIndex, env.tick, purpose),
+    rng: (purpose: string) => createRng(seed, env.nodeIndex, env.tick, purpose),
   }
-  const world: World = {
+  const world: NodeEnvironment = {
     env,
     plan,
     setTick(tick, earliestRoundTick) {
@@ -57,7 +57,7 @@ export function createWorld(scenario: Scenario, node: number, plan: NodePlan): W
     },
     moveTo(next) {
       env.self = env.nodeIndex = env.advertisedNode = next
-      phase = phaseOf(scenario, next)
+      phase = roundPhaseOf(scenario, next)
     },
     pose({ name = env.nodeIndex, address = env.nodeIndex }) {
       env.self = name
@@ -68,6 +68,6 @@ export function createWorld(scenario: Scenario, node: number, plan: NodePlan): W
 }
 
 /** Returns the tick within a round at which the node's own round begins. */
-export function phaseOf({ params, seed }: Scenario, node: number): number {
-  return params.stagger ? openDice(seed, node, 0, 'phase').below(params.ticksPerRound) : 0
+export function roundPhaseOf({ params, seed }: Scenario, node: number): number {
+  return params.stagger ? createRng(seed, node, 0, 'phase').below(params.ticksPerRound) : 0
 }

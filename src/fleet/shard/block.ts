@@ -3,9 +3,9 @@
  * than objects.
  */
 import type { Message } from '../../core/protocol.ts'
-import type { Room } from './room.ts'
+import type { BufferPool } from './room.ts'
 
-export type Block = Float64Array | { readonly row: Float64Array; readonly bodies: readonly unknown[] }
+export type MessageBlock = Float64Array | { readonly row: Float64Array; readonly bodies: readonly unknown[] }
 
 const MESSAGE_HEAD = 9
 const NO_LIST = -1
@@ -20,7 +20,11 @@ const NO_LIST = -1
  * | 9 per message | from, to, seq, kind, bytes, transport, sent tick, due tick, list length     |
  * | its list      | follows each message; length −1 means that the body is in `bodies` instead  |
  */
-export function packBlock(window: number, messages: readonly Message[], allocate: Room<Float64Array>): Block {
+export function packBlock(
+  window: number,
+  messages: readonly Message[],
+  allocate: BufferPool<Float64Array>,
+): MessageBlock {
   let length = 1 + MESSAGE_HEAD * messages.length
   for (let i = 0; i < messages.length; i++) {
     const { body } = messages[i] as Message
@@ -52,13 +56,13 @@ export function packBlock(window: number, messages: readonly Message[], allocate
 }
 
 /** Returns the window in which a block was sent. */
-export function windowOf(block: Block): number {
-  return rowOf(block)[0] as number
+export function blockWindow(block: MessageBlock): number {
+  return blockRow(block)[0] as number
 }
 
 /** Reads the messages of a block. */
-export function unpackBlock(block: Block): Message[] {
-  const row = rowOf(block)
+export function unpackBlock(block: MessageBlock): Message[] {
+  const row = blockRow(block)
   const bodies = 'row' in block ? block.bodies : []
   const messages: Message[] = []
   let bodyIndex = 0
@@ -87,6 +91,6 @@ function listIn(row: Float64Array, at: number, length: number): Float64Array {
 }
 
 /** Returns a block's numeric row. */
-export function rowOf(block: Block): Float64Array {
+export function blockRow(block: MessageBlock): Float64Array {
   return 'row' in block ? block.row : block
 }

@@ -4,7 +4,7 @@
  * reply to a final query proves that everything has arrived.
  */
 
-export interface LastWords {
+export interface Drain {
   /** Queries the peers and calls `done` when all have settled. */
   ask(peers: Iterable<number>, send: (peer: number) => void, done: () => void): void
   /** Marks a peer as having replied or ended. */
@@ -12,9 +12,9 @@ export interface LastWords {
 }
 
 /** The query and its reply: the only strings sent between peers. */
-export const ALL_CAME = { question: 'all came?', answer: 'all came' } as const
+export const DRAIN_MESSAGES = { question: 'all came?', answer: 'all came' } as const
 
-export function createLastWords(): LastWords {
+export function createDrain(): Drain {
   const pending = new Set<number>()
   let onDrained = (): void => undefined
   const check = (): void => {

@@ -1,8 +1,8 @@
-import type { Account } from '../tick-window.ts'
-import type { Room } from './room.ts'
+import type { WindowReport } from '../tick-window.ts'
+import type { BufferPool } from './room.ts'
 
 /** A shard that was sent a block of messages. */
-export interface CalledShard {
+export interface BlockRecipient {
   readonly shard: number
   /** Whether the port of a new channel to it is attached. */
   readonly isFirst: boolean
@@ -24,13 +24,13 @@ const REPORT_STEP = 256
  * | its data    | two words per posting (receiver and fate, due tick), then the events |
  */
 export function packReports(
-  accounts: readonly Account[],
-  calls: readonly CalledShard[],
-  allocate: Room<Uint32Array>,
+  accounts: readonly WindowReport[],
+  calls: readonly BlockRecipient[],
+  allocate: BufferPool<Uint32Array>,
 ): Uint32Array {
   let length = 2 + calls.length
   for (let i = 0; i < accounts.length; i++) {
-    const { posted, words } = accounts[i] as Account
+    const { posted, words } = accounts[i] as WindowReport
     length += REPORT_HEAD + posted.length + words.length
   }
   const packed = allocate(length - (length % REPORT_STEP) + REPORT_STEP)
@@ -38,11 +38,11 @@ export function packReports(
   packed[at++] = length
   packed[at++] = calls.length
   for (let i = 0; i < calls.length; i++) {
-    const { shard, isFirst } = calls[i] as CalledShard
+    const { shard, isFirst } = calls[i] as BlockRecipient
     packed[at++] = 2 * shard + (isFirst ? 1 : 0)
   }
   for (let i = 0; i < accounts.length; i++) {
-    const { node, wakeTick, sendTick, quitTick, posted, words } = accounts[i] as Account
+    const { node, wakeTick, sendTick, quitTick, posted, words } = accounts[i] as WindowReport
     packed[at++] = node
     packed[at++] = wakeTick
     packed[at++] = sendTick
@@ -57,9 +57,9 @@ export function packReports(
 }
 
 /** Reverses `packReports`. */
-export function unpackReports(packed: Uint32Array): { accounts: Account[]; calls: CalledShard[] } {
-  const calls: CalledShard[] = []
-  const accounts: Account[] = []
+export function unpackReports(packed: Uint32Array): { accounts: WindowReport[]; calls: BlockRecipient[] } {
+  const calls: BlockRecipient[] = []
+  const accounts: WindowReport[] = []
   const read = (at: number): number => packed[at] as number
   let at = 2 + read(1)
   for (let i = 2; i < at; i++) calls.push({ shard: read(i) >>> 1, isFirst: (read(i) & 1) === 1 })

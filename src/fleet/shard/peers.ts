@@ -1,13 +1,13 @@
 /** A shard's channels to the other shards. Messages go directly from port to port. */
 import type { FromPeer } from '../thread/wire.ts'
-import { type Block, windowOf } from './block.ts'
-import { ALL_CAME, createLastWords } from './last-words.ts'
+import { blockWindow, type MessageBlock } from './block.ts'
+import { createDrain, DRAIN_MESSAGES } from './last-words.ts'
 
 export interface Peers {
   /** Accepts the port of a channel that a peer opened. */
   accept(peer: number, port: MessagePort): void
   /** Posts a block. If that opens a new channel, returns the port for the peer. */
-  post(peer: number, block: Block): MessagePort | null
+  post(peer: number, block: MessageBlock): MessagePort | null
   /** Stops posting to a peer whose worker has ended. */
   hangUp(peer: number): void
   /** Calls `done` once these peers have received everything posted to them. */
@@ -15,15 +15,15 @@ export interface Peers {
 }
 
 /** `onBlock` is called with each incoming block and the window in which it was sent. */
-export function createPeers(onBlock: (window: number, block: Block) => void): Peers {
+export function createPeers(onBlock: (window: number, block: MessageBlock) => void): Peers {
   const ports = new Map<number, MessagePort>()
-  const drain = createLastWords()
+  const drain = createDrain()
 
   const listen = (peer: number, port: MessagePort): void => {
     port.onmessage = ({ data }: MessageEvent<FromPeer>) => {
-      if (data === ALL_CAME.question) port.postMessage(ALL_CAME.answer)
-      else if (data === ALL_CAME.answer) drain.settle(peer)
-      else onBlock(windowOf(data), data)
+      if (data === DRAIN_MESSAGES.question) port.postMessage(DRAIN_MESSAGES.answer)
+      else if (data === DRAIN_MESSAGES.answer) drain.settle(peer)
+      else onBlock(blockWindow(data), data)
     }
   }
 
@@ -53,7 +53,7 @@ export function createPeers(onBlock: (window: number, block: Block) => void): Pe
     whenDrained(peers, done) {
       drain.ask(
         peers.filter((peer) => ports.has(peer)),
-        (peer) => ports.get(peer)?.postMessage(ALL_CAME.question),
+        (peer) => ports.get(peer)?.postMessage(DRAIN_MESSAGES.question),
         done,
       )
     },

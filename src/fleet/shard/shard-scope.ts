@@ -21,6 +21,6 @@ export function hostShard(
 
 /** Returns a registry provider for a single protocol. */
 // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own opaque state.
-export function knowing(protocol: Protocol<any>): () => ShardRegistry {
+export function singleProtocolRegistry(protocol: Protocol<any>): () => ShardRegistry {
   return () => ({ protocols: [protocol], faults: FAULTS })
 }

@@ -5,13 +5,13 @@
 import type { Scenario } from '../../core/scenario.ts'
 import { shardOf } from '../../core/shards.ts'
 import type { FromShard, Thread, ToShard } from '../thread/wire.ts'
-import { type Block, unpackBlock } from './block.ts'
+import { type MessageBlock, unpackBlock } from './block.ts'
 import { createGate } from './gate.ts'
 import { createPeers } from './peers.ts'
-import { createRoom } from './room.ts'
+import { createBufferPool } from './room.ts'
 import { createShard, type Shard, type ShardRegistry } from './shard.ts'
-import { workInShard } from './shard-work.ts'
-import { callersIn, type Holding, unpackWork, type Work } from './work-order.ts'
+import { runShardWindow } from './shard-work.ts'
+import { callersIn, type ShardWork, unpackWork, type WindowBarrier } from './work-order.ts'
 
 /** Starts handling the coordinator's messages. `registryFor` may load code asynchronously. */
 export function runShard(
@@ -20,10 +20,10 @@ export function runShard(
 ): void {
   let shard: Shard
   let homeOf: (node: number) => number
-  const gate = createGate<Block>()
+  const gate = createGate<MessageBlock>()
   const peers = createPeers(gate.arrive)
-  const blockPool = createRoom<Float64Array>(Float64Array)
-  const reportPool = createRoom<Uint32Array>(Uint32Array)
+  const blockPool = createBufferPool<Float64Array>(Float64Array)
+  const reportPool = createBufferPool<Uint32Array>(Uint32Array)
 
   const post = (message: FromShard, transfer?: Transferable[]): void =>
     transfer ? thread.postMessage(message, transfer) : thread.postMessage(message)
@@ -31,9 +31,9 @@ export function runShard(
    * Waits for all blocks sent before the order's window, delivers them to the running nodes and then
    * proceeds.
    */
-  const afterDelivery = <Order extends Holding>(order: Order, proceed: (order: Order) => void): void =>
+  const afterDelivery = <Order extends WindowBarrier>(order: Order, proceed: (order: Order) => void): void =>
     gate.whenReceived(order.expect, order.window, (blocks) => {
-      for (let i = 0; i < blocks.length; i++) unpackBlock(blocks[i] as Block).forEach(shard.receive)
+      for (let i = 0; i < blocks.length; i++) unpackBlock(blocks[i] as MessageBlock).forEach(shard.receive)
       proceed(order)
     })
   /** Queues the coordinator's messages until the registry has loaded. */
@@ -52,7 +52,8 @@ export function runShard(
   const accept = (callers: readonly number[], event: MessageEvent): void => {
     for (let i = 0; i < callers.length; i++) peers.accept(callers[i] as number, event.ports[i] as MessagePort)
   }
-  const work = (what: Work): void => workInShard({ shard, peers, blockPool, reportPool, homeOf, post }, what)
+  const work = (what: ShardWork): void =>
+    runShardWindow({ shard, peers, blockPool, reportPool, homeOf, post }, what)
 
   const handle = (event: MessageEvent<ToShard>): void => {
     const { data } = event

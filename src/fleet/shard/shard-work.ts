@@ -1,19 +1,19 @@
 import type { Message } from '../../core/protocol.ts'
-import type { Report } from '../node/host.ts'
+import type { HostReport } from '../node/host.ts'
 import type { FromShard } from '../thread/wire.ts'
-import type { Opening } from '../tick-window.ts'
+import type { NodeOpening } from '../tick-window.ts'
 import { packBlock } from './block.ts'
-import { type CalledShard, packReports } from './parcel.ts'
+import { type BlockRecipient, packReports } from './parcel.ts'
 import type { Peers } from './peers.ts'
-import type { Room } from './room.ts'
+import type { BufferPool } from './room.ts'
 import type { Shard } from './shard.ts'
-import type { Work } from './work-order.ts'
+import type { ShardWork } from './work-order.ts'
 
 export interface ShardWorkOptions {
   readonly shard: Shard
   readonly peers: Peers
-  readonly blockPool: Room<Float64Array>
-  readonly reportPool: Room<Uint32Array>
+  readonly blockPool: BufferPool<Float64Array>
+  readonly reportPool: BufferPool<Uint32Array>
   /** Returns a node's shard. */
   homeOf(node: number): number
   post(message: FromShard, transfer?: Transferable[]): void
@@ -26,12 +26,12 @@ export interface ShardWorkOptions {
  * the indexed loops, here and in the packing code: in unoptimised code an iterator costs more than its one or
  * two items.
  */
-export function workInShard(options: ShardWorkOptions, work: Work): void {
+export function runShardWindow(options: ShardWorkOptions, work: ShardWork): void {
   const { shard, peers, blockPool, reportPool, homeOf, post } = options
   if (work.starts.length > 0) startNodes(options, work)
-  const reports: Report[] = []
+  const reports: HostReport[] = []
   for (let i = 0; i < work.opens.length; i++) {
-    const opening = work.opens[i] as Opening
+    const opening = work.opens[i] as NodeOpening
     try {
       reports.push(shard.open(work, opening))
     } catch (error) {
@@ -39,7 +39,7 @@ export function workInShard(options: ShardWorkOptions, work: Work): void {
     }
   }
 
-  const calls: CalledShard[] = []
+  const calls: BlockRecipient[] = []
   const ends: MessagePort[] = []
   sortMessages(reports, shard, homeOf).forEach((messages, peer) => {
     const end = peers.post(peer, packBlock(work.window, messages, blockPool))
@@ -49,7 +49,7 @@ export function workInShard(options: ShardWorkOptions, work: Work): void {
   post(packReports(reports, calls, reportPool), ends.length > 0 ? ends : undefined)
 }
 
-function startNodes(options: ShardWorkOptions, { starts }: Work): void {
+function startNodes(options: ShardWorkOptions, { starts }: ShardWork): void {
   for (const { start, memory } of starts)
     try {
       options.shard.start(start, memory)
@@ -66,13 +66,13 @@ function endNode({ shard, post }: ShardWorkOptions, node: number, error: unknown
 
 /** Delivers local messages and returns the others grouped by the receiver's shard. */
 function sortMessages(
-  reports: readonly Report[],
+  reports: readonly HostReport[],
   shard: Shard,
   homeOf: (node: number) => number,
 ): ReadonlyMap<number, readonly Message[]> {
   const blocks = new Map<number, Message[]>()
   for (let i = 0; i < reports.length; i++) {
-    const { node, messages } = reports[i] as Report
+    const { node, messages } = reports[i] as HostReport
     for (let j = 0; j < messages.length; j++) {
       const message = messages[j] as Message
       const peer = homeOf(message.to)

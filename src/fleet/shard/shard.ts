@@ -2,14 +2,14 @@
  * A shard is the set of nodes that share a thread: all of them, some, or one. This file itself uses no
  * threads.
  */
-import { textOf } from '../../core/code.ts'
+import { scriptForNode } from '../../core/code.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { behaviourOf } from '../behaviour.ts'
-import { createHost, type Host, type HostOptions, type HostSnapshot, type Report } from '../node/host.ts'
-import type { NodeRecord } from '../node/node-record.ts'
-import type { FleetRegistry } from '../registry.ts'
-import type { Opening, Start, TickWindow } from '../tick-window.ts'
+import { protocolForNode } from '../behaviour.ts'
+import { createHost, type Host, type HostOptions, type HostReport, type HostSnapshot } from '../node/host.ts'
+import type { NodeRecorder } from '../node/node-record.ts'
+import type { EngineRegistry } from '../registry.ts'
+import type { NodeOpening, StartOrder, TickWindow } from '../tick-window.ts'
 
 export interface Shard {
   /** By node; null if it is down or in another shard. */
@@ -20,14 +20,14 @@ export interface Shard {
    * Starts a process. `memory` is the previous process's state to resume from, or null.
    * @throws if the node's script does not compile or its protocol throws.
    */
-  start(start: Start, memory: NodeState | null): void
+  start(start: StartOrder, memory: NodeState | null): void
   /** Ends a process and returns its final state. */
   end(node: number): NodeState | null
   /**
    * Runs a window on one node.
    * @throws if the node has no process or its protocol throws.
    */
-  open(window: Pick<TickWindow, 'from' | 'until'>, opening: Opening): Report
+  open(window: Pick<TickWindow, 'from' | 'until'>, opening: NodeOpening): HostReport
   /** Switches to a scenario that agrees with the old one up to now. */
   follow(scenario: Scenario): void
   /** Returns the running nodes' snapshots. Post them before the nodes run again. */
@@ -37,7 +37,7 @@ export interface Shard {
 }
 
 /** The protocols, faults and compiler that a shard needs. */
-export type ShardRegistry = Pick<FleetRegistry, 'protocols' | 'faults' | 'compile'>
+export type ShardRegistry = Pick<EngineRegistry, 'protocols' | 'faults' | 'compile'>
 
 export interface ShardOptions extends Pick<HostOptions, 'overhear'> {
   readonly scenario: Scenario
@@ -45,18 +45,18 @@ export interface ShardOptions extends Pick<HostOptions, 'overhear'> {
   /** Whether events are recorded. */
   readonly records: boolean
   /** Returns a custom recorder for a node's events. */
-  recordOf?(node: number): NodeRecord
+  recordOf?(node: number): NodeRecorder
 }
 
 export function createShard({ scenario: first, registry, records, recordOf, overhear }: ShardOptions): Shard {
   /** Protocols by script. Nodes can share one because only one node runs at a time. */
-  const protocols = new Map<string | undefined, ReturnType<typeof behaviourOf>>()
+  const protocols = new Map<string | undefined, ReturnType<typeof protocolForNode>>()
   const hosts: (Host | null)[] = Array.from({ length: first.nodes }, () => null)
   let scenario = first
 
   const create = (node: number): Host => {
-    const text = textOf(scenario, node)
-    const protocol = protocols.get(text) ?? behaviourOf(scenario, node, registry)
+    const text = scriptForNode(scenario, node)
+    const protocol = protocols.get(text) ?? protocolForNode(scenario, node, registry)
     protocols.set(text, protocol)
     const host = createHost({
       scenario,

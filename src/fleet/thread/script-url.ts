@@ -25,7 +25,7 @@ export function startWorker(script: WorkerScript, name: string): Worker {
 }
 
 /** Makes a script's URL absolute, for use in a thread with a different base URL. */
-export function portable(script: WorkerScript): WorkerScript {
+export function absoluteScript(script: WorkerScript): WorkerScript {
   return typeof script === 'string' ? new URL(script, globalThis.location.href).href : script
 }
 

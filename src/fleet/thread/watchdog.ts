@@ -49,7 +49,7 @@ export function createWatchdog(timeoutMs: number, onTimeout: () => void): Watchd
 const BEAT_MS = 5000
 
 /** Sends a heartbeat now and periodically, for a watchdog in another thread. */
-export function keepBeating(send: () => void): void {
+export function startHeartbeat(send: () => void): void {
   send()
-  setTimeout(() => keepBeating(send), BEAT_MS)
+  setTimeout(() => startHeartbeat(send), BEAT_MS)
 }

@@ -8,9 +8,9 @@ import type { Scenario } from '../../core/scenario.ts'
 import type { Chunk } from '../conductor/ledger.ts'
 import type { Crash } from '../fleet.ts'
 import type { HostSnapshot } from '../node/host.ts'
-import type { Block } from '../shard/block.ts'
-import type { ALL_CAME } from '../shard/last-words.ts'
-import type { Holding, WorkOrder } from '../shard/work-order.ts'
+import type { MessageBlock } from '../shard/block.ts'
+import type { DRAIN_MESSAGES } from '../shard/last-words.ts'
+import type { WindowBarrier, WorkOrder } from '../shard/work-order.ts'
 import type { WorkerScript } from './script-url.ts'
 
 /** A message endpoint: a worker's global scope, or a channel's port in a test. */
@@ -33,7 +33,7 @@ export type ToShard =
   | { readonly type: 'dialled'; readonly callers: readonly number[] }
   /** A peer's worker has ended, along with its channels. */
   | { readonly type: 'hangup'; readonly peer: number }
-  | ({ readonly type: 'snapshot' } & Holding)
+  | ({ readonly type: 'snapshot' } & WindowBarrier)
   /** Restores the nodes. Blocks sent before this window belong to the abandoned timeline. */
   | { readonly type: 'restore'; readonly window: number; readonly hosts: ReadonlyMap<number, HostSnapshot> }
   | { readonly type: 'crash' }
@@ -51,10 +51,10 @@ export type FromShard =
   | { readonly type: 'rejected'; readonly message: string }
 
 /** From one shard to another. */
-export type FromPeer = Block | (typeof ALL_CAME)[keyof typeof ALL_CAME]
+export type FromPeer = MessageBlock | (typeof DRAIN_MESSAGES)[keyof typeof DRAIN_MESSAGES]
 
 /** From the page to the coordinator. */
-export type ToConductor =
+export type ToCoordinator =
   | {
       readonly type: 'begin'
       readonly scenario: Scenario
@@ -68,13 +68,13 @@ export type ToConductor =
   | { readonly type: 'inspect'; readonly call: number; readonly round: number }
 
 /** The response to a request: rounds, a round's details, or the first round to be recomputed. */
-export type ConductorAnswer = readonly Chunk[] | RoundDetails | number
+export type CoordinatorResponse = readonly Chunk[] | RoundDetails | number
 
 /** From the coordinator to the page. */
-export type FromConductor =
+export type FromCoordinator =
   /** A heartbeat, sent at start-up and then periodically. */
   | { readonly type: 'alive' }
-  | { readonly type: 'answer'; readonly call: number; readonly answer: ConductorAnswer }
+  | { readonly type: 'answer'; readonly call: number; readonly answer: CoordinatorResponse }
   | { readonly type: 'crashed'; readonly crash: Crash }
   | { readonly type: 'failed'; readonly message: string }
 

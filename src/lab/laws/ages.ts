@@ -4,22 +4,30 @@
 import { ABSENT, LIVE, REMOVED, STALE } from '../../core/belief.ts'
 import { LINK_COPY } from '../../core/event.ts'
 import type { NodeClock } from '../../core/node-clock.ts'
-import { isReadBy, type Read } from '../../core/parameter.ts'
-import type { Stride } from '../../core/stride.ts'
+import { type ParameterValues, satisfiesParameters } from '../../core/parameter.ts'
+import type { Slowdown } from '../../core/stride.ts'
 import { timestamps } from '../../protocols/timestamps.ts'
 import { type Frame, foldFrame, isRunning } from '../../trace/frame.ts'
-import { endOf, type FinishedRun, firstFrameOf, hearAll, insist, type Law, planIn } from './law.ts'
+import {
+  assertAt,
+  endTickOf,
+  type FinishedRun,
+  faultScheduleOf,
+  firstFrameOf,
+  type Invariant,
+  visitEvents,
+} from './law.ts'
 
 const PROTOCOLS = ['timestamps']
 
-const aged: Law = {
+const aged: Invariant = {
   name: 'aged',
   sentence: 'at every tick, a belief is what the age of the timestamp says',
   protocols: PROTOCOLS,
   check(run) {
     const { nodes } = run.scenario
     const { tFailMs, tCleanupMs } = paramsOf(run)
-    const { clockOf } = planIn(run)
+    const { clockOf } = faultScheduleOf(run)
     const strides = stridesIn(run)
     eachTick(run, (frame, tick) => {
       for (let observer = 0; observer < nodes; observer++) {
@@ -31,10 +39,10 @@ const aged: Law = {
           const stampMs = frame.stamps[pair] as number
           if (stampMs === ABSENT || observer === subject) continue
           const ageMs = clockMs - stampMs
-          insist(ageMs <= tCleanupMs, tick, () => `${observer} still lists ${subject}`)
+          assertAt(ageMs <= tCleanupMs, tick, () => `${observer} still lists ${subject}`)
           const expected = ageMs > tFailMs ? STALE : LIVE
           const belief = frame.beliefs[pair]
-          insist(
+          assertAt(
             belief === expected,
             tick,
             () => `${observer} believes ${subject} ${belief}, ${ageMs} ms old`,
@@ -45,17 +53,17 @@ const aged: Law = {
   },
 }
 
-const judged: Law = {
+const judged: Invariant = {
   name: 'judged',
   sentence: 'a judgement is what the age says at that very moment, unless it is remembered from another life',
   protocols: PROTOCOLS,
   check(run) {
     const { tFailMs, tCleanupMs } = paramsOf(run)
-    const { clockOf } = planIn(run)
+    const { clockOf } = faultScheduleOf(run)
     const known = new Map<string, number>()
     /** The node that has just started and has not handled an event yet. */
     let starting = -1
-    hearAll(run, {
+    visitEvents(run, {
       up(_tick, node) {
         starting = node
       },
@@ -71,7 +79,7 @@ const judged: Law = {
         const clockMs = clockOf(observer).at(tick)
         const ageMs = clockMs - (known.get(`${observer}/${subject}`) ?? Number.NaN)
         const expected = ageMs > tCleanupMs ? REMOVED : ageMs > tFailMs ? STALE : LIVE
-        insist(
+        assertAt(
           to === expected || observer === subject,
           tick,
           () => `${observer} believes ${subject} ${to}, ${ageMs} ms old`,
@@ -87,18 +95,18 @@ const judged: Law = {
  * that reading plus T_fail, whatever the latency. A flipped bit can produce a later timestamp, so runs with
  * corruption are skipped.
  */
-const mortal: Law = {
+const mortal: Invariant = {
   name: 'mortal',
   sentence: 'nobody holds a dead node live for longer than T_fail',
   protocols: PROTOCOLS,
   check(run) {
     const { nodes } = run.scenario
     const { tFailMs } = paramsOf(run)
-    const { clockOf } = planIn(run)
+    const { clockOf } = faultScheduleOf(run)
     const strides = stridesIn(run)
     const deaths = new Map<number, number>()
     let garbled = false
-    hearAll(run, {
+    visitEvents(run, {
       down: (tick, node) => deaths.set(node, tick),
       up: (_tick, node) => deaths.delete(node),
       garbled() {
@@ -117,24 +125,24 @@ const mortal: Law = {
           if (!isRunning(frame, observer) || (strides[observer]?.(tick) ?? tick) !== tick) continue
           if (tick < deathTick || frame.beliefs[observer * nodes + node] !== LIVE) continue
           const clockMs = clockOf(observer).at(tick)
-          insist(clockMs <= promisedMs + tFailMs, tick, () => `${observer} still holds ${node} live`)
+          assertAt(clockMs <= promisedMs + tFailMs, tick, () => `${observer} still holds ${node} live`)
         }
     })
   },
 }
 
-const roused: Law = {
+const roused: Invariant = {
   name: 'roused',
   sentence: 'who goes on after a pause looks at its list before it reads what has waited',
   protocols: PROTOCOLS,
   check(run) {
     const { nodes } = run.scenario
     const { tFailMs } = paramsOf(run)
-    const { clockOf } = planIn(run)
+    const { clockOf } = faultScheduleOf(run)
     const live = Array.from({ length: nodes }, () => new Map<number, number>())
     /** Nodes that have resumed and have not yet checked their expired entries. */
     const overdue = new Set<number>()
-    hearAll(run, {
+    visitEvents(run, {
       down(_tick, node) {
         live[node]?.clear()
         overdue.delete(node)
@@ -146,7 +154,7 @@ const roused: Law = {
       },
       wake: (_tick, node) => overdue.delete(node),
       deliver: (tick, from, seq, to) =>
-        insist(!overdue.has(to), tick, () => `${to} reads ${from}/${seq} before it looks at its list`),
+        assertAt(!overdue.has(to), tick, () => `${to} reads ${from}/${seq} before it looks at its list`),
       learn: (_tick, observer, subject, stamp) => {
         if (observer !== subject) live[observer]?.set(subject, stamp)
       },
@@ -157,7 +165,7 @@ const roused: Law = {
   },
 }
 
-const called: Law = {
+const called: Invariant = {
   name: 'called',
   sentence: 'who begins a round calls as many as the fanout says, or all that it believes live',
   protocols: PROTOCOLS,
@@ -173,15 +181,15 @@ const called: Law = {
       const known = live[caller]?.size ?? 0
       if (calls.length > 0) {
         const minCalls = spread === 'broadcast' ? known : Math.min(fanout, known)
-        insist(calls.length >= minCalls, tick, () => `${caller} calls ${calls.join()} of ${known}`)
+        assertAt(calls.length >= minCalls, tick, () => `${caller} calls ${calls.join()} of ${known}`)
         if (spread !== 'broadcast')
-          insist(calls.length <= fanout, tick, () => `${caller} calls ${calls.join()} at once`)
-        insist(new Set(calls).size === calls.length, tick, () => `${caller} calls ${calls.join()}`)
+          assertAt(calls.length <= fanout, tick, () => `${caller} calls ${calls.join()} at once`)
+        assertAt(new Set(calls).size === calls.length, tick, () => `${caller} calls ${calls.join()}`)
       }
       caller = -1
       calls = []
     }
-    hearAll(run, {
+    visitEvents(run, {
       wake(at, node) {
         end()
         caller = node
@@ -207,8 +215,8 @@ const called: Law = {
 }
 
 /** Returns the run's parameters, typed for the timestamps protocol. */
-function paramsOf({ scenario: { params } }: FinishedRun): Read<typeof timestamps.parameters> {
-  if (!isReadBy(params, timestamps.parameters))
+function paramsOf({ scenario: { params } }: FinishedRun): ParameterValues<typeof timestamps.parameters> {
+  if (!satisfiesParameters(params, timestamps.parameters))
     throw new Error('these invariants apply only to the timestamps protocol')
   return params
 }
@@ -220,8 +228,8 @@ function latestReading(clock: NodeClock, tick: number): number {
   return latest
 }
 
-function stridesIn(run: FinishedRun): readonly (Stride | null)[] {
-  const { slowdownOf } = planIn(run)
+function stridesIn(run: FinishedRun): readonly (Slowdown | null)[] {
+  const { slowdownOf } = faultScheduleOf(run)
   return Array.from({ length: run.scenario.nodes }, (_, node) => slowdownOf(node))
 }
 
@@ -230,11 +238,11 @@ function eachTick(run: FinishedRun, visit: (frame: Frame, tick: number) => void)
   const { scenario, chunks } = run
   const ticksPerRound = scenario.params.ticksPerRound
   const frame = firstFrameOf(run)
-  for (let tick = 0; tick < endOf(run); tick++) {
+  for (let tick = 0; tick < endTickOf(run); tick++) {
     const chunk = chunks[Math.floor(tick / ticksPerRound)]
     if (chunk) foldFrame(frame, chunk.words, tick + 1)
     visit(frame, tick)
   }
 }
 
-export const AGE_LAWS: readonly Law[] = [aged, judged, mortal, roused, called]
+export const TIMESTAMP_INVARIANTS: readonly Invariant[] = [aged, judged, mortal, roused, called]

@@ -1,27 +1,36 @@
 /** Invariants on beliefs and stamps that hold for every protocol under any faults. */
 import { DEAD, LIVE, REMOVED } from '../../core/belief.ts'
-import { type FinishedRun, guisesIn, hearAll, insist, type Law, planIn } from './law.ts'
+import {
+  assertAt,
+  type FinishedRun,
+  faultScheduleOf,
+  type Invariant,
+  impersonationsIn,
+  visitEvents,
+} from './law.ts'
 
-const selfish: Law = {
+const selfish: Invariant = {
   name: 'selfish',
   sentence: 'a node never believes itself anything but live',
   check: (run) =>
-    hearAll(run, {
+    visitEvents(run, {
       judge: (tick, observer, subject, _from, to) =>
-        insist(observer !== subject || to === LIVE, tick, () => `${observer} believes itself ${to}`),
+        assertAt(observer !== subject || to === LIVE, tick, () => `${observer} believes itself ${to}`),
     }),
 }
 
-const forward: Law = {
+const forward: Invariant = {
   name: 'forward',
   sentence:
     'a stamp never goes back within one life, unless its member was forgotten or buried or has had two names, or the clock went back',
   check(run) {
     const { nodes } = run.scenario
     const wrongClocks = nodesWithWrongClocks(run)
-    const renamed = new Set(guisesIn(run).flatMap(({ node, as }) => (as.name === undefined ? [] : [node])))
+    const renamed = new Set(
+      impersonationsIn(run).flatMap(({ node, as }) => (as.name === undefined ? [] : [node])),
+    )
     const known = new Map<string, number>()
-    hearAll(run, {
+    visitEvents(run, {
       up(_tick, node) {
         for (let subject = 0; subject < nodes; subject++) known.delete(`${node}/${subject}`)
       },
@@ -30,7 +39,7 @@ const forward: Law = {
         if (renamed.has(subject)) return
         const key = `${observer}/${subject}`
         const before = known.get(key) ?? Number.NEGATIVE_INFINITY
-        insist(stamp > before, tick, () => `${key} goes from ${before} to ${stamp}`)
+        assertAt(stamp > before, tick, () => `${key} goes from ${before} to ${stamp}`)
         known.set(key, stamp)
       },
       judge(_tick, observer, subject, _from, to) {
@@ -43,7 +52,7 @@ const forward: Law = {
   },
 }
 
-const invented: Law = {
+const invented: Invariant = {
   name: 'invented',
   sentence:
     'no stamp is invented: its member said it before, or a bit was turned over in the message that brought it',
@@ -62,11 +71,11 @@ const invented: Law = {
     const ever = Array.from({ length: nodes }, () => new Set<string>())
     const garbled = new Set<string>()
     const restored = statefulRestarts(run)
-    const impersonating = new Set(guisesIn(run).map(({ node }) => node))
+    const impersonating = new Set(impersonationsIn(run).map(({ node }) => node))
     const { acquainted } = run.scenario.params
     /** The initial stamp of nodes that start with full member lists. */
     let first: number | null = null
-    hearAll(run, {
+    visitEvents(run, {
       up(tick, node) {
         known[node] = restored.has(`${tick}/${node}`) ? new Set(ever[node]) : new Set()
       },
@@ -85,7 +94,7 @@ const invented: Law = {
         // node with two names: its stamp under one name appears once it is dead under the other.
         const hasSource =
           announced.has(key) && (from >= 0 || observer === subject || impersonating.has(subject))
-        insist(
+        assertAt(
           hasSource || (from < 0 && known[observer]?.has(key) === true),
           tick,
           () => `${observer} has ${key} from ${from}`,
@@ -97,20 +106,20 @@ const invented: Law = {
   },
 }
 
-const continuous: Law = {
+const continuous: Invariant = {
   name: 'continuous',
   sentence: 'a judgement begins where the last one ended',
   check(run) {
     const { nodes } = run.scenario
     const beliefs = new Map<string, number>()
-    hearAll(run, {
+    visitEvents(run, {
       down(_tick, node) {
         for (let subject = 0; subject < nodes; subject++) beliefs.delete(`${node}/${subject}`)
       },
       judge(tick, observer, subject, from, to) {
         const key = `${observer}/${subject}`
         const before = beliefs.get(key) ?? 0
-        insist(
+        assertAt(
           from === before && to !== from,
           tick,
           () => `${key} goes from ${from}, was ${before}, to ${to}`,
@@ -130,7 +139,7 @@ function isPowerOfTwo(value: number): boolean {
 
 function nodesWithWrongClocks(run: FinishedRun): ReadonlySet<number> {
   return new Set(
-    planIn(run).activeFaults.flatMap(({ action, fault }) =>
+    faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) =>
       fault.question === 'clock' ? [fault.node(action)] : [],
     ),
   )
@@ -139,11 +148,11 @@ function nodesWithWrongClocks(run: FinishedRun): ReadonlySet<number> {
 /** Returns the restarts that keep their state, as `tick/node`. */
 function statefulRestarts(run: FinishedRun): ReadonlySet<string> {
   return new Set(
-    planIn(run).activeFaults.flatMap(({ action, fault }) => {
+    faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) => {
       const change = fault.question === 'life' ? fault.change(action) : null
       return change?.does === 'restart' && change.memory ? [`${action.at}/${change.node}`] : []
     }),
   )
 }
 
-export const BELIEF_LAWS: readonly Law[] = [selfish, forward, invented, continuous]
+export const BELIEF_INVARIANTS: readonly Invariant[] = [selfish, forward, invented, continuous]

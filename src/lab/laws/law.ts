@@ -1,6 +1,6 @@
 /** The invariant interface, and helpers for checking a finished run. */
-import type { Fault, Guise } from '../../core/fault.ts'
-import { type Plan, planOf } from '../../core/plan.ts'
+import type { ClaimedIdentity, Fault } from '../../core/fault.ts'
+import { type FaultSchedule, scheduleOf } from '../../core/plan.ts'
 import type { Declaration } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Chunk } from '../../fleet/conductor/ledger.ts'
@@ -18,11 +18,11 @@ export interface FinishedRun {
 
 /** Returns the initial frame, in which nodes that join later are absent. */
 export function firstFrameOf({ scenario, faults }: FinishedRun): Frame {
-  return emptyFrame(scenario.nodes, 0, planOf(scenario, faults).absent)
+  return emptyFrame(scenario.nodes, 0, scheduleOf(scenario, faults).absent)
 }
 
 /** A property that must hold in every run, under any faults. */
-export interface Law {
+export interface Invariant {
   readonly name: string
   readonly sentence: string
   /** The protocols it applies to. Defaults to all. */
@@ -32,7 +32,7 @@ export interface Law {
 }
 
 /** Thrown when an invariant is violated, with the tick of the violation. */
-export class BrokenLaw extends Error {
+export class InvariantViolation extends Error {
   readonly tick: number
   constructor(message: string, tick: number) {
     super(message)
@@ -41,28 +41,30 @@ export class BrokenLaw extends Error {
 }
 
 /** Asserts a condition. The message is built only on failure, because this runs for every event. */
-export function insist(condition: boolean, tick: number, describe: () => string): void {
-  if (!condition) throw new BrokenLaw(`${describe()} at tick ${tick}`, tick)
+export function assertAt(condition: boolean, tick: number, describe: () => string): void {
+  if (!condition) throw new InvariantViolation(`${describe()} at tick ${tick}`, tick)
 }
 
 /** Passes every event of the run to the listener, in order. */
-export function hearAll({ chunks }: FinishedRun, listener: EventListener): void {
+export function visitEvents({ chunks }: FinishedRun, listener: EventListener): void {
   for (const { words } of chunks) readEvents(words, listener)
 }
 
 /** Returns the first tick after the run. */
-export function endOf({ scenario, rounds }: FinishedRun): number {
+export function endTickOf({ scenario, rounds }: FinishedRun): number {
   return rounds * scenario.params.ticksPerRound
 }
 
 /** Returns the run's fault schedule. */
-export function planIn({ scenario, faults }: FinishedRun): Plan {
-  return planOf(scenario, faults)
+export function faultScheduleOf({ scenario, faults }: FinishedRun): FaultSchedule {
+  return scheduleOf(scenario, faults)
 }
 
 /** Returns the nodes that started under another node's name or address. */
-export function guisesIn(run: FinishedRun): readonly { readonly node: number; readonly as: Guise }[] {
-  return planIn(run).activeFaults.flatMap(({ action, fault }) => {
+export function impersonationsIn(
+  run: FinishedRun,
+): readonly { readonly node: number; readonly as: ClaimedIdentity }[] {
+  return faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) => {
     const change = fault.question === 'life' ? fault.change(action) : null
     return change?.does === 'pose' ? [change] : []
   })

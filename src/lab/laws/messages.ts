@@ -1,10 +1,10 @@
 /** Invariants on sending, delivering and dropping messages that hold under any faults. */
-import { GONE, HAND_COPY, LINK_COPY, reasonName, reasonOf } from '../../core/event.ts'
-import { strikesTransport } from '../../core/fault.ts'
+import { faultReasonCode, GONE, LINK_COPY, MANUAL_COPY, reasonName } from '../../core/event.ts'
+import { affectsTransport } from '../../core/fault.ts'
 import { latencyBounds } from '../../core/latency.ts'
-import { diceOf, HANDSHAKE, lossesOfStream } from '../../core/network.ts'
-import type { Span } from '../../core/span.ts'
-import { endOf, hearAll, insist, type Law, planIn } from './law.ts'
+import { faultRng, HANDSHAKE, streamRetransmissions } from '../../core/network.ts'
+import type { ActiveFault } from '../../core/span.ts'
+import { assertAt, endTickOf, faultScheduleOf, type Invariant, visitEvents } from './law.ts'
 
 interface InFlightMessage {
   readonly to: number
@@ -22,13 +22,13 @@ interface NodeStates {
   readonly thawTicks: number[]
 }
 
-const accounted: Law = {
+const accounted: Invariant = {
   name: 'accounted',
   sentence:
     'what was sent or copied was delivered, dropped or is in flight, once, where and when it should be',
   check(run) {
     const { scenario, faults } = run
-    const { activeFaults, slowdownOf } = planIn(run)
+    const { activeFaults, slowdownOf } = faultScheduleOf(run)
     const strides = Array.from({ length: scenario.nodes }, (_, node) => slowdownOf(node))
     const inFlight = new Map<string, InFlightMessage>()
     const states = initialStates(scenario.nodes)
@@ -38,11 +38,11 @@ const accounted: Law = {
     const end = (tick: number, from: number, seq: number, to: number): InFlightMessage => {
       const name = `${from}/${seq}`
       const flight = inFlight.get(name)
-      insist(flight?.to === to, tick, () => `${name} lands at ${to}, and was not on its way there`)
+      assertAt(flight?.to === to, tick, () => `${name} lands at ${to}, and was not on its way there`)
       inFlight.delete(name)
       return flight as InFlightMessage
     }
-    hearAll(run, {
+    visitEvents(run, {
       ...trackStates(states),
       down(tick, node) {
         states.up[node] = false
@@ -50,29 +50,33 @@ const accounted: Law = {
       },
       send(tick, from, seq, to, dueTick, _kind, _bytes, isStream) {
         const life = states.up[to] ? (states.lives[to] as number) : -1
-        insist(!inFlight.has(`${from}/${seq}`), tick, () => `${from}/${seq} is sent twice`)
+        assertAt(!inFlight.has(`${from}/${seq}`), tick, () => `${from}/${seq} is sent twice`)
         inFlight.set(`${from}/${seq}`, { to, sentTick: tick, life, isStream, dueTick })
       },
       moved(tick, from, seq, to, dueTick) {
         const flight = inFlight.get(`${from}/${seq}`)
-        insist(
+        assertAt(
           flight?.to === to && flight.dueTick >= tick,
           tick,
           () => `${from}/${seq} is moved after it landed`,
         )
-        insist(dueTick >= tick, tick, () => `${from}/${seq} is moved into the past`)
+        assertAt(dueTick >= tick, tick, () => `${from}/${seq} is moved into the past`)
         ;(flight as InFlightMessage).dueTick = dueTick
       },
       copied(tick, from, seq, to, dueTick) {
-        const flight = inFlight.get(`${from}/${seq - HAND_COPY}`)
-        insist(flight?.to === to && flight.dueTick >= tick, tick, () => `${from}/${seq} is a copy of nothing`)
+        const flight = inFlight.get(`${from}/${seq - MANUAL_COPY}`)
+        assertAt(
+          flight?.to === to && flight.dueTick >= tick,
+          tick,
+          () => `${from}/${seq} is a copy of nothing`,
+        )
         inFlight.set(`${from}/${seq}`, { ...(flight as InFlightMessage), dueTick })
       },
       deliver(tick, from, seq, to) {
         const { dueTick } = end(tick, from, seq, to)
         const usedTick = strides[to]?.(dueTick) ?? dueTick
         const thawed = states.thawTicks[to] === tick && (states.frozeTicks[to] as number) <= usedTick
-        insist(
+        assertAt(
           tick === usedTick || (thawed && dueTick <= tick),
           tick,
           () => `${from}/${seq} was due at ${to} at tick ${dueTick} and lands`,
@@ -83,55 +87,55 @@ const accounted: Law = {
         const name = `${from}/${seq}`
         if (reason !== GONE) {
           const ok = isJustified(activeFaults, reason, { tick, dueTick, sentTick, from, seq })
-          insist(ok, tick, () => `${name} is dropped by ${reasonName(reason, faults)}`)
+          assertAt(ok, tick, () => `${name} is dropped by ${reasonName(reason, faults)}`)
         } else if (isStream && ends.has(`${tick}/${from}`)) return
         else if (dueTick < tick) orphaned.push({ tick, to, name })
         else {
           const isThere = states.up[to] === true && states.lives[to] === life
-          insist(dueTick === tick && !isThere, tick, () => `${name} is dropped though ${to} is there`)
+          assertAt(dueTick === tick && !isThere, tick, () => `${name} is dropped though ${to} is there`)
         }
       },
     })
     for (const { tick, to, name } of orphaned)
-      insist(ends.has(`${tick}/${to}`), tick, () => `${name} waits at ${to} and is dropped`)
+      assertAt(ends.has(`${tick}/${to}`), tick, () => `${name} waits at ${to} and is dropped`)
     for (const [name, { dueTick, to }] of inFlight) {
       const usedTick = strides[to]?.(dueTick) ?? dueTick
       const waits = states.frozeTicks[to] as number
       const frozen = states.up[to] && waits <= usedTick && (states.thawTicks[to] as number) < waits
-      insist(usedTick >= endOf(run) || frozen === true, dueTick, () => `${name} has not landed`)
+      assertAt(usedTick >= endTickOf(run) || frozen === true, dueTick, () => `${name} has not landed`)
     }
   },
 }
 
 /** Whether the fault named as the reason for a drop was active for that message. */
 function isJustified(
-  spans: readonly Span[],
+  spans: readonly ActiveFault[],
   reason: number,
   flight: { tick: number; dueTick: number; sentTick: number; from: number; seq: number },
 ): boolean {
   const { tick, dueTick, sentTick, from, seq } = flight
   return spans.some(({ action, fault, from: began, until }) => {
-    if (reasonOf(fault.kind) !== reason) return false
+    if (faultReasonCode(fault.kind) !== reason) return false
     if (fault.question === 'passage') return dueTick === tick && sentTick >= began && sentTick < until
     return fault.question === 'flight' && action.at === tick && action.from === from && action.seq === seq
   })
 }
 
-const obeyed: Law = {
+const obeyed: Invariant = {
   name: 'obeyed',
   sentence:
     'what a link drops is dropped for the reason of the first fault that did not let it pass, and nothing else',
   check(run) {
     const { seed } = run.scenario
-    const passages = planIn(run).activeFaults.filter(({ fault }) => fault.question === 'passage')
+    const passages = faultScheduleOf(run).activeFaults.filter(({ fault }) => fault.question === 'passage')
     const expected = new Map<string, number>()
     const land = (tick: number, from: number, seq: number, reason: number): void => {
       const should = expected.get(`${from}/${seq}`) ?? -1
-      insist(reason === should, tick, () => `${from}/${seq} ends for reason ${reason} and not ${should}`)
+      assertAt(reason === should, tick, () => `${from}/${seq} ends for reason ${reason} and not ${should}`)
       expected.delete(`${from}/${seq}`)
     }
-    const linkReasons = new Set(passages.map(({ fault }) => reasonOf(fault.kind)))
-    hearAll(run, {
+    const linkReasons = new Set(passages.map(({ fault }) => faultReasonCode(fault.kind)))
+    visitEvents(run, {
       send(tick, from, seq, to, dueTick, kind, _bytes, isStream) {
         // Only messages that pass are duplicated.
         if (seq >= LINK_COPY) return
@@ -150,66 +154,67 @@ const obeyed: Law = {
           (span) =>
             tick >= span.from &&
             tick < span.until &&
-            strikesTransport(span.action, transport) &&
+            affectsTransport(span.action, transport) &&
             (isStream
-              ? lossesOfStream(span, flight) === Number.POSITIVE_INFINITY
-              : span.fault.question === 'passage' && !span.fault.passes(span, flight, diceOf(span, flight))),
+              ? streamRetransmissions(span, flight) === Number.POSITIVE_INFINITY
+              : span.fault.question === 'passage' &&
+                !span.fault.passes(span, flight, faultRng(span, flight))),
         )
-        if (first) expected.set(`${from}/${seq}`, reasonOf(first.fault.kind))
+        if (first) expected.set(`${from}/${seq}`, faultReasonCode(first.fault.kind))
       },
       copied(_tick, from, seq) {
         // A copy of a message that will be dropped is dropped too.
-        const reason = expected.get(`${from}/${seq - HAND_COPY}`)
+        const reason = expected.get(`${from}/${seq - MANUAL_COPY}`)
         if (reason !== undefined) expected.set(`${from}/${seq}`, reason)
       },
       deliver: (tick, from, seq) => land(tick, from, seq, -1),
       drop(tick, from, seq, _to, reason) {
         if (linkReasons.has(reason)) land(tick, from, seq, reason)
         else if (reason === GONE)
-          insist(!expected.has(`${from}/${seq}`), tick, () => `${from}/${seq} got through`)
+          assertAt(!expected.has(`${from}/${seq}`), tick, () => `${from}/${seq} got through`)
       },
     })
   },
 }
 
-const timely: Law = {
+const timely: Invariant = {
   name: 'timely',
   sentence: 'a message goes to another, and takes as long as the scenario and the faults in force allow',
   check(run) {
     const { scenario } = run
-    const { activeFaults } = planIn(run)
+    const { activeFaults } = faultScheduleOf(run)
     const delays = activeFaults.filter(({ fault }) => fault.question === 'delay')
-    hearAll(run, {
+    visitEvents(run, {
       send(tick, from, _seq, to, dueTick, _kind, bytes, isStream) {
         const ticks = dueTick - tick
         const inForce = delays.filter(({ from: began, until }) => tick >= began && tick < until)
         const { min, max } = latencyBounds(scenario, inForce)
-        insist(to !== from && bytes > 0, tick, () => `${from} sends ${bytes} bytes to ${to}`)
+        assertAt(to !== from && bytes > 0, tick, () => `${from} sends ${bytes} bytes to ${to}`)
         // A stream retransmits, so loss can delay it without bound. It never takes less than its handshake
         // plus the latency.
         const opened = isStream ? 1 + HANDSHAKE : 1
         const isLate = ticks > opened * max && !(isStream && activeFaults.some(dropsStreamPackets))
-        insist(ticks >= opened * min && !isLate, tick, () => `${from} to ${to} takes ${ticks}`)
+        assertAt(ticks >= opened * min && !isLate, tick, () => `${from} to ${to} takes ${ticks}`)
       },
     })
   },
 }
 
-function dropsStreamPackets({ action, fault }: Span): boolean {
-  return fault.question === 'passage' && strikesTransport(action, 'stream')
+function dropsStreamPackets({ action, fault }: ActiveFault): boolean {
+  return fault.question === 'passage' && affectsTransport(action, 'stream')
 }
 
-const numbered: Law = {
+const numbered: Invariant = {
   name: 'numbered',
   sentence: 'a sender counts its messages over all its lives, and a copy uses up no number',
   check(run) {
     const next = new Map<number, number>()
-    hearAll(run, {
+    visitEvents(run, {
       send(tick, from, seq) {
         const count = next.get(from) ?? 0
         const isCopy = seq >= LINK_COPY
         const expected = isCopy ? count - 1 + LINK_COPY : count
-        insist(seq === expected, tick, () => `${from} counts ${seq} after ${count - 1}`)
+        assertAt(seq === expected, tick, () => `${from} counts ${seq} after ${count - 1}`)
         if (!isCopy) next.set(from, count + 1)
       },
     })
@@ -218,12 +223,12 @@ const numbered: Law = {
 
 const IMMEDIATE_COMMANDS: readonly string[] = ['leave', 'join', 'remove']
 
-const silent: Law = {
+const silent: Invariant = {
   name: 'silent',
   sentence: 'who is down or frozen does nothing, and who is slow only at the ticks that it uses',
   check(run) {
     const { scenario } = run
-    const { activeFaults, slowdownOf } = planIn(run)
+    const { activeFaults, slowdownOf } = faultScheduleOf(run)
     const strides = Array.from({ length: scenario.nodes }, (_, node) => slowdownOf(node))
     const states = initialStates(scenario.nodes)
     const startedTicks = strides.map(() => -1)
@@ -236,16 +241,16 @@ const silent: Law = {
       }),
     )
     const acts = (tick: number, node: number): void => {
-      insist(states.up[node] === true, tick, () => `${node} is down and acts`)
+      assertAt(states.up[node] === true, tick, () => `${node} is down and acts`)
       // A process always runs its start handler, even if it is paused or slow from that tick.
       if (startedTicks[node] === tick) return
-      insist(frozen[node] === false, tick, () => `${node} is frozen and acts`)
+      assertAt(frozen[node] === false, tick, () => `${node} is frozen and acts`)
       const uses = (strides[node]?.(tick) ?? tick) === tick
       const mayAct = uses || states.thawTicks[node] === tick || commanded.has(`${tick}/${node}`)
-      insist(mayAct, tick, () => `${node} is slow and acts`)
+      assertAt(mayAct, tick, () => `${node} is slow and acts`)
     }
     const listener = trackStates(states)
-    hearAll(run, {
+    visitEvents(run, {
       ...listener,
       up(tick, node) {
         listener.up(tick, node)
@@ -293,4 +298,4 @@ function trackStates({ up, lives, frozeTicks, thawTicks }: NodeStates) {
   }
 }
 
-export const MESSAGE_LAWS: readonly Law[] = [accounted, obeyed, timely, numbered, silent]
+export const MESSAGE_INVARIANTS: readonly Invariant[] = [accounted, obeyed, timely, numbered, silent]

@@ -1,9 +1,16 @@
 /** Invariants that real systems keep and that a simulation can easily miss. */
 import { LIVE, REMOVED } from '../../core/belief.ts'
 import { LINK_COPY } from '../../core/event.ts'
-import { type FinishedRun, guisesIn, hearAll, insist, type Law, planIn } from './law.ts'
+import {
+  assertAt,
+  type FinishedRun,
+  faultScheduleOf,
+  type Invariant,
+  impersonationsIn,
+  visitEvents,
+} from './law.ts'
 
-const carried: Law = {
+const carried: Invariant = {
   name: 'carried',
   sentence: 'a member list of memberlist travels by a stream, and no stream is doubled or garbled',
   protocols: ['swim'],
@@ -12,11 +19,11 @@ const carried: Law = {
     const kinds = run.protocol.messageKinds
     const streams = new Set<string>()
     const assertNotStream = (tick: number, from: number, seq: number): void =>
-      insist(!streams.has(`${from}/${seq % LINK_COPY}`), tick, () => `the stream ${from}/${seq} is touched`)
-    hearAll(run, {
+      assertAt(!streams.has(`${from}/${seq % LINK_COPY}`), tick, () => `the stream ${from}/${seq} is touched`)
+    visitEvents(run, {
       send(tick, from, seq, _to, _due, kind, _bytes, isStream) {
         const isList = kinds[kind]?.name.startsWith('push-pull') === true
-        insist(
+        assertAt(
           !isList || isStream === (params.dialect !== 'paper'),
           tick,
           () => `${from}/${seq} is misdirected`,
@@ -30,7 +37,7 @@ const carried: Law = {
   },
 }
 
-const aloof: Law = {
+const aloof: Invariant = {
   name: 'aloof',
   sentence:
     'in memberlist nobody calls whom he has removed, unless he is told to or means another at that address',
@@ -39,14 +46,14 @@ const aloof: Law = {
     if (run.scenario.params.dialect === 'paper') return
     const removed = new Set<string>()
     const joins = new Set(
-      planIn(run).activeFaults.flatMap(({ action, fault }) =>
+      faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) =>
         fault.question === 'life' && fault.change(action).does === 'join'
           ? [`${action.at}/${action.node}`]
           : [],
       ),
     )
-    const shared = new Set(guisesIn(run).map(({ as }) => as.address))
-    hearAll(run, {
+    const shared = new Set(impersonationsIn(run).map(({ as }) => as.address))
+    visitEvents(run, {
       up(_tick, node) {
         for (const pair of [...removed]) if (pair.startsWith(`${node}/`)) removed.delete(pair)
       },
@@ -57,23 +64,23 @@ const aloof: Law = {
       send(tick, from, _seq, to, _due, kind) {
         if (run.protocol.messageKinds[kind]?.name !== 'push-pull' || joins.has(`${tick}/${from}`)) return
         if (shared.has(to)) return
-        insist(!removed.has(`${from}/${to}`), tick, () => `${from} calls ${to}, which it has removed`)
+        assertAt(!removed.has(`${from}/${to}`), tick, () => `${from} calls ${to}, which it has removed`)
       },
     })
   },
 }
 
-const patient: Law = {
+const patient: Invariant = {
   name: 'patient',
   sentence: 'nobody is given up before he was silent for T_fail, by a clock that nobody can set',
   protocols: ['heartbeats', 'all-to-all'],
   check(run) {
-    const { monotonicOf } = planIn(run)
+    const { monotonicOf } = faultScheduleOf(run)
     const lastHeardMs = new Map<string, number>()
     const endedMs: number[] = []
     /** What caused the current step: state restored at start, a timer or a message. */
     let cause: 'memory' | 'clock' | 'message' = 'memory'
-    hearAll(run, {
+    visitEvents(run, {
       down(tick, node) {
         endedMs[node] = monotonicOf(node).at(tick)
       },
@@ -98,24 +105,24 @@ const patient: Law = {
         if (cause !== 'clock' || from !== LIVE) return
         const silentMs = monotonicOf(observer).at(tick) - (lastHeardMs.get(`${observer}/${subject}`) ?? 0)
         const isLong = silentMs > Number(run.scenario.params.tFailMs)
-        insist(isLong, tick, () => `${observer} gives ${subject} up after ${silentMs} ms`)
+        assertAt(isLong, tick, () => `${observer} gives ${subject} up after ${silentMs} ms`)
       },
     })
   },
 }
 
-const ascending: Law = {
+const ascending: Invariant = {
   name: 'ascending',
   sentence: 'the count of a member never goes back, not even in its next life',
   protocols: ['all-to-all', 'ring', 'central', 'phi'],
   check(run) {
     const drifting = driftingNodes(run)
     const counts: number[] = []
-    hearAll(run, {
+    visitEvents(run, {
       learn(tick, observer, subject, count) {
         // A slow clock can fall behind the rounds already counted.
         if (observer !== subject || drifting.has(subject)) return
-        insist(
+        assertAt(
           count >= (counts[subject] ?? Number.NEGATIVE_INFINITY),
           tick,
           () => `${subject} goes back to ${count}`,
@@ -126,7 +133,7 @@ const ascending: Law = {
   },
 }
 
-const echoed: Law = {
+const echoed: Invariant = {
   name: 'echoed',
   sentence: 'in the form of Cassandra nobody is live before he has answered an echo',
   protocols: ['phi'],
@@ -134,7 +141,7 @@ const echoed: Law = {
     if (run.scenario.params.form !== 'cassandra') return
     const kinds = new Map<string, string | undefined>()
     let answered = -1
-    hearAll(run, {
+    visitEvents(run, {
       send: (_tick, from, seq, _to, _due, kind) =>
         kinds.set(`${from}/${seq}`, run.protocol.messageKinds[kind]?.name),
       up: () => {
@@ -148,22 +155,22 @@ const echoed: Law = {
       },
       judge(tick, observer, subject, _from, to) {
         const hasEchoed = observer === subject || subject === answered
-        insist(to !== LIVE || hasEchoed, tick, () => `${observer} believes ${subject} live without an echo`)
+        assertAt(to !== LIVE || hasEchoed, tick, () => `${observer} believes ${subject} live without an echo`)
       },
     })
   },
 }
 
-const quarantined: Law = {
+const quarantined: Invariant = {
   name: 'quarantined',
   sentence: 'in the form of Cassandra nobody hears of whom he has removed before the quarantine is over',
   protocols: ['phi'],
   check(run) {
     const { form, quarantineMs } = run.scenario.params
     if (form !== 'cassandra') return
-    const { monotonicOf } = planIn(run)
+    const { monotonicOf } = faultScheduleOf(run)
     const removedMs = new Map<string, number>()
-    hearAll(run, {
+    visitEvents(run, {
       up(_tick, node) {
         for (const pair of [...removedMs.keys()]) if (pair.startsWith(`${node}/`)) removedMs.delete(pair)
       },
@@ -171,7 +178,7 @@ const quarantined: Law = {
         const pair = `${observer}/${subject}`
         const nowMs = monotonicOf(observer).at(tick)
         const sinceMs = nowMs - (removedMs.get(pair) ?? Number.NEGATIVE_INFINITY)
-        insist(
+        assertAt(
           sinceMs > Number(quarantineMs),
           tick,
           () => `${observer} hears of ${subject} after ${sinceMs} ms`,
@@ -185,10 +192,17 @@ const quarantined: Law = {
 
 function driftingNodes(run: FinishedRun): ReadonlySet<number> {
   return new Set(
-    planIn(run).activeFaults.flatMap(({ action, fault }) =>
+    faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) =>
       fault.question === 'clock' && fault.drift ? [fault.node(action)] : [],
     ),
   )
 }
 
-export const REAL_LAWS: readonly Law[] = [carried, aloof, patient, ascending, echoed, quarantined]
+export const REAL_SYSTEM_INVARIANTS: readonly Invariant[] = [
+  carried,
+  aloof,
+  patient,
+  ascending,
+  echoed,
+  quarantined,
+]

@@ -1,15 +1,15 @@
-import { AGE_LAWS } from './ages.ts'
-import { BELIEF_LAWS } from './beliefs.ts'
-import { DECIDING_LAWS } from './deciding.ts'
-import type { Law } from './law.ts'
-import { MESSAGE_LAWS } from './messages.ts'
-import { REAL_LAWS } from './real.ts'
+import { TIMESTAMP_INVARIANTS } from './ages.ts'
+import { BELIEF_INVARIANTS } from './beliefs.ts'
+import { AGREEMENT_INVARIANTS } from './deciding.ts'
+import type { Invariant } from './law.ts'
+import { MESSAGE_INVARIANTS } from './messages.ts'
+import { REAL_SYSTEM_INVARIANTS } from './real.ts'
 
 /** All invariants that can be checked on a single run. */
-export const LAWS: readonly Law[] = [
-  ...MESSAGE_LAWS,
-  ...BELIEF_LAWS,
-  ...AGE_LAWS,
-  ...REAL_LAWS,
-  ...DECIDING_LAWS,
+export const INVARIANTS: readonly Invariant[] = [
+  ...MESSAGE_INVARIANTS,
+  ...BELIEF_INVARIANTS,
+  ...TIMESTAMP_INVARIANTS,
+  ...REAL_SYSTEM_INVARIANTS,
+  ...AGREEMENT_INVARIANTS,
 ]

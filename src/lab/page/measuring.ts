@@ -1,26 +1,30 @@
 /** Runs a sweep in the browser on a pool of workers, leaving one core for the page. */
 import { startWorker } from '../../fleet/thread/script-url.ts'
-import type { Tried, Turn, TurnTask } from '../sweep/turn.ts'
+import type { BatchTask, TrialBatch, TrialResult } from '../sweep/turn.ts'
 import sweepScript from './sweep.worker.ts?worker&url'
 
-export interface Measuring {
+export interface SweepPool {
   /** The number of workers. */
   readonly threads: number
   /** Terminates all workers. */
   end(): void
 }
 
-export interface Hearer {
-  tried(tried: Tried): void
+export interface SweepListener {
+  tried(tried: TrialResult): void
   /** Called when a worker fails. No more results follow. */
   failed(): void
 }
 
-const MOST_THREADS = 16
+const MAX_THREADS = 16
 
 /** Runs batches of trials of a plan, given as JSON, and reports each trial as it finishes. */
-export function startMeasuring(text: string, turns: readonly Turn[], { tried, failed }: Hearer): Measuring {
-  const threads = Math.max(1, Math.min(MOST_THREADS, navigator.hardwareConcurrency - 1, turns.length))
+export function startSweepPool(
+  text: string,
+  turns: readonly TrialBatch[],
+  { tried, failed }: SweepListener,
+): SweepPool {
+  const threads = Math.max(1, Math.min(MAX_THREADS, navigator.hardwareConcurrency - 1, turns.length))
   const idle: Worker[] = []
   let next = 0
   const end = (): void => {
@@ -31,13 +35,13 @@ export function startMeasuring(text: string, turns: readonly Turn[], { tried, fa
       const turn = turns[next]
       if (turn === undefined) return
       next++
-      const task: TurnTask = { text, ...turn }
+      const task: BatchTask = { text, ...turn }
       idle.pop()?.postMessage(task)
     }
   }
   const workers = Array.from({ length: threads }, (_, at) => {
     const worker = startWorker(sweepScript, `sweep ${at}`)
-    worker.onmessage = ({ data }: MessageEvent<Tried>) => {
+    worker.onmessage = ({ data }: MessageEvent<TrialResult>) => {
       if (data.isLast) idle.push(worker)
       dispatch()
       tried(data)

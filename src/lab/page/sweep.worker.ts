@@ -1,17 +1,17 @@
 /** Worker entry: runs a batch of sweep trials and posts each result as it finishes. */
 import '../../fleet/thread/bare-thread.ts'
-import { planInThread, tryOne } from '../sweep/task.ts'
-import type { Tried, TurnTask } from '../sweep/turn.ts'
+import { parsePlanCached, runSweepTrial } from '../sweep/task.ts'
+import type { BatchTask, TrialResult } from '../sweep/turn.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-self.onmessage = ({ data: { text, cell, first, trials } }: MessageEvent<TurnTask>) => {
-  const plan = planInThread(text)
+self.onmessage = ({ data: { text, cell, first, trials } }: MessageEvent<BatchTask>) => {
+  const plan = parsePlanCached(text)
   for (let trial = first; trial < first + trials; trial++) {
     const began = performance.now()
-    const outcomes = tryOne(plan, cell, trial)
+    const outcomes = runSweepTrial(plan, cell, trial)
     const tookMs = performance.now() - began
-    const tried: Tried = { cell, trial, outcomes, tookMs, isLast: trial === first + trials - 1 }
+    const tried: TrialResult = { cell, trial, outcomes, tookMs, isLast: trial === first + trials - 1 }
     self.postMessage(tried)
   }
 }

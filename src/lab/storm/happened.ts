@@ -2,25 +2,26 @@
  * Fuzz coverage, read from the trace. A fault counts only if it had an effect, not if it was merely
  * scheduled.
  */
-import { isDoubt, LIVE, REMOVED } from '../../core/belief.ts'
-import { LINK_COPY, reasonOf } from '../../core/event.ts'
-import { isAmong } from '../../core/members.ts'
+import { isSuspectedOrFailed, LIVE, REMOVED } from '../../core/belief.ts'
+import { faultReasonCode, LINK_COPY } from '../../core/event.ts'
+import { inMemberSet } from '../../core/members.ts'
 import type { Action } from '../../core/scenario.ts'
-import type { Span } from '../../core/span.ts'
+import type { ActiveFault } from '../../core/span.ts'
 import { type Frame, foldFrame, isRunning } from '../../trace/frame.ts'
 import { isConverged } from '../../trace/questions/notice.ts'
-import { endOf, type FinishedRun, firstFrameOf, hearAll, planIn } from '../laws/law.ts'
+import { endTickOf, type FinishedRun, faultScheduleOf, firstFrameOf, visitEvents } from '../laws/law.ts'
 
 export const FALSE_ALARM = 'false alarm'
 export const RECOVERY = 'recovery'
 export const HEALED = 'healed partition'
 
 /** Returns the fault kinds that took effect in a run, and which of the outcomes above occurred. */
-export function happenedIn(run: FinishedRun): ReadonlySet<string> {
+export function coverageOf(run: FinishedRun): ReadonlySet<string> {
   const happened = new Set<string>()
-  const spans = planIn(run).activeFaults
+  const spans = faultScheduleOf(run).activeFaults
   const evidence = collectEvidence(run, happened)
-  for (const span of spans) if (tookEffect(span, spans, evidence, endOf(run))) happened.add(span.fault.kind)
+  for (const span of spans)
+    if (tookEffect(span, spans, evidence, endTickOf(run))) happened.add(span.fault.kind)
   if (spans.some((span) => isHealed(span, run))) happened.add(HEALED)
   return happened
 }
@@ -44,7 +45,7 @@ function collectEvidence(run: FinishedRun, happened: Set<string>): Evidence {
   const up = new Set<number>()
   let copies = false
   let garbled = false
-  hearAll(run, {
+  visitEvents(run, {
     up(tick, node) {
       up.add(node)
       events.add(`${tick}/up/${node}`)
@@ -76,8 +77,8 @@ function collectEvidence(run: FinishedRun, happened: Set<string>): Evidence {
     judge(tick, observer, subject, from, to) {
       if (to === REMOVED) events.add(`${tick}/removes/${observer}/${subject}`)
       if (!up.has(subject) || frozen.has(subject)) return
-      if (from === LIVE && isDoubt(to)) happened.add(FALSE_ALARM)
-      if (isDoubt(from) && to === LIVE) happened.add(RECOVERY)
+      if (from === LIVE && isSuspectedOrFailed(to)) happened.add(FALSE_ALARM)
+      if (isSuspectedOrFailed(from) && to === LIVE) happened.add(RECOVERY)
     },
   })
   return { events, sends, dropReasons, copies, garbled }
@@ -85,8 +86,8 @@ function collectEvidence(run: FinishedRun, happened: Set<string>): Evidence {
 
 /** Whether a fault had any effect. */
 function tookEffect(
-  { action, fault, from, until }: Span,
-  spans: readonly Span[],
+  { action, fault, from, until }: ActiveFault,
+  spans: readonly ActiveFault[],
   evidence: Evidence,
   end: number,
 ): boolean {
@@ -105,7 +106,7 @@ function tookEffect(
     case 'clock':
       return until > from && from < end
     case 'passage':
-      return evidence.dropReasons.has(reasonOf(fault.kind))
+      return evidence.dropReasons.has(faultReasonCode(fault.kind))
     case 'delay':
       return evidence.sends.some(
         ({ tick, ...link }) => tick >= from && tick < until && concerns(action, link),
@@ -117,7 +118,7 @@ function tookEffect(
     case 'flight': {
       const { does } = fault.touch(action)
       const name = `${action.from}/${action.seq}`
-      if (does === 'drop') return evidence.dropReasons.has(reasonOf(fault.kind))
+      if (does === 'drop') return evidence.dropReasons.has(faultReasonCode(fault.kind))
       if (does === 'duplicate') return saw(`copied/${action.from}`)
       return saw(`${does === 'flip' ? 'garbled' : 'moved'}/${name}`)
     }
@@ -130,18 +131,19 @@ function tookEffect(
 
 /** Whether a link fault applies to a message between two nodes. */
 function concerns(action: Action, { from, to }: { readonly from: number; readonly to: number }): boolean {
-  if (typeof action.members === 'string') return isAmong(action.members, from) !== isAmong(action.members, to)
-  return isAmong(String(action.from), from) && isAmong(String(action.to), to)
+  if (typeof action.members === 'string')
+    return inMemberSet(action.members, from) !== inMemberSet(action.members, to)
+  return inMemberSet(String(action.from), from) && inMemberSet(String(action.to), to)
 }
 
 /**
  * Whether the two sides suspected each other when a partition ended, and had converged by the end of the run.
  */
-function isHealed({ action, fault, until }: Span, run: FinishedRun): boolean {
-  if (fault.kind !== 'partition' || until >= endOf(run)) return false
+function isHealed({ action, fault, until }: ActiveFault, run: FinishedRun): boolean {
+  if (fault.kind !== 'partition' || until >= endTickOf(run)) return false
   const members = String(action.members)
   if (!hasSuspicionAcross(frameAt(run, until), members)) return false
-  const last = frameAt(run, endOf(run))
+  const last = frameAt(run, endTickOf(run))
   return isConverged(last) && !hasSuspicionAcross(last, members)
 }
 
@@ -150,10 +152,10 @@ function hasSuspicionAcross(frame: Frame, members: string): boolean {
   for (let observer = 0; observer < nodes; observer++)
     for (let subject = 0; subject < nodes; subject++)
       if (
-        isAmong(members, observer) !== isAmong(members, subject) &&
+        inMemberSet(members, observer) !== inMemberSet(members, subject) &&
         isRunning(frame, observer) &&
         isRunning(frame, subject) &&
-        isDoubt(beliefs[observer * nodes + subject] as number)
+        isSuspectedOrFailed(beliefs[observer * nodes + subject] as number)
       )
         return true
   return false

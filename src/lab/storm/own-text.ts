@@ -1,19 +1,27 @@
 /** Fuzzes a user's protocol script: checks the invariants in small clusters with random faults. */
-import { teachingTextOf } from '../../code/texts/registry.ts'
+import { protocolListingOf } from '../../code/texts/registry.ts'
 import { CRASHED } from '../../core/event.ts'
-import { declarationIn } from '../../core/own-protocol.ts'
+import { scenarioDeclaration } from '../../core/own-protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
-import { type Parting, partingOf } from '../../trace/questions/parting.ts'
+import { findTraceDivergence, type TraceDivergence } from '../../trace/questions/parting.ts'
 import { createTrace, type Trace } from '../../trace/trace.ts'
-import { BrokenLaw, endOf, type FinishedRun, hearAll, insist, type Law, planIn } from '../laws/law.ts'
-import { LAWS } from '../laws/registry.ts'
-import { drawSchedule, type Schedule } from './draw.ts'
-import { type TellingLine, tellingLineOf } from './telling-line.ts'
-import { playSchedule, shrink } from './trial.ts'
+import {
+  assertAt,
+  endTickOf,
+  type FinishedRun,
+  faultScheduleOf,
+  type Invariant,
+  InvariantViolation,
+  visitEvents,
+} from '../laws/law.ts'
+import { INVARIANTS } from '../laws/registry.ts'
+import { type FuzzCase, generateFuzzCase } from './draw.ts'
+import { type DivergentLine, findDivergentLine } from './telling-line.ts'
+import { runFuzzCase, shrink } from './trial.ts'
 
 /** An invariant that some runs violate. */
-export interface LawBreach {
+export interface ScriptViolation {
   readonly law: string
   /** The number of runs that violate it. */
   readonly runs: number
@@ -24,18 +32,18 @@ export interface LawBreach {
    * Where that run first diverges from the built-in protocol, which is where the bug first shows. Null if it
    * does not.
    */
-  readonly parting: Parting | null
+  readonly parting: TraceDivergence | null
   /** The script line that causes the divergence. */
-  readonly line: TellingLine | null
+  readonly line: DivergentLine | null
 }
 
 /** A violation with the fuzz case that found it. */
-interface FoundViolation extends LawBreach {
-  readonly schedule: Schedule
+interface FoundViolation extends ScriptViolation {
+  readonly schedule: FuzzCase
 }
 
 /** The request sent to the worker. */
-export interface TryOrder {
+export interface ScriptCheckRequest {
   /** Contains the script. */
   readonly scenario: Scenario
   readonly runs: number
@@ -44,33 +52,33 @@ export interface TryOrder {
 }
 
 /** The results after some number of runs. */
-export interface TextVerdict {
+export interface ScriptCheckResult {
   readonly runs: number
-  readonly broken: readonly LawBreach[]
+  readonly broken: readonly ScriptViolation[]
   readonly isOver: boolean
 }
 
 /** A script can crash its node, unlike a built-in protocol. Scheduled crashes do not count. */
-const alive: Law = {
+const alive: Invariant = {
   name: 'alive',
   sentence: 'no node crashes',
   check: (run) =>
-    hearAll(run, {
+    visitEvents(run, {
       down(tick, node, reason) {
         const isScheduled = run.scenario.actions.some(
           (action) => action.kind === 'crash' && action.node === node,
         )
-        insist(reason !== CRASHED || isScheduled, tick, () => `n${node} crashes`)
+        assertAt(reason !== CRASHED || isScheduled, tick, () => `n${node} crashes`)
       },
     }),
 }
 
 /** Runs the same case with the built-in protocol instead of the script. */
-function runBuiltIn({ scenario: { code: _, ...scenario }, rounds }: Schedule): FinishedRun {
-  return playSchedule({ scenario, rounds }, LOCAL_REGISTRY)
+function runBuiltIn({ scenario: { code: _, ...scenario }, rounds }: FuzzCase): FinishedRun {
+  return runFuzzCase({ scenario, rounds }, LOCAL_REGISTRY)
 }
 
-const same: Law = {
+const same: Invariant = {
   name: 'same',
   sentence: 'the cluster does the same as by the protocol as it is',
   check({ scenario, rounds, chunks }) {
@@ -81,28 +89,32 @@ const same: Law = {
       const other = others[round]?.digest
       return digest.high !== other?.high || digest.low !== other.low
     })
-    insist(first < 0, first * scenario.params.ticksPerRound, () => 'something else happens')
+    assertAt(first < 0, first * scenario.params.ticksPerRound, () => 'something else happens')
   },
 }
 
-export const TEXT_LAWS: readonly Law[] = [alive, ...LAWS, same]
+export const SCRIPT_INVARIANTS: readonly Invariant[] = [alive, ...INVARIANTS, same]
 
 /** Fixed, so that everyone gets the same cases and can discuss them. */
 const SEED = 1
 
 /** Generates fuzz case `number`, with every node running the scenario's script. */
-function generateCase(about: Scenario, number: number, hasTrueClocks: boolean): Schedule {
+function generateCase(about: Scenario, number: number, hasTrueClocks: boolean): FuzzCase {
   const { protocol, code } = about
-  const protocols = [declarationIn(about, LOCAL_REGISTRY)]
+  const protocols = [scenarioDeclaration(about, LOCAL_REGISTRY)]
   const faults = LOCAL_REGISTRY.faults.filter(({ question }) => !hasTrueClocks || question !== 'clock')
-  const { scenario, rounds } = drawSchedule(SEED, number, { ...LOCAL_REGISTRY, protocols, faults })
+  const { scenario, rounds } = generateFuzzCase(SEED, number, { ...LOCAL_REGISTRY, protocols, faults })
   // Turn off the features that the listings omit for readability.
-  const params = { ...scenario.params, ...teachingTextOf(protocol)?.without }
+  const params = { ...scenario.params, ...protocolListingOf(protocol)?.without }
   return { rounds, scenario: { ...scenario, params, ...(code && { code: { ...code, members: '' } }) } }
 }
 
 /** Checks the scenario's script against the invariants and yields the results after each run. */
-export function* tryText({ scenario, runs, hasTrueClocks }: TryOrder): Generator<TextVerdict> {
+export function* checkScriptInvariants({
+  scenario,
+  runs,
+  hasTrueClocks,
+}: ScriptCheckRequest): Generator<ScriptCheckResult> {
   const broken = new Map<string, FoundViolation>()
   for (let number = 0; number < runs; number++) {
     const schedule = generateCase(scenario, number, hasTrueClocks)
@@ -113,18 +125,18 @@ export function* tryText({ scenario, runs, hasTrueClocks }: TryOrder): Generator
     }
     yield { runs: number + 1, broken: inOrder(broken), isOver: false }
   }
-  for (const [law, found] of broken) {
-    const laws = TEXT_LAWS.filter(({ name }) => name === law)
-    const minimal = shrink(found.schedule, LOCAL_REGISTRY, laws, law)
-    const tick = findViolations(minimal, laws).get(law) ?? found.tick
-    broken.set(law, { ...found, scenario: minimal.scenario, tick, ...locateDivergence(minimal) })
+  for (const [invariant, found] of broken) {
+    const invariants = SCRIPT_INVARIANTS.filter(({ name }) => name === invariant)
+    const minimal = shrink(found.schedule, LOCAL_REGISTRY, invariants, invariant)
+    const tick = findViolations(minimal, invariants).get(invariant) ?? found.tick
+    broken.set(invariant, { ...found, scenario: minimal.scenario, tick, ...locateDivergence(minimal) })
   }
   yield { runs, broken: inOrder(broken), isOver: true }
 }
 
 /** Sorts the violations, simplest invariant first. */
-function inOrder(broken: ReadonlyMap<string, FoundViolation>): readonly LawBreach[] {
-  return TEXT_LAWS.flatMap(({ name }) => {
+function inOrder(broken: ReadonlyMap<string, FoundViolation>): readonly ScriptViolation[] {
+  return SCRIPT_INVARIANTS.flatMap(({ name }) => {
     const found = broken.get(name)
     if (!found) return []
     const { schedule: _, ...known } = found
@@ -135,12 +147,12 @@ function inOrder(broken: ReadonlyMap<string, FoundViolation>): readonly LawBreac
 const NO_DIVERGENCE = { parting: null, line: null }
 
 /** Finds where a run diverges from the built-in protocol, and the line responsible. */
-function locateDivergence(schedule: Schedule): Pick<LawBreach, 'parting' | 'line'> {
+function locateDivergence(schedule: FuzzCase): Pick<ScriptViolation, 'parting' | 'line'> {
   if (schedule.scenario.code?.declares) return NO_DIVERGENCE
-  const run = playSchedule(schedule, LOCAL_REGISTRY)
+  const run = runFuzzCase(schedule, LOCAL_REGISTRY)
   const trace = traceOf(run)
-  const parting = partingOf(trace, traceOf(runBuiltIn(schedule)), endOf(run))
-  return { parting, line: parting && tellingLineOf(schedule.scenario, trace, parting) }
+  const parting = findTraceDivergence(trace, traceOf(runBuiltIn(schedule)), endTickOf(run))
+  return { parting, line: parting && findDivergentLine(schedule.scenario, trace, parting) }
 }
 
 function traceOf(run: FinishedRun): Trace {
@@ -149,22 +161,22 @@ function traceOf(run: FinishedRun): Trace {
     nodes: scenario.nodes,
     ticksPerRound: scenario.params.ticksPerRound,
     notes: protocol.notes?.length,
-    absent: planIn(run).absent,
+    absent: faultScheduleOf(run).absent,
   })
   for (const chunk of chunks) trace.append(chunk)
   return trace
 }
 
 /** Returns the invariants that a case violates, each with the tick of its violation. */
-function findViolations(schedule: Schedule, laws = TEXT_LAWS): ReadonlyMap<string, number> {
-  const run = playSchedule(schedule, LOCAL_REGISTRY)
+function findViolations(schedule: FuzzCase, invariants = SCRIPT_INVARIANTS): ReadonlyMap<string, number> {
+  const run = runFuzzCase(schedule, LOCAL_REGISTRY)
   const broken = new Map<string, number>()
-  for (const { name, protocols, check } of laws) {
+  for (const { name, protocols, check } of invariants) {
     if (protocols && !protocols.includes(schedule.scenario.protocol)) continue
     try {
       check(run)
     } catch (error) {
-      broken.set(name, error instanceof BrokenLaw ? error.tick : 0)
+      broken.set(name, error instanceof InvariantViolation ? error.tick : 0)
     }
   }
   return broken

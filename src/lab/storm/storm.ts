@@ -3,14 +3,14 @@
  * shrinks each violation and reports it as a link.
  */
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
-import { leanScenario } from '../../core/scenario.ts'
-import { type FleetRegistry, LOCAL_REGISTRY } from '../../fleet/registry.ts'
-import type { Law } from '../laws/law.ts'
-import { LAWS } from '../laws/registry.ts'
+import { withoutDefaults } from '../../core/scenario.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../../fleet/registry.ts'
+import type { Invariant } from '../laws/law.ts'
+import { INVARIANTS } from '../laws/registry.ts'
 import type { OnProgress } from '../progress.ts'
-import { drawSchedule, type Schedule } from './draw.ts'
-import { FALSE_ALARM, HEALED, happenedIn, RECOVERY } from './happened.ts'
-import { shrink, tryOut } from './trial.ts'
+import { type FuzzCase, generateFuzzCase } from './draw.ts'
+import { coverageOf, FALSE_ALARM, HEALED, RECOVERY } from './happened.ts'
+import { checkFuzzCase, shrink } from './trial.ts'
 
 /** A violated invariant, with a minimal set of faults. */
 export interface Counterexample {
@@ -23,7 +23,7 @@ export interface Counterexample {
   readonly link: string
 }
 
-export interface StormReport {
+export interface FuzzReport {
   readonly schedules: number
   readonly seed: number
   /** The combined digest of all runs. */
@@ -36,37 +36,37 @@ export interface StormReport {
 }
 
 /** The fuzzer stops after this many violations, since more would add nothing. */
-const MOST_BROKEN = 20
+const MAX_BROKEN = 20
 
 /** Whether there was no violation and coverage was complete. */
-export function holds({ broken, missing }: StormReport): boolean {
+export function fuzzPassed({ broken, missing }: FuzzReport): boolean {
   return broken.length === 0 && missing.length === 0
 }
 
 /** Runs the first `schedules` fuzz cases of a seed. */
-export function blow(
+export function runFuzzer(
   seed: number,
   schedules: number,
-  registry: FleetRegistry = LOCAL_REGISTRY,
-  laws: readonly Law[] = LAWS,
+  registry: EngineRegistry = LOCAL_REGISTRY,
+  invariants: readonly Invariant[] = INVARIANTS,
   onProgress?: OnProgress,
-): StormReport {
+): FuzzReport {
   const wanted = [...registry.faults.map(({ kind }) => kind), FALSE_ALARM, RECOVERY, HEALED]
   const happened = new Map(wanted.map((what) => [what, 0]))
   const broken: Counterexample[] = []
   let digest = EMPTY_DIGEST
-  for (let number = 0; number < schedules && broken.length < MOST_BROKEN; number++) {
-    const schedule = drawSchedule(seed, number, registry)
-    const { played, breach } = tryOut(schedule, registry, laws)
+  for (let number = 0; number < schedules && broken.length < MAX_BROKEN; number++) {
+    const schedule = generateFuzzCase(seed, number, registry)
+    const { played, breach } = checkFuzzCase(schedule, registry, invariants)
     onProgress?.(number + 1, schedules)
     if (breach) {
-      const minimal = shrink(schedule, registry, laws, breach.law)
-      broken.push(describe(number, minimal, tryOut(minimal, registry, laws).breach ?? breach))
+      const minimal = shrink(schedule, registry, invariants, breach.law)
+      broken.push(describe(number, minimal, checkFuzzCase(minimal, registry, invariants).breach ?? breach))
       continue
     }
     const last = played.chunks.at(-1)?.digest ?? EMPTY_DIGEST
     digest = foldDigest(digest, Uint32Array.of(last.high, last.low))
-    for (const what of happenedIn(played)) happened.set(what, (happened.get(what) ?? 0) + 1)
+    for (const what of coverageOf(played)) happened.set(what, (happened.get(what) ?? 0) + 1)
   }
   const missing = wanted.filter((what) => happened.get(what) === 0)
   return {
@@ -81,7 +81,7 @@ export function blow(
 
 function describe(
   number: number,
-  schedule: Schedule,
+  schedule: FuzzCase,
   { law, message, tick }: { readonly law: string; readonly message: string; readonly tick: number },
 ): Counterexample {
   return {
@@ -89,15 +89,15 @@ function describe(
     message,
     schedule: number,
     faults: schedule.scenario.actions.length,
-    link: linkTo(schedule, tick),
+    link: fuzzCaseLink(schedule, tick),
   }
 }
 
 /** Returns the URL fragment that opens a fuzz case at the round containing `tick`. */
-export function linkTo({ scenario }: Schedule, tick: number): string {
+export function fuzzCaseLink({ scenario }: FuzzCase, tick: number): string {
   const ticksPerRound = scenario.params.ticksPerRound
   const shared = {
-    scenario: leanScenario(scenario, LOCAL_REGISTRY),
+    scenario: withoutDefaults(scenario, LOCAL_REGISTRY),
     tick: Math.floor(tick / ticksPerRound) * ticksPerRound,
     selected: null,
     view: 'graph',

@@ -1,11 +1,11 @@
-import { declarationIn } from '../../core/own-protocol.ts'
-import { createLocalFleet } from '../../fleet/local.ts'
-import type { FleetRegistry } from '../../fleet/registry.ts'
-import { BrokenLaw, type FinishedRun, type Law } from '../laws/law.ts'
-import type { Schedule } from './draw.ts'
+import { scenarioDeclaration } from '../../core/own-protocol.ts'
+import { createLocalEngine } from '../../fleet/local.ts'
+import type { EngineRegistry } from '../../fleet/registry.ts'
+import { type FinishedRun, type Invariant, InvariantViolation } from '../laws/law.ts'
+import type { FuzzCase } from './draw.ts'
 
 /** The invariant that a run violated. */
-export interface Breach {
+export interface Violation {
   /** The invariant's name, or "exception" if the run threw. */
   readonly law: string
   readonly message: string
@@ -17,28 +17,34 @@ export interface Breach {
 export const EXCEPTION = 'exception'
 
 /** Runs a fuzz case. */
-export function playSchedule({ scenario, rounds }: Schedule, registry: FleetRegistry): FinishedRun {
-  const fleet = createLocalFleet({ scenario, registry })
-  const chunks = fleet.run(rounds * scenario.params.ticksPerRound)
-  return { scenario, rounds, chunks, faults: registry.faults, protocol: declarationIn(scenario, registry) }
+export function runFuzzCase({ scenario, rounds }: FuzzCase, registry: EngineRegistry): FinishedRun {
+  const engine = createLocalEngine({ scenario, registry })
+  const chunks = engine.run(rounds * scenario.params.ticksPerRound)
+  return {
+    scenario,
+    rounds,
+    chunks,
+    faults: registry.faults,
+    protocol: scenarioDeclaration(scenario, registry),
+  }
 }
 
 /** A function that runs a fuzz case. Tests replace it to plant bugs. */
-export type Play = typeof playSchedule
+export type FuzzCaseRunner = typeof runFuzzCase
 
 /** Runs a fuzz case and checks the invariants. Returns the run, or the first violation. */
-export function tryOut(
-  schedule: Schedule,
-  registry: FleetRegistry,
-  laws: readonly Law[],
-  play: Play = playSchedule,
+export function checkFuzzCase(
+  schedule: FuzzCase,
+  registry: EngineRegistry,
+  invariants: readonly Invariant[],
+  play: FuzzCaseRunner = runFuzzCase,
 ):
   | { readonly played: FinishedRun; readonly breach: null }
-  | { readonly played: null; readonly breach: Breach } {
+  | { readonly played: null; readonly breach: Violation } {
   let law = EXCEPTION
   try {
     const played = play(schedule, registry)
-    for (const { name, protocols, check } of laws) {
+    for (const { name, protocols, check } of invariants) {
       if (protocols && !protocols.includes(schedule.scenario.protocol)) continue
       law = name
       check(played)
@@ -46,19 +52,23 @@ export function tryOut(
     return { played, breach: null }
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
-    return { played: null, breach: { law, message, tick: error instanceof BrokenLaw ? error.tick : 0 } }
+    return {
+      played: null,
+      breach: { law, message, tick: error instanceof InvariantViolation ? error.tick : 0 },
+    }
   }
 }
 
 /** Removes actions from a case for as long as it still violates the same invariant. */
 export function shrink(
-  schedule: Schedule,
-  registry: FleetRegistry,
-  laws: readonly Law[],
-  law: string,
-  play: Play = playSchedule,
-): Schedule {
-  const breaks = (candidate: Schedule): boolean => tryOut(candidate, registry, laws, play).breach?.law === law
+  schedule: FuzzCase,
+  registry: EngineRegistry,
+  invariants: readonly Invariant[],
+  invariant: string,
+  play: FuzzCaseRunner = runFuzzCase,
+): FuzzCase {
+  const breaks = (candidate: FuzzCase): boolean =>
+    checkFuzzCase(candidate, registry, invariants, play).breach?.law === invariant
   let smallest = schedule
   for (let size = Math.max(1, schedule.scenario.actions.length >> 1); size >= 1; ) {
     const smaller = withoutChunks(smallest, size).find(breaks)
@@ -69,9 +79,9 @@ export function shrink(
 }
 
 /** Returns the variants of a case that each omit one chunk of `size` actions. */
-function withoutChunks({ scenario, rounds }: Schedule, size: number): Schedule[] {
+function withoutChunks({ scenario, rounds }: FuzzCase, size: number): FuzzCase[] {
   const { actions } = scenario
-  const all: Schedule[] = []
+  const all: FuzzCase[] = []
   for (let at = 0; at < actions.length; at += size)
     all.push({
       rounds,

@@ -3,13 +3,13 @@
  * the trial's number, so blocks are independent and can run anywhere, in any order.
  */
 
-import { openDice } from '../../core/dice.ts'
-import { RULES } from '../../core/digest.ts'
+import { createRng } from '../../core/dice.ts'
+import { RULES_EDITION } from '../../core/digest.ts'
 import type { SweepTrial } from './measure.ts'
 import type { SweepPlan } from './plan.ts'
 
 /** The number of trials that are run and reported together. */
-export const TRIALS_A_BLOCK = 10
+export const TRIALS_PER_BLOCK = 10
 
 export interface TrialBlock {
   readonly cell: number
@@ -17,7 +17,7 @@ export interface TrialBlock {
 }
 
 /** The results of a block: one line of a results file. */
-export interface Found extends TrialBlock {
+export interface BlockResult extends TrialBlock {
   readonly plan: string
   readonly rules: number
   /** For each outcome, the value of each trial in order. Null means it never happened. */
@@ -28,15 +28,19 @@ export interface Found extends TrialBlock {
 export type Outcomes = Readonly<Record<string, number | null>>
 
 /** Combines the trials of a block into its result. */
-export function foundIn(plan: SweepPlan, { cell, block }: TrialBlock, trials: readonly Outcomes[]): Found {
+export function toBlockResult(
+  plan: SweepPlan,
+  { cell, block }: TrialBlock,
+  trials: readonly Outcomes[],
+): BlockResult {
   const names = Object.keys(plan.measure.outcomes)
   const values = Object.fromEntries(names.map((name) => [name, trials.map((one) => one[name] ?? null)]))
-  return { plan: plan.key, rules: RULES, cell, block, values }
+  return { plan: plan.key, rules: RULES_EDITION, cell, block, values }
 }
 
 /** Returns the number of blocks per cell. */
 export function blocksInCell({ trials }: Pick<SweepPlan, 'trials'>): number {
-  return Math.ceil(trials / TRIALS_A_BLOCK)
+  return Math.ceil(trials / TRIALS_PER_BLOCK)
 }
 
 /**
@@ -57,9 +61,9 @@ export function blocksOf(
  * Prepares a trial of a cell, counted from 0. All cells use the same seeds (common random numbers), which
  * reduces the variance of their differences.
  */
-export function trialOf(plan: SweepPlan, cell: number, number: number): SweepTrial {
+export function prepareTrial(plan: SweepPlan, cell: number, number: number): SweepTrial {
   const target = plan.cells[cell]
   if (target === undefined) throw new Error(`the plan has no cell ${cell}`)
-  const dice = openDice(plan.seed, number, 0, 'trial')
-  return plan.measure.prepare({ ...target.scenario, seed: dice.next() }, dice)
+  const rng = createRng(plan.seed, number, 0, 'trial')
+  return plan.measure.prepare({ ...target.scenario, seed: rng.next() }, rng)
 }

@@ -1,8 +1,8 @@
 /** Collects trials that arrive in any order into the blocks that the command writes. */
-import { blocksInCell, type Found, foundIn, type Outcomes, TRIALS_A_BLOCK } from './block.ts'
+import { type BlockResult, blocksInCell, type Outcomes, TRIALS_PER_BLOCK, toBlockResult } from './block.ts'
 import type { SweepPlan } from './plan.ts'
 
-export interface Gathered {
+export interface TrialCollector {
   /** The number of trials collected. */
   readonly count: number
   /** Returns the number of missing trials per cell. */
@@ -10,33 +10,33 @@ export interface Gathered {
   has(cell: number, trial: number): boolean
   add(cell: number, trial: number, outcomes: Outcomes): void
   /** Returns the blocks begun so far, each up to its first missing trial. */
-  found(): readonly Found[]
+  found(): readonly BlockResult[]
 }
 
 /** Creates a collector for a plan's trials, starting from earlier results. */
-export function gather(plan: SweepPlan, before: readonly Found[] = []): Gathered {
+export function createTrialCollector(plan: SweepPlan, before: readonly BlockResult[] = []): TrialCollector {
   const cells = plan.cells.map(() => new Map<number, Outcomes>())
   const names = Object.keys(plan.measure.outcomes)
   for (const { cell, block, values } of before)
     for (let at = 0; at < (values[names[0] ?? '']?.length ?? 0); at++)
       cells[cell]?.set(
-        block * TRIALS_A_BLOCK + at,
+        block * TRIALS_PER_BLOCK + at,
         Object.fromEntries(names.map((name) => [name, values[name]?.[at] ?? null])),
       )
   /** Cached by cell and block, because the results of a long plan are read several times a second. */
-  const cache: (Found | undefined)[][] = plan.cells.map(() => [])
+  const cache: (BlockResult | undefined)[][] = plan.cells.map(() => [])
   const trialsOf = (cell: number, block: number): readonly Outcomes[] => {
     const collected: Outcomes[] = []
-    for (let at = 0; at < TRIALS_A_BLOCK; at++) {
-      const one = cells[cell]?.get(block * TRIALS_A_BLOCK + at)
+    for (let at = 0; at < TRIALS_PER_BLOCK; at++) {
+      const one = cells[cell]?.get(block * TRIALS_PER_BLOCK + at)
       if (one === undefined) break
       collected.push(one)
     }
     return collected
   }
-  const blockOf = (cell: number, block: number): Found | null => {
+  const blockOf = (cell: number, block: number): BlockResult | null => {
     const collected = trialsOf(cell, block)
-    return collected.length === 0 ? null : foundIn(plan, { cell, block }, collected)
+    return collected.length === 0 ? null : toBlockResult(plan, { cell, block }, collected)
   }
   return {
     get count() {
@@ -46,7 +46,7 @@ export function gather(plan: SweepPlan, before: readonly Found[] = []): Gathered
     has: (cell, trial) => cells[cell]?.has(trial) ?? false,
     add(cell, trial, outcomes) {
       cells[cell]?.set(trial, outcomes)
-      delete cache[cell]?.[Math.floor(trial / TRIALS_A_BLOCK)]
+      delete cache[cell]?.[Math.floor(trial / TRIALS_PER_BLOCK)]
     },
     found: () =>
       Array.from({ length: blocksInCell(plan) }, (_, block) => block).flatMap((block) =>

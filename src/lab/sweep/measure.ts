@@ -1,5 +1,5 @@
 /** The types and durations shared by all measures of a sweep. */
-import type { Dice } from '../../core/dice.ts'
+import type { Rng } from '../../core/dice.ts'
 import type { Scenario } from '../../core/scenario.ts'
 
 /** One trial. It is a complete scenario, so that it can be opened on the page. */
@@ -16,7 +16,7 @@ export interface SweepTrial {
  * believed live), `messages` and `bytes` are summed over all nodes for `STEADY_ROUNDS`. `pauses` covers one
  * pause. `missed` (nodes), `told` (messages) and `weight` (bytes) cover one update until it stops spreading.
  */
-export type Counted =
+export type OutcomeUnit =
   | 'ticks'
   | 'rounds'
   | 'alarms'
@@ -33,13 +33,13 @@ export type Counted =
  */
 export interface Measure {
   readonly name: string
-  readonly outcomes: Readonly<Record<string, Counted>>
+  readonly outcomes: Readonly<Record<string, OutcomeUnit>>
   /** Builds a trial from a scenario that already has its own seed. */
-  prepare(scenario: Scenario, dice: Dice): SweepTrial
+  prepare(scenario: Scenario, rng: Rng): SweepTrial
 }
 
 /** Runs a trial and returns its outcomes. Null means it never happened. */
-export type Find = (trial: SweepTrial) => Readonly<Record<string, number | null>>
+export type TrialRunner = (trial: SweepTrial) => Readonly<Record<string, number | null>>
 
 /** The warm-up, after which the cluster has converged and is idle. */
 export const SETTLED_ROUNDS = 60
@@ -48,7 +48,7 @@ export const SETTLED_ROUNDS = 60
  * How long steady-state traffic is counted. Real systems exchange full lists every 30 to 120 periods, and
  * each of their intervals divides this.
  */
-export const CALM_ROUNDS = 120
+export const STEADY_ROUNDS = 120
 
 /** A trial gives up after this many further rounds. */
-export const LONGEST_ROUNDS = 400
+export const MAX_TRIAL_ROUNDS = 400

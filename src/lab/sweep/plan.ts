@@ -2,10 +2,10 @@
  * Reads and validates a sweep plan: the measure, the cluster, the axes and the number of trials. The plan is
  * the only input, so it gives the same numbers on any machine with any number of threads.
  */
-import { type Written, withPreset, withValue } from '../../core/change.ts'
+import { type RawScenario, withPreset, withValue } from '../../core/change.ts'
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
-import { type ParameterValue, readWhole } from '../../core/parameter.ts'
-import { bad, good, inBrief, type Result } from '../../core/problem.ts'
+import { type ParameterValue, readInteger } from '../../core/parameter.ts'
+import { abbreviateValue, err, ok, type Result } from '../../core/problem.ts'
 import { isRecord, type Registry, readScenario, type Scenario } from '../../core/scenario.ts'
 import type { Measure } from './measure.ts'
 import { MEASURES } from './measures/registry.ts'
@@ -41,36 +41,36 @@ export interface SweepPlan {
 }
 
 const KEYS = ['version', 'measure', 'scenario', 'across', 'lines', 'clusters', 'trials', 'seed']
-const MOST_CELLS = 10_000
-const MOST_TRIALS = 1_000_000
-const MOST_SEED = 4294967295
+const MAX_CELLS = 10_000
+const MAX_TRIALS = 1_000_000
+const MAX_SEED = 4294967295
 
 /** Validates an untrusted plan and builds all its cells against the registry. */
 export function readPlan(raw: unknown, registry: Registry): Result<SweepPlan> {
-  if (!isRecord(raw)) return bad('missing', { name: 'a plan' })
+  if (!isRecord(raw)) return err('missing', { name: 'a plan' })
   const unknown = Object.keys(raw).find((key) => !KEYS.includes(key))
-  if (unknown !== undefined) return bad('unknown-key', { name: unknown })
+  if (unknown !== undefined) return err('unknown-key', { name: unknown })
   const { version = 1, scenario = {}, lines: rawLines = null, clusters = {} } = raw
-  if (version !== 1) return bad('unknown-version', { value: inBrief(version) })
+  if (version !== 1) return err('unknown-version', { value: abbreviateValue(version) })
   const measure = MEASURES.find(({ name }) => name === raw.measure)
   if (measure === undefined)
-    return bad('not-a-choice', {
+    return err('not-a-choice', {
       name: 'measure',
       choices: MEASURES.map(({ name }) => name).join(', '),
     })
-  const trials = readWhole('trials', raw.trials ?? 100, 1, MOST_TRIALS)
+  const trials = readInteger('trials', raw.trials ?? 100, 1, MAX_TRIALS)
   if (!trials.ok) return trials
-  const seed = readWhole('seed', raw.seed ?? 1, 0, MOST_SEED)
+  const seed = readInteger('seed', raw.seed ?? 1, 0, MAX_SEED)
   if (!seed.ok) return seed
   const across = readAxis('across', raw.across)
   if (!across.ok) return across
-  const lines = rawLines === null ? good(null) : readAxis('lines', rawLines)
+  const lines = rawLines === null ? ok(null) : readAxis('lines', rawLines)
   if (!lines.ok) return lines
-  if (!isRecord(scenario) || !isRecord(clusters)) return bad('not-a-scenario')
+  if (!isRecord(scenario) || !isRecord(clusters)) return err('not-a-scenario')
   const cells = cellsOf({ scenario, clusters }, across.value, lines.value, registry)
   if (!cells.ok) return cells
   const identity = { measure: measure.name, trials: trials.value, seed: seed.value, cells: cells.value }
-  return good({
+  return ok({
     measure,
     across: across.value,
     lines: lines.value,
@@ -83,25 +83,25 @@ export function readPlan(raw: unknown, registry: Registry): Result<SweepPlan> {
 
 function readAxis(name: string, raw: unknown): Result<Axis> {
   if (!isRecord(raw) || typeof raw.name !== 'string' || !Array.isArray(raw.values))
-    return bad('missing', { name })
+    return err('missing', { name })
   const values = raw.values.filter((value) => ['number', 'string', 'boolean'].includes(typeof value))
-  const isWhole = values.length === raw.values.length && values.length > 0 && values.length <= MOST_CELLS
+  const isWhole = values.length === raw.values.length && values.length > 0 && values.length <= MAX_CELLS
   if (!isWhole || new Set(values).size < values.length)
-    return bad('missing', { name: `different values in ${name}` })
-  return good({ name: raw.name, values })
+    return err('missing', { name: `different values in ${name}` })
+  return ok({ name: raw.name, values })
 }
 
 /** The sources of the cells: a base scenario to vary, and complete scenarios by name. */
 interface Base {
-  readonly scenario: Written
-  readonly clusters: Written
+  readonly scenario: RawScenario
+  readonly clusters: RawScenario
 }
 
 function cellsOf(base: Base, across: Axis, lines: Axis | null, registry: Registry): Result<readonly Cell[]> {
   const lineValues = lines?.values ?? [null]
   const count = lineValues.length * across.values.length
-  if (count > MOST_CELLS)
-    return bad('out-of-range', { name: 'cells', value: count, minimum: 1, maximum: MOST_CELLS })
+  if (count > MAX_CELLS)
+    return err('out-of-range', { name: 'cells', value: count, minimum: 1, maximum: MAX_CELLS })
   const cells: Cell[] = []
   for (const line of lineValues)
     for (const value of across.values) {
@@ -115,7 +115,7 @@ function cellsOf(base: Base, across: Axis, lines: Axis | null, registry: Registr
       if (!scenario.ok) return scenario
       cells.push({ line, across: value, scenario: scenario.value })
     }
-  return good(cells)
+  return ok(cells)
 }
 
 /**
@@ -125,22 +125,22 @@ function applyAxes(
   { scenario, clusters }: Base,
   given: readonly { readonly name: string; readonly value: ParameterValue }[],
   registry: Registry,
-): Result<Written> {
+): Result<RawScenario> {
   const whole = given.find(({ name }) => name === 'cluster')
   let written = scenario
   if (whole) {
     const found = new Map(Object.entries(clusters)).get(String(whole.value))
-    if (!isRecord(found)) return bad('missing', { name: `clusters.${inBrief(whole.value)}` })
+    if (!isRecord(found)) return err('missing', { name: `clusters.${abbreviateValue(whole.value)}` })
     written = found
   }
   for (const { value } of given.filter(({ name }) => name === 'preset')) {
     const set = withPreset(written, value, registry)
-    if (set === null) return bad('not-a-choice', { name: 'preset', choices: inBrief(value) })
+    if (set === null) return err('not-a-choice', { name: 'preset', choices: abbreviateValue(value) })
     written = set
   }
   for (const { name, value } of given.filter((one) => !['cluster', 'preset'].includes(one.name)))
     written = withValue(written, name, value)
-  return good(written)
+  return ok(written)
 }
 
 /** Returns the digest of a string. */

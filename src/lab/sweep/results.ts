@@ -1,25 +1,25 @@
 /** Reads and writes a sweep's results file: the plan on the first line, then one line per finished block. */
 
-import { bad, good, type Result } from '../../core/problem.ts'
+import { err, ok, type Result } from '../../core/problem.ts'
 import type { Registry } from '../../core/scenario.ts'
 import { readJson } from '../read-json.ts'
-import type { Found } from './block.ts'
+import type { BlockResult } from './block.ts'
 import { readPlan, type SweepPlan } from './plan.ts'
 
 export interface Results {
   /** The plan's JSON, on one line. */
   readonly text: string
   readonly plan: SweepPlan
-  readonly found: readonly Found[]
+  readonly found: readonly BlockResult[]
 }
 
 /** Returns the first line of the file, given the plan's JSON. */
-export function headLine(text: string): string {
+export function formatPlanLine(text: string): string {
   return `${JSON.stringify(JSON.parse(text))}\n`
 }
 
 /** Returns the line for a block. */
-export function lineOf(found: Found): string {
+export function formatBlockLine(found: BlockResult): string {
   return `${JSON.stringify(found)}\n`
 }
 
@@ -30,18 +30,18 @@ export function readResults(text: string, registry: Registry): Result<Results> {
   if (!raw.ok) return raw
   const plan = readPlan(raw.value, registry)
   if (!plan.ok) return plan
-  const found: Found[] = []
+  const found: BlockResult[] = []
   for (const [at, line] of lines.entries()) {
     const one = readJson(line)
-    if (!one.ok || !isFound(one.value)) return bad('not-json', { line: at + 2 })
+    if (!one.ok || !isFound(one.value)) return err('not-json', { line: at + 2 })
     found.push(one.value)
   }
-  return good({ text: head, plan: plan.value, found })
+  return ok({ text: head, plan: plan.value, found })
 }
 
-function isFound(raw: unknown): raw is Found {
+function isFound(raw: unknown): raw is BlockResult {
   if (typeof raw !== 'object' || raw === null) return false
-  const { plan, rules, cell, block, values } = raw as Partial<Record<keyof Found, unknown>>
+  const { plan, rules, cell, block, values } = raw as Partial<Record<keyof BlockResult, unknown>>
   return (
     typeof plan === 'string' &&
     [rules, cell, block].every((number) => Number.isSafeInteger(number)) &&

@@ -1,13 +1,13 @@
 /** Aggregates a sweep's results into a table with one row per cell and outcome. */
-import { RULES } from '../../core/digest.ts'
+import { RULES_EDITION } from '../../core/digest.ts'
 import type { ParameterValue } from '../../core/parameter.ts'
-import { bad, good, type Result } from '../../core/problem.ts'
+import { err, ok, type Result } from '../../core/problem.ts'
 import { intervalOfCounts, intervalOfMean } from '../interval.ts'
 import { rounded, summarize } from '../statistics.ts'
-import { blocksOf, type Found, type TrialBlock } from './block.ts'
-import type { Counted } from './measure.ts'
+import { type BlockResult, blocksOf, type TrialBlock } from './block.ts'
+import type { OutcomeUnit } from './measure.ts'
 import type { Cell, SweepPlan } from './plan.ts'
-import { type TableUnit, unitOf } from './unit.ts'
+import { type TableUnit, tableUnitOf } from './unit.ts'
 
 export interface Row {
   readonly line: ParameterValue | null
@@ -33,24 +33,25 @@ export interface Row {
  * Aggregates a plan's blocks, given in any order. Each must appear exactly once, under the current rules
  * edition.
  */
-export function tableOf(plan: SweepPlan, found: readonly Found[]): Result<readonly Row[]> {
+export function sweepTable(plan: SweepPlan, found: readonly BlockResult[]): Result<readonly Row[]> {
   const seen = new Set<string>()
   for (const one of found) {
-    if (one.plan !== plan.key || one.rules !== RULES) return bad('other-rules', { value: nameOf(one) })
-    if (seen.has(nameOf(one))) return bad('already-there', { name: nameOf(one) })
+    if (one.plan !== plan.key || one.rules !== RULES_EDITION)
+      return err('other-rules', { value: nameOf(one) })
+    if (seen.has(nameOf(one))) return err('already-there', { name: nameOf(one) })
     seen.add(nameOf(one))
   }
   const missing = blocksOf(plan).find((block) => !seen.has(nameOf(block)))
-  return missing ? bad('missing', { name: nameOf(missing) }) : good(rowsOf(plan, found))
+  return missing ? err('missing', { name: nameOf(missing) }) : ok(sweepRows(plan, found))
 }
 
 /** Returns the rows for the results so far, for every cell and by default for every outcome. */
-export function rowsOf(
+export function sweepRows(
   plan: SweepPlan,
-  found: readonly Found[],
+  found: readonly BlockResult[],
   outcomes: readonly string[] = Object.keys(plan.measure.outcomes),
 ): readonly Row[] {
-  const byCell: Found[][] = plan.cells.map(() => [])
+  const byCell: BlockResult[][] = plan.cells.map(() => [])
   for (const one of found) byCell[one.cell]?.push(one)
   // Sum in trial order, so that rounding errors do not depend on the order of arrival.
   for (const parts of byCell) parts.sort((a, b) => a.block - b.block)
@@ -62,10 +63,10 @@ export function rowsOf(
 function rowOf(
   plan: SweepPlan,
   { line, across, scenario }: Cell,
-  parts: readonly Found[],
+  parts: readonly BlockResult[],
   outcome: string,
 ): Row {
-  const { unit, factor } = unitOf(plan.measure.outcomes[outcome], scenario)
+  const { unit, factor } = tableUnitOf(plan.measure.outcomes[outcome], scenario)
   const all = parts.flatMap(({ values }) => values[outcome] ?? [])
   const happened = all.filter((value) => value !== null)
   const scaled = Float64Array.from(happened, (value) => value * factor)
@@ -82,7 +83,7 @@ function rowOf(
 }
 
 /** Rare events, whose rate is not zero just because no trial saw one. */
-const RARE: readonly Counted[] = ['alarms', 'pauses', 'pairs', 'missed']
+const RARE: readonly OutcomeUnit[] = ['alarms', 'pauses', 'pairs', 'missed']
 
 const NO_STATISTICS = { mean: null, low: null, high: null, sd: null, p05: null, p50: null, p95: null }
 
@@ -97,7 +98,7 @@ const COLUMNS = [
 
 /** Formats the rows as JSON, with the plan needed to reproduce them. */
 export function asJson(rows: readonly Row[], plan: string): string {
-  return JSON.stringify({ rules: RULES, plan: JSON.parse(plan) as unknown, rows })
+  return JSON.stringify({ rules: RULES_EDITION, plan: JSON.parse(plan) as unknown, rows })
 }
 
 /** Formats the rows as CSV, followed by the plan needed to reproduce them. */

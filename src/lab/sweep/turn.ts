@@ -2,23 +2,23 @@
  * Orders trials for the page: one per cell, then two more per cell, then blocks. The whole chart appears
  * early and gains precision evenly.
  */
-import { type Outcomes, TRIALS_A_BLOCK } from './block.ts'
+import { type Outcomes, TRIALS_PER_BLOCK } from './block.ts'
 import type { SweepPlan } from './plan.ts'
 
 /** A batch of consecutive trials of one cell. */
-export interface Turn {
+export interface TrialBatch {
   readonly cell: number
   readonly first: number
   readonly trials: number
 }
 
 /** A task for a worker: the plan's JSON, which it parses once, and a batch to run. */
-export interface TurnTask extends Turn {
+export interface BatchTask extends TrialBatch {
   readonly text: string
 }
 
 /** What a worker posts after each trial. */
-export interface Tried {
+export interface TrialResult {
   readonly cell: number
   readonly trial: number
   readonly outcomes: Outcomes
@@ -31,13 +31,13 @@ export interface Tried {
 const EARLY = [0, 1, 3]
 
 /** Returns the batches that cover the missing trials. `has` says which trials are done. */
-export function turnsOf(
+export function pendingBatches(
   { trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>,
   has: (cell: number, trial: number) => boolean,
-): readonly Turn[] {
+): readonly TrialBatch[] {
   const whole = Array.from(
-    { length: Math.ceil(trials / TRIALS_A_BLOCK) },
-    (_, block) => (block + 1) * TRIALS_A_BLOCK,
+    { length: Math.ceil(trials / TRIALS_PER_BLOCK) },
+    (_, block) => (block + 1) * TRIALS_PER_BLOCK,
   )
   const bounds = [...EARLY, ...whole].map((bound) => Math.min(bound, trials))
   return bounds.slice(1).flatMap((end, at) =>

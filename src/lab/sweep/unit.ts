@@ -1,5 +1,5 @@
 import type { Scenario } from '../../core/scenario.ts'
-import { CALM_ROUNDS, type Counted } from './measure.ts'
+import { type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
 
 /**
  * The units of a table. Values are normalised per node and time, so that cells of different size and period
@@ -19,17 +19,17 @@ export type TableUnit =
 const MS_PER_HOUR = 3_600_000
 
 /** Returns an outcome's table unit and the factor that converts a trial's value to it. */
-export function unitOf(
-  counted: Counted | undefined,
+export function tableUnitOf(
+  counted: OutcomeUnit | undefined,
   { nodes, params }: Scenario,
 ): { readonly unit: TableUnit; readonly factor: number } {
   const { roundMs, ticksPerRound } = params
-  const nodeMs = nodes * CALM_ROUNDS * roundMs
+  const nodeMs = nodes * STEADY_ROUNDS * roundMs
   switch (counted) {
     case 'alarms':
       return { unit: 'alarms/node/hour', factor: MS_PER_HOUR / nodeMs }
     case 'pairs':
-      return { unit: 'percent', factor: 100 / (nodes * (nodes - 1) * CALM_ROUNDS) }
+      return { unit: 'percent', factor: 100 / (nodes * (nodes - 1) * STEADY_ROUNDS) }
     case 'missed':
       return { unit: 'percent', factor: 100 / nodes }
     case 'told':

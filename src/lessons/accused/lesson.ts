@@ -4,10 +4,10 @@
  * member is told first.
  */
 import { DEAD } from '../../core/belief.ts'
-import { newsOf } from '../../trace/questions/news-fold.ts'
-import { atTick } from '../evidence.ts'
-import type { Lesson, Played, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { clusterEventsOf } from '../../trace/questions/news-fold.ts'
+import { endAtTick } from '../evidence.ts'
+import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -24,9 +24,9 @@ const pauses = Array.from({ length: PAUSES_PER_NODE }, (_, time) =>
 ).flat()
 
 /** Counts the healthy members that any node declared dead before `tick`. */
-const countDeclaredDead = ({ trace }: Played, tick: number): number => {
+const countDeclaredDead = ({ trace }: ScenarioTrace, tick: number): number => {
   const found = new Set<number>()
-  for (const item of newsOf(trace))
+  for (const item of clusterEventsOf(trace))
     if ('to' in item && item.to === DEAD && !SLOW.includes(item.node) && item.tick < tick)
       found.add(item.node)
   return found.size
@@ -40,12 +40,12 @@ const withSlowNodes = (params: Readonly<Record<string, unknown>>): Omit<Question
     actions: pauses,
     params: { dialect: 'memberlist', ...params },
   },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 4,
   askedTick: FIRST_TICK - 1,
   lastRound: TO_TICK / TICKS_PER_ROUND,
   form: { kind: 'number', unit: 'nodes', minimum: 0, maximum: NODES - SLOW.length, step: 1 },
-  end: atTick(TO_TICK),
+  end: endAtTick(TO_TICK),
   answer: (played, tick) => [countDeclaredDead(played, tick)],
   showsPartialAnswer: true,
   figures: (played, tick) => ({ buried: { value: countDeclaredDead(played, tick), unit: 'count' } }),
@@ -61,4 +61,4 @@ export const lesson: Lesson = {
   turn: withSlowNodes({ ...NO_LIFEGUARD, awareness: true }),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

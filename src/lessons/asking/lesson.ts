@@ -3,9 +3,9 @@
  * end, the uninformed share shrinks by a factor of e per round with push, and is squared each round with pull (Demers
  * et al. 1987, section 1.3).
  */
-import { knownByAll, knownByRound } from '../knowing.ts'
-import type { Experiment, Lesson, Played, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { informedByRound, tickWhenAllInformed } from '../knowing.ts'
+import type { Lesson, LessonSetup, Question, ScenarioTrace } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -13,28 +13,28 @@ const RUMOUR = { member: 0, stamp: 1 }
 const NODES = 64
 const HALF = NODES / 2
 
-const spreading = (exchange: 'push' | 'pull', seed: number): Experiment => ({
+const spreading = (exchange: 'push' | 'pull', seed: number): LessonSetup => ({
   scenario: {
     protocol: 'rumour',
     nodes: NODES,
     seed,
     params: { exchange, feedback: false, k: 100, latencyMinTicks: 1, latencyMaxTicks: 2 },
   },
-  looks: { view: 'graph', followed: RUMOUR },
+  viewState: { view: 'graph', followed: RUMOUR },
   roundsPerSecond: 1,
 })
 
 /** Counts the rounds from half of the nodes knowing the rumour to all of them. */
-const roundsFromHalf = (played: Played, tick: number): number => {
-  const known = knownByRound(played, RUMOUR, tick)
+const roundsFromHalf = (played: ScenarioTrace, tick: number): number => {
+  const known = informedByRound(played, RUMOUR, tick)
   const half = known.findIndex((count) => count >= HALF)
   return half < 0 ? 0 : known.length - 1 - half
 }
 
-const question = (): Omit<Question, keyof Experiment | 'askedTick' | 'claim'> => ({
+const question = (): Omit<Question, keyof LessonSetup | 'askedTick' | 'claim'> => ({
   lastRound: 40,
   form: { kind: 'number', unit: 'rounds', minimum: 1, maximum: 16, step: 1 },
-  end: (played) => knownByAll(played, RUMOUR),
+  end: (played) => tickWhenAllInformed(played, RUMOUR),
   answer: (played, tick) => [roundsFromHalf(played, tick)],
   figures: (played, tick) => ({ rounds: { value: roundsFromHalf(played, tick), unit: 'rounds' } }),
   showsPartialAnswer: true,
@@ -58,4 +58,4 @@ export const lesson: Lesson = {
   turn: spreading('pull', 4),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

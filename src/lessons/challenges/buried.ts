@@ -3,24 +3,24 @@
  */
 import { LIVE, UNKNOWN } from '../../core/belief.ts'
 import { isRunning } from '../../trace/frame.ts'
-import { opinionsOf } from '../../trace/questions/notice.ts'
-import { type Challenge, lasting, someNode } from '../challenge.ts'
+import { beliefCountsOf } from '../../trace/questions/notice.ts'
+import { type Challenge, goalAfterStreak, someNode } from '../challenge.ts'
 
 export const buried: Challenge = {
   name: 'buried',
   scenario: { nodes: 12, seed: 7 },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 4,
   par: 1,
   goal: (played) =>
     played.scenario.actions.length > 1
       ? null
-      : lasting(
+      : goalAfterStreak(
           played,
           1,
           (frame) =>
             someNode(frame, (node) => {
-              const opinions = opinionsOf(frame, node)
+              const opinions = beliefCountsOf(frame, node)
               return isRunning(frame, node) && opinions[LIVE] === 0 && opinions[UNKNOWN] === 0
             }),
           // Before round 20, the nodes have not all discovered each other.

@@ -1,8 +1,8 @@
 /** Challenge: make the central monitor convince all nodes that n5 is dead while both are running. */
 import { LIVE, UNKNOWN } from '../../core/belief.ts'
 import { isRunning } from '../../trace/frame.ts'
-import { opinionsOf } from '../../trace/questions/notice.ts'
-import { type Challenge, lasting } from '../challenge.ts'
+import { beliefCountsOf } from '../../trace/questions/notice.ts'
+import { type Challenge, goalAfterStreak } from '../challenge.ts'
 
 const MONITOR = 0
 const VICTIM = 5
@@ -10,15 +10,15 @@ const VICTIM = 5
 export const liar: Challenge = {
   name: 'liar',
   scenario: { protocol: 'central', nodes: 12, seed: 7, params: { tFailMs: 1000 } },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 2,
   par: 1,
   goal: (played) =>
-    lasting(
+    goalAfterStreak(
       played,
       1,
       (frame) => {
-        const opinions = opinionsOf(frame, VICTIM)
+        const opinions = beliefCountsOf(frame, VICTIM)
         const both = isRunning(frame, MONITOR) && isRunning(frame, VICTIM)
         return both && opinions[LIVE] === 0 && opinions[UNKNOWN] === 0
       },

@@ -2,8 +2,8 @@
  * Challenge: with one slow link, make plain SWIM declare healthy members dead on the word of a node whose acks all
  * arrive late. With Lifeguard (Dadgar, Phillips and Currey 2018), that node lengthens its own timeouts first.
  */
-import { newsOf } from '../../trace/questions/news-fold.ts'
-import { type Challenge, reachedAt } from '../challenge.ts'
+import { clusterEventsOf } from '../../trace/questions/news-fold.ts'
+import { type Challenge, goalReachedAt } from '../challenge.ts'
 
 const MIN_DECLARED_DEAD = 5
 const lifeguardParams = (on: boolean) => ({ awareness: on, dynamicSuspicion: on, buddy: on })
@@ -16,16 +16,16 @@ export const lifeguard: Challenge = {
     seed: 7,
     params: { dialect: 'memberlist', ...lifeguardParams(false) },
   },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 2,
   par: 1,
   controlParams: lifeguardParams(true),
   goal({ scenario, trace }) {
     if (scenario.actions.length !== 1) return null
     const declaredDead = new Set<number>()
-    for (const item of newsOf(trace)) {
+    for (const item of clusterEventsOf(trace)) {
       if (item.kind === 'declared' && item.wrongly) declaredDead.add(item.node)
-      if (declaredDead.size >= MIN_DECLARED_DEAD) return reachedAt(item.tick + 1)
+      if (declaredDead.size >= MIN_DECLARED_DEAD) return goalReachedAt(item.tick + 1)
     }
     return null
   },

@@ -1,6 +1,6 @@
 /** Challenge: lose at least a fifth of all messages, with no false positive for a hundred rounds. */
-import { isDoubt } from '../../core/belief.ts'
-import { type Challenge, lasting } from '../challenge.ts'
+import { isSuspectedOrFailed } from '../../core/belief.ts'
+import { type Challenge, goalAfterStreak } from '../challenge.ts'
 
 const ROUNDS = 100
 const MIN_LOSS_PERCENT = 20
@@ -9,7 +9,7 @@ const MAX_TIMEOUT_MS = 5000
 export const lossy: Challenge = {
   name: 'lossy',
   scenario: { nodes: 12, seed: 7, params: { tFailMs: 2500 } },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 8,
   par: 1,
   goal(played) {
@@ -27,6 +27,6 @@ export const lossy: Challenge = {
     // An unlimited timeout would avoid false positives trivially.
     if (Number(params.tFailMs) > MAX_TIMEOUT_MS) return null
     const from = Math.max(20, Math.ceil(loss.at / params.ticksPerRound))
-    return lasting(played, ROUNDS, ({ beliefs }) => !beliefs.some(isDoubt), from)
+    return goalAfterStreak(played, ROUNDS, ({ beliefs }) => !beliefs.some(isSuspectedOrFailed), from)
   },
 }

@@ -1,14 +1,14 @@
 /** Challenge: cause a partition after which the two halves are still separate a minute after it has healed. */
 import { LIVE } from '../../core/belief.ts'
 import { isRunning } from '../../trace/frame.ts'
-import { type Challenge, lasting, someNode } from '../challenge.ts'
+import { type Challenge, goalAfterStreak, someNode } from '../challenge.ts'
 
 const ROUNDS = 60
 
 export const parted: Challenge = {
   name: 'parted',
   scenario: { protocol: 'swim', nodes: 12, seed: 7, params: { dialect: 'memberlist' } },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 8,
   par: 1,
   goal(played) {
@@ -16,7 +16,7 @@ export const parted: Challenge = {
     const partition = actions.find(({ kind, forTicks }) => kind === 'partition' && Number(forTicks) > 0)
     if (partition === undefined || actions.length > 1) return null
     const healedRound = Math.ceil((partition.at + Number(partition.forTicks)) / params.ticksPerRound)
-    return lasting(
+    return goalAfterStreak(
       played,
       ROUNDS,
       (frame) =>

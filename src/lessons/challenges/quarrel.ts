@@ -1,18 +1,18 @@
 /** Challenge: make two running nodes disagree about a third running node for fifty rounds. */
-import { isDoubt, LIVE } from '../../core/belief.ts'
+import { isSuspectedOrFailed, LIVE } from '../../core/belief.ts'
 import { isRunning } from '../../trace/frame.ts'
-import { type Challenge, lasting, someNode } from '../challenge.ts'
+import { type Challenge, goalAfterStreak, someNode } from '../challenge.ts'
 
 const ROUNDS = 50
 
 export const quarrel: Challenge = {
   name: 'quarrel',
   scenario: { nodes: 12, seed: 7 },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 8,
   par: 1,
   goal: (played) =>
-    lasting(
+    goalAfterStreak(
       played,
       ROUNDS,
       (frame) =>
@@ -26,7 +26,9 @@ export const quarrel: Challenge = {
                 matches(frame.beliefs[observer * frame.nodes + subject] as number),
             )
           return (
-            isRunning(frame, subject) && someObserver(isDoubt) && someObserver((belief) => belief === LIVE)
+            isRunning(frame, subject) &&
+            someObserver(isSuspectedOrFailed) &&
+            someObserver((belief) => belief === LIVE)
           )
         }),
       20,

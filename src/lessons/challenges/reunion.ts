@@ -2,7 +2,7 @@
 import { DEAD, LIVE } from '../../core/belief.ts'
 import { frameAt } from '../../trace/derived.ts'
 import type { Frame } from '../../trace/frame.ts'
-import { type Challenge, lasting, someNode } from '../challenge.ts'
+import { type Challenge, goalAfterStreak, someNode } from '../challenge.ts'
 
 const NODES = 12
 const OBSERVE_MS = 60_000
@@ -14,7 +14,7 @@ const countBeliefs = ({ nodes, beliefs }: Frame, observer: number, belief: numbe
 export const reunion: Challenge = {
   name: 'reunion',
   scenario: { protocol: 'swim', nodes: NODES, seed: 7, params: { dialect: 'memberlist' } },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 4,
   par: 1,
   goal(played) {
@@ -27,7 +27,7 @@ export const reunion: Challenge = {
     if (trace.rounds < healedRound) return null
     const healed = frameAt(trace, healedTick)
     if (someNode(healed, (node) => countBeliefs(healed, node, DEAD) < NODES / 2)) return null
-    const found = lasting(
+    const found = goalAfterStreak(
       played,
       1,
       (frame) => !someNode(frame, (node) => countBeliefs(frame, node, LIVE) < NODES),

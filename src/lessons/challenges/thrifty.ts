@@ -4,10 +4,10 @@
  */
 import { clockAt } from '../../core/clock.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { historyOf } from '../../trace/questions/history.ts'
+import { roundStatsBefore } from '../../trace/questions/history.ts'
 import type { Challenge } from '../challenge.ts'
-import { alarmsBetween, newsAbout } from '../evidence.ts'
-import type { Played } from '../lesson.ts'
+import { countFalsePositivesBetween, tickAfterEvent } from '../evidence.ts'
+import type { ScenarioTrace } from '../lesson.ts'
 
 const NODES = 64
 const DEAD = 5
@@ -33,13 +33,14 @@ const hasRequiredActions = ({ actions, params, nodes }: Scenario): boolean => {
 }
 
 /** Returns the mean number of bytes sent per node and second. */
-const bytesPerNodeSecond = ({ trace, scenario }: Played): number => {
-  const rounds = historyOf(trace, trace.rounds)
+const bytesPerNodeSecond = ({ trace, scenario }: ScenarioTrace): number => {
+  const rounds = roundStatsBefore(trace, trace.rounds)
   const seconds = (rounds.length * scenario.params.roundMs) / 1000
   return Math.round(rounds.reduce((sum, { bytes }) => sum + bytes, 0) / trace.nodes / Math.max(1, seconds))
 }
 
-const totalFalsePositives = (played: Played): number => alarmsBetween(played, 0, Number.POSITIVE_INFINITY)
+const totalFalsePositives = (played: ScenarioTrace): number =>
+  countFalsePositivesBetween(played, 0, Number.POSITIVE_INFINITY)
 
 export const thrifty: Challenge = {
   name: 'thrifty',
@@ -51,20 +52,21 @@ export const thrifty: Challenge = {
       { at: KILLED_ROUND * 10, kind: 'kill', node: DEAD },
     ],
   },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 16,
   par: 0,
   goal(played) {
     const { scenario, trace } = played
     const { params } = scenario
     if (!hasRequiredActions(scenario)) return null
-    const detected = newsAbout(played, 'all-noticed', DEAD)
+    const detected = tickAfterEvent(played, 'all-noticed', DEAD)
     if (detected === null) return null
     const killedTick = KILLED_ROUND * params.ticksPerRound
     const killedMs = clockAt(killedTick, params)
     if (clockAt(detected, params) > killedMs + MAX_DETECTION_MS) return null
     const tick = killedTick + Math.ceil((OBSERVE_MS * params.ticksPerRound) / params.roundMs)
-    if (alarmsBetween(played, 0, tick) > 0 || totalFalsePositives(played) > MAX_FALSE_POSITIVES) return null
+    if (countFalsePositivesBetween(played, 0, tick) > 0 || totalFalsePositives(played) > MAX_FALSE_POSITIVES)
+      return null
     if (bytesPerNodeSecond(played) > MAX_BYTES) return null
     return { tick, isReached: trace.rounds * trace.ticksPerRound >= tick }
   },

@@ -3,7 +3,7 @@
  */
 import { LIVE, REMOVED } from '../../core/belief.ts'
 import { readEvents } from '../../trace/reader.ts'
-import { type Challenge, reachedAt } from '../challenge.ts'
+import { type Challenge, goalReachedAt } from '../challenge.ts'
 
 export const undead: Challenge = {
   name: 'undead',
@@ -21,7 +21,7 @@ export const undead: Challenge = {
       withhold: false,
     },
   },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 4,
   par: 1,
   goal({ trace }) {
@@ -41,6 +41,6 @@ export const undead: Challenge = {
           else if (to === LIVE && removed.has(pair)) found ??= tick + 1
         },
       })
-    return reachedAt(found)
+    return goalReachedAt(found)
   },
 }

@@ -3,9 +3,9 @@
  * is marked stale while it runs, and one whose clock was ahead looks alive after it has died. Heartbeat counters use
  * only the local clock and have neither problem (van Renesse et al. 1998).
  */
-import { between, doubtedBy, doubtersOf, newsAbout } from '../evidence.ts'
+import { countSuspectedBy, countSuspecting, durationBetween, tickAfterEvent } from '../evidence.ts'
 import type { Lesson } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -26,7 +26,7 @@ export const lesson: Lesson = {
         seed: 7,
         actions: [{ at: SKEW_TICK, kind: 'offset', node: WRONG, aheadMs: -6000 }],
       },
-      looks: { view: 'graph', focus: WRONG },
+      viewState: { view: 'graph', focus: WRONG },
       roundsPerSecond: 4,
       askedTick: SKEW_TICK + 1,
       lastRound: END_TICK / 10,
@@ -34,12 +34,12 @@ export const lesson: Lesson = {
       end: ({ trace }) => (trace.rounds * trace.ticksPerRound >= END_TICK ? END_TICK : null),
       answer(played, tick) {
         const others = played.trace.nodes - 1
-        if (doubtersOf(played, WRONG, tick) === others) return [ALL_MARK_IT]
-        return [doubtedBy(played, WRONG, tick) === others ? IT_MARKS_ALL : NOBODY]
+        if (countSuspecting(played, WRONG, tick) === others) return [ALL_MARK_IT]
+        return [countSuspectedBy(played, WRONG, tick) === others ? IT_MARKS_ALL : NOBODY]
       },
       figures: (played, tick) => ({
-        doubters: { value: doubtersOf(played, WRONG, tick), unit: 'nodes' },
-        doubted: { value: doubtedBy(played, WRONG, tick), unit: 'nodes' },
+        doubters: { value: countSuspecting(played, WRONG, tick), unit: 'nodes' },
+        doubted: { value: countSuspectedBy(played, WRONG, tick), unit: 'nodes' },
       }),
       claim: { minPercent: 100, holds: ([who]) => who === ALL_MARK_IT },
     },
@@ -52,14 +52,14 @@ export const lesson: Lesson = {
           { at: KILLED_TICK, kind: 'kill', node: WRONG },
         ],
       },
-      looks: { view: 'graph' },
+      viewState: { view: 'graph' },
       roundsPerSecond: 16,
       askedTick: KILLED_TICK + 1,
       lastRound: 320,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 120_000, step: 1000 },
-      end: (played) => newsAbout(played, 'all-noticed', WRONG),
-      answer: (played, tick) => [between(played, KILLED_TICK, tick).value],
-      figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
+      end: (played) => tickAfterEvent(played, 'all-noticed', WRONG),
+      answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
+      figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
       claim: { minPercent: 100, holds: ([ms = 0]) => ms > 60_000 && ms < 70_000 },
     },
   ],
@@ -70,9 +70,9 @@ export const lesson: Lesson = {
       seed: 7,
       actions: [{ at: SKEW_TICK, kind: 'offset', node: WRONG, aheadMs: -6000 }],
     },
-    looks: { view: 'graph', focus: WRONG },
+    viewState: { view: 'graph', focus: WRONG },
     roundsPerSecond: 4,
   },
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -2,10 +2,10 @@
  * Lesson: the message cost of failure detection. With all-to-all heartbeats, twice the nodes send four times the
  * messages. In SWIM, the load per node does not depend on the cluster size (Das, Gupta and Motivala 2002).
  */
-import { historyOf } from '../../trace/questions/history.ts'
-import { atTick } from '../evidence.ts'
-import type { Lesson, Played, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { roundStatsBefore } from '../../trace/questions/history.ts'
+import { endAtTick } from '../evidence.ts'
+import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -13,20 +13,22 @@ const FROM_ROUND = 20
 const TO_ROUND = 40
 
 /** Returns the mean number of messages per node and round. */
-const messagesPerNode = ({ trace }: Played, tick: number): number => {
-  const rounds = historyOf(trace, tick / trace.ticksPerRound).filter(({ round }) => round >= FROM_ROUND)
+const messagesPerNode = ({ trace }: ScenarioTrace, tick: number): number => {
+  const rounds = roundStatsBefore(trace, tick / trace.ticksPerRound).filter(
+    ({ round }) => round >= FROM_ROUND,
+  )
   const sent = rounds.reduce((sum, { messages }) => sum + messages, 0)
   return Math.round(sent / Math.max(1, rounds.length) / trace.nodes)
 }
 
 const faultFree = (protocol: string, ticksPerRound: number, nodes: number): Omit<Question, 'claim'> => ({
   scenario: { protocol, nodes, seed: 7 },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 4,
   askedTick: FROM_ROUND * ticksPerRound,
   lastRound: TO_ROUND,
   form: { kind: 'number', unit: 'messages', minimum: 0, maximum: 100, step: 1 },
-  end: atTick(TO_ROUND * ticksPerRound),
+  end: endAtTick(TO_ROUND * ticksPerRound),
   answer: (played, tick) => [messagesPerNode(played, tick)],
   figures: (played, tick) => ({ messages: { value: messagesPerNode(played, tick), unit: 'messages' } }),
 })
@@ -42,4 +44,4 @@ export const lesson: Lesson = {
   turn: faultFree('swim', 20, 64),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -2,9 +2,9 @@
  * Lesson: timeouts and cluster size. Detection time depends only on T_fail, not on the number of nodes. But false
  * positives increase with size, because updates take longer to spread.
  */
-import { alarmsBetween, atTick, between, newsAbout } from '../evidence.ts'
+import { countFalsePositivesBetween, durationBetween, endAtTick, tickAfterEvent } from '../evidence.ts'
 import type { Lesson, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -23,16 +23,16 @@ const scenario = (nodes: number, actions: readonly object[] = []): object => ({
 
 const falsePositiveQuestion = (nodes: number, maximum: number, step: number): Omit<Question, 'claim'> => ({
   scenario: scenario(nodes),
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 8,
   askedTick: FROM_TICK,
   lastRound: TO_TICK / 10,
   form: { kind: 'number', unit: 'alarms', minimum: 0, maximum, step },
-  end: atTick(TO_TICK),
-  answer: (played, tick) => [alarmsBetween(played, FROM_TICK, tick)],
+  end: endAtTick(TO_TICK),
+  answer: (played, tick) => [countFalsePositivesBetween(played, FROM_TICK, tick)],
   showsPartialAnswer: true,
   figures: (played, tick) => ({
-    alarms: { value: alarmsBetween(played, FROM_TICK, tick), unit: 'alarms' },
+    alarms: { value: countFalsePositivesBetween(played, FROM_TICK, tick), unit: 'alarms' },
     nodes: { value: nodes, unit: 'nodes' },
   }),
 })
@@ -41,14 +41,14 @@ export const lesson: Lesson = {
   questions: [
     {
       scenario: scenario(32, [{ at: KILLED_TICK, kind: 'kill', node: DEAD }]),
-      looks: { view: 'graph' },
+      viewState: { view: 'graph' },
       roundsPerSecond: 2,
       askedTick: KILLED_TICK + 1,
       lastRound: 50,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 20_000, step: 500 },
-      end: (played) => newsAbout(played, 'all-noticed', DEAD),
-      answer: (played, tick) => [between(played, KILLED_TICK, tick).value],
-      figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
+      end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
+      answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
+      figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
       claim: { minPercent: 95, holds: ([ms = 0]) => ms <= 3000 },
     },
     {
@@ -59,4 +59,4 @@ export const lesson: Lesson = {
   turn: falsePositiveQuestion(8, 100, 1),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -2,9 +2,9 @@
  * Lesson: partitions and healing. Nodes that keep contacting their seed nodes find the other half as soon as the
  * partition heals. Nodes that stop contacting dead members stay split, although the network works again.
  */
-import { agreedAfter, between } from '../evidence.ts'
+import { durationBetween, tickAfterConvergence } from '../evidence.ts'
 import type { Lesson, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -42,14 +42,15 @@ const partitionQuestion = (options: Partition): Omit<Question, 'claim' | 'rounds
         },
       ],
     },
-    looks: { view: 'graph' },
+    viewState: { view: 'graph' },
     askedTick: healedTick,
     lastRound: lastTick / ticksPerRound,
     form: { kind: 'choice', choices: 2 },
     end: (played) =>
-      agreedAfter(played, healedTick) ?? (played.trace.rounds * ticksPerRound >= lastTick ? lastTick : null),
-    answer: (played) => [agreedAfter(played, healedTick) === null ? APART : TOGETHER],
-    figures: (played, tick) => ({ after: between(played, healedTick, tick) }),
+      tickAfterConvergence(played, healedTick) ??
+      (played.trace.rounds * ticksPerRound >= lastTick ? lastTick : null),
+    answer: (played) => [tickAfterConvergence(played, healedTick) === null ? APART : TOGETHER],
+    figures: (played, tick) => ({ after: durationBetween(played, healedTick, tick) }),
   }
 }
 
@@ -77,4 +78,4 @@ export const lesson: Lesson = {
   turn: { ...partitionQuestion({ ...memberlist, durationRounds: 8, observeRounds: 60 }), roundsPerSecond: 2 },
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

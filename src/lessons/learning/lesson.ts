@@ -3,9 +3,9 @@
  * between a member's heartbeats and suspects it once the current silence is improbable. So it adapts when the network
  * slows down, which a fixed timeout does not.
  */
-import { alarmsBetween, atTick } from '../evidence.ts'
+import { countFalsePositivesBetween, endAtTick } from '../evidence.ts'
 import type { Lesson, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -27,16 +27,18 @@ const detector = (protocol: string, params: object): Omit<Question, 'claim'> => 
     params: { ...params, latencyMinTicks: 1, latencyMaxTicks: 2 },
     actions: [{ at: SLOW_TICK, kind: 'latency', minTicks: 1, maxTicks: 60 }],
   },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 8,
   askedTick: SLOW_TICK,
   lastRound: LAST_TICK / TICKS_PER_ROUND,
   form: { kind: 'choice', choices: 2 },
-  end: atTick(LAST_TICK),
-  answer: (played, tick) => [alarmsBetween(played, LATE_TICK, tick) < ADAPTED_BELOW ? ADAPTS : CONTINUES],
+  end: endAtTick(LAST_TICK),
+  answer: (played, tick) => [
+    countFalsePositivesBetween(played, LATE_TICK, tick) < ADAPTED_BELOW ? ADAPTS : CONTINUES,
+  ],
   figures: (played, tick) => ({
-    all: { value: alarmsBetween(played, SLOW_TICK, tick), unit: 'count' },
-    late: { value: alarmsBetween(played, LATE_TICK, tick), unit: 'count' },
+    all: { value: countFalsePositivesBetween(played, SLOW_TICK, tick), unit: 'count' },
+    late: { value: countFalsePositivesBetween(played, LATE_TICK, tick), unit: 'count' },
   }),
 })
 
@@ -53,4 +55,4 @@ export const lesson: Lesson = {
   turn: detector('all-to-all', { tFailMs: 2000 }),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -3,10 +3,10 @@
  * all at nearly the same moment. In SWIM (Das, Gupta and Motivala 2002), each node pings one other per period, and a
  * node that gets no ack spreads the suspicion.
  */
-import { newsOf } from '../../trace/questions/news-fold.ts'
-import { between, newsAbout } from '../evidence.ts'
-import type { Lesson, Played } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { clusterEventsOf } from '../../trace/questions/news-fold.ts'
+import { durationBetween, tickAfterEvent } from '../evidence.ts'
+import type { Lesson, ScenarioTrace } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -17,11 +17,11 @@ const SWIM_KILLED_TICK = 100
 const SWIM_PARAMS = { stagger: true, roundMs: 2000 }
 
 /** Returns the time from the first detection to `tick`. */
-const detectionSpread = (played: Played, tick: number) =>
-  between(played, newsAbout(played, 'first-noticed', DEAD) ?? tick, tick)
+const detectionSpread = (played: ScenarioTrace, tick: number) =>
+  durationBetween(played, tickAfterEvent(played, 'first-noticed', DEAD) ?? tick, tick)
 
-const firstDetector = ({ trace }: Played): number => {
-  const first = newsOf(trace).find((item) => item.kind === 'first-noticed' && item.node === DEAD)
+const firstDetector = ({ trace }: ScenarioTrace): number => {
+  const first = clusterEventsOf(trace).find((item) => item.kind === 'first-noticed' && item.node === DEAD)
   return first?.kind === 'first-noticed' ? first.observer : -1
 }
 
@@ -33,16 +33,16 @@ export const lesson: Lesson = {
   questions: [
     {
       scenario: { nodes: 6, seed: 7, actions: [{ at: KILLED_TICK, kind: 'kill', node: DEAD }] },
-      looks: { view: 'graph' },
+      viewState: { view: 'graph' },
       roundsPerSecond: 4,
       askedTick: KILLED_TICK + 1,
       lastRound: 60,
       form: { kind: 'choice', choices: 3 },
-      end: (played) => newsAbout(played, 'all-noticed', DEAD),
+      end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [
         detectionSpread(played, tick).value <= 1500 ? EACH_BY_ITSELF : ONE_TELLS_ALL,
       ],
-      figures: (played, tick) => ({ all: between(played, KILLED_TICK, tick) }),
+      figures: (played, tick) => ({ all: durationBetween(played, KILLED_TICK, tick) }),
       claim: { minPercent: 95, holds: ([how]) => how === EACH_BY_ITSELF },
     },
     {
@@ -53,18 +53,22 @@ export const lesson: Lesson = {
         params: SWIM_PARAMS,
         actions: [{ at: SWIM_KILLED_TICK, kind: 'kill', node: DEAD }],
       },
-      looks: { view: 'graph' },
+      viewState: { view: 'graph' },
       roundsPerSecond: 1,
       askedTick: SWIM_KILLED_TICK + 1,
       lastRound: 60,
       form: { kind: 'nodes', except: [DEAD] },
-      end: (played) => newsAbout(played, 'all-noticed', DEAD),
+      end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
       answer: (played) => [firstDetector(played)],
       markedNode: (played) => firstDetector(played),
       figures: (played, tick) => ({
         who: { value: firstDetector(played), unit: 'node' },
-        first: between(played, SWIM_KILLED_TICK, newsAbout(played, 'first-noticed', DEAD) ?? tick),
-        all: between(played, SWIM_KILLED_TICK, tick),
+        first: durationBetween(
+          played,
+          SWIM_KILLED_TICK,
+          tickAfterEvent(played, 'first-noticed', DEAD) ?? tick,
+        ),
+        all: durationBetween(played, SWIM_KILLED_TICK, tick),
       }),
       // One node detects the failure, and the others learn of it later.
       claim: {
@@ -76,9 +80,9 @@ export const lesson: Lesson = {
   ],
   turn: {
     scenario: { protocol: 'swim', nodes: 6, seed: 2, params: SWIM_PARAMS },
-    looks: { view: 'graph' },
+    viewState: { view: 'graph' },
     roundsPerSecond: 1,
   },
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -1,7 +1,7 @@
 /** The lesson's text in English. */
-import type { LessonWords } from '../lesson-text.ts'
+import type { LessonText } from '../lesson-text.ts'
 
-export const en: LessonWords = {
+export const en: LessonText = {
   questions: [
     {
       scene:

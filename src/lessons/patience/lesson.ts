@@ -2,11 +2,11 @@
  * Lesson: timeouts and false positives. Gossiped timestamps are already old when they arrive, and older in a larger
  * cluster. A timeout that suits a small cluster therefore marks healthy members of a large one stale.
  */
-import { isDoubt } from '../../core/belief.ts'
+import { isSuspectedOrFailed } from '../../core/belief.ts'
 import { frameAt } from '../../trace/derived.ts'
-import { atTick } from '../evidence.ts'
-import type { Lesson, Played, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { endAtTick } from '../evidence.ts'
+import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -15,13 +15,13 @@ const FROM_ROUND = 30
 const TO_ROUND = 80
 
 /** Returns the percentage of (observer, member) pairs that are marked stale, sampled at the start of each round. */
-const percentStale = ({ trace }: Played, tick: number): number => {
+const percentStale = ({ trace }: ScenarioTrace, tick: number): number => {
   const { nodes, ticksPerRound } = trace
   let stale = 0
   let pairs = 0
   for (let round = FROM_ROUND; round * ticksPerRound < tick; round++) {
     const { beliefs } = frameAt(trace, round * ticksPerRound + 1)
-    stale += beliefs.reduce((sum, belief) => sum + Number(isDoubt(belief)), 0)
+    stale += beliefs.reduce((sum, belief) => sum + Number(isSuspectedOrFailed(belief)), 0)
     pairs += nodes * (nodes - 1)
   }
   return Math.round((100 * stale) / Math.max(1, pairs))
@@ -40,12 +40,12 @@ const healthy = (nodes: number): Omit<Question, 'claim'> => ({
       latencyMaxTicks: 2,
     },
   },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 8,
   askedTick: FROM_ROUND * TICKS_PER_ROUND,
   lastRound: TO_ROUND,
   form: { kind: 'number', unit: 'percent', minimum: 0, maximum: 100, step: 1 },
-  end: atTick(TO_ROUND * TICKS_PER_ROUND),
+  end: endAtTick(TO_ROUND * TICKS_PER_ROUND),
   answer: (played, tick) => [percentStale(played, tick)],
   figures: (played, tick) => ({
     share: { value: percentStale(played, tick), unit: 'percent' },
@@ -61,4 +61,4 @@ export const lesson: Lesson = {
   turn: healthy(20),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -2,9 +2,9 @@
  * Lesson: process pauses. A process that is paused, for example by garbage collection, is not told so. When it
  * resumes, its member list is out of date, and by its clock all the others have timed out.
  */
-import { doubtedBy, doubtersOf } from '../evidence.ts'
+import { countSuspectedBy, countSuspecting } from '../evidence.ts'
 import type { Lesson } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -26,20 +26,20 @@ export const lesson: Lesson = {
         seed: 7,
         actions: [{ at: PAUSE_TICK, kind: 'freeze', node: PAUSED, forTicks: RESUME_TICK - PAUSE_TICK }],
       },
-      looks: { view: 'graph' },
+      viewState: { view: 'graph' },
       roundsPerSecond: 1,
       askedTick: RESUME_TICK - 15,
       lastRound: 62,
       form: { kind: 'choice', choices: 3 },
       end: ({ trace }) => (trace.rounds * trace.ticksPerRound >= CHECK_TICK ? CHECK_TICK : null),
       answer(played, tick) {
-        const doubted = doubtedBy(played, PAUSED, tick)
+        const doubted = countSuspectedBy(played, PAUSED, tick)
         if (doubted === played.trace.nodes - 1) return [ALL]
         return [doubted === 0 ? NOBODY : A_FEW]
       },
       figures: (played, tick) => ({
-        doubters: { value: doubtersOf(played, PAUSED, RESUME_TICK), unit: 'nodes' },
-        doubted: { value: doubtedBy(played, PAUSED, tick), unit: 'nodes' },
+        doubters: { value: countSuspecting(played, PAUSED, RESUME_TICK), unit: 'nodes' },
+        doubted: { value: countSuspectedBy(played, PAUSED, tick), unit: 'nodes' },
       }),
       markedNode: () => PAUSED,
       claim: { minPercent: 100, holds: ([who]) => who === ALL },
@@ -51,9 +51,9 @@ export const lesson: Lesson = {
       seed: 7,
       actions: [{ at: PAUSE_TICK, kind: 'freeze', node: PAUSED, forTicks: 120 }],
     },
-    looks: { view: 'graph' },
+    viewState: { view: 'graph' },
     roundsPerSecond: 4,
   },
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -3,9 +3,9 @@
  * most targets are already informed. That takes a little over log₂ n + ln n rounds (Pittel 1987): eight times the
  * nodes need about twice the time.
  */
-import { knownByAll, knownByRound } from '../knowing.ts'
-import type { Experiment, Figures, Lesson, Played, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { informedByRound, tickWhenAllInformed } from '../knowing.ts'
+import type { Figures, Lesson, LessonSetup, Question, ScenarioTrace } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -14,17 +14,17 @@ const FEW = 8
 const MANY = 64
 
 /** No node loses interest or sends feedback, so the only messages are the rumour itself. */
-const gossip = (nodes: number, seed: number): Experiment => ({
+const gossip = (nodes: number, seed: number): LessonSetup => ({
   scenario: { protocol: 'rumour', nodes, seed, params: { exchange: 'push', feedback: false, k: 100 } },
-  looks: { view: 'graph', followed: RUMOUR },
+  viewState: { view: 'graph', followed: RUMOUR },
   roundsPerSecond: 1,
 })
 
-const roundsTaken = ({ trace }: Played, tick: number): number => Math.floor(tick / trace.ticksPerRound)
+const roundsTaken = ({ trace }: ScenarioTrace, tick: number): number => Math.floor(tick / trace.ticksPerRound)
 
 const spreading: Pick<Question, 'askedTick' | 'end' | 'figures'> = {
   askedTick: 1,
-  end: (played) => knownByAll(played, RUMOUR),
+  end: (played) => tickWhenAllInformed(played, RUMOUR),
   figures: (played, tick): Figures => ({
     rounds: { value: roundsTaken(played, tick), unit: 'rounds' },
     nodes: { value: played.trace.nodes, unit: 'nodes' },
@@ -47,7 +47,7 @@ export const lesson: Lesson = {
       ...spreading,
       lastRound: 24,
       form: { kind: 'curve', rounds: 40, nodes: MANY },
-      answer: (played, tick) => knownByRound(played, RUMOUR, tick),
+      answer: (played, tick) => informedByRound(played, RUMOUR, tick),
       showsPartialAnswer: true,
       claim: { minPercent: 95, holds: (known) => known.length - 1 >= 9 && known.length - 1 <= 14 },
     },
@@ -55,4 +55,4 @@ export const lesson: Lesson = {
   turn: gossip(32, 1),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

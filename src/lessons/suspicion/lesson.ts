@@ -4,9 +4,9 @@
  */
 import { frameAt } from '../../trace/derived.ts'
 import { readEvents } from '../../trace/reader.ts'
-import { agreedAfter, between, newsAbout } from '../evidence.ts'
-import type { Lesson, Played } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { durationBetween, tickAfterConvergence, tickAfterEvent } from '../evidence.ts'
+import type { Lesson, ScenarioTrace } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -21,7 +21,7 @@ const PING_REQ = 1
  * Returns the tick just after the first message of a kind sent since SILENT_TICK, or null if there is none yet. A
  * null `receiver` matches any node.
  */
-const firstSent = ({ trace }: Played, wantedKind: number, receiver: number | null): number | null => {
+const firstSent = ({ trace }: ScenarioTrace, wantedKind: number, receiver: number | null): number | null => {
   let found: number | null = null
   for (let round = 0; round < trace.rounds && found === null; round++)
     readEvents(trace.wordsOf(round), {
@@ -33,12 +33,12 @@ const firstSent = ({ trace }: Played, wantedKind: number, receiver: number | nul
 }
 
 /** Returns the tick of each event, in the order of the text's `events`. */
-const eventTicks = (played: Played): readonly (number | null)[] => [
-  newsAbout(played, 'declared', SILENT),
+const eventTicks = (played: ScenarioTrace): readonly (number | null)[] => [
+  tickAfterEvent(played, 'declared', SILENT),
   firstSent(played, PING_REQ, null),
-  newsAbout(played, 'all-noticed', SILENT),
+  tickAfterEvent(played, 'all-noticed', SILENT),
   firstSent(played, PING, SILENT),
-  newsAbout(played, 'first-noticed', SILENT),
+  tickAfterEvent(played, 'first-noticed', SILENT),
 ]
 const IN_ORDER = [3, 1, 4, 2, 0]
 
@@ -54,12 +54,12 @@ export const lesson: Lesson = {
         seed: 11,
         actions: [{ at: SILENT_TICK, kind: 'kill', node: SILENT }],
       },
-      looks: { view: 'graph', focus: SILENT },
+      viewState: { view: 'graph', focus: SILENT },
       roundsPerSecond: 1,
       askedTick: SILENT_TICK,
       lastRound: 40,
       form: { kind: 'order', events: IN_ORDER.length },
-      end: (played) => newsAbout(played, 'declared', SILENT),
+      end: (played) => tickAfterEvent(played, 'declared', SILENT),
       answer: (played, tick) =>
         eventTicks(played)
           .map((at, event) => ({ at: at ?? Number.POSITIVE_INFINITY, event }))
@@ -68,8 +68,12 @@ export const lesson: Lesson = {
           .map(({ event }) => event),
       showsPartialAnswer: true,
       figures: (played, tick) => ({
-        suspected: between(played, SILENT_TICK, newsAbout(played, 'first-noticed', SILENT) ?? tick),
-        declared: between(played, SILENT_TICK, tick),
+        suspected: durationBetween(
+          played,
+          SILENT_TICK,
+          tickAfterEvent(played, 'first-noticed', SILENT) ?? tick,
+        ),
+        declared: durationBetween(played, SILENT_TICK, tick),
       }),
       claim: { minPercent: 95, holds: (order) => order.join() === IN_ORDER.join() },
     },
@@ -80,20 +84,20 @@ export const lesson: Lesson = {
         seed: 11,
         actions: [{ at: SILENT_TICK, kind: 'freeze', node: SILENT, forTicks: RESUME_TICK - SILENT_TICK }],
       },
-      looks: { view: 'graph', focus: SILENT },
+      viewState: { view: 'graph', focus: SILENT },
       roundsPerSecond: 1,
       askedTick: RESUME_TICK,
       lastRound: 40,
       form: { kind: 'choice', choices: 3 },
-      end: (played) => agreedAfter(played, RESUME_TICK),
+      end: (played) => tickAfterConvergence(played, RESUME_TICK),
       answer(played, tick) {
         // With some seeds no node pings it during the pause, so there is no suspicion to end.
-        if (newsAbout(played, 'first-noticed', SILENT) === null) return []
+        if (tickAfterEvent(played, 'first-noticed', SILENT) === null) return []
         const { stamps, nodes } = frameAt(played.trace, tick)
         // Only the node itself can increase its incarnation number.
         return [(stamps[SILENT * nodes + SILENT] ?? 0) > 0 ? BY_REFUTING : BY_ITSELF]
       },
-      figures: (played, tick) => ({ after: between(played, RESUME_TICK, tick) }),
+      figures: (played, tick) => ({ after: durationBetween(played, RESUME_TICK, tick) }),
       markedNode: () => SILENT,
       claim: { minPercent: 95, holds: ([how]) => how === BY_REFUTING },
     },
@@ -105,9 +109,9 @@ export const lesson: Lesson = {
       seed: 11,
       actions: [{ at: SILENT_TICK, kind: 'freeze', node: SILENT, forTicks: 300 }],
     },
-    looks: { view: 'graph', focus: SILENT },
+    viewState: { view: 'graph', focus: SILENT },
     roundsPerSecond: 2,
   },
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -2,9 +2,9 @@
  * Lesson: centralised monitoring. One node monitors all the others, and they trust its list. That is simple and fast,
  * but the monitor is a single point of failure.
  */
-import { atTick, between, doubtersOf, newsAbout } from '../evidence.ts'
-import type { Experiment, Lesson } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { countSuspecting, durationBetween, endAtTick, tickAfterEvent } from '../evidence.ts'
+import type { Lesson, LessonSetup } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -13,9 +13,9 @@ const DEAD = 5
 const KILLED_TICK = 200
 const LAST_TICK = 600
 
-const central = (actions: readonly object[]): Experiment => ({
+const central = (actions: readonly object[]): LessonSetup => ({
   scenario: { protocol: 'central', nodes: 12, seed: 7, params: { tFailMs: 1000 }, actions },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 2,
 })
 
@@ -26,9 +26,9 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + 1,
       lastRound: 60,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 10_000, step: 100 },
-      end: (played) => newsAbout(played, 'all-noticed', DEAD),
-      answer: (played, tick) => [between(played, KILLED_TICK, tick).value],
-      figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
+      end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
+      answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
+      figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
       claim: { minPercent: 100, holds: ([ms = 0]) => ms <= 2000 },
     },
     {
@@ -40,17 +40,17 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + 21,
       lastRound: LAST_TICK / 10,
       form: { kind: 'choice', choices: 3 },
-      end: atTick(LAST_TICK),
+      end: endAtTick(LAST_TICK),
       answer(played, tick) {
-        const detectors = [MONITOR, DEAD].map((node) => doubtersOf(played, node, tick))
+        const detectors = [MONITOR, DEAD].map((node) => countSuspecting(played, node, tick))
         if (detectors.every((count) => count === 0)) return [2]
         return [detectors.every((count) => count > 0) ? 0 : 1]
       },
-      figures: (played, tick) => ({ after: between(played, KILLED_TICK, tick) }),
+      figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
       claim: { minPercent: 100, holds: ([who]) => who === 2 },
     },
   ],
   turn: central([{ at: KILLED_TICK, kind: 'kill', node: MONITOR }]),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

@@ -1,7 +1,7 @@
 /** The lesson's text in Chinese. */
-import type { LessonWords } from '../lesson-text.ts'
+import type { LessonText } from '../lesson-text.ts'
 
-export const zh: LessonWords = {
+export const zh: LessonText = {
   questions: [
     {
       scene:

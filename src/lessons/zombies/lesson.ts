@@ -5,9 +5,9 @@
  */
 import { LIVE } from '../../core/belief.ts'
 import { frameAt } from '../../trace/derived.ts'
-import { atTick } from '../evidence.ts'
-import type { Lesson, Played, Question } from '../lesson.ts'
-import type { LessonTexts } from '../lesson-text.ts'
+import { endAtTick } from '../evidence.ts'
+import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
+import type { LessonTranslations } from '../lesson-text.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -17,7 +17,7 @@ const KILLED_TICK = 30 * TICKS_PER_ROUND
 const MINUTE_LATER_TICK = KILLED_TICK + 60 * TICKS_PER_ROUND
 
 /** Counts the nodes that listed the dead node as alive at any time in the ten rounds before `tick`. */
-const believers = ({ trace }: Played, tick: number): number => {
+const believers = ({ trace }: ScenarioTrace, tick: number): number => {
   const found = new Set<number>()
   for (let at = tick - 10 * TICKS_PER_ROUND; at <= tick; at++) {
     const { nodes, beliefs, up } = frameAt(trace, at)
@@ -45,12 +45,12 @@ const death = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim
     },
     actions: [{ at: KILLED_TICK, kind: 'kill', node: DEAD }],
   },
-  looks: { view: 'graph' },
+  viewState: { view: 'graph' },
   roundsPerSecond: 8,
   askedTick: KILLED_TICK + 1,
   lastRound: MINUTE_LATER_TICK / TICKS_PER_ROUND,
   form: { kind: 'choice', choices: 2 },
-  end: atTick(MINUTE_LATER_TICK),
+  end: endAtTick(MINUTE_LATER_TICK),
   answer: (played, tick) => [believers(played, tick) > 0 ? STILL_BELIEVED : FORGOTTEN],
   figures: (played, tick) => ({ believers: { value: believers(played, tick), unit: 'nodes' } }),
 })
@@ -69,4 +69,4 @@ export const lesson: Lesson = {
   turn: death({ tCleanupMs: 16_000, withhold: false }),
 }
 
-export const texts: LessonTexts = { en, zh }
+export const texts: LessonTranslations = { en, zh }

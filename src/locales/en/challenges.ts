@@ -1,7 +1,7 @@
 /** Titles, goals and hints of the challenges, in English. */
-import type { ByName, ChallengeWords } from '../declared-words.ts'
+import type { ByName, ChallengeText } from '../declared-words.ts'
 
-export const enChallenges: ByName<ChallengeWords> = {
+export const enChallenges: ByName<ChallengeText> = {
   liar: {
     title: 'Fool the monitor',
     goal: 'n0 monitors all other nodes, and they accept its decisions. Make them believe that n5 is dead. Both must keep running: a paused node does not count.',

@@ -1,8 +1,8 @@
 /** Diagnostics of the teaching language, worded for beginners, in English. */
-import type { Complaint, ComplaintCode } from '../../core/complaint.ts'
+import type { Diagnostic, DiagnosticCode } from '../../core/complaint.ts'
 import type { Format } from '../format.ts'
 
-type Values = Complaint['values']
+type Values = Diagnostic['values']
 
 /** The types of values, with their articles. */
 const KINDS: Readonly<Record<string, string>> = {
@@ -29,7 +29,7 @@ const meant = (name: string | number | undefined): string => (name ? ` Did you m
 export const enCodeErrors = ({ number, plural }: Format) => {
   const figure = (value: string | number | undefined): string =>
     typeof value === 'number' && Number.isFinite(value) ? number(value) : String(value)
-  const sentences: Readonly<Record<ComplaintCode, (values: Values, piece: string) => string>> = {
+  const sentences: Readonly<Record<DiagnosticCode, (values: Values, piece: string) => string>> = {
     syntax: (_, piece) =>
       piece === ''
         ? 'The script ends unexpectedly. Is a bracket missing?'
@@ -87,7 +87,7 @@ export const enCodeErrors = ({ number, plural }: Format) => {
   }
   return {
     /** Formats a diagnostic, prefixed with its line number. */
-    complaint: ({ code: of, line, piece, values }: Complaint): string =>
+    complaint: ({ code: of, line, piece, values }: Diagnostic): string =>
       `${line > 0 ? `Line ${number(line)}: ` : ''}${sentences[of](values, piece)}`,
   }
 }

@@ -1,8 +1,8 @@
 /** Tooltips for the built-ins and keywords of the teaching language, in English. */
-import type { ByName, Meaning } from '../declared-words.ts'
+import type { ByName, ReferenceEntry } from '../declared-words.ts'
 
 /** Handlers and built-in functions, by name. */
-export const enBuiltins: ByName<Meaning> = {
+export const enBuiltins: ByName<ReferenceEntry> = {
   start: { written: 'function start()', means: 'Called when the node starts.' },
   resume: {
     written: 'function resume()',
@@ -59,7 +59,7 @@ export const enBuiltins: ByName<Meaning> = {
 }
 
 /** Variables, constants, keywords and operators, explained for readers who know Python. */
-export const enKeywords: ByName<Meaning> = {
+export const enKeywords: ByName<ReferenceEntry> = {
   self: { written: 'self', means: 'The number of the node that runs this script.' },
   nodes: { written: 'nodes', means: 'The number of nodes, including this one.' },
   seeds: { written: 'seeds', means: 'The seed nodes: the members that every node knows at the start.' },

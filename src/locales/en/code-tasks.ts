@@ -1,6 +1,6 @@
 /** Test results for a user’s script, the invariants, and the find-the-bug tasks, in English. */
 
-import type { ByName, TaskWords } from '../declared-words.ts'
+import type { ByName, TaskText } from '../declared-words.ts'
 import type { Format } from '../format.ts'
 
 export const enScriptTests = ({ number, plural }: Format) => ({
@@ -17,10 +17,10 @@ export const enScriptTests = ({ number, plural }: Format) => ({
   cannotRun: 'Your script cannot run yet.',
   mended: 'Fixed: every invariant holds, and the cluster behaves like the built-in protocol.',
   trying: (runs: number): string => `Small clusters with random faults: ${number(runs)} tested …`,
-  over: (laws: number, runs: number): string =>
-    laws === 0
+  over: (invariants: number, runs: number): string =>
+    invariants === 0
       ? `Nothing: in ${number(runs)} runs with random faults every invariant held, and the cluster behaved like the built-in protocol.`
-      : `${plural(laws, 'One invariant', `${number(laws)} invariants`)} did not hold in ${number(runs)} runs with random faults.`,
+      : `${plural(invariants, 'One invariant', `${number(invariants)} invariants`)} did not hold in ${number(runs)} runs with random faults.`,
   brokenIn: (breaking: number, runs: number): string =>
     `Violated in ${number(breaking)} of ${number(runs)} runs.`,
   notYet:
@@ -71,7 +71,7 @@ export const enScriptTests = ({ number, plural }: Format) => ({
   },
 })
 
-export const enTasks: ByName<TaskWords> = {
+export const enTasks: ByName<TaskText> = {
   mute: {
     title: 'No messages',
     seen: 'The rounds go by, and no node hears of any other.',

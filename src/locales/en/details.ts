@@ -1,5 +1,5 @@
 /** Details of a node, a message or a matrix cell, in English. */
-import { type Format, probabilityIn } from '../format.ts'
+import { type Format, formatProbability } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const enNode = ({ number, plural }: Format) => ({
@@ -121,8 +121,8 @@ export const enHeartbeats = (format: Format) => ({
   mistake: {
     unbounded:
       'P(mistake): there is no useful bound for these settings. Run them and count the false positives.',
-    atMost: (probability: number): string => `P(mistake) ≤ ${probabilityIn(format, probability)}`,
-    below: (probability: number): string => `P(mistake) < ${probabilityIn(format, probability)}`,
+    atMost: (probability: number): string => `P(mistake) ≤ ${formatProbability(format, probability)}`,
+    below: (probability: number): string => `P(mistake) < ${formatProbability(format, probability)}`,
   },
 })
 

@@ -1,11 +1,11 @@
 /** Errors in scenarios, links, files and API calls, each with its remedy, in English. */
-import type { Problem, ProblemCode } from '../../core/problem.ts'
-import type { ParameterWords } from '../declared-words.ts'
+import type { InputError, InputErrorCode } from '../../core/problem.ts'
+import type { ParameterText } from '../declared-words.ts'
 import type { Format } from '../format.ts'
-import { labelOf } from '../label.ts'
+import { parameterLabel } from '../label.ts'
 
 /** Labels for keys of scenarios, actions and API calls that are not parameters. */
-const KEYS: Readonly<Record<string, ParameterWords>> = {
+const KEYS: Readonly<Record<string, ParameterText>> = {
   nodes: { label: 'The number of nodes', hint: '' },
   at: { label: 'The tick of an action', hint: '' },
   node: { label: 'The node', hint: '' },
@@ -20,10 +20,10 @@ const quoted = (text: string | number | undefined): string => `“${String(text)
 /** Messages by error code. `parameters` supplies the labels of parameters and action fields. */
 export const enErrors = (
   { number }: Format,
-  parameters: Readonly<Record<string, ParameterWords>>,
-): Readonly<Record<ProblemCode, (values: Problem['values']) => string>> => {
+  parameters: Readonly<Record<string, ParameterText>>,
+): Readonly<Record<InputErrorCode, (values: InputError['values']) => string>> => {
   const named = { ...parameters, ...KEYS }
-  const label = (name: string | number | undefined): string => labelOf(named, String(name))
+  const label = (name: string | number | undefined): string => parameterLabel(named, String(name))
   const figure = (value: string | number | undefined): string =>
     typeof value === 'number' ? number(value) : String(value)
   return {

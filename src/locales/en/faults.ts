@@ -1,9 +1,9 @@
 /** Names, descriptions and fields of the faults, in English. */
 import type { Action } from '../../core/action.ts'
-import type { ByName, FaultEntry, FaultWords, ParameterWords } from '../declared-words.ts'
-import { named, withLabels } from '../fault-labels.ts'
+import type { ByName, FaultEntry, FaultText, ParameterText } from '../declared-words.ts'
+import { nodeLabel, withLabels } from '../fault-labels.ts'
 import type { Format } from '../format.ts'
-import { nodeName, pairOf } from '../node-name.ts'
+import { linkEndpoints, nodeName } from '../node-name.ts'
 
 /** A set of members as the action writes it; the empty string means all. */
 function membersLabel(members: unknown): string {
@@ -12,7 +12,7 @@ function membersLabel(members: unknown): string {
 
 /** The links that an action affects, as a suffix for its label. */
 function linksLabel({ from, to }: Action): string {
-  const pair = pairOf(from, to)
+  const pair = linkEndpoints(from, to)
   if (pair) return ` between ${pair.map(nodeName).join(' and ')}`
   return from === '' && to === '' ? '' : ` from ${membersLabel(from)} to ${membersLabel(to)}`
 }
@@ -23,12 +23,12 @@ function transportLabel(transport: unknown): string {
 }
 
 function messageLabel({ from, seq }: Action): string {
-  return `message ${Number(seq)} of ${named(from)}`
+  return `message ${Number(seq)} of ${nodeLabel(from)}`
 }
 
 /** The suffix of the default label, for faults without an `of`. */
 function targetLabel(action: Action): string {
-  if (action.node !== undefined) return ` ${named(action.node)}`
+  if (action.node !== undefined) return ` ${nodeLabel(action.node)}`
   if (action.seq !== undefined) return `: ${messageLabel(action)}`
   if (action.members !== undefined) return `: ${membersLabel(action.members)}`
   return action.from === undefined ? '' : linksLabel(action)
@@ -46,7 +46,7 @@ const FAULTS: ByName<FaultEntry> = {
     does: 'A new process takes its place.',
     expect:
       'It knows only its seed nodes, unless it keeps its member list. The others have to hear from it again.',
-    of: (action) => `Restart ${named(action.node)}${action.memory ? ' with its member list' : ''}`,
+    of: (action) => `Restart ${nodeLabel(action.node)}${action.memory ? ' with its member list' : ''}`,
   },
   crash: {
     name: 'Crash',
@@ -69,19 +69,21 @@ const FAULTS: ByName<FaultEntry> = {
     does: 'The node runs that many times slower.',
     expect: 'Its rounds and replies come late, which can cause false positives on both sides.',
     of: ({ node, every }, { number }) =>
-      every === 1 ? `Run ${named(node)} at full speed` : `Slow ${named(node)} down ${number(Number(every))}×`,
+      every === 1
+        ? `Run ${nodeLabel(node)} at full speed`
+        : `Slow ${nodeLabel(node)} down ${number(Number(every))}×`,
   },
   leave: {
     name: 'Leave',
     does: 'The process announces that it is leaving, if the protocol supports it, and ends.',
     expect: 'Nodes that hear the announcement do not wait for a timeout.',
-    of: (action) => `${named(action.node)} leaves`,
+    of: (action) => `${nodeLabel(action.node)} leaves`,
   },
   join: {
     name: 'Join',
     does: 'A node starts and joins the cluster through one member.',
     expect: 'The update spreads from that member, round by round.',
-    of: ({ node, through }) => `${named(node)} joins through ${named(through)}`,
+    of: ({ node, through }) => `${nodeLabel(node)} joins through ${nodeLabel(through)}`,
   },
   conflict: {
     name: 'Name conflict',
@@ -89,14 +91,14 @@ const FAULTS: ByName<FaultEntry> = {
     expect:
       'In memberlist no node lists a second node with the same name. In Serf the nodes vote, and the loser shuts down.',
     of: ({ node, other, shared }) =>
-      `${named(node)} starts with the ${shared === 'name' ? 'name' : 'address'} of ${named(other)}`,
+      `${nodeLabel(node)} starts with the ${shared === 'name' ? 'name' : 'address'} of ${nodeLabel(other)}`,
   },
   remove: {
     name: 'Remove',
     does: 'An operator tells one member that this node is gone for good.',
     expect:
       'Serf no longer tries to reach it. In Cassandra only a new process can return. In Redis Cluster others may bring it back.',
-    of: ({ node, by }) => `Remove ${named(node)} at ${named(by)}`,
+    of: ({ node, by }) => `Remove ${nodeLabel(node)} at ${nodeLabel(by)}`,
   },
   offset: {
     name: 'Skew the clock',
@@ -106,20 +108,20 @@ const FAULTS: ByName<FaultEntry> = {
       'With timestamps: behind by more than T_fail, it looks stale to all others. Ahead, all others look stale to it, and its own failure is detected late.',
     of: ({ node, aheadMs }, { duration }) =>
       Number(aheadMs) < 0
-        ? `${named(node)}’s clock ${duration(-Number(aheadMs))} behind`
-        : `${named(node)}’s clock ${duration(Number(aheadMs))} ahead`,
+        ? `${nodeLabel(node)}’s clock ${duration(-Number(aheadMs))} behind`
+        : `${nodeLabel(node)}’s clock ${duration(Number(aheadMs))} ahead`,
   },
   drift: {
     name: 'Make the clock drift',
     does: 'Its clock runs too fast or too slowly.',
     expect: 'No effect at first. With timestamps, once the error reaches T_fail, the same as a skewed clock.',
-    of: ({ node, ppt }, { number }) => `${named(node)}’s clock drifts ${number(Number(ppt))} ‰`,
+    of: ({ node, ppt }, { number }) => `${nodeLabel(node)}’s clock drifts ${number(Number(ppt))} ‰`,
   },
   sync: {
     name: 'Correct the clock',
     does: 'Its clock shows the true time again.',
     expect: 'It re-evaluates all members at once.',
-    of: (action) => `Correct ${named(action.node)}’s clock`,
+    of: (action) => `Correct ${nodeLabel(action.node)}’s clock`,
   },
   loss: {
     name: 'Lose messages',
@@ -170,14 +172,14 @@ const FAULTS: ByName<FaultEntry> = {
     does: 'No message gets through between the two nodes.',
     expect:
       'Hardly any effect with gossip: they hear of each other through the rest. Without it, they believe each other failed.',
-    of: ({ from, to, transport }) => `Cut ${named(from)} – ${named(to)}${transportLabel(transport)}`,
+    of: ({ from, to, transport }) => `Cut ${nodeLabel(from)} – ${nodeLabel(to)}${transportLabel(transport)}`,
   },
   'one-way': {
     name: 'Cut the link one way',
     does: 'No message gets through in one direction. The other direction works.',
     expect:
       'Hardly any effect with push. Where replies are expected, they time out and cause false positives.',
-    of: ({ from, to, transport }) => `Cut ${named(from)} → ${named(to)}${transportLabel(transport)}`,
+    of: ({ from, to, transport }) => `Cut ${nodeLabel(from)} → ${nodeLabel(to)}${transportLabel(transport)}`,
   },
   partition: {
     name: 'Partition',
@@ -234,14 +236,14 @@ const FAULTS: ByName<FaultEntry> = {
     does: 'One bit of one timestamp in this message is flipped.',
     expect: 'Flipping a high bit creates a timestamp in the future, which hides a failure.',
     of: (action, { number }) =>
-      `Flip bit ${number(Number(action.bit))} of ${named(action.subject)} in ${messageLabel(action)}`,
+      `Flip bit ${number(Number(action.bit))} of ${nodeLabel(action.subject)} in ${messageLabel(action)}`,
   },
 }
 
-export const enFaults = (format: Format): ByName<FaultWords> => withLabels(FAULTS, targetLabel, format)
+export const enFaults = (format: Format): ByName<FaultText> => withLabels(FAULTS, targetLabel, format)
 
 /** By field name. */
-export const enFaultFields: ByName<ParameterWords> = {
+export const enFaultFields: ByName<ParameterText> = {
   node: { label: 'Node', hint: 'The affected node.' },
   forTicks: { label: 'Duration', hint: '0: until you end it, under “Break something”.' },
   memory: { label: 'Keep member list', hint: 'It starts with the member list it had when it ended.' },

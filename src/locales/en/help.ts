@@ -1,5 +1,5 @@
 /** The help dialog, the first-visit guide and the glossary, in English. */
-import type { ByName, TermWords } from '../declared-words.ts'
+import type { ByName, GlossaryEntry } from '../declared-words.ts'
 import { nodeName } from '../node-name.ts'
 
 export const enHelp = {
@@ -55,7 +55,7 @@ export const enGuide = {
     'All nodes have detected it. Real clusters wait longer, to avoid false positives.',
 }
 
-export const enGlossary: ByName<TermWords> = {
+export const enGlossary: ByName<GlossaryEntry> = {
   round: {
     word: 'round',
     finds: 'rounds?',

@@ -1,7 +1,7 @@
 /** Protocol descriptions for the settings dialog, in English. */
-import type { ByName, ProtocolWords } from '../declared-words.ts'
+import type { ByName, ProtocolText } from '../declared-words.ts'
 
-export const enProtocols: ByName<ProtocolWords> = {
+export const enProtocols: ByName<ProtocolText> = {
   timestamps: {
     sentence:
       'Each node puts its own clock time into its member list and gossips the list. The newer timestamp wins.',

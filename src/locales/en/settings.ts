@@ -1,6 +1,6 @@
 /** The settings form, and the label and hint of every parameter, in English. */
 
-import type { ByName, ParameterWords } from '../declared-words.ts'
+import type { ByName, ParameterText } from '../declared-words.ts'
 import type { Format } from '../format.ts'
 
 export const enSettings = ({ number, plural }: Format) => ({
@@ -50,7 +50,7 @@ export const enSettings = ({ number, plural }: Format) => ({
 })
 
 /** By parameter name. */
-export const enParameters: ByName<ParameterWords> = {
+export const enParameters: ByName<ParameterText> = {
   nodes: { label: 'Nodes', hint: 'Up to 64 have a Web Worker each; more of them share four.' },
   loss: { label: 'Loss', hint: 'The percentage of messages lost throughout the run.' },
   seed: { label: 'Random seed', hint: 'The same seed gives the same run.' },

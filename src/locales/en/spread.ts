@@ -1,6 +1,6 @@
 /** Following an update: the Spread view and the space–time diagram, in English. */
 
-import type { Delays } from '../declared-words.ts'
+import type { DetectionDelays } from '../declared-words.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
@@ -15,7 +15,11 @@ export const enSpread = ({ number, plural }: Format) => {
   const unaware = (strangers: number): string =>
     strangers === 0 ? '' : `; ${number(strangers)} ${plural(strangers, 'does', 'do')} not know it`
   /** Follows a count of observers. Names no first observer when several reacted in the same tick. */
-  const when = (count: number, { first, median, last, tied }: Delays, withMedian: boolean): string => {
+  const when = (
+    count: number,
+    { first, median, last, tied }: DetectionDelays,
+    withMedian: boolean,
+  ): string => {
     if (count === 1) return `, after ${first}`
     if (tied === count) return `, all at the same moment, after ${first}`
     const earliest = tied === 1 ? 'the first' : `${number(tied)} at the same moment`
@@ -122,7 +126,7 @@ export const enSpread = ({ number, plural }: Format) => {
         name: string,
         count: number,
         all: number,
-        delays: Delays,
+        delays: DetectionDelays,
         { isOver, strangers }: Outage,
       ): string =>
         `${name}: ${number(count)} of ${number(all)} ${isOver ? 'had detected it before it was back' : plural(count, 'has detected it', 'have detected it')}${when(count, delays, true)}${unaware(strangers)}.`,
@@ -130,7 +134,7 @@ export const enSpread = ({ number, plural }: Format) => {
         isOver
           ? `${name}: none of ${number(all)} had detected it when it was back after ${since}${unaware(strangers)}.`
           : `${name}: none of ${number(all)} has detected it after ${since}${unaware(strangers)}.`,
-      declared: (count: number, delays: Delays): string =>
+      declared: (count: number, delays: DetectionDelays): string =>
         `${number(count)} ${plural(count, 'has', 'have')} declared it dead${when(count, delays, false)}.`,
       strokes: 'Above the line: suspected. Below: declared dead.',
       declaredBy: (name: string, after: string): string => `${name} declares it dead after ${after}`,

@@ -1,7 +1,7 @@
 /** Titles, goals and hints of the challenges, in Chinese. */
-import type { ByName, ChallengeWords } from '../declared-words.ts'
+import type { ByName, ChallengeText } from '../declared-words.ts'
 
-export const zhChallenges: ByName<ChallengeWords> = {
+export const zhChallenges: ByName<ChallengeText> = {
   liar: {
     title: '误导监控节点',
     goal: 'n0 监控其他所有节点，各节点都采纳它的判定。请让它们认为 n5 已失效。n0 和 n5 必须保持运行，不能暂停。',

@@ -1,8 +1,8 @@
 /** Diagnostics of the teaching language, worded for beginners, in Chinese. */
-import type { Complaint, ComplaintCode } from '../../core/complaint.ts'
+import type { Diagnostic, DiagnosticCode } from '../../core/complaint.ts'
 import type { Format } from '../format.ts'
 
-type Values = Complaint['values']
+type Values = Diagnostic['values']
 
 const KINDS: Readonly<Record<string, string>> = {
   nothing: '空值（null）',
@@ -28,7 +28,7 @@ const meant = (name: string | number | undefined): string => (name ? `是否想�
 export const zhCodeErrors = ({ number }: Format) => {
   const figure = (value: string | number | undefined): string =>
     typeof value === 'number' && Number.isFinite(value) ? number(value) : String(value)
-  const sentences: Readonly<Record<ComplaintCode, (values: Values, piece: string) => string>> = {
+  const sentences: Readonly<Record<DiagnosticCode, (values: Values, piece: string) => string>> = {
     syntax: (_, piece) =>
       piece === ''
         ? '代码没有写完。是否缺少括号？'
@@ -82,7 +82,7 @@ export const zhCodeErrors = ({ number }: Format) => {
   }
   return {
     /** Formats a diagnostic, prefixed with its line number. */
-    complaint: ({ code: of, line, piece, values }: Complaint): string =>
+    complaint: ({ code: of, line, piece, values }: Diagnostic): string =>
       `${line > 0 ? `第 ${number(line)} 行：` : ''}${sentences[of](values, piece).trim()}`,
   }
 }

@@ -1,7 +1,7 @@
 /** Tooltips for the built-ins and keywords of the teaching language, in Chinese. */
-import type { ByName, Meaning } from '../declared-words.ts'
+import type { ByName, ReferenceEntry } from '../declared-words.ts'
 
-export const zhBuiltins: ByName<Meaning> = {
+export const zhBuiltins: ByName<ReferenceEntry> = {
   start: { written: 'function start()', means: '节点启动时调用。' },
   resume: {
     written: 'function resume()',
@@ -50,7 +50,7 @@ export const zhBuiltins: ByName<Meaning> = {
   sorted: { written: "sorted(list, 'field')", means: '按某个字段排序的记录列表。' },
 }
 
-export const zhKeywords: ByName<Meaning> = {
+export const zhKeywords: ByName<ReferenceEntry> = {
   self: { written: 'self', means: '运行这段代码的节点的编号。' },
   nodes: { written: 'nodes', means: '节点总数，包括自己。' },
   seeds: { written: 'seeds', means: '种子节点，即每个节点启动时已知的成员。' },

@@ -1,6 +1,6 @@
 /** Test results for a user’s script, the invariants, and the find-the-bug tasks, in Chinese. */
 
-import type { ByName, TaskWords } from '../declared-words.ts'
+import type { ByName, TaskText } from '../declared-words.ts'
 import type { enScriptTests } from '../en/code-tasks.ts'
 import type { Format } from '../format.ts'
 
@@ -16,10 +16,10 @@ export const zhScriptTests = ({ number }: Format): ReturnType<typeof enScriptTes
   cannotRun: '你的代码还不能运行。',
   mended: '已修复：所有不变量都成立，集群的行为与内置协议一致。',
   trying: (runs) => `正在小集群中注入随机故障：已测试 ${number(runs)} 次 …`,
-  over: (laws, runs) =>
-    laws === 0
+  over: (invariants, runs) =>
+    invariants === 0
       ? `没有：在 ${number(runs)} 次带随机故障的运行中，所有不变量都成立，集群的行为与内置协议一致。`
-      : `在 ${number(runs)} 次带随机故障的运行中，有 ${number(laws)} 个不变量不成立。`,
+      : `在 ${number(runs)} 次带随机故障的运行中，有 ${number(invariants)} 个不变量不成立。`,
   brokenIn: (breaking, runs) => `${number(runs)} 次运行中有 ${number(breaking)} 次不成立。`,
   notYet: '测试未通过。点击“查看”可跳到出错的时刻，修改代码后请重新测试。',
   nextTask: (title) => `下一题：${title}`,
@@ -63,7 +63,7 @@ export const zhScriptTests = ({ number }: Format): ReturnType<typeof enScriptTes
   },
 })
 
-export const zhTasks: ByName<TaskWords> = {
+export const zhTasks: ByName<TaskText> = {
   mute: {
     title: '没有消息',
     seen: '运行多轮后，仍没有节点收到任何消息。',

@@ -1,7 +1,7 @@
 /** Details of a node, a message or a matrix cell, in Chinese. */
 
 import type { enHeartbeats, enMatrix, enNode, enSwim } from '../en/details.ts'
-import { type Format, probabilityIn } from '../format.ts'
+import { type Format, formatProbability } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
@@ -104,8 +104,8 @@ export const zhHeartbeats = (format: Format): ReturnType<typeof enHeartbeats> =>
   },
   mistake: {
     unbounded: '误报概率：已知的上界在这里没有意义。请运行并查看误报数。',
-    atMost: (probability) => `误报概率 ≤ ${probabilityIn(format, probability)}`,
-    below: (probability) => `误报概率 < ${probabilityIn(format, probability)}`,
+    atMost: (probability) => `误报概率 ≤ ${formatProbability(format, probability)}`,
+    below: (probability) => `误报概率 < ${formatProbability(format, probability)}`,
   },
 })
 

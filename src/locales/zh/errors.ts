@@ -1,11 +1,11 @@
 /** Errors in scenarios, links, files and API calls, each with its remedy, in Chinese. */
-import type { Problem, ProblemCode } from '../../core/problem.ts'
-import type { ParameterWords } from '../declared-words.ts'
+import type { InputError, InputErrorCode } from '../../core/problem.ts'
+import type { ParameterText } from '../declared-words.ts'
 import type { Format } from '../format.ts'
-import { labelOf } from '../label.ts'
+import { parameterLabel } from '../label.ts'
 
 /** Labels for keys of scenarios, actions and API calls that are not parameters. */
-const KEYS: Readonly<Record<string, ParameterWords>> = {
+const KEYS: Readonly<Record<string, ParameterText>> = {
   at: { label: '操作的时刻（tick）', hint: '' },
   node: { label: '节点编号', hint: '' },
   rounds: { label: '轮数', hint: '' },
@@ -19,10 +19,10 @@ const quoted = (text: string | number | undefined): string => `“${String(text)
 /** Messages by error code. `parameters` supplies the labels of parameters and action fields. */
 export const zhErrors = (
   { number }: Format,
-  parameters: Readonly<Record<string, ParameterWords>>,
-): Readonly<Record<ProblemCode, (values: Problem['values']) => string>> => {
+  parameters: Readonly<Record<string, ParameterText>>,
+): Readonly<Record<InputErrorCode, (values: InputError['values']) => string>> => {
   const named = { ...parameters, ...KEYS }
-  const label = (name: string | number | undefined): string => `“${labelOf(named, String(name))}”`
+  const label = (name: string | number | undefined): string => `“${parameterLabel(named, String(name))}”`
   const figure = (value: string | number | undefined): string =>
     typeof value === 'number' ? number(value) : String(value)
   return {

@@ -1,16 +1,16 @@
 /** Names, descriptions and fields of the faults, in Chinese. */
 import type { Action } from '../../core/action.ts'
-import type { ByName, FaultEntry, FaultWords, ParameterWords } from '../declared-words.ts'
-import { named, withLabels } from '../fault-labels.ts'
+import type { ByName, FaultEntry, FaultText, ParameterText } from '../declared-words.ts'
+import { nodeLabel, withLabels } from '../fault-labels.ts'
 import type { Format } from '../format.ts'
-import { nodeName, pairOf } from '../node-name.ts'
+import { linkEndpoints, nodeName } from '../node-name.ts'
 
 function membersLabel(members: unknown): string {
   return members === '' ? '全体' : `n${members}`
 }
 
 function linksLabel({ from, to }: Action): string {
-  const pair = pairOf(from, to)
+  const pair = linkEndpoints(from, to)
   if (pair) return `（${pair.map(nodeName).join(' 与 ')} 之间）`
   return from === '' && to === '' ? '' : `（${membersLabel(from)} 到 ${membersLabel(to)}）`
 }
@@ -20,11 +20,11 @@ function transportLabel(transport: unknown): string {
 }
 
 function messageLabel({ from, seq }: Action): string {
-  return `${named(from)} 的第 ${Number(seq)} 号消息`
+  return `${nodeLabel(from)} 的第 ${Number(seq)} 号消息`
 }
 
 function targetLabel(action: Action): string {
-  if (action.node !== undefined) return ` ${named(action.node)}`
+  if (action.node !== undefined) return ` ${nodeLabel(action.node)}`
   if (action.seq !== undefined) return `：${messageLabel(action)}`
   if (action.members !== undefined) return `：${membersLabel(action.members)}`
   return action.from === undefined ? '' : linksLabel(action)
@@ -40,13 +40,13 @@ const FAULTS: ByName<FaultEntry> = {
     name: '重启',
     does: '启动一个新进程代替它。',
     expect: '除非保留成员列表，否则它只知道种子节点，其他节点需要重新收到它的消息。',
-    of: (action) => `重启 ${named(action.node)}${action.memory ? '（保留成员列表）' : ''}`,
+    of: (action) => `重启 ${nodeLabel(action.node)}${action.memory ? '（保留成员列表）' : ''}`,
   },
   crash: {
     name: '崩溃',
     does: '在它的 Worker 中抛出一个真实的异常。',
     expect: '与终止相同。',
-    of: (action) => `${named(action.node)} 崩溃`,
+    of: (action) => `${nodeLabel(action.node)} 崩溃`,
   },
   freeze: {
     name: '暂停进程',
@@ -63,32 +63,32 @@ const FAULTS: ByName<FaultEntry> = {
     does: '节点的运行速度降为几分之一。',
     expect: '它的应答和每一轮都会变慢，双方都可能误报。',
     of: ({ node, every }, { number }) =>
-      every === 1 ? `${named(node)} 恢复正常速度` : `${named(node)} 慢 ${number(Number(every))} 倍`,
+      every === 1 ? `${nodeLabel(node)} 恢复正常速度` : `${nodeLabel(node)} 慢 ${number(Number(every))} 倍`,
   },
   leave: {
     name: '离开',
     does: '进程先通知其他成员（若协议支持），然后结束。',
     expect: '收到通知的节点无需等待超时。',
-    of: (action) => `${named(action.node)} 离开`,
+    of: (action) => `${nodeLabel(action.node)} 离开`,
   },
   join: {
     name: '加入',
     does: '节点启动，并经由一个成员加入集群。',
     expect: '它加入的信息从该成员开始逐轮传播。',
-    of: ({ node, through }) => `${named(node)} 经由 ${named(through)} 加入`,
+    of: ({ node, through }) => `${nodeLabel(node)} 经由 ${nodeLabel(through)} 加入`,
   },
   conflict: {
     name: '名称冲突',
     does: '一个新节点以另一个节点的名称或地址启动。',
     expect: 'memberlist 中没有节点会列出同名的第二个节点；Serf 中各节点投票，落败者自行关闭。',
     of: ({ node, other, shared }) =>
-      `${named(node)} 以 ${named(other)} 的${shared === 'name' ? '名称' : '地址'}启动`,
+      `${nodeLabel(node)} 以 ${nodeLabel(other)} 的${shared === 'name' ? '名称' : '地址'}启动`,
   },
   remove: {
     name: '移除',
     does: '运维人员通知一个成员：该节点已永久下线。',
     expect: 'Serf 不再尝试重连它；Cassandra 只接受它的新进程；Redis Cluster 中其他成员可能让它重新出现。',
-    of: ({ node, by }) => `在 ${named(by)} 上移除 ${named(node)}`,
+    of: ({ node, by }) => `在 ${nodeLabel(by)} 上移除 ${nodeLabel(node)}`,
   },
   offset: {
     name: '时钟偏差',
@@ -98,20 +98,20 @@ const FAULTS: ByName<FaultEntry> = {
       '在时间戳协议中：慢超过 T_fail 时，其他节点都认为它过期；快时，它认为其他节点都过期，而它自己失效后很晚才被检测到。',
     of: ({ node, aheadMs }, { duration }) =>
       Number(aheadMs) < 0
-        ? `${named(node)} 的时钟慢 ${duration(-Number(aheadMs))}`
-        : `${named(node)} 的时钟快 ${duration(Number(aheadMs))}`,
+        ? `${nodeLabel(node)} 的时钟慢 ${duration(-Number(aheadMs))}`
+        : `${nodeLabel(node)} 的时钟快 ${duration(Number(aheadMs))}`,
   },
   drift: {
     name: '时钟漂移',
     does: '它的时钟走得太快或太慢。',
     expect: '起初没有影响；在时间戳协议中，偏差累积到 T_fail 后，效果与时钟偏差相同。',
-    of: ({ node, ppt }, { number }) => `${named(node)} 的时钟漂移 ${number(Number(ppt))} ‰`,
+    of: ({ node, ppt }, { number }) => `${nodeLabel(node)} 的时钟漂移 ${number(Number(ppt))} ‰`,
   },
   sync: {
     name: '校准时钟',
     does: '它的时钟恢复为真实时间。',
     expect: '它立即重新判断所有成员的状态。',
-    of: (action) => `校准 ${named(action.node)} 的时钟`,
+    of: (action) => `校准 ${nodeLabel(action.node)} 的时钟`,
   },
   loss: {
     name: '丢包',
@@ -157,13 +157,13 @@ const FAULTS: ByName<FaultEntry> = {
     name: '切断链路',
     does: '两个节点之间的消息全部丢弃。',
     expect: '使用 Gossip 时几乎没有影响，两者可经其他节点互通信息；否则双方会认为对方失效。',
-    of: ({ from, to, transport }) => `切断 ${named(from)} – ${named(to)}${transportLabel(transport)}`,
+    of: ({ from, to, transport }) => `切断 ${nodeLabel(from)} – ${nodeLabel(to)}${transportLabel(transport)}`,
   },
   'one-way': {
     name: '单向切断链路',
     does: '一个方向不通，另一个方向正常。',
     expect: 'push 模式下几乎没有影响；需要应答时会超时并误报。',
-    of: ({ from, to, transport }) => `切断 ${named(from)} → ${named(to)}${transportLabel(transport)}`,
+    of: ({ from, to, transport }) => `切断 ${nodeLabel(from)} → ${nodeLabel(to)}${transportLabel(transport)}`,
   },
   partition: {
     name: '网络分区',
@@ -219,13 +219,13 @@ const FAULTS: ByName<FaultEntry> = {
     does: '这条消息中，某个时间戳有一个比特翻转。',
     expect: '翻转高位会产生未来的时间戳，从而掩盖失效。',
     of: (action, { number }) =>
-      `${messageLabel(action)}中 ${named(action.subject)} 的第 ${number(Number(action.bit))} 位翻转`,
+      `${messageLabel(action)}中 ${nodeLabel(action.subject)} 的第 ${number(Number(action.bit))} 位翻转`,
   },
 }
 
-export const zhFaults = (format: Format): ByName<FaultWords> => withLabels(FAULTS, targetLabel, format)
+export const zhFaults = (format: Format): ByName<FaultText> => withLabels(FAULTS, targetLabel, format)
 
-export const zhFaultFields: ByName<ParameterWords> = {
+export const zhFaultFields: ByName<ParameterText> = {
   node: { label: '节点', hint: '受影响的节点。' },
   forTicks: { label: '持续时间', hint: '0 表示直到在“制造故障”中手动结束。' },
   memory: { label: '保留成员列表', hint: '使用结束时的成员列表启动。' },

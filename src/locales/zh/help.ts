@@ -1,5 +1,5 @@
 /** The help dialog, the first-visit guide and the glossary, in Chinese. */
-import type { ByName, TermWords } from '../declared-words.ts'
+import type { ByName, GlossaryEntry } from '../declared-words.ts'
 import type { enGuide, enHelp } from '../en/help.ts'
 import { nodeName } from '../node-name.ts'
 
@@ -55,7 +55,7 @@ export const zhGuide: typeof enGuide = {
   noticed: () => '所有节点都已检测到。真实集群会等待更久，以避免误报。',
 }
 
-export const zhGlossary: ByName<TermWords> = {
+export const zhGlossary: ByName<GlossaryEntry> = {
   round: { word: '轮', finds: '轮(?![流长])', means: '每个节点相邻两次 Gossip 之间的时间，也叫协议周期。' },
   tick: { word: 'tick', finds: 'tick', means: '集群时间的最小单位。一条消息至少用一个 tick。' },
   stale: { word: '过期', finds: '过期', means: '超过 T_fail 没有新消息，被认为已失效，但仍在列表中。' },

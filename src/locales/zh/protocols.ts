@@ -1,7 +1,7 @@
 /** Protocol descriptions for the settings dialog, in Chinese. */
-import type { ByName, ProtocolWords } from '../declared-words.ts'
+import type { ByName, ProtocolText } from '../declared-words.ts'
 
-export const zhProtocols: ByName<ProtocolWords> = {
+export const zhProtocols: ByName<ProtocolText> = {
   timestamps: {
     sentence: '每个节点把自己的时钟时间写入成员列表，并通过 Gossip 传播；以较新的时间戳为准。',
     source: '一个用 Go 编写的小型系统，包含 selectRandomNode、Call、Gossip 和 Receive 函数。',

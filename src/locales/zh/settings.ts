@@ -1,6 +1,6 @@
 /** The settings form, and the label and hint of every parameter, in Chinese. */
 
-import type { ByName, ParameterWords } from '../declared-words.ts'
+import type { ByName, ParameterText } from '../declared-words.ts'
 import type { enSettings } from '../en/settings.ts'
 import type { Format } from '../format.ts'
 
@@ -44,7 +44,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
   },
 })
 
-export const zhParameters: ByName<ParameterWords> = {
+export const zhParameters: ByName<ParameterText> = {
   nodes: { label: '节点数', hint: '64 个以内，每个节点有自己的 Worker；更多时共用四个。' },
   loss: { label: '丢包率', hint: '整个运行期间消息丢失的百分比。' },
   seed: { label: '随机种子', hint: '种子相同，运行过程就相同。' },

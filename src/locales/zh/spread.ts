@@ -1,6 +1,6 @@
 /** Following an update: the Spread view and the space–time diagram, in Chinese. */
 
-import type { Delays } from '../declared-words.ts'
+import type { DetectionDelays } from '../declared-words.ts'
 import type { enSpread } from '../en/spread.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
@@ -11,7 +11,11 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       .slice(1)
       .map((name, i) => `${names[i]} 从 ${name} 得知`)
       .join('，')}。`
-  const when = (count: number, { first, median, last, tied }: Delays, withMedian: boolean): string => {
+  const when = (
+    count: number,
+    { first, median, last, tied }: DetectionDelays,
+    withMedian: boolean,
+  ): string => {
     if (count === 1) return `用时 ${first}`
     if (tied === count) return `均在同一时刻，用时 ${first}`
     const earliest = tied === 1 ? '最早' : `最早的 ${number(tied)} 个同时在`

@@ -1,5 +1,5 @@
 /** Interns tuples of numbers as 16-bit ids. The id of an unused tuple may be reclaimed. */
-export interface Combinations {
+export interface TupleTable {
   numberOf(id: number, field: number): number
   /** Returns the id of the tuple that equals `other` except for one field. */
   withField(other: number, field: number, value: number): number
@@ -10,7 +10,7 @@ export interface Combinations {
 const MAX_IDS = 65_536
 
 /** Creates the table. `first` permanently has id 0. */
-export function createCombinations(first: readonly number[]): Combinations {
+export function createTupleTable(first: readonly number[]): TupleTable {
   const fields = first.length
   const values = new Float64Array(fields * MAX_IDS)
   const uses = new Float64Array(MAX_IDS)

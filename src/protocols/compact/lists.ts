@@ -5,7 +5,7 @@
 import type { NodeRange } from '../../core/shards.ts'
 
 /** Whole-list operations. Lists are given as byte offsets, and `length` is in bytes. */
-export interface ListWork {
+export interface ListOps {
   /** Copies each entry of `theirs` that is newer than `mine` and not older than `oldest`. */
   merge(mine: number, theirs: number, oldest: number, length: number): void
   /** Copies a list without the entries older than `oldest`. Returns how many remain. */
@@ -60,7 +60,7 @@ export function pagesFor(nodes: number, { first, end }: NodeRange = { first: 0, 
 export function createLists(
   nodes: number,
   memory: ListMemory,
-  ops: ListWork,
+  ops: ListOps,
   used: () => Iterable<number>,
   { first, end }: NodeRange = { first: 0, end: nodes },
 ): Lists {
@@ -108,7 +108,7 @@ function lengthOf(nodes: number): number {
 }
 
 /** The plain JavaScript implementation: the fallback, and the reference for the faster ones. */
-export function createPlainWork(memory: Pick<ListMemory, 'buffer'>): ListWork {
+export function createPlainListOps(memory: Pick<ListMemory, 'buffer'>): ListOps {
   const listAt = (list: number, length?: number): Uint16Array =>
     new Uint16Array(memory.buffer, list, length === undefined ? undefined : length / BYTES_PER_NUMBER)
   return {

@@ -10,7 +10,7 @@ export const FORGOTTEN = 1
 const FIRST = 2
 
 /** Higher than every rank. */
-const MOST_NUMBERS = 65_535
+const MAX_NUMBERS = 65_535
 
 export interface Numbering {
   /** Changes whenever previously computed bounds may be invalid. */
@@ -25,7 +25,7 @@ export interface Numbering {
 }
 
 /** The times at which a member stamps itself in the absence of faults. */
-export interface Usual {
+export interface RegularTimes {
   readonly table: number[]
   /** Extends the table to at least `ms`. */
   reach(ms: number): void
@@ -38,7 +38,7 @@ export interface Usual {
  */
 export function createNumbering(
   nodes: number,
-  regularTimesOf: (member: number) => Usual,
+  regularTimesOf: (member: number) => RegularTimes,
   shift: (member: number, from: number) => void,
 ): Numbering {
   const regular = Array.from({ length: nodes }, (_, member) => regularTimesOf(member))
@@ -52,13 +52,13 @@ export function createNumbering(
   const tableOf = (member: number, ms: number): number[] => {
     const table = own[member]
     if (table) return table
-    const { table: shared, reach } = regular[member] as Usual
+    const { table: shared, reach } = regular[member] as RegularTimes
     reach(ms)
     return shared
   }
   const boundOf = (member: number, ms: number): number => FIRST + lowerBound(tableOf(member, ms), ms)
   const use = (member: number, number: number): number => {
-    if (number >= MOST_NUMBERS) throw new RangeError('there are more timestamps than numbers')
+    if (number >= MAX_NUMBERS) throw new RangeError('there are more timestamps than numbers')
     last[member] = Math.max(last[member] as number, number)
     return number
   }
@@ -86,13 +86,13 @@ export function createNumbering(
       return use(member, FIRST + at)
     },
     stampMsOf: (member, number) =>
-      (own[member] ?? (regular[member] as Usual).table)[number - FIRST] as number,
+      (own[member] ?? (regular[member] as RegularTimes).table)[number - FIRST] as number,
     bound(ms, into) {
       latestBoundMs = Math.max(latestBoundMs, ms)
       let known: number[] | undefined
       let bound = 0
       for (let member = 0; member < nodes; member++) {
-        const table = own[member] ?? (regular[member] as Usual).table
+        const table = own[member] ?? (regular[member] as RegularTimes).table
         // Neighbouring members usually share a table.
         if (table !== known) bound = boundOf(member, ms)
         known = table
@@ -116,13 +116,13 @@ function lowerBound(table: readonly number[], ms: number): number {
 }
 
 /** Returns a lazily extended table of the times `timeOf(0)`, `timeOf(1)`, … */
-export function usualTimes(timeOf: (index: number) => number): Usual {
+export function regularTimes(timeOf: (index: number) => number): RegularTimes {
   const table = [timeOf(0)]
   return {
     table,
     reach(ms) {
       // A clock may be wrong by years, so the table is capped.
-      while ((table.at(-1) as number) < ms && table.length < MOST_NUMBERS - FIRST)
+      while ((table.at(-1) as number) < ms && table.length < MAX_NUMBERS - FIRST)
         table.push(timeOf(table.length))
     },
   }

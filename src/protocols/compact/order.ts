@@ -2,11 +2,11 @@
 
 import type { NodeRange } from '../../core/shards.ts'
 import type { ProbeOrder } from '../swim/by-member.ts'
-import { placeWith } from '../swim/roll.ts'
-import type { RowTurn } from './turn.ts'
+import { indexWithGaps } from '../swim/roll.ts'
+import type { RowCursor } from './turn.ts'
 
 /** An order with more removed members than this is stored explicitly. */
-const MOST_GAPS = 32
+const MAX_GAPS = 32
 const NO_GAPS: readonly number[] = []
 
 /**
@@ -15,7 +15,7 @@ const NO_GAPS: readonly number[] = []
  */
 export function createOrders(
   nodes: number,
-  cursor: RowTurn,
+  cursor: RowCursor,
   range: NodeRange = { first: 0, end: nodes },
 ): Required<ProbeOrder> {
   const stored = new Uint16Array((range.end - range.first) * nodes)
@@ -48,7 +48,7 @@ export function createOrders(
     const stride = read(STRIDE)
     return stride === 0
       ? stored[startOf(cursor.row) + index]
-      : (read(FIRST) + placeWith(gapsHere(), index) * stride) % nodes
+      : (read(FIRST) + indexWithGaps(gapsHere(), index) * stride) % nodes
   }
   /** Expands a strided order into an array. */
   const expand = (items: Uint16Array): Uint16Array => {
@@ -88,8 +88,8 @@ export function createOrders(
     },
     splice(index, removed, ...put) {
       const length = read(LENGTH)
-      if (removed === 1 && put.length === 0 && read(STRIDE) !== 0 && gapsHere().length < MOST_GAPS) {
-        gaps[cursor.row] = [...gapsHere(), placeWith(gapsHere(), index)].sort((a, b) => a - b)
+      if (removed === 1 && put.length === 0 && read(STRIDE) !== 0 && gapsHere().length < MAX_GAPS) {
+        gaps[cursor.row] = [...gapsHere(), indexWithGaps(gapsHere(), index)].sort((a, b) => a - b)
         write(LENGTH, length - 1)
         return
       }

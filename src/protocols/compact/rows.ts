@@ -4,7 +4,7 @@
  */
 import type { NodeRange } from '../../core/shards.ts'
 import type { Rows } from '../swim/by-member.ts'
-import { createCombinations } from './combinations.ts'
+import { createTupleTable } from './combinations.ts'
 
 const MIXED = -1
 /** A row with more exceptions than this is stored in full. */
@@ -26,7 +26,7 @@ export function createRows(
    */
   othersIn(row: number): readonly number[] | null
 } {
-  const { numberOf, withField, use } = createCombinations(first)
+  const { numberOf, withField, use } = createTupleTable(first)
   const ids = new Uint16Array((range.end - range.first) * nodes)
   const startOf = (row: number): number => (row - range.first) * nodes
   /** By row: the id shared by all members but the exceptions, or MIXED once there are too many. */

@@ -2,7 +2,7 @@
 import { NEVER } from '../../core/clock.ts'
 
 /** One node's suspicions. Entries lie between `begin` and `end`, with gaps where a suspicion has ended. */
-export interface Columns {
+export interface SuspicionColumns {
   members: Uint16Array
   /** Per entry: the start tick, the deadline and the index of its timeout bounds. */
   numbers: Int32Array
@@ -21,7 +21,7 @@ export const NOBODY = 65_535
 const MIN_CAPACITY = 4
 
 /** Returns the member's index, or −1 if it is not suspected. */
-export function placeOf(columns: Columns | undefined, member: number): number {
+export function suspicionIndex(columns: SuspicionColumns | undefined, member: number): number {
   if (columns === undefined) return -1
   // The same member is usually looked up several times in a row.
   if (columns.members[columns.asked] === member) return columns.asked
@@ -32,14 +32,14 @@ export function placeOf(columns: Columns | undefined, member: number): number {
 }
 
 /** Removes the entry at an index. */
-export function strikeOut(columns: Columns, index: number): void {
+export function removeSuspicionAt(columns: SuspicionColumns, index: number): void {
   columns.members[index] = NOBODY
   columns.count--
   while (columns.begin < columns.end && columns.members[columns.begin] === NOBODY) columns.begin++
 }
 
 /** Returns the earliest deadline, or NEVER. */
-export function firstOf(columns: Columns | undefined): number {
+export function earliestDeadlineIn(columns: SuspicionColumns | undefined): number {
   let first = NEVER
   if (columns === undefined) return first
   const { members, numbers, begin, end } = columns
@@ -49,7 +49,7 @@ export function firstOf(columns: Columns | undefined): number {
 }
 
 /** Returns the members whose suspicions have timed out by `tick`. */
-export function dueIn(columns: Columns | undefined, tick: number): readonly number[] {
+export function dueIn(columns: SuspicionColumns | undefined, tick: number): readonly number[] {
   const due: number[] = []
   if (columns === undefined) return due
   const { members, numbers, begin, end } = columns
@@ -67,10 +67,10 @@ export function accusersAt(accusers: Uint16Array, first: number, max: number): n
 }
 
 /** Returns a copy without gaps and with spare capacity. */
-export function movedTogether(old: Columns | undefined, max: number): Columns {
+export function compactColumns(old: SuspicionColumns | undefined, max: number): SuspicionColumns {
   const count = old?.count ?? 0
   const capacity = MIN_CAPACITY + count + (count >> 1)
-  const columns: Columns = {
+  const columns: SuspicionColumns = {
     members: new Uint16Array(capacity),
     numbers: new Int32Array(WIDTH * capacity),
     accusers: new Uint16Array(max * capacity),

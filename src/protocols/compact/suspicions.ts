@@ -5,22 +5,22 @@ import type { SuspicionBounds } from '../swim/limits.ts'
 import type { PackedSuspicions, Suspicion } from '../swim/suspicion.ts'
 import {
   accusersAt,
-  type Columns,
+  compactColumns,
   DEADLINE,
   dueIn,
-  firstOf,
+  earliestDeadlineIn,
   KIND,
-  movedTogether,
   NOBODY,
-  placeOf,
+  removeSuspicionAt,
   START,
-  strikeOut,
+  type SuspicionColumns,
+  suspicionIndex,
   WIDTH,
 } from './suspicion-columns.ts'
-import type { RowTurn } from './turn.ts'
+import type { RowCursor } from './turn.ts'
 
 /** The suspicions of all nodes, seen through the current row. */
-export interface TurnedSuspicions extends PackedSuspicions {
+export interface RowSuspicions extends PackedSuspicions {
   /** Clears the row's suspicions and sets the maximum number of accusers per suspicion. */
   clear(max: number): void
 }
@@ -32,16 +32,16 @@ const UNKNOWN = -1
  * Creates the store. Two frequent queries bypass the columns: `settled` flags the members whose suspicion
  * needs no more confirmations, and each row's earliest deadline is cached.
  */
-export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMember): TurnedSuspicions {
+export function createSuspicions(nodes: number, cursor: RowCursor, settled: ByMember): RowSuspicions {
   /** By row. Most nodes suspect no one most of the time. */
-  const rows: (Columns | undefined)[] = new Array(nodes).fill(undefined)
+  const rows: (SuspicionColumns | undefined)[] = new Array(nodes).fill(undefined)
   const firsts = new Int32Array(nodes).fill(NEVER)
   /** Interned timeout bounds. */
   const kinds: SuspicionBounds[] = []
   const kindOf = new Map<SuspicionBounds, number>()
   let max = 1
 
-  const write = (columns: Columns, index: number, suspicion: Suspicion): void => {
+  const write = (columns: SuspicionColumns, index: number, suspicion: Suspicion): void => {
     const { member, bounds, startTick, deadlineTick, accusers } = suspicion
     const kind = kindOf.get(bounds) ?? kinds.push(bounds) - 1
     kindOf.set(bounds, kind)
@@ -53,18 +53,18 @@ export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMemb
     put(settled, member, accusers.length > bounds.confirmations ? 1 : 0)
   }
   /** Invalidates the cached earliest deadline if it belongs to this entry. */
-  const invalidateFirst = (columns: Columns, index: number): void => {
+  const invalidateFirst = (columns: SuspicionColumns, index: number): void => {
     if (columns.numbers[WIDTH * index + DEADLINE] === firsts[cursor.row]) firsts[cursor.row] = UNKNOWN
   }
-  const columnsHere = (): Columns => {
+  const columnsHere = (): SuspicionColumns => {
     const columns = rows[cursor.row]
     if (columns && columns.end < columns.members.length) return columns
-    const next = movedTogether(columns, max)
+    const next = compactColumns(columns, max)
     rows[cursor.row] = next
     return next
   }
   const firstDeadline = (): number => {
-    if (firsts[cursor.row] === UNKNOWN) firsts[cursor.row] = firstOf(rows[cursor.row])
+    if (firsts[cursor.row] === UNKNOWN) firsts[cursor.row] = earliestDeadlineIn(rows[cursor.row])
     return firsts[cursor.row] as number
   }
 
@@ -80,7 +80,7 @@ export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMemb
     },
     get(member) {
       const columns = rows[cursor.row]
-      const index = placeOf(columns, member)
+      const index = suspicionIndex(columns, member)
       if (columns === undefined || index < 0) return undefined
       const { numbers, accusers } = columns
       return {
@@ -93,7 +93,7 @@ export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMemb
     },
     set(member, suspicion) {
       let columns = rows[cursor.row]
-      let index = suspicion.accusers.length === 1 ? -1 : placeOf(columns, member)
+      let index = suspicion.accusers.length === 1 ? -1 : suspicionIndex(columns, member)
       if (columns === undefined || index < 0) {
         columns = columnsHere()
         index = columns.end++
@@ -105,18 +105,18 @@ export function createSuspicions(nodes: number, cursor: RowTurn, settled: ByMemb
     },
     delete(member) {
       const columns = rows[cursor.row]
-      const index = placeOf(columns, member)
+      const index = suspicionIndex(columns, member)
       if (columns === undefined || index < 0) return false
       invalidateFirst(columns, index)
       put(settled, member, 0)
-      strikeOut(columns, index)
+      removeSuspicionAt(columns, index)
       if (columns.count === 0) rows[cursor.row] = undefined
       return true
     },
     acceptsAccuser(member, accuser) {
       if (at(settled, member) === 1) return false
       const columns = rows[cursor.row]
-      const index = placeOf(columns, member)
+      const index = suspicionIndex(columns, member)
       for (let i = 0; i < max; i++) if (columns?.accusers[index * max + i] === accuser) return false
       return true
     },

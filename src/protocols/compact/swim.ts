@@ -1,17 +1,23 @@
 /** SWIM for large clusters: the rules of `../swim.ts` with compact storage for the lists. */
 import { ABSENT, type Members, UNKNOWN } from '../../core/belief.ts'
-import { type Env, glanceIn, type NodeState, type Outgoing, type Protocol } from '../../core/protocol.ts'
+import {
+  type Env,
+  type NodeState,
+  type Outgoing,
+  type Protocol,
+  summarizeMember,
+} from '../../core/protocol.ts'
 import type { NodeRange } from '../../core/shards.ts'
 import { at, type ByMember, type RowField } from '../swim/by-member.ts'
-import { patienceAmong } from '../swim/limits.ts'
-import { membersOf } from '../swim/namesakes.ts'
+import { suspicionBounds } from '../swim/limits.ts'
+import { membersByNode } from '../swim/namesakes.ts'
 import type { SWIM_PARAMETERS, SwimSettings } from '../swim/settings.ts'
-import { freshRest, NOT_LISTED, plainLists, type SwimLists, type SwimState } from '../swim/state.ts'
+import { initialScalars, NOT_LISTED, plainLists, type SwimLists, type SwimState } from '../swim/state.ts'
 import { swimDeclaration, swimWith } from '../swim.ts'
 import { createOrders } from './order.ts'
 import { createRows } from './rows.ts'
 import { createSuspicions } from './suspicions.ts'
-import { createTurned, type RowTurn } from './turn.ts'
+import { createRowView, type RowCursor } from './turn.ts'
 
 /** The record of an unknown member: status, incarnation, … in the order of the fields below. */
 const UNKNOWN_RECORD = [NOT_LISTED, 0, ABSENT, 0, 0, ABSENT, UNKNOWN, 0, 0, 0, 0, 0]
@@ -21,7 +27,7 @@ export function createCompactSwim(
   nodes: number,
   range?: NodeRange,
 ): Protocol<NodeState, typeof SWIM_PARAMETERS> {
-  const cursor: RowTurn = { row: 0 }
+  const cursor: RowCursor = { row: 0 }
   const selectRow = ({ nodeIndex }: Pick<Env, 'nodeIndex'>): void => {
     cursor.row = nodeIndex
   }
@@ -47,14 +53,14 @@ export function createCompactSwim(
     suspicions: createSuspicions(nodes, cursor, field(11)),
     changed: () => rows.othersIn(cursor.row),
   }
-  const rest = createTurned({ ...freshRest({ nextRoundTick: 0 }), quitTick: undefined }, nodes, cursor)
+  const rest = createRowView({ ...initialScalars({ nextRoundTick: 0 }), quitTick: undefined }, nodes, cursor)
   const state: SwimState = Object.assign(rest, lists)
   /** Resets the current row for a newly started process. */
   const stateFor = (env: Env<SwimSettings>): SwimState => {
     rows.clear(env.nodeIndex)
     lists.order.splice(0, lists.order.length)
-    lists.suspicions.clear(1 + patienceAmong(nodes, env.params).confirmations)
-    return Object.assign(state, freshRest(env), { quitTick: undefined })
+    lists.suspicions.clear(1 + suspicionBounds(nodes, env.params).confirmations)
+    return Object.assign(state, initialScalars(env), { quitTick: undefined })
   }
   const { start, resume, onTick, onMessage, onLeave, onJoin, onRemove, garble } = swimWith(
     stateFor,
@@ -100,7 +106,7 @@ export function createCompactSwim(
     },
     glance(_, member, env) {
       selectRow(env)
-      if (state.nameConflicts !== null) return glanceIn(membersIn(state, env), member)
+      if (state.nameConflicts !== null) return summarizeMember(membersIn(state, env), member)
       const { beliefs, stamps, order, departed, suspicions } = state
       return {
         belief: at(beliefs, member),
@@ -118,7 +124,7 @@ function membersIn({ stamps, beliefs, notes, nameConflicts }: SwimState, env: En
     beliefs: take(new Uint8Array(env.nodes), beliefs),
     notes: notes.map((note) => take(new Int32Array(env.nodes), note)),
   }
-  return membersOf({ ...byName, nameConflicts }, env)
+  return membersByNode({ ...byName, nameConflicts }, env)
 }
 
 function take<List extends Uint8Array | Int32Array | Float64Array>(into: List, from: ByMember): List {

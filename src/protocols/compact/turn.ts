@@ -2,7 +2,7 @@
  * Selects the node that is running. Only one runs at a time, so all share one state object that reads the
  * current row; thousands of separate objects would be scattered in memory.
  */
-export interface RowTurn {
+export interface RowCursor {
   row: number
 }
 
@@ -10,7 +10,11 @@ export interface RowTurn {
  * Returns an object whose properties read and write the current row. Each property is one array, and nodes
  * run in index order, so access is sequential and prefetches well.
  */
-export function createTurned<Values extends object>(names: Values, nodes: number, cursor: RowTurn): Values {
+export function createRowView<Values extends object>(
+  names: Values,
+  nodes: number,
+  cursor: RowCursor,
+): Values {
   const view = {}
   for (const [name, value] of Object.entries(names))
     Object.defineProperty(view, name, {
@@ -21,7 +25,7 @@ export function createTurned<Values extends object>(names: Values, nodes: number
   return view as Values
 }
 
-function numberColumn(nodes: number, cursor: RowTurn) {
+function numberColumn(nodes: number, cursor: RowCursor) {
   const column = new Float64Array(nodes)
   return {
     get: () => column[cursor.row],
@@ -31,7 +35,7 @@ function numberColumn(nodes: number, cursor: RowTurn) {
   }
 }
 
-function valueColumn(nodes: number, cursor: RowTurn) {
+function valueColumn(nodes: number, cursor: RowCursor) {
   const column: unknown[] = new Array(nodes).fill(undefined)
   return {
     get: () => column[cursor.row],

@@ -1,5 +1,5 @@
 /** The sampling window of heartbeat intervals for φ accrual, with each system's rules for filling it. */
-import { isGone, phiOf } from '../../core/phi.ts'
+import { exceedsPhiThreshold, phiOf } from '../../core/phi.ts'
 import type { PhiRules } from '../../core/phi-parameters.ts'
 
 /** One member's heartbeat history, as plain data. */
@@ -19,12 +19,12 @@ export const PRIOR_WEIGHT = 5
 /** Keeps the mean positive when heartbeats arrive in the same millisecond. */
 const SHORTEST_MEAN_MS = 0.001
 /** Returns an empty history. */
-export function noArrivals(): Arrivals {
+export function emptyArrivals(): Arrivals {
   return { lastMs: null, intervals: [], oldest: 0, sum: 0, squares: 0 }
 }
 
 /** Records a heartbeat that arrived at `nowMs`. */
-export function arrive(arrivals: Arrivals, nowMs: number, rules: PhiRules): void {
+export function recordArrival(arrivals: Arrivals, nowMs: number, rules: PhiRules): void {
   const { lastMs } = arrivals
   // A clock that was set back must not give a negative interval.
   const intervalMs = Math.max(0, nowMs - (lastMs ?? nowMs))
@@ -53,7 +53,7 @@ export function addInterval(
 }
 
 /** Clears the window, as chitchat does for a dead member. */
-export function forgetIntervals(arrivals: Arrivals): void {
+export function clearIntervals(arrivals: Arrivals): void {
   arrivals.intervals.length = 0
   Object.assign(arrivals, { oldest: 0, sum: 0, squares: 0 })
 }
@@ -99,6 +99,6 @@ function seedWindow(arrivals: Arrivals, rules: PhiRules): void {
 function isRecorded(arrivals: Arrivals, nowMs: number, intervalMs: number, rules: PhiRules): boolean {
   // The gap after an outage is not a heartbeat interval.
   return rules.form === 'pekko'
-    ? !isGone(phiAt(arrivals, nowMs, rules), rules)
+    ? !exceedsPhiThreshold(phiAt(arrivals, nowMs, rules), rules)
     : intervalMs <= rules.maxIntervalMs
 }

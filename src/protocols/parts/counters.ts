@@ -5,7 +5,7 @@
  */
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
-import { newestStamp } from './future.ts'
+import { maxAcceptedStamp } from './future.ts'
 
 /** Part of a node's state; mutated in place. */
 export interface Counters {
@@ -18,7 +18,7 @@ export interface Counters {
 }
 
 /** The timeouts. Without `tCleanupMs`, members are never removed. */
-export interface SilenceBounds {
+export interface HeartbeatTimeouts {
   readonly tFailMs: number
   readonly tCleanupMs?: number
   /** How far a counter may be ahead of the receiver's wall clock. */
@@ -39,13 +39,13 @@ export function freshCounters({ nodes, self, monotonicMs }: Env, first: number):
 }
 
 /** The state of a node that increments its heartbeat each round. */
-export interface Beating extends NodeState, Counters {
+export interface HeartbeatState extends NodeState, Counters {
   /** The tick of the node's next round. */
   roundTick: number
 }
 
 /** Returns the state before the first round. */
-export function startBeating(env: Env, first: number): Beating {
+export function startHeartbeats(env: Env, first: number): HeartbeatState {
   const { nextRoundTick } = env
   return {
     wakeTick: nextRoundTick,
@@ -59,7 +59,11 @@ export function startBeating(env: Env, first: number): Beating {
  * Resumes from the last process's state. The downtime does not count towards any timeout, and the node's own
  * counter continues from at least `first`.
  */
-export function resumeBeating<State extends Beating>(memory: State, env: Env, first: number): State {
+export function resumeHeartbeats<State extends HeartbeatState>(
+  memory: State,
+  env: Env,
+  first: number,
+): State {
   const { heardMs, stamps } = memory
   const { self, monotonicMs, nextRoundTick } = env
   // The node's own entry was refreshed every round, so it tells when the process stopped.
@@ -70,34 +74,34 @@ export function resumeBeating<State extends Beating>(memory: State, env: Env, fi
   memory.deadlineMs += awayMs
   memory.roundTick = nextRoundTick
   stamps[self] = Math.max(first, stamps[self] as number)
-  planBeat(memory, env)
+  scheduleHeartbeat(memory, env)
   return memory
 }
 
 /** Starts a round by incrementing the node's heartbeat. */
-export function beat(state: Beating, { self, monotonicMs, nextRoundTick }: Env): void {
+export function incrementHeartbeat(state: HeartbeatState, { self, monotonicMs, nextRoundTick }: Env): void {
   state.roundTick = nextRoundTick
   state.stamps[self] = (state.stamps[self] as number) + 1
   state.heardMs[self] = monotonicMs
 }
 
 /** Schedules the next wake-up: the next round or the next timeout. The node only sends in rounds. */
-export function planBeat(state: Beating, env: Env): void {
+export function scheduleHeartbeat(state: HeartbeatState, env: Env): void {
   state.wakeTick = Math.min(state.roundTick, env.tickAfterMonotonic(state.deadlineMs))
   state.sendTick = state.roundTick
 }
 
 /** Merges one member's counter. Returns whether it was accepted as a new heartbeat. */
-export function hear(
+export function mergeCounter(
   counters: Counters,
   member: number,
   count: number,
-  bounds: SilenceBounds,
+  bounds: HeartbeatTimeouts,
   env: Env,
 ): boolean {
   const { stamps, heardMs, beliefs } = counters
   if (member === env.self || !(count > (stamps[member] as number))) return false
-  if (count > newestStamp(bounds, env)) return false
+  if (count > maxAcceptedStamp(bounds, env)) return false
   stamps[member] = count
   heardMs[member] = env.monotonicMs
   beliefs[member] = LIVE
@@ -109,11 +113,11 @@ export function hear(
  * Handles a leave message by treating the member as just timed out. Returns false, and does nothing, if a
  * newer process of that member is known.
  */
-export function dismiss(
+export function markLeft(
   { stamps, heardMs, beliefs }: Counters,
   member: number,
   count: number,
-  bounds: SilenceBounds,
+  bounds: HeartbeatTimeouts,
   { monotonicMs }: Env,
 ): boolean {
   if (count < (stamps[member] as number)) return false
@@ -123,7 +127,11 @@ export function dismiss(
 }
 
 /** Applies the timeouts to all members and recomputes the deadline. */
-export function sweep(counters: Counters, bounds: SilenceBounds, { self, monotonicMs }: Env): void {
+export function sweepCounters(
+  counters: Counters,
+  bounds: HeartbeatTimeouts,
+  { self, monotonicMs }: Env,
+): void {
   const { stamps, heardMs, beliefs } = counters
   const { tFailMs, tCleanupMs = Number.POSITIVE_INFINITY } = bounds
   counters.deadlineMs = Number.POSITIVE_INFINITY
@@ -142,7 +150,7 @@ export function sweep(counters: Counters, bounds: SilenceBounds, { self, monoton
 }
 
 /** Returns a list that holds only one member's counter. */
-export function countOf(member: number, { stamps }: Pick<Counters, 'stamps'>): Float64Array {
+export function singleCounterList(member: number, { stamps }: Pick<Counters, 'stamps'>): Float64Array {
   const list = new Float64Array(stamps.length).fill(ABSENT)
   list[member] = stamps[member] as number
   return list

@@ -16,6 +16,9 @@ export const MAX_FUTURE = number('maxFutureMs', {
 })
 
 /** Returns the highest stamp that the receiver accepts now. */
-export function newestStamp({ maxFutureMs }: { readonly maxFutureMs: number }, { clockMs }: Env): number {
+export function maxAcceptedStamp(
+  { maxFutureMs }: { readonly maxFutureMs: number },
+  { clockMs }: Env,
+): number {
   return maxFutureMs === 0 ? Number.POSITIVE_INFINITY : clockMs + maxFutureMs
 }

@@ -1,11 +1,11 @@
 /** Chooses gossip partners. */
 
 import { LIVE, REMOVED, UNKNOWN } from '../../core/belief.ts'
-import { pickPlaces, pickSome } from '../../core/dice.ts'
+import { pickIndexes, pickSome } from '../../core/dice.ts'
 import type { Env } from '../../core/protocol.ts'
 
 /** Returns the possible gossip partners: the members believed live, and the seeds that are not listed. */
-export function callable(beliefs: Uint8Array, { self, seeds }: Env): number[] {
+export function gossipCandidates(beliefs: Uint8Array, { self, seeds }: Env): number[] {
   // Preallocated, because this runs every round and a growing array is copied repeatedly.
   const candidates = new Array<number>(beliefs.length)
   let count = 0
@@ -23,13 +23,13 @@ export function callable(beliefs: Uint8Array, { self, seeds }: Env): number[] {
 /** Picks `count` of the candidates, or one seed if there are none. */
 export function pickPartners(candidates: readonly number[], count: number, env: Env): readonly number[] {
   return candidates.length === 0
-    ? pickSome(env.seeds, 1, env.dice('seed'))
-    : pickSome(candidates, count, env.dice('target'))
+    ? pickSome(env.seeds, 1, env.rng('seed'))
+    : pickSome(candidates, count, env.rng('target'))
 }
 
 /** Fast path of `pickPartners` for a node that believes everyone live. */
-export function pickOthers(count: number, env: Env): readonly number[] {
-  const indexes = pickPlaces(env.nodes - 1, count, env.dice('target'))
+export function pickAnyPartners(count: number, env: Env): readonly number[] {
+  const indexes = pickIndexes(env.nodes - 1, count, env.rng('target'))
   for (let at = 0; at < indexes.length; at++)
     if ((indexes[at] as number) >= env.self) indexes[at] = (indexes[at] as number) + 1
   return indexes

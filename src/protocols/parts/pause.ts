@@ -5,7 +5,7 @@
 // a while afterwards (FailureDetector.java, MAX_LOCAL_PAUSE).
 
 /** The monotonic times of the node's last check and of its last detected pause. */
-export interface Pause {
+export interface LocalPause {
   checkedMs: number
   pausedMs: number
 }
@@ -14,7 +14,7 @@ export interface Pause {
  * Records a check and returns whether the node may convict: not within `maxPauseMs` of detecting a longer
  * pause.
  */
-export function mayAccuse(pause: Pause, nowMs: number, maxPauseMs: number): boolean {
+export function mayConvict(pause: LocalPause, nowMs: number, maxPauseMs: number): boolean {
   if (nowMs - pause.checkedMs > maxPauseMs) pause.pausedMs = nowMs
   pause.checkedMs = nowMs
   return nowMs - pause.pausedMs >= maxPauseMs

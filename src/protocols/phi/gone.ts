@@ -12,11 +12,11 @@
  * process that started after the removal is admitted.
  */
 import { ABSENT, REMOVED, STALE } from '../../core/belief.ts'
-import { noArrivals } from '../parts/arrivals.ts'
+import { emptyArrivals } from '../parts/arrivals.ts'
 import type { PhiEnv, PhiState } from './state.ts'
 
 /** Marks the member failed, keeping the earlier time if it already was. */
-export function noteGone({ beliefs, goneMs }: PhiState, member: number, { monotonicMs }: PhiEnv): void {
+export function convict({ beliefs, goneMs }: PhiState, member: number, { monotonicMs }: PhiEnv): void {
   if (beliefs[member] !== STALE) goneMs[member] = monotonicMs
   beliefs[member] = STALE
 }
@@ -27,7 +27,7 @@ export function isShared(state: PhiState, member: number, env: PhiEnv): boolean 
 }
 
 /** chitchat: forgets a dead member once its grace period is over. */
-export function forgetInTime(state: PhiState, member: number, env: PhiEnv): void {
+export function forgetAfterGrace(state: PhiState, member: number, env: PhiEnv): void {
   if (env.params.form === 'chitchat' && goneFor(state, member, env) >= env.params.graceMs)
     forget(state, member)
 }
@@ -35,7 +35,7 @@ export function forgetInTime(state: PhiState, member: number, env: PhiEnv): void
 /**
  * Sets a tombstone for the member's counters up to `upTo`, and removes it unless a newer process is known.
  */
-export function remove(state: PhiState, member: number, upTo: number, { monotonicMs }: PhiEnv): void {
+export function applyTombstone(state: PhiState, member: number, upTo: number, { monotonicMs }: PhiEnv): void {
   if (upTo <= (state.removals[member] as number)) return
   state.removals[member] = upTo
   if ((state.stamps[member] as number) > upTo) return
@@ -49,7 +49,7 @@ export function isRemoved({ removals, stamps }: PhiState, member: number): boole
 }
 
 /** Whether the counter is covered by the member's tombstone. */
-export function isOfRemoved({ removals }: PhiState, member: number, count: number): boolean {
+export function isTombstoned({ removals }: PhiState, member: number, count: number): boolean {
   return count !== ABSENT && count <= (removals[member] as number)
 }
 
@@ -65,6 +65,6 @@ function goneFor({ beliefs, goneMs }: PhiState, member: number, { monotonicMs }:
 function forget({ stamps, beliefs, arrivals, goneMs }: PhiState, member: number): void {
   stamps[member] = ABSENT
   beliefs[member] = REMOVED
-  arrivals[member] = noArrivals()
+  arrivals[member] = emptyArrivals()
   goneMs[member] = ABSENT
 }

@@ -4,13 +4,13 @@
  */
 import { ABSENT, LIVE, UNKNOWN } from '../../core/belief.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
-import { type Arrivals, noArrivals } from '../parts/arrivals.ts'
-import type { Pause } from '../parts/pause.ts'
+import { type Arrivals, emptyArrivals } from '../parts/arrivals.ts'
+import type { LocalPause } from '../parts/pause.ts'
 import type { PhiSettings } from './settings.ts'
 
 export type PhiEnv = Env<PhiSettings>
 
-export interface PhiState extends NodeState, Pause {
+export interface PhiState extends NodeState, LocalPause {
   /** The tick of the node's next round. */
   roundTick: number
   readonly stamps: Float64Array
@@ -29,7 +29,7 @@ export interface PhiState extends NodeState, Pause {
 }
 
 /** Returns the state of a node that knows only itself. */
-export function freshState(env: PhiEnv): PhiState {
+export function initialPhiState(env: PhiEnv): PhiState {
   const { nodes, self, nextRoundTick, monotonicMs } = env
   const never = (): Float64Array => new Float64Array(nodes).fill(ABSENT)
   const state: PhiState = {
@@ -39,7 +39,7 @@ export function freshState(env: PhiEnv): PhiState {
     stamps: never(),
     beliefs: new Uint8Array(nodes).fill(UNKNOWN),
     notes: [new Int32Array(nodes), new Int32Array(nodes)],
-    arrivals: Array.from({ length: nodes }, noArrivals),
+    arrivals: Array.from({ length: nodes }, emptyArrivals),
     goneMs: never(),
     removals: never(),
     removedMs: never(),

@@ -43,7 +43,7 @@ export function listFor(to: number, kind: number, state: PhiState, env: PhiEnv):
 }
 
 /** Builds a direct heartbeat to every known member. */
-export function beats({ stamps }: PhiState, env: PhiEnv): Outgoing[] {
+export function directHeartbeats({ stamps }: PhiState, env: PhiEnv): Outgoing[] {
   const body = new Float64Array(stamps.length).fill(ABSENT)
   body[env.self] = stamps[env.self] as number
   const known = [...stamps.keys()].filter((member) => member !== env.self && stamps[member] !== ABSENT)

@@ -11,7 +11,7 @@ import type { RedisEnv, RedisState } from './state.ts'
 const BLACKLIST_TTL_MS = 60_000
 
 /** Removes a member, with the failure reports by and about it. */
-export function forget(state: RedisState, member: number, { clockMs }: RedisEnv): void {
+export function forgetNode(state: RedisState, member: number, { clockMs }: RedisEnv): void {
   state.forgottenMs[member] = clockMs
   for (const times of [state.stamps, state.linkedMs, state.pingedMs, state.answeredMs, state.heardMs])
     times[member] = ABSENT
@@ -26,6 +26,6 @@ export function forget(state: RedisState, member: number, { clockMs }: RedisEnv)
 }
 
 /** Whether the member is still blacklisted. */
-export function isBanned({ forgottenMs }: RedisState, member: number, { clockMs }: RedisEnv): boolean {
+export function isBlacklisted({ forgottenMs }: RedisState, member: number, { clockMs }: RedisEnv): boolean {
   return clockMs - (forgottenMs[member] as number) < BLACKLIST_TTL_MS
 }

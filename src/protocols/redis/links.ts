@@ -5,32 +5,32 @@
 import { ABSENT, LIVE, SUSPECT } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
 import type { Outgoing } from '../../core/protocol.ts'
-import { CALLED, isListed, listed, type RedisEnv, type RedisState, TO_MEET } from './state.ts'
-import { heartbeat, MEET, PING } from './wire.ts'
+import { CALLED, isListed, listedPeers, type RedisEnv, type RedisState, TO_MEET } from './state.ts'
+import { heartbeatMessage, MEET, PING } from './wire.ts'
 
 const CRON_RUNS_PER_ROUND = 10
 /** Of this many random members, the one with the oldest pong is pinged. */
 const CANDIDATES = 5
 /** The minimum handshake timeout. */
-const LEAST_HANDSHAKE_MS = 1000
+const MIN_HANDSHAKE_MS = 1000
 
 /** Returns the ticks between two cron runs. */
-export function lookTicks({ params }: RedisEnv): number {
+export function cronTicks({ params }: RedisEnv): number {
   return Math.max(1, Math.floor(params.ticksPerRound / CRON_RUNS_PER_ROUND))
 }
 
 /**
  * Pings members that have been silent for half the timeout, and flags PFAIL those whose ping has timed out.
  */
-export function lookAfterLinks(state: RedisState, env: RedisEnv): Outgoing[] {
+export function clusterCron(state: RedisState, env: RedisEnv): Outgoing[] {
   const met = [...state.met.keys()].filter((member) => state.met[member] !== 0)
   return met.flatMap((member) => checkLink(state, member, env))
 }
 
 /** Sends the round's random ping. */
-export function pingSomebody(state: RedisState, env: RedisEnv): Outgoing[] {
+export function pingRandomNode(state: RedisState, env: RedisEnv): Outgoing[] {
   const { answeredMs, pingedMs } = state
-  const asked = pickSome(listed(state, env.self), CANDIDATES, env.dice('ping')).filter(
+  const asked = pickSome(listedPeers(state, env.self), CANDIDATES, env.rng('ping')).filter(
     (member) => pingedMs[member] === ABSENT,
   )
   const [first, ...others] = asked
@@ -56,7 +56,7 @@ function checkLink(state: RedisState, member: number, env: RedisEnv): Outgoing[]
   if (pingedMs[member] === ABSENT)
     return sinceMs(answeredMs) > nodeTimeoutMs / 2 ? [ping(state, member, env)] : []
   if (!isListed(state, member)) {
-    if (sinceMs(pingedMs) > Math.max(nodeTimeoutMs, LEAST_HANDSHAKE_MS)) forgetAddress(state, member)
+    if (sinceMs(pingedMs) > Math.max(nodeTimeoutMs, MIN_HANDSHAKE_MS)) forgetAddress(state, member)
     return []
   }
   const silentMs = Math.min(sinceMs(pingedMs), sinceMs(heardMs))
@@ -70,7 +70,11 @@ function checkLink(state: RedisState, member: number, env: RedisEnv): Outgoing[]
  * Records traffic from a member. Links break with the process and Redis retries them on every cron run, so a
  * member that reappears after a long unanswered ping gets a new link.
  */
-export function hearAgain({ heardMs, pingedMs, linkedMs }: RedisState, member: number, env: RedisEnv): void {
+export function recordTraffic(
+  { heardMs, pingedMs, linkedMs }: RedisState,
+  member: number,
+  env: RedisEnv,
+): void {
   const pinged = pingedMs[member] as number
   const silentMs = env.clockMs - Math.max(pinged, heardMs[member] as number)
   if (pinged !== ABSENT && silentMs > env.params.nodeTimeoutMs / 2) linkedMs[member] = ABSENT
@@ -81,7 +85,7 @@ function ping(state: RedisState, member: number, env: RedisEnv): Outgoing {
   if (state.pingedMs[member] === ABSENT) state.pingedMs[member] = env.clockMs
   const kind = state.met[member] === TO_MEET ? MEET : PING
   state.met[member] = CALLED
-  return heartbeat(state, member, kind, env)
+  return heartbeatMessage(state, member, kind, env)
 }
 
 function forgetAddress({ met, linkedMs, pingedMs }: RedisState, member: number): void {

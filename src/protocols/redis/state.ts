@@ -62,7 +62,14 @@ export interface RedisState extends NodeState {
 }
 
 /** Returns the state of a node that knows only its seeds' addresses. */
-export function freshState({ self, nodes, seeds, tick, nextRoundTick, clockMs }: RedisEnv): RedisState {
+export function initialRedisState({
+  self,
+  nodes,
+  seeds,
+  tick,
+  nextRoundTick,
+  clockMs,
+}: RedisEnv): RedisState {
   const never = (): Float64Array => new Float64Array(nodes).fill(ABSENT)
   const state: RedisState = {
     wakeTick: tick + 1,
@@ -93,9 +100,9 @@ export function freshState({ self, nodes, seeds, tick, nextRoundTick, clockMs }:
  * Returns the state after reading nodes.conf, which holds the members and their FAIL flags. PFAIL flags and
  * failure reports are not saved, and all timers restart.
  */
-export function recallNodes(memory: RedisState, env: RedisEnv): RedisState {
-  const state = freshState(env)
-  for (const member of listed(memory, env.self)) {
+export function loadNodesConf(memory: RedisState, env: RedisEnv): RedisState {
+  const state = initialRedisState(env)
+  for (const member of listedPeers(memory, env.self)) {
     const fails = memory.beliefs[member] === DEAD
     state.stamps[member] = memory.stamps[member] as number
     state.beliefs[member] = fails ? DEAD : LIVE
@@ -107,7 +114,7 @@ export function recallNodes(memory: RedisState, env: RedisEnv): RedisState {
 }
 
 /** Adds a member to the list. */
-export function enlist({ beliefs, met }: RedisState, member: number, belief: number): void {
+export function addClusterNode({ beliefs, met }: RedisState, member: number, belief: number): void {
   beliefs[member] = belief
   met[member] = CALLED
 }
@@ -122,6 +129,6 @@ export function isServing({ stamps }: Pick<RedisState, 'stamps'>, member: number
 }
 
 /** Returns the other listed members, in index order. */
-export function listed(state: RedisState, self: number): number[] {
+export function listedPeers(state: RedisState, self: number): number[] {
   return [...state.beliefs.keys()].filter((member) => member !== self && isListed(state, member))
 }

@@ -1,14 +1,14 @@
 /** Promotes PFAIL to FAIL once a majority of masters report a member as failing. */
 import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
-import { type FailureReport, isServing, listed, type RedisEnv, type RedisState } from './state.ts'
-import { verdict } from './wire.ts'
+import { type FailureReport, isServing, listedPeers, type RedisEnv, type RedisState } from './state.ts'
+import { failBroadcast } from './wire.ts'
 
 /** Failure reports stay valid, and a FAIL flag stays set, for this many node timeouts. */
 const TIMEOUTS = 2
 
 /** Adds or withdraws a failure report. Returns the FAIL broadcast if it completes a majority. */
-export function hearReport(
+export function applyFailureReport(
   state: RedisState,
   member: number,
   by: number,
@@ -25,7 +25,7 @@ export function hearReport(
 }
 
 /** Flags a member FAIL. */
-export function condemn({ beliefs, failedMs }: RedisState, member: number, { clockMs }: RedisEnv): void {
+export function markFailing({ beliefs, failedMs }: RedisState, member: number, { clockMs }: RedisEnv): void {
   beliefs[member] = DEAD
   failedMs[member] = clockMs
 }
@@ -34,7 +34,7 @@ export function condemn({ beliefs, failedMs }: RedisState, member: number, { clo
  * Clears the flags of a member that has answered. A FAIL on a master with slots stays until the others have
  * had time to act on it.
  */
-export function acquit(state: RedisState, member: number, env: RedisEnv): void {
+export function clearFailureIfNeeded(state: RedisState, member: number, env: RedisEnv): void {
   const { beliefs, failedMs } = state
   const stands =
     beliefs[member] === DEAD && isServing(state, member) && isFresh(failedMs[member] as number, env)
@@ -44,11 +44,11 @@ export function acquit(state: RedisState, member: number, env: RedisEnv): void {
 /** Flags a PFAIL member FAIL and broadcasts that, if a majority of masters agree. */
 function markFailingIfNeeded(state: RedisState, member: number, env: RedisEnv): Outgoing[] {
   if (state.beliefs[member] !== SUSPECT) return []
-  const masters = listed(state, env.self).filter((other) => isServing(state, other)).length + 1
+  const masters = listedPeers(state, env.self).filter((other) => isServing(state, other)).length + 1
   const votes = (state.notes[0][member] as number) + 1
   if (votes < Math.floor(masters / 2) + 1) return []
-  condemn(state, member, env)
-  return verdict(state, member, env)
+  markFailing(state, member, env)
+  return failBroadcast(state, member, env)
 }
 
 function isFresh(sinceMs: number, { clockMs, params }: RedisEnv): boolean {

@@ -2,7 +2,7 @@
 import { SUSPECT } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
-import { listed, type RedisEnv, type RedisState } from './state.ts'
+import { listedPeers, type RedisEnv, type RedisState } from './state.ts'
 
 export const MEET = 0
 export const PING = 1
@@ -41,14 +41,14 @@ export interface RedisBody {
 }
 
 /** Builds a ping, pong or meet. It gossips about some random members and all that are flagged PFAIL. */
-export function heartbeat(state: RedisState, to: number, kind: number, env: RedisEnv): Outgoing {
-  const others = listed(state, env.self)
+export function heartbeatMessage(state: RedisState, to: number, kind: number, env: RedisEnv): Outgoing {
+  const others = listedPeers(state, env.self)
   const unflagged = others.filter((member) => state.beliefs[member] !== SUSPECT)
   const wanted = Math.min(
     Math.max(MIN_GOSSIP_ENTRIES, Math.floor((others.length + 1) / SHARE)),
     others.length - 1,
   )
-  const some = pickSome(unflagged, Math.max(0, wanted), env.dice(`news for ${to}`))
+  const some = pickSome(unflagged, Math.max(0, wanted), env.rng(`news for ${to}`))
   const flagged = others.filter((member) => state.beliefs[member] === SUSPECT)
   const entries = [...some, ...flagged].map((member) => entryOf(state, member))
   const bytes = HEADER_BYTES + ENTRY_BYTES * entries.length
@@ -56,10 +56,10 @@ export function heartbeat(state: RedisState, to: number, kind: number, env: Redi
 }
 
 /** Builds the FAIL broadcast for a member. */
-export function verdict(state: RedisState, member: number, { self }: RedisEnv): Outgoing[] {
+export function failBroadcast(state: RedisState, member: number, { self }: RedisEnv): Outgoing[] {
   const body = bodyOf(state, self, [entryOf(state, member)])
   const bytes = HEADER_BYTES + FAIL_BYTES
-  return listed(state, self).map((to) => ({ to, kind: FAIL, body, bytes, transport: 'stream' }))
+  return listedPeers(state, self).map((to) => ({ to, kind: FAIL, body, bytes, transport: 'stream' }))
 }
 
 function bodyOf({ stamps }: RedisState, sender: number, entries: readonly GossipEntry[]): RedisBody {

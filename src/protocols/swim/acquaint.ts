@@ -7,7 +7,7 @@ import { ALIVE, NOT_LISTED, type SwimState } from './state.ts'
  * Lists all initial members as alive, as in a converged cluster with no pending updates. Otherwise thousands
  * of joins would fill the gossip for hundreds of periods.
  */
-export function acquaint(state: SwimState, incarnation: number, env: Env): void {
+export function startConverged(state: SwimState, incarnation: number, env: Env): void {
   const { statuses, incarnations, changedTicks, beliefs, stamps } = state
   fill(statuses, ALIVE)
   fill(beliefs, LIVE)
@@ -28,8 +28,8 @@ export function acquaint(state: SwimState, incarnation: number, env: Env): void 
  * Fills the probe order with a random start and stride. For the member waiting to be probed this is as good
  * as a shuffle, and it takes no time.
  */
-function fillProbeOrder(order: ProbeOrder, { nodes, absent, dice }: Env): void {
-  const random = dice('order')
+function fillProbeOrder(order: ProbeOrder, { nodes, absent, rng }: Env): void {
+  const random = rng('order')
   const first = random.below(nodes)
   let stride: number
   do stride = 1 + random.below(nodes)

@@ -16,7 +16,7 @@ export function scoreAfter(score: number, delta: number, { dialect, awarenessMax
 }
 
 /** Scales a duration by the health score. */
-export function scaled(ms: number, score: number): number {
+export function scaleByHealth(ms: number, score: number): number {
   return ms * (score + 1)
 }
 

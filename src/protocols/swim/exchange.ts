@@ -3,46 +3,54 @@ import { pickSome } from '../../core/dice.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { firstIncarnation } from './begin.ts'
 import { at } from './by-member.ts'
-import { entriesFor, type List, listOf } from './list.ts'
+import { entriesFor, localStateList, type PushPullList } from './list.ts'
 import { hasHeardOf } from './namesakes.ts'
-import { hear } from './news.ts'
-import { isThere, pickOthers } from './roll.ts'
+import { applyUpdate } from './news.ts'
+import { isAliveOrSuspect, pickRandomMembers } from './roll.ts'
 import type { SwimSettings } from './settings.ts'
 import { ALIVE, type SwimState } from './state.ts'
-import { accusationOf } from './update.ts'
-import { ANYWHERE, byStream, listTo, NOTHING, PUSH_PULL, PUSH_PULL_REPLY, type SwimBody } from './wire.ts'
+import { accusationUpdate } from './update.ts'
+import {
+  ANYWHERE,
+  byStream,
+  listMessageTo,
+  NO_MESSAGES,
+  PUSH_PULL,
+  PUSH_PULL_REPLY,
+  type SwimBody,
+} from './wire.ts'
 
 /**
  * Contacts a seed that the member has never heard of, so that groups formed around different seeds merge. In
  * the paper's dialect an isolated member contacts any seed; memberlist never rejoins by itself.
  */
-export function join(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
+export function joinSeed(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { seeds } = env
   const unknownSeeds: number[] = []
   for (const seed of seeds) if (!hasHeardOf(state, seed, env)) unknownSeeds.push(seed)
   const rejoins = settings.dialect === 'paper' && isAlone(state, env)
   const candidates = unknownSeeds.length > 0 ? unknownSeeds : rejoins ? seeds : unknownSeeds
-  const [seed] = candidates.length > 0 ? pickSome(candidates, 1, env.dice('seed')) : candidates
-  return seed === undefined ? NOTHING : [callAt(state, seed, ANYWHERE, settings, env)]
+  const [seed] = candidates.length > 0 ? pickSome(candidates, 1, env.rng('seed')) : candidates
+  return seed === undefined ? NO_MESSAGES : [pushPullRequest(state, seed, ANYWHERE, settings, env)]
 }
 
 function isAlone({ order, statuses }: SwimState, { self }: Env): boolean {
   for (let index = 0; index < order.length; index++) {
     const member = order.at(index) as number
-    if (member !== self && isThere(at(statuses, member))) return false
+    if (member !== self && isAliveOrSuspect(at(statuses, member))) return false
   }
   return true
 }
 
 /** Starts a push-pull with a random live member. */
 export function pushPull(state: SwimState, settings: SwimSettings, env: Env): Outgoing[] {
-  return pickOthers(state, 1, 'push-pull', (status) => status === ALIVE, env).map((to) =>
-    callAt(state, to, at(state.addresses, to), settings, env),
+  return pickRandomMembers(state, 1, 'push-pull', (status) => status === ALIVE, env).map((to) =>
+    pushPullRequest(state, to, at(state.addresses, to), settings, env),
   )
 }
 
 /** Replies with the local list as it was before merging the remote one. */
-export function answer(state: SwimState, to: number, settings: SwimSettings, env: Env): Outgoing {
+export function pushPullReply(state: SwimState, to: number, settings: SwimSettings, env: Env): Outgoing {
   return listFor(state, to, PUSH_PULL_REPLY, {}, settings, env)
 }
 
@@ -50,16 +58,26 @@ export function answer(state: SwimState, to: number, settings: SwimSettings, env
  * Merges a remote list. A member that it lists as dead is only suspected, so that it can refute; a leave is
  * accepted.
  */
-export function merge(state: SwimState, list: List, settings: SwimSettings, env: Env): void {
+export function mergeRemoteState(
+  state: SwimState,
+  list: PushPullList,
+  settings: SwimSettings,
+  env: Env,
+): void {
   for (const entry of entriesFor(list, state)) {
     const { word, member, incarnation, from } = entry
     const isHearsay = word !== 'alive' && from !== member
-    hear(state, isHearsay ? accusationOf('suspect', member, incarnation, env.self) : entry, settings, env)
+    applyUpdate(
+      state,
+      isHearsay ? accusationUpdate('suspect', member, incarnation, env.self) : entry,
+      settings,
+      env,
+    )
   }
 }
 
 /** Sends the local list to an address and requests the remote one. */
-export function callAt(
+export function pushPullRequest(
   state: SwimState,
   to: number,
   address: number,
@@ -78,6 +96,13 @@ function listFor(
   settings: SwimSettings,
   env: Env,
 ): Outgoing {
-  const list = listTo(state, to, kind, fields, listOf(state, firstIncarnation(settings), env), settings)
+  const list = listMessageTo(
+    state,
+    to,
+    kind,
+    fields,
+    localStateList(state, firstIncarnation(settings), env),
+    settings,
+  )
   return settings.dialect === 'paper' ? list : byStream(list)
 }

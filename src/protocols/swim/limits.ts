@@ -22,7 +22,7 @@ export interface SuspicionBounds {
  * memberlist waits suspicionMult · max(1, log10 n), kept to three decimals, and expects no confirmations if
  * too few members could give them.
  */
-export function patienceAmong(nodes: number, settings: SwimSettings): SuspicionBounds {
+export function suspicionBounds(nodes: number, settings: SwimSettings): SuspicionBounds {
   const bySize = cache.get(settings) ?? new Map<number, SuspicionBounds>()
   cache.set(settings, bySize)
   const bounds = bySize.get(nodes) ?? computeBounds(nodes, settings)

@@ -4,11 +4,11 @@
  */
 import type { Env } from '../../core/protocol.ts'
 import { at } from './by-member.ts'
-import { aliveAs } from './roll.ts'
-import { BURIED, GONE, SUSPECTED, type SwimState } from './state.ts'
-import { accusationOf, aliveOf, leftOf, type Update } from './update.ts'
+import { storedAliveUpdate } from './roll.ts'
+import { STATUS_DEAD, STATUS_LEFT, SUSPECTED, type SwimState } from './state.ts'
+import { accusationUpdate, aliveUpdate, leaveIntentUpdate, type Update } from './update.ts'
 
-export interface List {
+export interface PushPullList {
   readonly updates: readonly Update[]
   /** The entries that are not written out, if any. */
   readonly baseline?: Baseline
@@ -23,7 +23,7 @@ interface Baseline {
 }
 
 /** Returns the full list, plus Serf's left members. `incarnation` is the one that all members started at. */
-export function listOf(state: SwimState, incarnation: number, env: Env): List {
+export function localStateList(state: SwimState, incarnation: number, env: Env): PushPullList {
   const changed = changedIn(state)
   const order = changed && state.order.copy?.()
   if (!changed || !order) return { updates: entriesOf([...state.order], state, env) }
@@ -33,14 +33,14 @@ export function listOf(state: SwimState, incarnation: number, env: Env): List {
 }
 
 /** Returns the list's entries that could be new to `reader`, in order; without a reader, all of them. */
-export function entriesFor({ updates, baseline }: List, reader?: SwimState): readonly Update[] {
+export function entriesFor({ updates, baseline }: PushPullList, reader?: SwimState): readonly Update[] {
   if (baseline === undefined) return updates
   const { order, incarnation } = baseline
   const written = new Map(updates.filter(({ word }) => word !== 'left').map((entry) => [entry.member, entry]))
   const changed = reader && changedIn(reader)
   const members = changed ? inOrder([...written.keys(), ...changed], order) : [...order]
   return [
-    ...members.map((member) => written.get(member) ?? aliveOf(member, incarnation, 0, 0)),
+    ...members.map((member) => written.get(member) ?? aliveUpdate(member, incarnation, 0, 0)),
     ...updates.filter(({ word }) => word === 'left'),
   ]
 }
@@ -62,15 +62,15 @@ function entriesOf(members: readonly number[], state: SwimState, { self }: Env):
     const incarnation = at(incarnations, member)
     switch (at(state.statuses, member)) {
       case SUSPECTED:
-        return accusationOf('suspect', member, incarnation, self)
-      case BURIED:
-        return accusationOf('dead', member, incarnation, self)
-      case GONE:
-        return accusationOf('dead', member, incarnation, member)
+        return accusationUpdate('suspect', member, incarnation, self)
+      case STATUS_DEAD:
+        return accusationUpdate('dead', member, incarnation, self)
+      case STATUS_LEFT:
+        return accusationUpdate('dead', member, incarnation, member)
       default:
-        return aliveAs(state, member)
+        return storedAliveUpdate(state, member)
     }
   })
   const left = members.filter((member) => at(leaveIntents, member) === 1)
-  return [...list, ...left.map((member) => leftOf(member, at(incarnations, member)))]
+  return [...list, ...left.map((member) => leaveIntentUpdate(member, at(incarnations, member)))]
 }

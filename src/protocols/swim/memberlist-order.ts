@@ -1,6 +1,6 @@
 /** memberlist's precedence table. */
 
-import type { Order } from './verdict.ts'
+import type { PrecedenceTable } from './verdict.ts'
 
 // memberlist's precedence (hashicorp/memberlist, state.go). Unlike in the paper, dead members stay listed for
 // a while, can return with a newer incarnation, and are distinct from those that left.
@@ -10,7 +10,7 @@ import type { Order } from './verdict.ts'
 // accusations of unknown members, are dropped silently, so a restarted process may stay dead to nodes that
 // knew a later incarnation. Suspect on suspect does not raise the incarnation either.
 
-export const memberlistOrder: Order = {
+export const memberlistPrecedence: PrecedenceTable = {
   alive: {
     unknown: ['enter', 'enter', 'enter', 'enter'],
     alive: ['ignore', 'ignore', 'revive', 'conflict'],

@@ -12,7 +12,7 @@ import type { Env } from '../../core/protocol.ts'
 import { at, type ByMember } from './by-member.ts'
 
 /** Which node holds which name, once there is a conflict. */
-export interface Namesakes {
+export interface NameConflicts {
   /** By name: the node that holds it. */
   readonly holders: Int32Array
   /** By node: 1 if it lost its name to another node, or claims this process's name. */
@@ -24,20 +24,20 @@ interface Named {
   readonly stamps: ByMember
   readonly beliefs: ByMember
   readonly notes: readonly ByMember[]
-  nameConflicts: Namesakes | null
+  nameConflicts: NameConflicts | null
 }
 
 /** Returns the node that holds a member's name, as far as this process knows. */
-export function placeOf(
-  { nameConflicts }: { readonly nameConflicts: Namesakes | null },
+export function nameHolder(
+  { nameConflicts }: { readonly nameConflicts: NameConflicts | null },
   member: number,
 ): number {
   return nameConflicts?.holders[member] ?? member
 }
 
 /** Records which node holds a member's name. */
-export function settle(state: Named, member: number, place: number, { nodes }: Env): void {
-  const before = placeOf(state, member)
+export function setNameHolder(state: Named, member: number, place: number, { nodes }: Env): void {
+  const before = nameHolder(state, member)
   if (place === before) return
   const { holders, nameless } = conflictsOf(state, nodes)
   holders[member] = place
@@ -46,11 +46,11 @@ export function settle(state: Named, member: number, place: number, { nodes }: E
 }
 
 /** Records that a node was heard from but not admitted. */
-export function turnAway(state: Named, place: number, { nodes }: Env): void {
+export function markNameless(state: Named, place: number, { nodes }: Env): void {
   conflictsOf(state, nodes).nameless[place] = 1
 }
 
-function conflictsOf(state: Named, nodes: number): Namesakes {
+function conflictsOf(state: Named, nodes: number): NameConflicts {
   state.nameConflicts ??= {
     holders: Int32Array.from({ length: nodes }, (_, node) => node),
     nameless: new Uint8Array(nodes),
@@ -67,11 +67,11 @@ export function hasHeardOf(state: Named, node: number, env: Env): boolean {
 }
 
 /** Returns the member list indexed by node. */
-export function membersOf(state: Named & Members, env: Env): Members {
+export function membersByNode(state: Named & Members, env: Env): Members {
   return state.nameConflicts === null ? state : byNode(state, state.nameConflicts, env)
 }
 
-function byNode(state: Named, namesakes: Namesakes, { nodes, self, nodeIndex: own }: Env): Members {
+function byNode(state: Named, namesakes: NameConflicts, { nodes, self, nodeIndex: own }: Env): Members {
   const stamps = new Float64Array(nodes).fill(ABSENT)
   const beliefs = namesakes.nameless.map((isNameless) => (isNameless ? REMOVED : UNKNOWN))
   const notes = state.notes.map(() => new Int32Array(nodes))

@@ -1,42 +1,42 @@
 /** Applies a membership update by carrying out the verdict of the precedence table. */
 import type { Env } from '../../core/protocol.ts'
-import { ticksOf } from '../../core/timer.ts'
+import { durationTicks } from '../../core/timer.ts'
 import { at, put } from './by-member.ts'
-import { excuse, hearLeft } from './force-leave.ts'
-import { patienceAmong } from './limits.ts'
-import { placeOf, settle, turnAway } from './namesakes.ts'
-import { verdictOn } from './order.ts'
+import { applyLeaveIntent, markLeftIfIntended } from './force-leave.ts'
+import { suspicionBounds } from './limits.ts'
+import { markNameless, nameHolder, setNameHolder } from './namesakes.ts'
+import { updateVerdict } from './order.ts'
 import { enqueue } from './queue.ts'
 import { refute } from './refutation.ts'
-import { dropFromOrder, note } from './roll.ts'
+import { dropFromOrder, setStatus } from './roll.ts'
 import type { SwimSettings } from './settings.ts'
 import {
   ALIVE,
-  BURIED,
   CONFIRMATIONS,
   CONFLICTS,
-  GONE,
+  memberCount,
   NOT_LISTED,
+  STATUS_DEAD,
+  STATUS_LEFT,
   SUSPECTED,
   type SwimState,
-  sizeOf,
 } from './state.ts'
-import { hearAccuser, suspicionOf } from './suspicion.ts'
+import { confirmSuspicion, createSuspicion } from './suspicion.ts'
 import { insertTarget } from './targets.ts'
-import { type Update, weightOf } from './update.ts'
-import type { Age, Held } from './verdict.ts'
-import { callVote } from './vote.ts'
+import { type Update, updateBytes } from './update.ts'
+import type { HeldState, IncarnationAge } from './verdict.ts'
+import { startConflictQuery } from './vote.ts'
 
 /** Applies a received or local update, and queues it for dissemination if it is new. */
-export function hear(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
+export function applyUpdate(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { word, member, incarnation, from } = update
   const stored = at(state.incarnations, member)
   if (word === 'whose') return
   if (word === 'left') {
-    hearLeft(state, update, settings, env)
+    applyLeaveIntent(state, update, settings, env)
     return
   }
-  switch (verdictOn(settings, word, heldOf(state, member, env), ageOf(state, update))) {
+  switch (updateVerdict(settings, word, heldStateOf(state, member, env), ageOf(state, update))) {
     case 'ignore':
       return
     case 'refute':
@@ -59,7 +59,7 @@ export function hear(state: SwimState, update: Update, settings: SwimSettings, e
       handleConflict(state, update, settings, env)
       return
     case 'confirm': {
-      const confirmations = hearAccuser(state.suspicions, member, from, env)
+      const confirmations = confirmSuspicion(state.suspicions, member, from, env)
       if (confirmations === null) return
       put(state.notes[CONFIRMATIONS], member, confirmations)
       rebroadcast(state, update, settings)
@@ -67,17 +67,26 @@ export function hear(state: SwimState, update: Update, settings: SwimSettings, e
     }
     case 'suspect':
       dropSuspicion(state, member)
-      note(state, member, SUSPECTED, incarnation, env)
-      state.suspicions.set(member, suspicionOf(member, from, patienceAmong(sizeOf(state), settings), env))
+      setStatus(state, member, SUSPECTED, incarnation, env)
+      state.suspicions.set(
+        member,
+        createSuspicion(member, from, suspicionBounds(memberCount(state), settings), env),
+      )
       rebroadcast(state, update, settings)
       return
     case 'bury':
       dropSuspicion(state, member)
       // The paper's confirm may carry an older incarnation than the stored one.
-      note(state, member, from === member ? GONE : BURIED, Math.max(incarnation, stored), env)
+      setStatus(
+        state,
+        member,
+        from === member ? STATUS_LEFT : STATUS_DEAD,
+        Math.max(incarnation, stored),
+        env,
+      )
       // Serf includes left members in push-pull, so a node that was cut off does not consider them failed.
       if (settings.dialect === 'serf' && from === member) put(state.leaveIntents, member, 1)
-      excuse(state, member)
+      markLeftIfIntended(state, member)
       if (settings.dialect === 'paper') dropFromOrder(state, member)
       // Reuse the update object where possible, since thousands of nodes share it.
       rebroadcast(state, incarnation < stored ? { ...update, incarnation: stored } : update, settings)
@@ -86,9 +95,9 @@ export function hear(state: SwimState, update: Update, settings: SwimSettings, e
 }
 
 /** Returns the locally held state of a member, as the precedence table's row. */
-export function heldOf(state: SwimState, member: number, { self }: Env): Held {
+export function heldStateOf(state: SwimState, member: number, { self }: Env): HeldState {
   const status = at(state.statuses, member)
-  if (member === self) return status === GONE ? 'gone' : state.isLeaving ? 'leaving' : 'self'
+  if (member === self) return status === STATUS_LEFT ? 'gone' : state.isLeaving ? 'leaving' : 'self'
   switch (status) {
     case NOT_LISTED:
       return 'unknown'
@@ -96,18 +105,18 @@ export function heldOf(state: SwimState, member: number, { self }: Env): Held {
       return 'alive'
     case SUSPECTED:
       return 'suspect'
-    case BURIED:
+    case STATUS_DEAD:
       return 'dead'
     default:
       return 'left'
   }
 }
 
-function ageOf(state: SwimState, update: Update): Age {
+function ageOf(state: SwimState, update: Update): IncarnationAge {
   const { statuses, incarnations, addresses } = state
   const { word, member, incarnation, address, place } = update
   const isKnown = at(statuses, member) !== NOT_LISTED
-  const isElsewhere = address !== at(addresses, member) || place !== placeOf(state, member)
+  const isElsewhere = address !== at(addresses, member) || place !== nameHolder(state, member)
   if (word === 'alive' && isKnown && isElsewhere) return 'elsewhere'
   const stored = at(incarnations, member)
   return incarnation < stored ? 'older' : incarnation > stored ? 'newer' : 'same'
@@ -118,18 +127,18 @@ function ageOf(state: SwimState, update: Update): Age {
  * cannot tell the difference itself: it hears of itself at the old address.
  */
 function handleConflict(state: SwimState, { member, place }: Update, settings: SwimSettings, env: Env): void {
-  if (place !== placeOf(state, member)) {
+  if (place !== nameHolder(state, member)) {
     const conflicts = state.notes[CONFLICTS]
     put(conflicts, member, at(conflicts, member) + 1)
-    if (member === env.self) turnAway(state, place, env)
+    if (member === env.self) markNameless(state, place, env)
   }
-  if (member === env.self) callVote(state, settings, env)
+  if (member === env.self) startConflictQuery(state, settings, env)
 }
 
 function addMember(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { member, incarnation, address, meta, place } = update
   insertTarget(state, member, settings, env)
-  settle(state, member, place, env)
+  setNameHolder(state, member, place, env)
   put(state.addresses, member, address)
   put(state.metas, member, meta)
   if (settings.dialect === 'paper' || incarnation > 0) {
@@ -137,7 +146,7 @@ function addMember(state: SwimState, update: Update, settings: SwimSettings, env
     return
   }
   // memberlist adds an unknown member as dead at incarnation 0, so an alive at 0 changes nothing.
-  note(state, member, BURIED, 0, env)
+  setStatus(state, member, STATUS_DEAD, 0, env)
   put(state.changedTicks, member, Number.NEGATIVE_INFINITY)
 }
 
@@ -145,10 +154,10 @@ function markAlive(state: SwimState, update: Update, settings: SwimSettings, env
   const { member, incarnation, address, meta, place } = update
   dropSuspicion(state, member)
   put(state.leaveIntents, member, 0)
-  settle(state, member, place, env)
+  setNameHolder(state, member, place, env)
   put(state.addresses, member, address)
   put(state.metas, member, meta)
-  note(state, member, ALIVE, incarnation, env)
+  setStatus(state, member, ALIVE, incarnation, env)
   rebroadcast(state, update, settings)
 }
 
@@ -158,11 +167,11 @@ function isReclaimable(
   { deadReclaimMs }: SwimSettings,
   env: Env,
 ): boolean {
-  return deadReclaimMs > 0 && env.tick - at(changedTicks, member) > ticksOf(deadReclaimMs, env)
+  return deadReclaimMs > 0 && env.tick - at(changedTicks, member) > durationTicks(deadReclaimMs, env)
 }
 
 function rebroadcast(state: SwimState, update: Update, settings: SwimSettings): void {
-  enqueue(state.queue, update.member, update, weightOf(update, settings))
+  enqueue(state.queue, update.member, update, updateBytes(update, settings))
 }
 
 function dropSuspicion({ statuses, suspicions, notes }: SwimState, member: number): void {

@@ -8,7 +8,7 @@ const BITS = 32
 const LARGEST = 4_294_967_295
 
 /** Returns the next number, wrapping to 0. */
-export function after(number: number): number {
+export function nextUint32(number: number): number {
   return number >= LARGEST ? 0 : number + 1
 }
 

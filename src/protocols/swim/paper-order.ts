@@ -1,6 +1,6 @@
 /** The SWIM paper's precedence table. */
 
-import type { Order } from './verdict.ts'
+import type { PrecedenceTable } from './verdict.ts'
 
 // The paper's precedence (Das, Gupta and Motivala 2002, section 4.2). Alive needs a newer incarnation;
 // suspect overrides alive at the same incarnation; confirm overrides both at any incarnation and deletes the
@@ -9,7 +9,7 @@ import type { Order } from './verdict.ts'
 // used, skips past it. A confirm cannot be refuted, but the member takes a newer incarnation and is
 // readmitted.
 
-export const paperOrder: Order = {
+export const paperPrecedence: PrecedenceTable = {
   alive: {
     unknown: ['enter', 'enter', 'enter', 'enter'],
     alive: ['ignore', 'ignore', 'revive', 'ignore'],

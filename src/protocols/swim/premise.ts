@@ -10,8 +10,8 @@
  * health score rose to 2 or 3 after a failure; with T = 0.4 P it stayed at 0. So the default here is 400 ms.
  * Setting 500 ms shows the real behaviour, with a warning.
  */
-import { latencyMs } from '../../core/premise.ts'
-import { bad, type Problem } from '../../core/problem.ts'
+import { maxLatencyMs } from '../../core/premise.ts'
+import { err, type InputError } from '../../core/problem.ts'
 import type { SwimSettings } from './settings.ts'
 
 /** Lifeguard sends a nack after this percentage of the probe timeout. */
@@ -23,13 +23,13 @@ export function nackMs({ probeTimeoutMs, dialect }: SwimSettings): number {
 }
 
 /** Returns the first timing assumption that the settings violate, or null. */
-export function probePremise(settings: SwimSettings): Problem | null {
+export function checkProbeTiming(settings: SwimSettings): InputError | null {
   const { roundMs, probeTimeoutMs: timeoutMs, indirectChecks, awareness } = settings
-  const oneWayMs = latencyMs(settings)
+  const oneWayMs = maxLatencyMs(settings)
   if (2 * oneWayMs > timeoutMs)
-    return bad('answer-too-late', { name: 'probeTimeoutMs', neededMs: 2 * oneWayMs }).problem
+    return err('answer-too-late', { name: 'probeTimeoutMs', neededMs: 2 * oneWayMs }).problem
   const indirectMs = indirectChecks === 0 ? 0 : 4 * oneWayMs
   const nackPathMs = indirectChecks === 0 || !awareness ? 0 : 2 * oneWayMs + nackMs(settings)
   const neededMs = timeoutMs + Math.max(indirectMs, nackPathMs)
-  return neededMs > roundMs ? bad('help-too-late', { name: 'roundMs', neededMs }).problem : null
+  return neededMs > roundMs ? err('help-too-late', { name: 'roundMs', neededMs }).problem : null
 }

@@ -5,17 +5,17 @@
 import { NEVER } from '../../core/clock.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { tickIn } from '../../core/timer.ts'
-import { failureDelta, scaled } from './awareness.ts'
+import { failureDelta, scaleByHealth } from './awareness.ts'
 import { at } from './by-member.ts'
-import { hear } from './news.ts'
-import { after } from './number.ts'
+import { applyUpdate } from './news.ts'
+import { nextUint32 } from './number.ts'
 import type { Probe } from './question.ts'
 import { changeScore } from './refutation.ts'
 import type { SwimSettings } from './settings.ts'
 import { SUSPECTED, type SwimState } from './state.ts'
 import { NOBODY, nextTarget, pickHelpers } from './targets.ts'
-import { accusationOf } from './update.ts'
-import { byStream, laden, letterTo, NOTHING, PING, PING_REQ } from './wire.ts'
+import { accusationUpdate } from './update.ts'
+import { byStream, messageTo, NO_MESSAGES, PING, PING_REQ, withPiggyback } from './wire.ts'
 
 /** Starts probing the next target, if there is one. */
 export function beginProbe(state: SwimState, settings: SwimSettings, env: Env): Outgoing[] {
@@ -23,14 +23,14 @@ export function beginProbe(state: SwimState, settings: SwimSettings, env: Env): 
   if (target === NOBODY) return []
   const score = settings.awareness ? state.score : 0
   // The Lifeguard paper also scales the probe timeout; memberlist does not.
-  const timeoutMs = scaled(settings.probeTimeoutMs, settings.dialect === 'paper' ? score : 0)
-  state.pings = after(state.pings)
+  const timeoutMs = scaleByHealth(settings.probeTimeoutMs, settings.dialect === 'paper' ? score : 0)
+  state.pings = nextUint32(state.pings)
   state.probe = {
     target,
     ping: state.pings,
     incarnation: at(state.incarnations, target),
     timeoutTick: tickIn(timeoutMs, env),
-    endTick: tickIn(scaled(settings.roundMs, score), env),
+    endTick: tickIn(scaleByHealth(settings.roundMs, score), env),
     isReached: false,
     expectedNacks: 0,
     nacks: 0,
@@ -41,18 +41,18 @@ export function beginProbe(state: SwimState, settings: SwimSettings, env: Env): 
 /** Builds a direct ping. With the buddy system, a suspected target is told of the suspicion. */
 function pingOf(state: SwimState, target: number, ping: number, settings: SwimSettings, env: Env): Outgoing {
   const { self } = env
-  const fields = introduction(state, target, ping, env)
+  const fields = pingFields(state, target, ping, env)
   if (!settings.buddy || at(state.statuses, target) !== SUSPECTED)
-    return laden(state, target, PING, fields, settings)
-  const accusation = accusationOf('suspect', target, at(state.incarnations, target), self)
+    return withPiggyback(state, target, PING, fields, settings)
+  const accusation = accusationUpdate('suspect', target, at(state.incarnations, target), self)
   // memberlist piggybacks nothing else on such a ping.
   return settings.dialect !== 'paper'
-    ? letterTo(state, target, PING, fields, [accusation], settings)
-    : laden(state, target, PING, fields, settings, [accusation])
+    ? messageTo(state, target, PING, fields, [accusation], settings)
+    : withPiggyback(state, target, PING, fields, settings, [accusation])
 }
 
 /** Returns a ping's fields: its target and sequence number, and the sender's incarnation and address. */
-export function introduction(state: SwimState, target: number, ping: number, { self }: Env) {
+export function pingFields(state: SwimState, target: number, ping: number, { self }: Env) {
   const [incarnation, sender] = [at(state.incarnations, self), at(state.addresses, self)]
   return { target, ping, incarnation, sender }
 }
@@ -69,12 +69,12 @@ function sendPingReqs(state: SwimState, probe: Probe, settings: SwimSettings, en
   const sender = at(state.addresses, env.self)
   probe.expectedNacks = nack ? helpers.length : 0
   const requests = helpers.map((helper) =>
-    laden(state, helper, PING_REQ, { ping, target, nack, sender }, settings),
+    withPiggyback(state, helper, PING_REQ, { ping, target, nack, sender }, settings),
   )
   if (settings.dialect === 'paper' || !settings.tcpPing) return requests
   return [
     ...requests,
-    byStream(letterTo(state, target, PING, introduction(state, target, ping, env), [], settings)),
+    byStream(messageTo(state, target, PING, pingFields(state, target, ping, env), [], settings)),
   ]
 }
 
@@ -82,16 +82,21 @@ function sendPingReqs(state: SwimState, probe: Probe, settings: SwimSettings, en
  * Runs the probe's expired timers. A memberlist node that was paused for the whole probe still sends its
  * ping-reqs and then fails the probe at once, which rightly raises its health score.
  */
-export function goOn(state: SwimState, probe: Probe, settings: SwimSettings, env: Env): readonly Outgoing[] {
+export function advanceProbe(
+  state: SwimState,
+  probe: Probe,
+  settings: SwimSettings,
+  env: Env,
+): readonly Outgoing[] {
   const isOver = env.tick >= probe.endTick
   const asks = env.tick >= probe.timeoutTick && (!isOver || settings.dialect !== 'paper')
-  const requests = asks ? sendPingReqs(state, probe, settings, env) : NOTHING
+  const requests = asks ? sendPingReqs(state, probe, settings, env) : NO_MESSAGES
   if (isOver) expireProbe(state, probe, settings, env)
   return requests
 }
 
 /** Ends the probe after a direct or indirect ack. */
-export function succeed(state: SwimState, settings: SwimSettings, env: Env): void {
+export function completeProbe(state: SwimState, settings: SwimSettings, env: Env): void {
   state.probe = null
   if (settings.awareness) changeScore(state, -1, settings, env)
 }
@@ -100,7 +105,7 @@ export function succeed(state: SwimState, settings: SwimSettings, env: Env): voi
 function expireProbe(state: SwimState, probe: Probe, settings: SwimSettings, env: Env): void {
   const { target, incarnation, isReached, expectedNacks, nacks } = probe
   if (isReached) {
-    succeed(state, settings, env)
+    completeProbe(state, settings, env)
     return
   }
   state.probe = null
@@ -108,5 +113,5 @@ function expireProbe(state: SwimState, probe: Probe, settings: SwimSettings, env
   // A target that has since died and rejoined at an older incarnation is not the process that was pinged.
   if (at(state.incarnations, target) < incarnation) return
   const word = settings.suspicion ? 'suspect' : 'dead'
-  hear(state, accusationOf(word, target, incarnation, env.self), settings, env)
+  applyUpdate(state, accusationUpdate(word, target, incarnation, env.self), settings, env)
 }

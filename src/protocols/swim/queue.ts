@@ -5,7 +5,7 @@
  * In a large cluster a queue can hold a thousand updates and be searched a hundred times per round. So it is
  * stored in columns with the first update last, where pushing and popping moves nothing.
  */
-export interface Queue<T> {
+export interface BroadcastQueue<T> {
   readonly updates: T[]
   /** The subject of each update. */
   readonly subjects: number[]
@@ -15,7 +15,7 @@ export interface Queue<T> {
 }
 
 /** What one message may piggyback. */
-export interface Allowance {
+export interface PiggybackBudget {
   /** The retransmit limit. */
   readonly transmits: number
   readonly count: number
@@ -35,21 +35,27 @@ const TRIMMED_LENGTH = 768
  * A sort key packs, from the most significant part: the transmit count, MAX_BYTES minus the size, and the
  * age.
  */
-const MOST_BYTES = 2048
+const MAX_BYTES = 2048
 const IDS = 4_294_967_296
-const ONCE = MOST_BYTES * IDS
+const ONCE = MAX_BYTES * IDS
 
-export function emptyQueue<T>(): Queue<T> {
+export function emptyQueue<T>(): BroadcastQueue<T> {
   return { updates: [], subjects: [], sortKeys: [], nextId: 0 }
 }
 
 /**
  * Queues an update, replacing any about the same subject. `transmits` is how often it has been sent already.
  */
-export function enqueue<T>(queue: Queue<T>, subject: number, news: T, bytes: number, transmits = 0): void {
+export function enqueue<T>(
+  queue: BroadcastQueue<T>,
+  subject: number,
+  news: T,
+  bytes: number,
+  transmits = 0,
+): void {
   const old = queue.subjects.indexOf(subject)
   if (old >= 0) removeFrom(queue, old, 1)
-  const key = transmits * ONCE + (MOST_BYTES - 1 - bytes) * IDS + (IDS - 1 - queue.nextId++)
+  const key = transmits * ONCE + (MAX_BYTES - 1 - bytes) * IDS + (IDS - 1 - queue.nextId++)
   // A new update usually goes first.
   if (key < (queue.sortKeys.at(-1) ?? Number.POSITIVE_INFINITY)) {
     queue.updates.push(news)
@@ -60,7 +66,7 @@ export function enqueue<T>(queue: Queue<T>, subject: number, news: T, bytes: num
 }
 
 /** Returns the updates for the next message and counts them as transmitted. */
-export function take<T>(queue: Queue<T>, budget: Allowance): T[] {
+export function takeBroadcasts<T>(queue: BroadcastQueue<T>, budget: PiggybackBudget): T[] {
   const { sortKeys } = queue
   const taken = takesAll(sortKeys, budget) ? takeAll(queue) : takeSome(queue, budget)
   // Exhausted updates sort to the start of the arrays. Each is sent at least once, whatever the limit.
@@ -71,7 +77,7 @@ export function take<T>(queue: Queue<T>, budget: Allowance): T[] {
   return taken
 }
 
-function takesAll(turns: readonly number[], { count, bytes, overhead }: Allowance): boolean {
+function takesAll(turns: readonly number[], { count, bytes, overhead }: PiggybackBudget): boolean {
   let size = 0
   for (let index = turns.length - 1; index >= 0 && size <= bytes; index--)
     size += bytesOf(turns[index] as number) + overhead
@@ -79,12 +85,12 @@ function takesAll(turns: readonly number[], { count, bytes, overhead }: Allowanc
 }
 
 /** Fast path: when everything fits, the order does not change. */
-function takeAll<T>({ updates, sortKeys }: Queue<T>): T[] {
+function takeAll<T>({ updates, sortKeys }: BroadcastQueue<T>): T[] {
   for (let index = 0; index < sortKeys.length; index++) sortKeys[index] = (sortKeys[index] as number) + ONCE
   return updates.length === 1 ? updates.slice() : updates.toReversed()
 }
 
-function takeSome<T>(queue: Queue<T>, { count, bytes, overhead }: Allowance): T[] {
+function takeSome<T>(queue: BroadcastQueue<T>, { count, bytes, overhead }: PiggybackBudget): T[] {
   const { sortKeys } = queue
   const taken: T[] = []
   const back: Entries<T>[] = []
@@ -114,18 +120,22 @@ function takeSome<T>(queue: Queue<T>, { count, bytes, overhead }: Allowance): T[
   return taken
 }
 
-type Entries<T> = Pick<Queue<T>, 'updates' | 'subjects' | 'sortKeys'>
+type Entries<T> = Pick<BroadcastQueue<T>, 'updates' | 'subjects' | 'sortKeys'>
 
 function bytesOf(key: number): number {
-  return MOST_BYTES - 1 - (Math.floor(key / IDS) % MOST_BYTES)
+  return MAX_BYTES - 1 - (Math.floor(key / IDS) % MAX_BYTES)
 }
 
 /** Returns the lowest key with the same transmit count as `other` and a size of at most `bytes`. */
 function keyFor(other: number, bytes: number): number {
-  return Math.floor(other / ONCE) * ONCE + (MOST_BYTES - 1 - Math.max(-1, bytes)) * IDS
+  return Math.floor(other / ONCE) * ONCE + (MAX_BYTES - 1 - Math.max(-1, bytes)) * IDS
 }
 
-function removeFrom<T>({ updates, subjects, sortKeys }: Queue<T>, from: number, count: number): Entries<T> {
+function removeFrom<T>(
+  { updates, subjects, sortKeys }: BroadcastQueue<T>,
+  from: number,
+  count: number,
+): Entries<T> {
   return {
     updates: updates.splice(from, count),
     subjects: subjects.splice(from, count),
@@ -134,7 +144,7 @@ function removeFrom<T>({ updates, subjects, sortKeys }: Queue<T>, from: number, 
 }
 
 /** Merges sorted entries into the queue. */
-function insertSorted<T>(queue: Queue<T>, { updates, subjects, sortKeys }: Entries<T>): void {
+function insertSorted<T>(queue: BroadcastQueue<T>, { updates, subjects, sortKeys }: Entries<T>): void {
   for (let until = sortKeys.length, from = until; until > 0; until = from) {
     const index = insertionIndex(sortKeys[until - 1] as number, queue.sortKeys)
     const next = queue.sortKeys[index - 1] ?? Number.POSITIVE_INFINITY

@@ -6,16 +6,16 @@
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
-import { tickIn, ticksOf } from '../../core/timer.ts'
+import { durationTicks, tickIn } from '../../core/timer.ts'
 import { at, put } from './by-member.ts'
-import { callAt } from './exchange.ts'
+import { pushPullRequest } from './exchange.ts'
 import type { SwimSettings } from './settings.ts'
 import { NOT_LISTED, type SwimState } from './state.ts'
-import { NOTHING } from './wire.ts'
+import { NO_MESSAGES } from './wire.ts'
 
 /** Tries to join a failed member, if the reconnect timer has expired. */
 export function reconnect(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
-  if (env.tick < state.reconnectTick) return NOTHING
+  if (env.tick < state.reconnectTick) return NO_MESSAGES
   state.reconnectTick = tickIn(settings.reconnectMs, env)
   reapFailed(state, settings, env)
   const { beliefs, addresses } = state
@@ -26,15 +26,15 @@ export function reconnect(state: SwimState, settings: SwimSettings, env: Env): r
     if (belief === DEAD) failed.push(member)
     else if (belief === LIVE || belief === SUSPECT) alive++
   }
-  if (env.dice('reconnect').below(alive) >= failed.length) return []
-  return pickSome(failed, 1, env.dice('failed')).map((to) =>
-    callAt(state, to, at(addresses, to), settings, env),
+  if (env.rng('reconnect').below(alive) >= failed.length) return []
+  return pickSome(failed, 1, env.rng('failed')).map((to) =>
+    pushPullRequest(state, to, at(addresses, to), settings, env),
   )
 }
 
 /** Removes the members that memberlist has reaped once the reconnect timeout has passed. */
 function reapFailed(state: SwimState, { reconnectTimeoutMs }: SwimSettings, env: Env): void {
-  const maxTicks = ticksOf(reconnectTimeoutMs, env)
+  const maxTicks = durationTicks(reconnectTimeoutMs, env)
   for (let member = 0; member < env.nodes; member++) {
     const isForgotten = at(state.beliefs, member) === DEAD && at(state.statuses, member) === NOT_LISTED
     if (!isForgotten || env.tick - at(state.changedTicks, member) <= maxTicks) continue

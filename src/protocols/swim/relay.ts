@@ -2,15 +2,15 @@
 import { NEVER } from '../../core/clock.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { tickIn } from '../../core/timer.ts'
-import { after } from './number.ts'
+import { nextUint32 } from './number.ts'
 import { nackMs } from './premise.ts'
-import { introduction } from './probe.ts'
+import { pingFields } from './probe.ts'
 import type { SwimSettings } from './settings.ts'
 import type { SwimState } from './state.ts'
-import { ACK, laden, NACK, NOTHING, PING, type SwimBody } from './wire.ts'
+import { ACK, NACK, NO_MESSAGES, PING, type SwimBody, withPiggyback } from './wire.ts'
 
 /** Handles a ping-req by pinging its target. */
-export function help(
+export function handlePingReq(
   state: SwimState,
   origin: number,
   request: SwimBody,
@@ -18,7 +18,7 @@ export function help(
   env: Env,
 ): Outgoing[] {
   const { probeTimeoutMs, roundMs, dialect } = settings
-  state.pings = after(state.pings)
+  state.pings = nextUint32(state.pings)
   state.relays.push({
     ping: state.pings,
     origin,
@@ -27,28 +27,35 @@ export function help(
     // memberlist forwards no ack after its nack.
     endTick: tickIn(dialect === 'paper' ? roundMs : probeTimeoutMs, env),
   })
-  return [laden(state, request.target, PING, introduction(state, request.target, state.pings, env), settings)]
+  return [
+    withPiggyback(state, request.target, PING, pingFields(state, request.target, state.pings, env), settings),
+  ]
 }
 
 /** Forwards an ack to the member that sent the ping-req. */
-export function passAck(state: SwimState, ping: number, settings: SwimSettings, { tick }: Env): Outgoing[] {
+export function forwardAck(
+  state: SwimState,
+  ping: number,
+  settings: SwimSettings,
+  { tick }: Env,
+): Outgoing[] {
   const index = state.relays.findIndex((relay) => relay.ping === ping)
   const relay = state.relays[index]
   if (relay === undefined) return []
   state.relays.splice(index, 1)
   if (tick > relay.endTick) return []
-  return [laden(state, relay.origin, ACK, { ping: relay.originPing }, settings)]
+  return [withPiggyback(state, relay.origin, ACK, { ping: relay.originPing }, settings)]
 }
 
 /** Sends the nacks that are due and drops expired requests. */
 export function sendNacks(state: SwimState, settings: SwimSettings, { tick }: Env): readonly Outgoing[] {
-  if (state.relays.length === 0) return NOTHING
+  if (state.relays.length === 0) return NO_MESSAGES
   const outgoing: Outgoing[] = []
   let kept = 0
   for (const relay of state.relays) {
     if (tick >= relay.nackTick) {
       relay.nackTick = NEVER
-      outgoing.push(laden(state, relay.origin, NACK, { ping: relay.originPing }, settings))
+      outgoing.push(withPiggyback(state, relay.origin, NACK, { ping: relay.originPing }, settings))
     }
     if (tick < relay.endTick) state.relays[kept++] = relay
   }

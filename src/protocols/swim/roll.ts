@@ -1,25 +1,25 @@
 /** Operations on a SWIM node's member list: setting a status, removing, and picking at random. */
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
-import { pickPlaces } from '../../core/dice.ts'
+import { pickIndexes } from '../../core/dice.ts'
 import type { Env } from '../../core/protocol.ts'
 import { at, type ProbeOrder, put } from './by-member.ts'
-import { placeOf } from './namesakes.ts'
-import { ALIVE, BURIED, GONE, NOT_LISTED, SUSPECTED, type SwimState } from './state.ts'
-import { aliveOf, type Update } from './update.ts'
+import { nameHolder } from './namesakes.ts'
+import { ALIVE, NOT_LISTED, STATUS_DEAD, STATUS_LEFT, SUSPECTED, type SwimState } from './state.ts'
+import { aliveUpdate, type Update } from './update.ts'
 
 const BELIEFS_OF: Readonly<Record<number, number>> = {
   [NOT_LISTED]: REMOVED,
   [ALIVE]: LIVE,
   [SUSPECTED]: SUSPECT,
-  [BURIED]: DEAD,
-  [GONE]: REMOVED,
+  [STATUS_DEAD]: DEAD,
+  [STATUS_LEFT]: REMOVED,
 }
 
 /** Looking up one member in the order costs about as much as scanning this many. */
 const FEW = 32
 
 /** Sets a member's status and incarnation. */
-export function note(
+export function setStatus(
   state: SwimState,
   member: number,
   status: number,
@@ -41,7 +41,7 @@ export function note(
 }
 
 function isDeparted(status: number): boolean {
-  return status === BURIED || status === GONE
+  return status === STATUS_DEAD || status === STATUS_LEFT
 }
 
 function forget({ departed }: SwimState, member: number): void {
@@ -50,23 +50,23 @@ function forget({ departed }: SwimState, member: number): void {
 }
 
 /** Returns an alive update built from the member's stored entry. */
-export function aliveAs(state: SwimState, member: number): Update {
+export function storedAliveUpdate(state: SwimState, member: number): Update {
   const incarnation = at(state.incarnations, member)
   const address = at(state.addresses, member)
-  return aliveOf(member, incarnation, address, at(state.metas, member), placeOf(state, member))
+  return aliveUpdate(member, incarnation, address, at(state.metas, member), nameHolder(state, member))
 }
 
 /** Removes a member from the list and the probe order. */
-export function strike(state: SwimState, member: number, env: Env): void {
-  note(state, member, NOT_LISTED, 0, env)
+export function removeMember(state: SwimState, member: number, env: Env): void {
+  setStatus(state, member, NOT_LISTED, 0, env)
   dropFromOrder(state, member)
 }
 
 /** Removes a member from memberlist's list while Serf keeps it as failed, with its time of death. */
-export function retire(state: SwimState, member: number, env: Env): void {
+export function reapKeepingFailed(state: SwimState, member: number, env: Env): void {
   const { changedTicks, stamps, beliefs } = state
   const [diedTick, stamp] = [at(changedTicks, member), at(stamps, member)]
-  strike(state, member, env)
+  removeMember(state, member, env)
   put(changedTicks, member, diedTick)
   put(stamps, member, stamp)
   put(beliefs, member, DEAD)
@@ -82,22 +82,22 @@ export function dropFromOrder(state: SwimState, member: number): void {
 }
 
 /** Whether the status is alive or suspect. */
-export function isThere(status: number): boolean {
+export function isAliveOrSuspect(status: number): boolean {
   return status === ALIVE || status === SUSPECTED
 }
 
 /** Selects members by status. */
-export type Fits = (status: number, member: number) => boolean
+export type StatusFilter = (status: number, member: number) => boolean
 
 /**
  * Picks up to `count` other members that match `fits`, never `except`. `fits` must accept all alive members,
  * and all suspects or none, so that in a large cluster only the dead and left ones need testing.
  */
-export function pickOthers(
+export function pickRandomMembers(
   state: SwimState,
   count: number,
   purpose: string,
-  fits: Fits,
+  fits: StatusFilter,
   env: Env,
   except = env.self,
 ): number[] {
@@ -108,12 +108,13 @@ export function pickOthers(
   for (const member of departed) if (!fits(at(statuses, member), member)) out.push(member)
   if (order.length < FEW * out.length) {
     const others = allBut(order, out, env)
-    return pickPlaces(others.length, count, env.dice(purpose)).map((index) => others[index] as number)
+    return pickIndexes(others.length, count, env.rng(purpose)).map((index) => others[index] as number)
   }
   // Index the order as if the excluded members were not in it.
   const gaps = indexesOf(order, out)
-  const picked = pickPlaces(order.length - gaps.length, count, env.dice(purpose))
-  for (let i = 0; i < picked.length; i++) picked[i] = order.at(placeWith(gaps, picked[i] as number)) as number
+  const picked = pickIndexes(order.length - gaps.length, count, env.rng(purpose))
+  for (let i = 0; i < picked.length; i++)
+    picked[i] = order.at(indexWithGaps(gaps, picked[i] as number)) as number
   return picked
 }
 
@@ -139,7 +140,7 @@ function indexesOf(order: ProbeOrder, members: readonly number[]): number[] {
 }
 
 /** Maps an index that skips the ascending `gaps` to one that counts them. */
-export function placeWith(gaps: readonly number[], index: number): number {
+export function indexWithGaps(gaps: readonly number[], index: number): number {
   let found = index
   for (const gap of gaps) if (gap <= found) found++
   return found

@@ -3,9 +3,9 @@ import { ABSENT, UNKNOWN } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import type { ByMember, ProbeOrder } from './by-member.ts'
-import type { Namesakes } from './namesakes.ts'
+import type { NameConflicts } from './namesakes.ts'
 import type { Probe, Relay, Vote } from './question.ts'
-import { emptyQueue, type Queue } from './queue.ts'
+import { type BroadcastQueue, emptyQueue } from './queue.ts'
 import type { Suspicion, Suspicions } from './suspicion.ts'
 import type { Update } from './update.ts'
 
@@ -13,8 +13,8 @@ import type { Update } from './update.ts'
 export const NOT_LISTED = 0
 export const ALIVE = 1
 export const SUSPECTED = 2
-export const BURIED = 3
-export const GONE = 4
+export const STATUS_DEAD = 3
+export const STATUS_LEFT = 4
 
 export const CONFIRMATIONS = 0
 export const HEALTH = 1
@@ -45,7 +45,7 @@ export interface SwimState extends NodeState {
   /** The index of the next probe target in `order`. */
   next: number
   readonly suspicions: Suspicions
-  readonly queue: Queue<Update>
+  readonly queue: BroadcastQueue<Update>
   probe: Probe | null
   /** Pending indirect pings for other members. */
   readonly relays: Relay[]
@@ -61,7 +61,7 @@ export interface SwimState extends NodeState {
   /** 1 for a member that left, by itself or by force-leave (Serf only). */
   readonly leaveIntents: ByMember
   /** Which node holds which name; null while there is no conflict. */
-  nameConflicts: Namesakes | null
+  nameConflicts: NameConflicts | null
   /** The member's pending name-conflict query (Serf only). */
   vote: Vote | null
   /** By node: the id of its latest name-conflict query seen. */
@@ -76,10 +76,10 @@ export type SwimLists = Pick<
 >
 
 /** The state without its per-member lists. */
-export type Rest = Omit<SwimState, keyof SwimLists>
+export type SwimScalars = Omit<SwimState, keyof SwimLists>
 
 /** A state whose lists are plain arrays. */
-export type PlainState = Rest & ReturnType<typeof plainLists>
+export type PlainState = SwimScalars & ReturnType<typeof plainLists>
 
 /** Addresses from here on refer to other nodes; lower ones are the member's own ports. */
 const FIRST_FOREIGN = 65_536
@@ -118,7 +118,7 @@ export function plainLists({ nodes }: Pick<Env, 'nodes'>) {
 }
 
 /** Returns the initial state without the lists. */
-export function freshRest({ nextRoundTick }: Pick<Env, 'nextRoundTick'>): Rest {
+export function initialScalars({ nextRoundTick }: Pick<Env, 'nextRoundTick'>): SwimScalars {
   return {
     wakeTick: nextRoundTick,
     sendTick: nextRoundTick,
@@ -142,11 +142,11 @@ export function freshRest({ nextRoundTick }: Pick<Env, 'nextRoundTick'>): Rest {
 }
 
 /** Returns an empty state, which does not even list the member itself. */
-export function freshState(env: Env): PlainState {
-  return { ...plainLists(env), ...freshRest(env) }
+export function initialSwimState(env: Env): PlainState {
+  return { ...plainLists(env), ...initialScalars(env) }
 }
 
 /** How many members are listed, oneself included. */
-export function sizeOf({ order }: SwimState): number {
+export function memberCount({ order }: SwimState): number {
   return order.length
 }

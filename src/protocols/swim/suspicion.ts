@@ -6,7 +6,7 @@
 import { NEVER } from '../../core/clock.ts'
 import { ln } from '../../core/logarithm.ts'
 import type { Env } from '../../core/protocol.ts'
-import { tickIn, ticksOf } from '../../core/timer.ts'
+import { durationTicks, tickIn } from '../../core/timer.ts'
 import type { SuspicionBounds } from './limits.ts'
 
 export interface Suspicion {
@@ -40,7 +40,12 @@ export interface PackedSuspicions {
 }
 
 /** Creates a suspicion that starts now. */
-export function suspicionOf(member: number, accuser: number, bounds: SuspicionBounds, env: Env): Suspicion {
+export function createSuspicion(
+  member: number,
+  accuser: number,
+  bounds: SuspicionBounds,
+  env: Env,
+): Suspicion {
   const deadlineTick = tickIn(timeoutMs(bounds, 0), env)
   return { member, bounds, startTick: env.tick, deadlineTick, accusers: [accuser] }
 }
@@ -48,17 +53,17 @@ export function suspicionOf(member: number, accuser: number, bounds: SuspicionBo
 /** Returns the suspicion with one more confirmation. */
 export function confirm(suspicion: Suspicion, accuser: number, env: Env): Suspicion {
   const { member, bounds, startTick, accusers } = suspicion
-  const deadlineTick = startTick + ticksOf(timeoutMs(bounds, accusers.length), env)
+  const deadlineTick = startTick + durationTicks(timeoutMs(bounds, accusers.length), env)
   return { member, bounds, startTick, deadlineTick, accusers: [...accusers, accuser] }
 }
 
 /** Whether the accuser is new and more confirmations are still expected. */
-export function isNews({ accusers, bounds }: Suspicion, accuser: number): boolean {
+export function isNewConfirmation({ accusers, bounds }: Suspicion, accuser: number): boolean {
   return accusers.length <= bounds.confirmations && !accusers.includes(accuser)
 }
 
 /** Confirms a running suspicion. Returns the number of confirmations, or null if this one does not count. */
-export function hearAccuser(
+export function confirmSuspicion(
   suspicions: Suspicions,
   member: number,
   accuser: number,
@@ -66,7 +71,7 @@ export function hearAccuser(
 ): number | null {
   if (!(suspicions instanceof Map) && !suspicions.acceptsAccuser(member, accuser)) return null
   const suspicion = suspicions.get(member)
-  if (suspicion === undefined || !isNews(suspicion, accuser)) return null
+  if (suspicion === undefined || !isNewConfirmation(suspicion, accuser)) return null
   suspicions.set(member, confirm(suspicion, accuser, env))
   return suspicion.accusers.length
 }

@@ -5,18 +5,18 @@
 import { DEAD } from '../../core/belief.ts'
 import { pickSome } from '../../core/dice.ts'
 import type { Env } from '../../core/protocol.ts'
-import { ticksOf } from '../../core/timer.ts'
+import { durationTicks } from '../../core/timer.ts'
 import { at, type ProbeOrder } from './by-member.ts'
-import { isThere, pickOthers, retire, strike } from './roll.ts'
+import { isAliveOrSuspect, pickRandomMembers, reapKeepingFailed, removeMember } from './roll.ts'
 import type { SwimSettings } from './settings.ts'
-import { ALIVE, BURIED, SUSPECTED, type SwimState } from './state.ts'
+import { ALIVE, STATUS_DEAD, SUSPECTED, type SwimState } from './state.ts'
 
 export const NOBODY = -1
 
 /** Returns the next probe target, or NOBODY. */
 export function nextTarget(state: SwimState, settings: SwimSettings, env: Env): number {
   if (settings.targets === 'random') {
-    const [target = NOBODY] = pickOthers(state, 1, 'target', isThere, env)
+    const [target = NOBODY] = pickRandomMembers(state, 1, 'target', isAliveOrSuspect, env)
     return target
   }
   const { order } = state
@@ -24,18 +24,18 @@ export function nextTarget(state: SwimState, settings: SwimSettings, env: Env): 
   const max = settings.dialect !== 'paper' ? order.length : 2 * order.length
   for (let checks = 0; checks < max; checks++) {
     if (state.next >= order.length) {
-      renewOrder(state, settings, env)
+      resetProbeOrder(state, settings, env)
       state.next = 0
       if (settings.dialect !== 'paper') continue
     }
     const member = order.at(state.next++) as number
-    if (member !== env.self && isThere(at(state.statuses, member))) return member
+    if (member !== env.self && isAliveOrSuspect(at(state.statuses, member))) return member
   }
   return NOBODY
 }
 
 /** Prepares the next pass: reaps the long dead and reshuffles. */
-export function renewOrder(state: SwimState, settings: SwimSettings, env: Env): void {
+export function resetProbeOrder(state: SwimState, settings: SwimSettings, env: Env): void {
   reap(state, settings, env)
   shuffle(state.order, env)
 }
@@ -46,12 +46,12 @@ export function insertTarget(state: SwimState, member: number, { dialect }: Swim
   if (order.indexOf(member) >= 0) return
   if (dialect !== 'paper') {
     // memberlist swaps it with the member at that position.
-    const index = env.dice(`place of ${member}`).below(order.length)
+    const index = env.rng(`place of ${member}`).below(order.length)
     order.push(order.at(index) as number)
     order.splice(index, 1, member)
     return
   }
-  const index = env.dice(`place of ${member}`).below(order.length + 1)
+  const index = env.rng(`place of ${member}`).below(order.length + 1)
   order.splice(index, 0, member)
   if (index < state.next) state.next++
 }
@@ -65,7 +65,7 @@ export function pickHelpers(
   env: Env,
 ): number[] {
   const fits = (status: number): boolean => status === ALIVE || (dialect === 'paper' && status === SUSPECTED)
-  return pickOthers(state, count, 'helpers', fits, env, except)
+  return pickRandomMembers(state, count, 'helpers', fits, env, except)
 }
 
 /**
@@ -73,15 +73,15 @@ export function pickHelpers(
  * memberlist's list for ever and count towards the cluster size; that was fixed after 0.2.2.
  */
 function reap(state: SwimState, { gossipToDeadMs, dialect }: SwimSettings, env: Env): void {
-  const minTicks = ticksOf(gossipToDeadMs, env)
+  const minTicks = durationTicks(gossipToDeadMs, env)
   const { order, statuses, changedTicks } = state
   const isOld = (member: number): boolean =>
-    at(statuses, member) === BURIED && env.tick - at(changedTicks, member) > minTicks
+    at(statuses, member) === STATUS_DEAD && env.tick - at(changedTicks, member) > minTicks
   for (const member of [...order].filter(isOld))
-    if (dialect === 'serf' && at(state.beliefs, member) === DEAD) retire(state, member, env)
-    else strike(state, member, env)
+    if (dialect === 'serf' && at(state.beliefs, member) === DEAD) reapKeepingFailed(state, member, env)
+    else removeMember(state, member, env)
 }
 
 function shuffle(order: ProbeOrder, env: Env): void {
-  order.splice(0, order.length, ...pickSome([...order], order.length, env.dice('order')))
+  order.splice(0, order.length, ...pickSome([...order], order.length, env.rng('order')))
 }

@@ -1,12 +1,12 @@
 /** Membership updates and their sizes. */
 
 import type { SwimSettings } from './settings.ts'
-import type { Word } from './verdict.ts'
+import type { UpdateType } from './verdict.ts'
 
 /** An update about one member. Immutable plain data. */
 export interface Update {
   /** `left` is a force-leave intent and `whose` a name-conflict query: see serf.ts. */
-  readonly word: Word | 'left' | 'whose'
+  readonly word: UpdateType | 'left' | 'whose'
   readonly member: number
   readonly incarnation: number
   /** The originator; for an alive, the member itself. */
@@ -25,7 +25,7 @@ const ALIVE_BYTES = 59
 const ACCUSATION_BYTES = 33
 
 /** Builds an alive update. */
-export function aliveOf(
+export function aliveUpdate(
   member: number,
   incarnation: number,
   address: number,
@@ -36,7 +36,7 @@ export function aliveOf(
 }
 
 /** Builds a suspect or dead update. */
-export function accusationOf(
+export function accusationUpdate(
   word: 'suspect' | 'dead',
   member: number,
   incarnation: number,
@@ -46,17 +46,17 @@ export function accusationOf(
 }
 
 /** Builds a force-leave intent. */
-export function leftOf(member: number, incarnation: number): Update {
+export function leaveIntentUpdate(member: number, incarnation: number): Update {
   return { word: 'left', member, incarnation, from: member, address: 0, meta: 0, place: member }
 }
 
 /** Builds a name-conflict query, given its tick and the asking node's index and address. */
-export function questionOf(member: number, asked: number, place: number, address: number): Update {
+export function conflictQuery(member: number, asked: number, place: number, address: number): Update {
   return { word: 'whose', member, incarnation: asked, from: member, address, meta: 0, place }
 }
 
 /** Returns an update's size in bytes. */
-export function weightOf({ word }: Update, { dialect }: Pick<SwimSettings, 'dialect'>): number {
+export function updateBytes({ word }: Update, { dialect }: Pick<SwimSettings, 'dialect'>): number {
   if (dialect === 'paper') return PAPER_BYTES
   return word === 'alive' ? ALIVE_BYTES : ACCUSATION_BYTES
 }

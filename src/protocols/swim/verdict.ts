@@ -1,10 +1,10 @@
 /** The types of the precedence tables. */
 
 /** The update types that the tables cover. Dead is the paper's confirm. */
-export type Word = 'alive' | 'suspect' | 'dead'
+export type UpdateType = 'alive' | 'suspect' | 'dead'
 
 /** The locally held state of the update's subject. The last three apply to oneself. */
-export type Held = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | 'self' | 'leaving' | 'gone'
+export type HeldState = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | 'self' | 'leaving' | 'gone'
 
 /** What to do with an update. All but ignoring, refuting and conflicts disseminate it. */
 export type UpdateVerdict =
@@ -29,13 +29,13 @@ export type UpdateVerdict =
 export type Verdicts = readonly [older: UpdateVerdict, same: UpdateVerdict, newer: UpdateVerdict]
 
 /** An exhaustive table. The last column is for an alive from a different address. */
-export interface Order {
-  readonly alive: Readonly<Record<Held, readonly [...Verdicts, elsewhere: UpdateVerdict]>>
-  readonly suspect: Readonly<Record<Held, Verdicts>>
-  readonly dead: Readonly<Record<Held, Verdicts>>
+export interface PrecedenceTable {
+  readonly alive: Readonly<Record<HeldState, readonly [...Verdicts, elsewhere: UpdateVerdict]>>
+  readonly suspect: Readonly<Record<HeldState, Verdicts>>
+  readonly dead: Readonly<Record<HeldState, Verdicts>>
 }
 
 /**
  * How the update's incarnation compares with the stored one; `elsewhere` is an alive from another address.
  */
-export type Age = 'older' | 'same' | 'newer' | 'elsewhere'
+export type IncarnationAge = 'older' | 'same' | 'newer' | 'elsewhere'

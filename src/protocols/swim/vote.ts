@@ -5,13 +5,13 @@ import { log10 } from '../../core/logarithm.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { tickIn } from '../../core/timer.ts'
 import { at } from './by-member.ts'
-import { placeOf } from './namesakes.ts'
+import { nameHolder } from './namesakes.ts'
 import { enqueue } from './queue.ts'
-import { isThere } from './roll.ts'
+import { isAliveOrSuspect } from './roll.ts'
 import type { SwimSettings } from './settings.ts'
 import type { SwimState } from './state.ts'
-import { questionOf, type Update, weightOf } from './update.ts'
-import { letterTo, VOTE } from './wire.ts'
+import { conflictQuery, type Update, updateBytes } from './update.ts'
+import { messageTo, VOTE } from './wire.ts'
 
 // Name conflict resolution (hashicorp/serf, serf.go, resolveNodeConflict). A process that learns of a
 // conflict queries all members for the holder of its name, and shuts down unless a majority of the responses
@@ -23,29 +23,34 @@ const INTERVALS = 16
 const NOBODY = -1
 
 /** Starts a name-conflict query for the member's own name. */
-export function callVote(state: SwimState, settings: SwimSettings, env: Env): void {
+export function startConflictQuery(state: SwimState, settings: SwimSettings, env: Env): void {
   if (settings.dialect !== 'serf' || state.vote !== null) return
-  const there = [...state.order].filter((member) => isThere(at(state.statuses, member))).length
+  const there = [...state.order].filter((member) => isAliveOrSuspect(at(state.statuses, member))).length
   const endTick = tickIn(INTERVALS * settings.gossipIntervalMs * Math.ceil(log10(there + 1)), env)
   state.vote = { asked: env.tick, endTick, answers: 0, agreeing: 0 }
   broadcastQuery(
     state,
-    questionOf(env.self, env.tick, env.nodeIndex, at(state.addresses, env.self)),
+    conflictQuery(env.self, env.tick, env.nodeIndex, at(state.addresses, env.self)),
     settings,
     env,
   )
 }
 
 /** Rebroadcasts a new query, and answers it unless it is about the member's own name. */
-export function answerVote(state: SwimState, query: Update, settings: SwimSettings, env: Env): Outgoing[] {
+export function answerConflictQuery(
+  state: SwimState,
+  query: Update,
+  settings: SwimSettings,
+  env: Env,
+): Outgoing[] {
   const { member, incarnation: asked, place, address } = query
   if (place === env.nodeIndex || asked <= (state.heardVotes[place] ?? NOBODY)) return []
   state.heardVotes[place] = asked
   broadcastQuery(state, query, settings, env)
   if (member === env.self) return []
   const isMeant = at(state.beliefs, member) !== UNKNOWN && at(state.addresses, member) === address
-  const target = isMeant ? placeOf(state, member) : NOBODY
-  return [letterTo(state, place, VOTE, { ping: asked, target }, [], settings)]
+  const target = isMeant ? nameHolder(state, member) : NOBODY
+  return [messageTo(state, place, VOTE, { ping: asked, target }, [], settings)]
 }
 
 /** Counts a response that names a node as the holder. */
@@ -66,5 +71,5 @@ export function closeVote(state: SwimState, env: Env): void {
 
 function broadcastQuery(state: SwimState, query: Update, settings: SwimSettings, env: Env): void {
   // Queued under one key per asking node, so that it replaces no other update.
-  enqueue(state.queue, 2 * env.nodes + query.place, query, weightOf(query, settings))
+  enqueue(state.queue, 2 * env.nodes + query.place, query, updateBytes(query, settings))
 }

@@ -1,17 +1,17 @@
 /** SWIM's messages: their fields, piggybacking and sizes. */
 import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
-import { turnBit } from '../../core/bit.ts'
+import { flipBit } from '../../core/bit.ts'
 import type { MessageEntry } from '../../core/inspection.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
 import { at } from './by-member.ts'
 import { retransmitLimit } from './limits.ts'
-import { entriesFor, type List } from './list.ts'
-import { placeOf } from './namesakes.ts'
+import { entriesFor, type PushPullList } from './list.ts'
+import { nameHolder } from './namesakes.ts'
 import { hasBit } from './number.ts'
-import { type Allowance, take } from './queue.ts'
+import { type PiggybackBudget, takeBroadcasts } from './queue.ts'
 import type { SwimSettings } from './settings.ts'
-import { nodeAt, type SwimState, sizeOf } from './state.ts'
-import { type Update, weightOf } from './update.ts'
+import { memberCount, nodeAt, type SwimState } from './state.ts'
+import { type Update, updateBytes } from './update.ts'
 
 export const PING = 0
 export const PING_REQ = 1
@@ -37,7 +37,7 @@ export const SWIM_MESSAGES: readonly MessageKind[] = [
 export const ANYWHERE = -1
 
 /** The body of every SWIM message. */
-export interface SwimBody extends List {
+export interface SwimBody extends PushPullList {
   /** The destination address. A process with a different one ignores the message. */
   readonly address: number
   /** The sequence number of the ping that this is or answers, otherwise 0. */
@@ -73,7 +73,7 @@ const ENTRY_BYTES = 65
  * Builds a message with exactly the given updates. It goes to the node that holds member `to`'s name or, if
  * addressed ANYWHERE, to node `to` itself.
  */
-export function letterTo(
+export function messageTo(
   state: SwimState,
   to: number,
   kind: number,
@@ -86,21 +86,21 @@ export function letterTo(
   // Messages to a member that advertises another's address go to that node, which accepts them as its own.
   const other = nodeAt(known)
   const address = other < 0 ? known : ANYWHERE
-  const place = other >= 0 ? other : address === ANYWHERE ? to : placeOf(state, to)
+  const place = other >= 0 ? other : address === ANYWHERE ? to : nameHolder(state, to)
   const body = bodyOf(kind, address, fields, updates)
   return { to: place, kind, body, bytes: bytesOf(kind, updates, settings) }
 }
 
 /** Builds a push-pull message. Every entry counts towards its size, written out or not. */
-export function listTo(
+export function listMessageTo(
   state: SwimState,
   to: number,
   kind: number,
   fields: Partial<SwimBody>,
-  { updates, baseline }: List,
+  { updates, baseline }: PushPullList,
   settings: SwimSettings,
 ): Outgoing {
-  const letter = letterTo(state, to, kind, fields, updates, settings)
+  const letter = messageTo(state, to, kind, fields, updates, settings)
   if (baseline === undefined) return letter
   return {
     ...letter,
@@ -145,10 +145,10 @@ function isSame(one: readonly Update[], other: readonly Update[]): boolean {
 }
 
 /** The shared empty result. */
-export const NOTHING: readonly Outgoing[] = []
+export const NO_MESSAGES: readonly Outgoing[] = []
 
 /** Concatenates two message lists, without allocating in the usual case that one is empty. */
-export function andThen(first: readonly Outgoing[], then: readonly Outgoing[]): readonly Outgoing[] {
+export function concatMessages(first: readonly Outgoing[], then: readonly Outgoing[]): readonly Outgoing[] {
   if (then.length === 0) return first
   return first.length === 0 ? then : [...first, ...then]
 }
@@ -159,7 +159,7 @@ export function byStream(message: Outgoing): Outgoing {
 }
 
 /** Builds a message that piggybacks queued updates, after those in `first`. */
-export function laden(
+export function withPiggyback(
   state: SwimState,
   to: number,
   kind: number,
@@ -168,9 +168,9 @@ export function laden(
   first: readonly Update[] = [],
 ): Outgoing {
   // The queue is usually empty.
-  if (state.queue.updates.length === 0) return letterTo(state, to, kind, fields, first, settings)
-  const taken = take(state.queue, budgetFor(state, kind, first.length, settings))
-  return letterTo(state, to, kind, fields, first.length === 0 ? taken : [...first, ...taken], settings)
+  if (state.queue.updates.length === 0) return messageTo(state, to, kind, fields, first, settings)
+  const taken = takeBroadcasts(state.queue, budgetFor(state, kind, first.length, settings))
+  return messageTo(state, to, kind, fields, first.length === 0 ? taken : [...first, ...taken], settings)
 }
 
 const BELIEF_OF = { alive: LIVE, suspect: SUSPECT, dead: DEAD, left: DEAD }
@@ -192,15 +192,20 @@ export function garble(body: SwimBody, subject: number, bit: number): SwimBody {
   const at = updates.findIndex(({ member }) => member === subject)
   const update = updates[at]
   if (update === undefined) return body
-  const incarnation = turnBit(update.incarnation, bit)
+  const incarnation = flipBit(update.incarnation, bit)
   const { baseline: _, ...head } = body
   return { ...head, updates: updates.with(at, { ...update, incarnation }) }
 }
 
-function budgetFor(state: SwimState, kind: number, reserved: number, settings: SwimSettings): Allowance {
+function budgetFor(
+  state: SwimState,
+  kind: number,
+  reserved: number,
+  settings: SwimSettings,
+): PiggybackBudget {
   const { retransmitMult, updatesPerMessage } = settings
   const count = (updatesPerMessage === 0 ? Number.POSITIVE_INFINITY : updatesPerMessage) - reserved
-  const transmits = retransmitLimit(retransmitMult, sizeOf(state), settings)
+  const transmits = retransmitLimit(retransmitMult, memberCount(state), settings)
   if (settings.dialect === 'paper') return { transmits, count, bytes: DATAGRAM_BYTES, overhead: 0 }
   const bytes = DATAGRAM_BYTES - COMPOUND_BYTES - (MEMBERLIST_BYTES[kind] ?? 0)
   return { transmits, count, bytes, overhead: PART_BYTES }
@@ -209,7 +214,7 @@ function budgetFor(state: SwimState, kind: number, reserved: number, settings: S
 function bytesOf(kind: number, updates: readonly Update[], settings: SwimSettings): number {
   if (kind === PUSH_PULL || kind === PUSH_PULL_REPLY) return LIST_BYTES + ENTRY_BYTES * updates.length
   let bytes = 0
-  for (const update of updates) bytes += weightOf(update, settings)
+  for (const update of updates) bytes += updateBytes(update, settings)
   if (settings.dialect === 'paper') return PAPER_BYTES + bytes
   const header = MEMBERLIST_BYTES[kind]
   const parts = updates.length + (header === undefined ? 0 : 1)

@@ -1,25 +1,25 @@
-import { good, type Result } from '../../core/problem.ts'
+import { ok, type Result } from '../../core/problem.ts'
 import { readAction, type Scenario, withAction } from '../../core/scenario.ts'
 import { FAULTS } from '../../faults/registry.ts'
-import type { Column } from '../../fleet/crowd/column.ts'
-import { isLean } from '../../fleet/lean/lean.ts'
+import type { RoundSample } from '../../fleet/crowd/column.ts'
+import { supportsFastEngine } from '../../fleet/lean/lean.ts'
 import { shardsFor } from './shards.ts'
 import { type CrowdState, hasStopped } from './state.ts'
 
 /** An action to apply, and when. */
-export interface CrowdAct {
+export interface CrowdActionRequest {
   /** The unvalidated action. */
   readonly raw: object
   /** Null means the end of the shown round, or the next round boundary that is still possible. */
   readonly tick: number | null
   /** The sample being shown. */
-  readonly now: Column
+  readonly now: RoundSample
   /** The rounds that the workers have run or are running. An action at the present comes after them. */
   readonly ordered: number
 }
 
 /** The effect of an action. */
-export interface Done {
+export interface CrowdActionResult {
   readonly scenario: Scenario
   /** The first round that changes. */
   readonly round: number
@@ -31,7 +31,10 @@ export interface Done {
 const FAULT_REGISTRY = { faults: FAULTS }
 
 /** Schedules an action. Later actions that were already shown are dropped; those still to come stay. */
-export function doneTo(state: CrowdState, { raw, tick, now, ordered }: CrowdAct): Result<Done> {
+export function applyCrowdAction(
+  state: CrowdState,
+  { raw, tick, now, ordered }: CrowdActionRequest,
+): Result<CrowdActionResult> {
   const { nodes, actions, params } = state.scenario
   const isLast = state.shown === state.samples.length - 1
   const seen = Math.max(state.samples.at(-1)?.round ?? now.round, ordered)
@@ -46,7 +49,7 @@ export function doneTo(state: CrowdState, { raw, tick, now, ordered }: CrowdAct)
     round < seen ||
     hasStopped(state) ||
     shardsFor(state.scenario, state.shards) !== shardsFor(scenario, state.shards) ||
-    isLean(state.scenario, FAULT_REGISTRY) !== isLean(scenario, FAULT_REGISTRY)
+    supportsFastEngine(state.scenario, FAULT_REGISTRY) !== supportsFastEngine(scenario, FAULT_REGISTRY)
   const samples = state.samples.filter((sample) => sample.round <= round)
   const marks = state.marks.filter((mark) => mark <= round)
   const shown = Math.min(state.shown, samples.length - 1)
@@ -62,5 +65,5 @@ export function doneTo(state: CrowdState, { raw, tick, now, ordered }: CrowdAct)
     lost: null,
     fits: null,
   }
-  return good({ scenario, round, isAnew, change })
+  return ok({ scenario, round, isAnew, change })
 }

@@ -1,7 +1,7 @@
 import type { CrowdStore } from './store.ts'
 
 /** Shows round after round at the selected speed, or as fast as they can be computed. */
-export interface CrowdBeat {
+export interface CrowdPlayback {
   play(): void
   /** Schedules the next round, given how long the last one took. */
   playOn(tookMs: number): void
@@ -14,7 +14,7 @@ interface CrowdPlaybackOptions {
   isUnderWay(): boolean
 }
 
-export function createCrowdBeat({ store, step, isUnderWay }: CrowdPlaybackOptions): CrowdBeat {
+export function createCrowdPlayback({ store, step, isUnderWay }: CrowdPlaybackOptions): CrowdPlayback {
   let timer: ReturnType<typeof setTimeout> | undefined
   const advance = (): void => {
     if (!store.state()?.playing || isUnderWay()) return

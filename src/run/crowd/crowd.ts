@@ -3,32 +3,45 @@
  * member for each round, so that any round can be shown again. Acting in the past restarts the cluster and
  * replays it to that point. The session stays, paused, while its dialog is closed.
  */
-import { good, type Result } from '../../core/problem.ts'
+import { ok, type Result } from '../../core/problem.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import type { Manner } from '../../core/theory.ts'
-import type { BlockPlace } from '../../fleet/crowd/blocks.ts'
+import type { GossipMode } from '../../core/theory.ts'
+import type { BlockPosition } from '../../fleet/crowd/blocks.ts'
 import { startCrowdWorkers } from '../../fleet/crowd/crowd.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
 import { sameScenario } from '../same.ts'
 import type { Watched } from '../store.ts'
-import { doneTo } from './act.ts'
-import { createCrowdDrive } from './drive.ts'
-import { historyWith } from './history.ts'
+import { applyCrowdAction } from './act.ts'
+import { createCrowdDriver } from './drive.ts'
+import { pushCrowdHistory } from './history.ts'
 import { shardsFor } from './shards.ts'
-import { type CrowdState, type CrowdView, hasStopped, type LeftCrowd, shownOf, withMark } from './state.ts'
+import {
+  type CrowdHistoryEntry,
+  type CrowdState,
+  type CrowdView,
+  hasStopped,
+  shownSampleOf,
+  withMark,
+} from './state.ts'
 import { createCrowdStore } from './store.ts'
 
-export { type BlockPlace, type Blocks, KINDS, SILENT, sideOf } from '../../fleet/crowd/blocks.ts'
-export type { Column } from '../../fleet/crowd/column.ts'
-export { type CrowdState, hasStopped, NEARLY_ALL, shownOf } from './state.ts'
+export {
+  type BeliefBlocks,
+  BLOCK_KINDS,
+  type BlockPosition,
+  blockSide,
+  OBSERVER_DOWN,
+} from '../../fleet/crowd/blocks.ts'
+export type { RoundSample } from '../../fleet/crowd/column.ts'
+export { CONVERGED_FRACTION, type CrowdState, hasStopped, shownSampleOf } from './state.ts'
 
 export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
   /**
    * Replaces the cluster with one for a validated scenario. `manner` is null if there is no theory for it.
    */
-  begin(scenario: Scenario, manner: Manner | null, shards?: number): void
+  begin(scenario: Scenario, manner: GossipMode | null, shards?: number): void
   /** Opens a shared view, runs to the end of `round` and pauses there. */
-  open(view: CrowdView, round: number, manner: Manner | null, shards?: number): void
+  open(view: CrowdView, round: number, manner: GossipMode | null, shards?: number): void
   play(): void
   pause(): void
   /** Sets the speed in rounds per second. */
@@ -42,7 +55,7 @@ export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
   /** Selects a node, or none. */
   selectNode(node: number | null): void
   /** Samples the belief matrix with one block in detail, or stops with null. */
-  selectBlock(block: BlockPlace | null): void
+  selectBlock(block: BlockPosition | null): void
   /** Follows the focus member's next timestamp. */
   follow(): void
   /**
@@ -62,8 +75,8 @@ const DEFAULT_ROUNDS_PER_SECOND = 4
 export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrowdWorkers): Crowd {
   const store = createCrowdStore()
   const { state: current, change } = store
-  const { runner, playback, backfill, theory, step } = createCrowdDrive(store, start)
-  let manner: Manner | null = null
+  const { runner, playback, backfill, theory, step } = createCrowdDriver(store, start)
+  let manner: GossipMode | null = null
   /** A playing cluster gets the new data with its next round; a paused one has to ask for it. */
   const refreshIfPaused = (): void => {
     if (!current()?.playing) void runner.run(0)
@@ -72,7 +85,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   const lastRound = (): number => Math.max(runner.wanted(), current()?.samples.at(-1)?.round ?? 0)
 
   const begin = (
-    crowd: LeftCrowd,
+    crowd: CrowdHistoryEntry,
     playing: boolean,
     stacks: Pick<CrowdState, 'history' | 'undone'>,
   ): void => {
@@ -90,10 +103,15 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     void runner.run(0)
   }
   /** A cluster that failed before showing anything is not added to the history. */
-  const pushHistory = (history: readonly LeftCrowd[], state: CrowdState): readonly LeftCrowd[] =>
-    shownOf(state) === null && hasStopped(state) ? history : historyWith(history, state, lastRound(), manner)
+  const pushHistory = (
+    history: readonly CrowdHistoryEntry[],
+    state: CrowdState,
+  ): readonly CrowdHistoryEntry[] =>
+    shownSampleOf(state) === null && hasStopped(state)
+      ? history
+      : pushCrowdHistory(history, state, lastRound(), manner)
   /** Starts another cluster and adds the current one to the undo history. */
-  const replace = (next: Omit<LeftCrowd, 'samples'>, playing: boolean): void => {
+  const replace = (next: Omit<CrowdHistoryEntry, 'samples'>, playing: boolean): void => {
     const old = current()
     const { history = [], undone = [] } = old ?? {}
     const isOther = old !== null && !sameScenario(old.scenario, next.view.scenario)
@@ -142,7 +160,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       runner.want(hasStopped(state) ? (state.samples.at(-1)?.round ?? 0) : lastRound())
       if (hasStopped(state)) runner.restart(shardsFor(state.scenario, state.shards))
       const marks = withMark(state.marks, Math.max(runner.wanted(), runner.reached()))
-      change({ member, samples: [], shown: -1, left: shownOf(state), marks, lost: null, fits: null })
+      change({ member, samples: [], shown: -1, left: shownSampleOf(state), marks, lost: null, fits: null })
       void runner.run(0)
     },
     selectNode(close) {
@@ -160,9 +178,9 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     },
     inject(raw, tick = null) {
       const state = current()
-      const now = state && shownOf(state)
+      const now = state && shownSampleOf(state)
       if (state === null || now === null) return null
-      const done = doneTo(state, { raw, tick, now, ordered: runner.ordered() })
+      const done = applyCrowdAction(state, { raw, tick, now, ordered: runner.ordered() })
       if (!done.ok) return done
       const { scenario, round, isAnew, change: cut } = done.value
       const history = pushHistory(state.history, state)
@@ -173,7 +191,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       if (cut.samples.length === 0) backfill.cancel()
       change({ ...cut, history, undone: [] })
       void runner.run(1)
-      return good(scenario)
+      return ok(scenario)
     },
   }
 }

@@ -2,42 +2,42 @@
  * Drives a large cluster: playback timing, backfilling the focus member's earlier rounds, and computing the
  * theoretical curve.
  */
-import type { Column } from '../../fleet/crowd/column.ts'
+import type { RoundSample } from '../../fleet/crowd/column.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
-import { type CrowdBeat, createCrowdBeat } from './beat.ts'
-import { type CrowdPast, createCrowdPast } from './past.ts'
+import { type CrowdPlayback, createCrowdPlayback } from './beat.ts'
+import { type CrowdBackfill, createCrowdBackfill } from './past.ts'
 import { type CrowdRunner, createCrowdRunner } from './runner.ts'
-import { NEARLY_ALL, withNext } from './state.ts'
+import { appendSample, CONVERGED_FRACTION } from './state.ts'
 import type { CrowdStore } from './store.ts'
 import { type CrowdTheory, createCrowdTheory } from './theory.ts'
 
 /** The parts that drive a large cluster, wired together. */
-export interface CrowdDrive {
+export interface CrowdDriver {
   readonly runner: CrowdRunner
-  readonly playback: CrowdBeat
-  readonly backfill: CrowdPast
+  readonly playback: CrowdPlayback
+  readonly backfill: CrowdBackfill
   readonly theory: CrowdTheory
   /** Shows the next round, running it if necessary. */
   step(): void
 }
 
-export function createCrowdDrive(store: CrowdStore, start: (shards?: number) => CrowdWorkers): CrowdDrive {
+export function createCrowdDriver(store: CrowdStore, start: (shards?: number) => CrowdWorkers): CrowdDriver {
   const theory = createCrowdTheory(store, start)
-  const backfill = createCrowdPast(store, start)
+  const backfill = createCrowdBackfill(store, start)
   /** Stores and shows a sample, unless the focus member has changed since it was requested. */
-  const onSample = (sample: Column): void => {
+  const onSample = (sample: RoundSample): void => {
     const state = store.state()
     if (state === null || sample.member !== state.member) return
-    if (sample.live > NEARLY_ALL) void theory.compute()
-    store.change(withNext(state, sample))
+    if (sample.live > CONVERGED_FRACTION) void theory.compute()
+    store.change(appendSample(state, sample))
     if (state.samples.length === 0 && sample.round > 0) void backfill.find(sample.round)
   }
   /** Replaces the latest sample after it was requested again, or stores it if there are none. */
-  const onResample = (sample: Column): void => {
+  const onResample = (sample: RoundSample): void => {
     const state = store.state()
     if (state?.samples.length === 0) onSample(sample)
     else if (sample.member === state?.member) {
-      if (sample.live > NEARLY_ALL) void theory.compute()
+      if (sample.live > CONVERGED_FRACTION) void theory.compute()
       store.change({ samples: [...state.samples.slice(0, -1), sample] })
     }
   }
@@ -59,6 +59,6 @@ export function createCrowdDrive(store: CrowdStore, start: (shards?: number) => 
       void runner.run(1)
     }
   }
-  const playback = createCrowdBeat({ store, step, isUnderWay: runner.isUnderWay })
+  const playback = createCrowdPlayback({ store, step, isUnderWay: runner.isUnderWay })
   return { runner, playback, backfill, theory, step }
 }

@@ -1,17 +1,17 @@
-import type { Column } from '../../fleet/crowd/column.ts'
+import type { RoundSample } from '../../fleet/crowd/column.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
-import { type CrowdProgress, type CrowdView, MOST_COLUMNS } from './state.ts'
+import { type CrowdProgress, type CrowdView, MAX_ROUND_SAMPLES } from './state.ts'
 import type { CrowdStore } from './store.ts'
 
 /** Backfills the samples of the rounds before a member got the focus. */
-export interface CrowdPast {
+export interface CrowdBackfill {
   /** Computes the samples before a round and prepends them. */
   find(until: number): Promise<void>
   /** Cancels the backfill. */
   cancel(): void
 }
 
-export function createCrowdPast(store: CrowdStore, start: () => CrowdWorkers): CrowdPast {
+export function createCrowdBackfill(store: CrowdStore, start: () => CrowdWorkers): CrowdBackfill {
   let worker: CrowdWorkers | null = null
   const cancel = (): void => {
     worker?.dispose()
@@ -25,8 +25,8 @@ export function createCrowdPast(store: CrowdStore, start: () => CrowdWorkers): C
       if (state === null) return
       const started = start()
       worker = started
-      const first = Math.max(0, until - MOST_COLUMNS + 1)
-      const earlier = await recall(started, state, { first, until }, (past) => {
+      const first = Math.max(0, until - MAX_ROUND_SAMPLES + 1)
+      const earlier = await replayRoundSamples(started, state, { first, until }, (past) => {
         if (worker === started) store.change({ past })
       })
       const now = store.state()
@@ -48,13 +48,13 @@ const PROGRESS_ROUNDS = 10
  * Replays the samples of the rounds in [first, until) in a separate worker while the cluster continues.
  * Returns none if there is not enough memory for both.
  */
-export async function recall(
+export async function replayRoundSamples(
   worker: CrowdWorkers,
   { scenario, member }: CrowdView,
   { first, until }: { readonly first: number; readonly until: number },
   onProgress: (progress: CrowdProgress) => void,
-): Promise<readonly Column[]> {
-  const columns: Column[] = []
+): Promise<readonly RoundSample[]> {
+  const columns: RoundSample[] = []
   for (let rounds = first; rounds < until; rounds++) {
     const response = await worker.run({ scenario, rounds, member, close: null, block: null })
     if ('shard' in response || 'fits' in response) return []

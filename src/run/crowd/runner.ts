@@ -1,5 +1,5 @@
 /** Sends requests to a large cluster's workers, one at a time, until they reach the target round. */
-import type { Column } from '../../fleet/crowd/column.ts'
+import type { RoundSample } from '../../fleet/crowd/column.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
 import type { CrowdStore } from './store.ts'
 
@@ -25,9 +25,9 @@ interface CrowdRunnerOptions {
   readonly store: CrowdStore
   start(shards: number): CrowdWorkers
   /** Called with the sample of a new round. */
-  take(column: Column): void
+  take(column: RoundSample): void
   /** Called with a fresh sample of the latest round. */
-  retake(column: Column): void
+  retake(column: RoundSample): void
   /** Called after each round while playing, with its duration. */
   playOn(tookMs: number): void
 }

@@ -1,8 +1,8 @@
 /** The state of the large-cluster session, its store and its undo history. */
 import type { Scenario } from '../../core/scenario.ts'
-import type { Manner, SpreadTheory } from '../../core/theory.ts'
-import type { BlockPlace } from '../../fleet/crowd/blocks.ts'
-import type { Column } from '../../fleet/crowd/column.ts'
+import type { GossipMode, SpreadTheory } from '../../core/theory.ts'
+import type { BlockPosition } from '../../fleet/crowd/blocks.ts'
+import type { RoundSample } from '../../fleet/crowd/column.ts'
 import type { LostShard } from '../../fleet/crowd/crowd-workers.ts'
 
 /** The scenario and selection: everything that a link holds except the round. */
@@ -17,14 +17,14 @@ export interface CrowdView {
 }
 
 /** A cluster as it was before an action or restart. */
-export interface LeftCrowd {
+export interface CrowdHistoryEntry {
   readonly view: CrowdView
   /** Its last shown round. */
   readonly round: number
   /** Its samples up to that round; empty if they must be replayed. */
-  readonly samples: readonly Column[]
+  readonly samples: readonly RoundSample[]
   /** Null if there is no theory for its gossip mode. */
-  readonly manner: Manner | null
+  readonly manner: GossipMode | null
   readonly shards: number
 }
 
@@ -36,13 +36,13 @@ export interface CrowdProgress {
 
 export interface CrowdState extends CrowdView {
   /** The selected block of the belief matrix; null if the matrix is not shown. */
-  readonly block: BlockPlace | null
+  readonly block: BlockPosition | null
   /** The focus member's samples by round, from round 0; empty until the nodes have started. */
-  readonly samples: readonly Column[]
+  readonly samples: readonly RoundSample[]
   /** The index of the shown sample. */
   readonly shown: number
   /** The previously shown sample, which stays on screen until a new one arrives. */
-  readonly left: Column | null
+  readonly left: RoundSample | null
   /** Whether the shown sample was reached by stepping forward from the previous one. */
   readonly isNext: boolean
   /** Progress towards the target round; null once it is reached. */
@@ -63,13 +63,13 @@ export interface CrowdState extends CrowdView {
   /** After running out of memory: a node count that fits. */
   readonly fits: number | null
   /** The undo stack, latest last. */
-  readonly history: readonly LeftCrowd[]
+  readonly history: readonly CrowdHistoryEntry[]
   /** The redo stack, latest last. Any other action clears it. */
-  readonly undone: readonly LeftCrowd[]
+  readonly undone: readonly CrowdHistoryEntry[]
 }
 
 /** Returns the sample on screen, or null if there is none yet. */
-export function shownOf({ samples, shown, left }: CrowdState): Column | null {
+export function shownSampleOf({ samples, shown, left }: CrowdState): RoundSample | null {
   return samples[shown] ?? left
 }
 
@@ -84,13 +84,16 @@ export function withMark(marks: readonly number[], round: number): readonly numb
 }
 
 /** Above this live fraction, the remaining suspicions hardly affect the spread. */
-export const NEARLY_ALL = 0.99
+export const CONVERGED_FRACTION = 0.99
 /** Older samples are dropped. One of 10,000 nodes takes 80 kB. */
-export const MOST_COLUMNS = 1200
+export const MAX_ROUND_SAMPLES = 1200
 
 /** Appends a sample, and shows it if the latest one was being shown. */
-export function withNext({ samples: before, shown }: CrowdState, column: Column): Partial<CrowdState> {
-  const samples = [...before, column].slice(-MOST_COLUMNS)
+export function appendSample(
+  { samples: before, shown }: CrowdState,
+  column: RoundSample,
+): Partial<CrowdState> {
+  const samples = [...before, column].slice(-MAX_ROUND_SAMPLES)
   if (shown === before.length - 1) return { samples, shown: samples.length - 1, isNext: samples.length > 1 }
   // Keep showing the same round when the oldest sample is dropped.
   return { samples, shown: Math.max(0, shown - (before.length + 1 - samples.length)) }

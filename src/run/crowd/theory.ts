@@ -1,11 +1,11 @@
-import type { Manner } from '../../core/theory.ts'
+import type { GossipMode } from '../../core/theory.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
 import type { CrowdStore } from './store.ts'
 
 /** Computes the theoretical spread curve in a separate worker. */
 export interface CrowdTheory {
   /** Resets for a new cluster. `manner` is null if there is no theory for it. */
-  begin(manner: Manner | null): void
+  begin(manner: GossipMode | null): void
   /** Computes the curve once. It takes seconds, so call it only when it can be shown. */
   compute(): Promise<void>
 }
@@ -13,7 +13,7 @@ export interface CrowdTheory {
 export function createCrowdTheory(store: CrowdStore, start: () => CrowdWorkers): CrowdTheory {
   let worker: CrowdWorkers | null = null
   /** The gossip mode, until the curve has been requested. */
-  let manner: Manner | null = null
+  let manner: GossipMode | null = null
   return {
     begin(known) {
       worker?.dispose()

@@ -1,30 +1,30 @@
 /** The interface of an export format, and the function that writes a recording in one. */
 import type { Fault } from '../../core/fault.ts'
-import type { Plan } from '../../core/plan.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
 import type { Declaration } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Frame } from '../../trace/frame.ts'
 
 /** An export format: a text file, written round by round. */
-export interface Export {
+export interface ExportFormat {
   readonly name: string
   readonly extension: string
   readonly mime: string
-  open(exported: Exported): Scribe
+  open(exported: ExportContext): ExportWriter
 }
 
 /** What an export knows about the run before its first round. */
-export interface Exported {
+export interface ExportContext {
   readonly scenario: Scenario
   /** The nodes' protocol. */
   readonly protocol: Declaration
   /** The faults that its actions may use. */
   readonly faults: readonly Fault[]
-  readonly plan: Plan
+  readonly plan: FaultSchedule
 }
 
 /** Writes one file, and may keep state between rounds. */
-export interface Scribe {
+export interface ExportWriter {
   /** The text before the first round. */
   readonly head: string
   /**

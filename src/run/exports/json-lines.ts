@@ -2,7 +2,7 @@
 import { BELIEFS } from '../../core/belief.ts'
 import { reasonName } from '../../core/event.ts'
 import { readEvents } from '../../trace/reader.ts'
-import type { Export } from './export.ts'
+import type { ExportFormat } from './export.ts'
 
 /**
  * The fields of each event after the tick. The header repeats this table so that the file is self-describing.
@@ -27,7 +27,7 @@ const EVENTS = {
 } as const
 
 /** A header with the scenario and the event fields, then one event per line in trace order. */
-export const jsonLines: Export = {
+export const jsonLines: ExportFormat = {
   name: 'json-lines',
   extension: 'jsonl',
   mime: 'application/jsonl',

@@ -1,13 +1,13 @@
 /** Exports the member lists over time as CSV. */
 import { ABSENT, BELIEFS, UNKNOWN } from '../../core/belief.ts'
 import { clockAt } from '../../core/clock.ts'
-import type { Export } from './export.ts'
+import type { ExportFormat } from './export.ts'
 
 /**
  * One line per current or former entry, at the end of each round and at the cursor. Ages use the observer's
  * clock: a timestamp's age follows from its value, any other stamp's from when it was learned.
  */
-export const memberLists: Export = {
+export const memberLists: ExportFormat = {
   name: 'member-lists',
   extension: 'csv',
   mime: 'text/csv',

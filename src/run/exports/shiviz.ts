@@ -4,16 +4,16 @@
  * on each event, and a delivery merges the sender's clock at the time of sending.
  */
 import { BELIEFS } from '../../core/belief.ts'
-import { HAND_COPY, REASONS } from '../../core/event.ts'
+import { MANUAL_COPY, REASONS } from '../../core/event.ts'
 import { readEvents } from '../../trace/reader.ts'
-import type { Export } from './export.ts'
+import type { ExportFormat } from './export.ts'
 
 /** What to paste into ShiViz's parser field. */
 export const SHIVIZ_PARSER = '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'
 
 type Clock = Map<number, number>
 
-export const shiviz: Export = {
+export const shiviz: ExportFormat = {
   name: 'shiviz',
   extension: 'shiviz.log',
   mime: 'text/plain',
@@ -56,7 +56,7 @@ export const shiviz: Export = {
             text += logEvent(node, `tick ${tick}: goes on`)
           },
           copied(_tick, from, seq) {
-            const original = inFlight.get(`${from}/${seq - HAND_COPY}`)
+            const original = inFlight.get(`${from}/${seq - MANUAL_COPY}`)
             if (original) inFlight.set(`${from}/${seq}`, original)
           },
           deliver(tick, from, seq, to) {

@@ -1,11 +1,11 @@
 import { wordsBefore } from '../../trace/position.ts'
 import type { Recording } from '../recording.ts'
-import type { Scribe } from './export.ts'
+import type { ExportWriter } from './export.ts'
 
 /** Writes a recording up to a tick and returns the text in parts. Evicted rounds are replayed as needed. */
 export async function writeExport(
   recording: Recording,
-  writer: Scribe,
+  writer: ExportWriter,
   untilTick: number,
 ): Promise<string[]> {
   const { trace } = recording

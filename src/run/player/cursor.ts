@@ -3,13 +3,13 @@
  * recording.
  */
 import { digestHex } from '../../core/digest.ts'
-import type { Problem } from '../../core/problem.ts'
+import type { InputError } from '../../core/problem.ts'
 import type { Frame } from '../../trace/frame.ts'
 import type { Recording } from '../recording.ts'
 import { createStore, type Store } from '../store.ts'
-import { createPatience, type Patience } from './patience.ts'
+import { type BusyTracker, createBusyTracker } from './patience.ts'
 import type { Playback } from './playback.ts'
-import { AT_START, OPENING_PLAYER, type PlayerState } from './player-state.ts'
+import { INITIAL_PLAYER_STATE, PLAYER_RESET, type PlayerState } from './player-state.ts'
 
 export interface Cursor {
   readonly store: Store<PlayerState>
@@ -23,7 +23,7 @@ export interface Cursor {
   /** The tick for an action without a time: the earliest that changes nothing already on screen. */
   readonly nowTick: number
   /** Tracks slow work so that the page can show a busy indicator. */
-  readonly busy: Patience
+  readonly busy: BusyTracker
   /** Returns a copy of the frame at the cursor, or the drawn frame if that round was evicted. */
   frameAtCursor(): Frame
   /** The digest of the trace from the start to the cursor. */
@@ -51,9 +51,9 @@ export interface Cursor {
 }
 
 /** Creates a cursor at the start of a recording. */
-export function createCursor(first: Recording, onError: (problem: Problem) => void): Cursor {
-  const store = createStore(OPENING_PLAYER)
-  const busy = createPatience(() => store.set({ computing: false }))
+export function createCursor(first: Recording, onError: (problem: InputError) => void): Cursor {
+  const store = createStore(INITIAL_PLAYER_STATE)
+  const busy = createBusyTracker(() => store.set({ computing: false }))
   let recording = first
   let frame = first.trace.firstFrame()
   let shown = 0
@@ -154,7 +154,7 @@ export function createCursor(first: Recording, onError: (problem: Problem) => vo
     open(next, seenTick) {
       take(next, seenTick)
       shown = 0
-      store.set(AT_START)
+      store.set(PLAYER_RESET)
     },
     continueIn(next, seenTick) {
       take(next, seenTick)

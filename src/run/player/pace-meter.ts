@@ -1,5 +1,5 @@
 /** Measures the actual playback speed, which can fall behind with many nodes. */
-export interface PaceMeter {
+export interface SpeedMeter {
   /** Records an animation frame: the elapsed time and the rounds advanced. */
   note(elapsedMs: number, rounds: number, requestedPerSecond: number): void
   /** Clears the measurement. */
@@ -15,7 +15,7 @@ const MAX_GAP_MS = 1000
 /** A small shortfall is not reported. */
 const MIN_SPEED_RATIO = 0.85
 
-export function createPaceMeter(): PaceMeter {
+export function createSpeedMeter(): SpeedMeter {
   let elapsed = 0
   let moved = 0
   let requested = 0

@@ -1,5 +1,5 @@
 /** Tracks whether work is taking long enough to show a busy indicator. */
-export interface Patience {
+export interface BusyTracker {
   /** Runs potentially slow work. */
   during<T>(work: () => Promise<T>): Promise<T>
   /** Whether the current work has exceeded the delay. */
@@ -10,7 +10,7 @@ export interface Patience {
 const BUSY_DELAY_MS = 200
 
 /** `onIdle` is called when the outermost piece of work ends. */
-export function createPatience(onIdle: () => void): Patience {
+export function createBusyTracker(onIdle: () => void): BusyTracker {
   let sinceMs: number | null = null
   return {
     get isSlow() {

@@ -20,7 +20,7 @@ export interface PlayerState {
   /** The target of a seek in progress, during which playback waits. Null otherwise, also while searching. */
   readonly destinationTick: number | null
   /** The kind of event that "next event" jumps to. */
-  readonly eventFilter: WantedNews
+  readonly eventFilter: EventFilter
   /** How many rounds are computed. */
   readonly settledRounds: number
   /** A hard limit for the cursor. */
@@ -30,14 +30,14 @@ export interface PlayerState {
 }
 
 /** A kind of event to jump to, or any. */
-export type WantedNews = 'any' | 'first-noticed' | 'all-noticed' | 'false-alarm' | 'agreed'
+export type EventFilter = 'any' | 'first-noticed' | 'all-noticed' | 'false-alarm' | 'agreed'
 
 /** At this many rounds a second every round is shown as soon as it is settled. */
 export const TOP_SPEED = Number.POSITIVE_INFINITY
 export const DEFAULT_SPEED = 1
 
 /** The highest numeric speed; only `top` is faster. */
-const MOST_ROUNDS_PER_SECOND = 1000
+const MAX_ROUNDS_PER_SECOND = 1000
 
 /** Encodes a speed for links and files, which omit the default. */
 export function writeSpeed(roundsPerSecond: number | undefined): number | 'top' | undefined {
@@ -48,11 +48,11 @@ export function writeSpeed(roundsPerSecond: number | undefined): number | 'top' 
 /** Validates an untrusted speed. Returns undefined if it is invalid. */
 export function readSpeed(raw: unknown): number | undefined {
   if (raw === 'top') return TOP_SPEED
-  return typeof raw === 'number' && raw > 0 ? Math.min(raw, MOST_ROUNDS_PER_SECOND) : undefined
+  return typeof raw === 'number' && raw > 0 ? Math.min(raw, MAX_ROUNDS_PER_SECOND) : undefined
 }
 
 /** The fields that are reset for every new recording. */
-export const AT_START = {
+export const PLAYER_RESET = {
   cursorTick: 0,
   shownTick: 0,
   playing: false,
@@ -66,4 +66,8 @@ export const AT_START = {
   awaitedTick: NEVER,
 } as const satisfies Partial<PlayerState>
 
-export const OPENING_PLAYER: PlayerState = { ...AT_START, roundsPerSecond: DEFAULT_SPEED, eventFilter: 'any' }
+export const INITIAL_PLAYER_STATE: PlayerState = {
+  ...PLAYER_RESET,
+  roundsPerSecond: DEFAULT_SPEED,
+  eventFilter: 'any',
+}

@@ -1,12 +1,12 @@
 /** The player moves the cursor: by steps, to a position, to the next event, or continuously. */
 import { NEVER } from '../../core/clock.ts'
-import type { Problem } from '../../core/problem.ts'
-import type { News } from '../../trace/questions/news.ts'
+import type { InputError } from '../../core/problem.ts'
+import type { ClusterEvent } from '../../trace/questions/news.ts'
 import type { Watched } from '../store.ts'
-import type { InTurn } from '../turns.ts'
+import type { Enqueue } from '../turns.ts'
 import type { Cursor } from './cursor.ts'
-import type { PlayerState, WantedNews } from './player-state.ts'
-import { createPlaying } from './playing.ts'
+import type { EventFilter, PlayerState } from './player-state.ts'
+import { createPlaybackLoop } from './playing.ts'
 
 export interface Player {
   readonly store: Watched<PlayerState>
@@ -19,11 +19,11 @@ export interface Player {
   /** Moves to a position: a tick, or a point between two of its messages. */
   seek(tick: number): Promise<void>
   /** Sets the kind of event to jump to. */
-  setEventFilter(news: WantedNews): void
+  setEventFilter(news: EventFilter): void
   /** Moves to just after the next such event. Resolves to null if there is none within the search limit. */
-  runToEvent(): Promise<News | null>
+  runToEvent(): Promise<ClusterEvent | null>
   /** Moves back to the previous such event. If there is none, moves to the start and resolves to null. */
-  backToEvent(): Promise<News | null>
+  backToEvent(): Promise<ClusterEvent | null>
   /** Plays from the cursor, or from the target of a pending seek. Cancels a search. */
   play(backward?: boolean): void
   /** Plays once `work` succeeds, unless the player has received another command since. */
@@ -40,15 +40,19 @@ export interface Player {
 }
 
 /** Creates a player whose moves go through the session's command queue. */
-export function createPlayer(cursor: Cursor, enqueue: InTurn, onError: (problem: Problem) => void): Player {
+export function createPlayer(
+  cursor: Cursor,
+  enqueue: Enqueue,
+  onError: (problem: InputError) => void,
+): Player {
   const { store } = cursor
   /** The number of unfinished seeks. */
   let pendingSeeks = 0
-  const { play, draw } = createPlaying(cursor, enqueue, () => pendingSeeks > 0)
+  const { play, draw } = createPlaybackLoop(cursor, enqueue, () => pendingSeeks > 0)
   /** Counters of all commands and of play commands, to detect newer ones. */
   let requests = 0
   let plays = 0
-  const request: InTurn = (work) => {
+  const request: Enqueue = (work) => {
     requests++
     return enqueue(work)
   }

@@ -2,13 +2,13 @@
  * Advances playback on each animation frame, prefetches the coming rounds and measures the speed achieved.
  */
 import type { Recording } from '../recording.ts'
-import type { InTurn } from '../turns.ts'
+import type { Enqueue } from '../turns.ts'
 import type { Cursor } from './cursor.ts'
-import { createPaceMeter } from './pace-meter.ts'
+import { createSpeedMeter } from './pace-meter.ts'
 import { movePlayback } from './playback.ts'
 import { slowTickMs } from './slow-round.ts'
 
-export interface Playing {
+export interface PlaybackLoop {
   /** Starts playing from the cursor. */
   play(backward: boolean): void
   /** Advances the drawn position by the elapsed time. `glides` is false with reduced motion. */
@@ -23,9 +23,9 @@ const TOP_BACKWARD_SPEED = 64
 const BACKGROUND_ROUNDS_PER_SECOND = 4
 
 /** Creates the loop. It holds still while `isSeeking`, which includes queued seeks. */
-export function createPlaying(cursor: Cursor, enqueue: InTurn, isSeeking: () => boolean): Playing {
+export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, isSeeking: () => boolean): PlaybackLoop {
   const { store, busy } = cursor
-  const meter = createPaceMeter()
+  const meter = createSpeedMeter()
   let isPrefetching = false
   let waitedMs = 0
 

@@ -1,10 +1,10 @@
 /** Searches a recording for the next or previous event or message, settling more rounds as needed. */
-import type { Problem } from '../../core/problem.ts'
+import type { InputError } from '../../core/problem.ts'
 import { messagePositions } from '../../trace/position.ts'
-import type { News } from '../../trace/questions/news.ts'
+import type { ClusterEvent } from '../../trace/questions/news.ts'
 import type { Recording } from '../recording.ts'
 import type { Cursor } from './cursor.ts'
-import type { WantedNews } from './player-state.ts'
+import type { EventFilter } from './player-state.ts'
 
 /** The search gives up and reports an error after this many rounds. */
 const MAX_EVENT_SEARCH_ROUNDS = 2000
@@ -13,7 +13,7 @@ const MAX_MESSAGE_SEARCH_ROUNDS = 64
 const BATCH_ROUNDS = 16
 
 /** Moves to just after the previous matching event, or to the start if there is none. */
-export async function backToNews(cursor: Cursor, isWanted: () => boolean): Promise<News | null> {
+export async function backToNews(cursor: Cursor, isWanted: () => boolean): Promise<ClusterEvent | null> {
   const { cursorTick, eventFilter } = cursor.store.get()
   const found = cursor.recording.events.findLast(
     (event) => event.tick + 1 < cursorTick && matchesFilter(event, eventFilter),
@@ -22,7 +22,7 @@ export async function backToNews(cursor: Cursor, isWanted: () => boolean): Promi
   return found ?? null
 }
 
-function matchesFilter({ kind }: News, wanted: WantedNews): boolean {
+function matchesFilter({ kind }: ClusterEvent, wanted: EventFilter): boolean {
   return wanted === 'any' || kind === wanted
 }
 
@@ -30,8 +30,8 @@ function matchesFilter({ kind }: News, wanted: WantedNews): boolean {
 export function goToNews(
   cursor: Cursor,
   isActive: () => boolean,
-  onError: (problem: Problem) => void,
-): Promise<News | null> {
+  onError: (problem: InputError) => void,
+): Promise<ClusterEvent | null> {
   return cursor.busy.during(async () => {
     const { cursorTick, eventFilter } = cursor.store.get()
     const found = await nextEvent(cursor.recording, cursorTick, eventFilter, isActive)
@@ -46,9 +46,9 @@ export function goToNews(
 async function nextEvent(
   recording: Recording,
   fromTick: number,
-  wanted: WantedNews,
+  wanted: EventFilter,
   isActive: () => boolean,
-): Promise<News | null> {
+): Promise<ClusterEvent | null> {
   const first = Math.floor(fromTick / recording.trace.ticksPerRound)
   for (let rounds = 0; rounds <= MAX_EVENT_SEARCH_ROUNDS && isActive(); rounds += BATCH_ROUNDS) {
     const found = recording.events.find((event) => event.tick >= fromTick && matchesFilter(event, wanted))

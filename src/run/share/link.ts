@@ -2,20 +2,20 @@
  * Encodes a run as a URL fragment. The link holds the whole scenario, so that the reader computes the same
  * run, and the digest, so that a mismatch is detected. Links are untrusted input.
  */
-import { bad, good, type Result } from '../../core/problem.ts'
-import { leanScenario, type Registry, readScenario, type Scenario } from '../../core/scenario.ts'
-import { type Looks, leanLooks, readLooks } from '../looks.ts'
+import { err, ok, type Result } from '../../core/problem.ts'
+import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../core/scenario.ts'
+import { compactViewState, readViewState, type ViewState } from '../looks.ts'
 import { readSpeed, writeSpeed } from '../player/player-state.ts'
 
 /** A link's contents. */
-export interface Shared {
+export interface SharedRun {
   readonly scenario: Scenario
   /** The cursor's position. */
   readonly tick: number
   /** Rounds per second. If absent, the current or default speed applies. */
   readonly speed?: number | undefined
   /** The view state. Omitted fields have their defaults. */
-  readonly looks: Partial<Looks>
+  readonly looks: Partial<ViewState>
   /** The trace's digest up to the cursor, or null. */
   readonly digest: string | null
   /** The rules edition of the digest. Defaults to the first. */
@@ -32,11 +32,19 @@ export const CROWD_PREFIX = '#crowd='
 
 /** Returns the fragment, including its #. Defaults are omitted to keep the QR code small. */
 export function writeFragment(
-  { scenario, tick, speed, looks, digest, rules }: Shared,
+  { scenario, tick, speed, looks, digest, rules }: SharedRun,
   registry: Registry,
 ): string {
-  const given = { scenario: leanScenario(scenario, registry), tick, speed: writeSpeed(speed), digest, rules }
-  const entries = Object.entries({ ...given, ...leanLooks(looks) }).filter(([, value]) => value !== null)
+  const given = {
+    scenario: withoutDefaults(scenario, registry),
+    tick,
+    speed: writeSpeed(speed),
+    digest,
+    rules,
+  }
+  const entries = Object.entries({ ...given, ...compactViewState(looks) }).filter(
+    ([, value]) => value !== null,
+  )
   const compact = Object.fromEntries(entries)
   return PREFIX + toBase64Url(JSON.stringify(compact))
 }
@@ -53,15 +61,15 @@ export function dialogOf(fragment: string): 'measure' | 'crowd' | null {
 }
 
 /** Parses a fragment. Never throws. */
-export function readFragment(fragment: string, registry: Registry): Result<Shared> {
-  if (fragment.length > MAXIMUM_CHARACTERS) return bad('too-long', { maximum: MAXIMUM_CHARACTERS })
+export function readFragment(fragment: string, registry: Registry): Result<SharedRun> {
+  if (fragment.length > MAXIMUM_CHARACTERS) return err('too-long', { maximum: MAXIMUM_CHARACTERS })
   const raw = parseJson(fromBase64Url(fragment.slice(PREFIX.length)))
-  return typeof raw === 'object' && raw !== null ? readShared(raw, registry) : bad('not-json')
+  return typeof raw === 'object' && raw !== null ? readShared(raw, registry) : err('not-json')
 }
 
 /** Reads the fields common to links and files. */
-export function readShared(raw: object, registry: Registry): Result<Shared> {
-  const given = raw as Partial<Record<keyof Shared, unknown>>
+export function readShared(raw: object, registry: Registry): Result<SharedRun> {
+  const given = raw as Partial<Record<keyof SharedRun, unknown>>
   const { tick: wanted = 0, speed, digest, rules } = given
   // A link without a digest was written by hand, not published under the first rules.
   const isFirst = digest !== undefined && rules === undefined
@@ -69,11 +77,11 @@ export function readShared(raw: object, registry: Registry): Result<Shared> {
   if (!read.ok) return read
   const scenario = read.value
   const tick = readPosition(wanted, 0)
-  return good({
+  return ok({
     scenario,
     tick,
     speed: readSpeed(speed),
-    looks: readLooks(raw, scenario.nodes),
+    looks: readViewState(raw, scenario.nodes),
     // The digest is only valid at its original position.
     digest: tick === wanted && isDigest(digest) ? digest : null,
     ...(typeof rules === 'number' ? { rules } : {}),

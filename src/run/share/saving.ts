@@ -1,17 +1,17 @@
 /** Saves a session to a file and opens one. Loaded on demand. */
 import type { Result } from '../../core/problem.ts'
 import type { Run } from '../run.ts'
-import { readFile, type Saved, writeFile } from './file.ts'
+import { parseRunFile, type SavedRun, serializeRunFile } from './file.ts'
 
 /** Returns the run with all its branches as a file's text. Shows an error if it is too long to open again. */
 export function saveFile(run: Run): Result<string> {
-  return run.reportError(writeFile(run.saved()))
+  return run.reportError(serializeRunFile(run.saved()))
 }
 
 /**
  * Validates and opens a file, or shows an error. With `instead`, it replaces a run that has no undo history.
  */
-export async function openFile(run: Run, text: string, instead = false): Promise<Result<Saved>> {
-  const read = run.reportError(readFile(text, run.registry))
+export async function openFile(run: Run, text: string, instead = false): Promise<Result<SavedRun>> {
+  const read = run.reportError(parseRunFile(text, run.registry))
   return read.ok ? run.openSaved(read.value, instead) : read
 }

@@ -12,8 +12,8 @@ import {
   type Scenario,
 } from '../../core/scenario.ts'
 import type { ActionEdit } from '../edit.ts'
-import { keyOf } from '../same.ts'
-import { actionsApart, type Difference, NO_DIFFERENCE, translated, twinOf } from './difference.ts'
+import { recordKey } from '../same.ts'
+import { type Difference, diffActions, NO_DIFFERENCE, translateAction, twinOf } from './difference.ts'
 
 export interface Comparison extends Difference {
   /** Whether an action on one run applies to both. */
@@ -22,7 +22,7 @@ export interface Comparison extends Difference {
   readonly picture: string
 }
 
-const MOST_CHANGES = 100
+const MAX_CHANGES = 100
 
 /** Creates a comparison from a difference, with the display settings of `before`. */
 export function comparisonOf(difference: Difference, before: Comparison | null = null): Comparison {
@@ -42,7 +42,7 @@ export function readComparison(
   const isOld = typeof name === 'string'
   if (isOld && value === null) return comparisonOf({ ...NO_DIFFERENCE, without: scenario.actions })
   return {
-    changes: listOf(isOld ? [{ name, value }] : changes, MOST_CHANGES).flatMap(readChange),
+    changes: listOf(isOld ? [{ name, value }] : changes, MAX_CHANGES).flatMap(readChange),
     without: readActions(without, registry),
     also: readActions(also, registry),
     both: both !== false,
@@ -86,20 +86,20 @@ export function afterRevision(
   const twin = twinOf(before, comparison, registry)
   if (!twin.ok) return comparison
   const there = (action: Action | null): Action | null =>
-    action && translated(action, before, twin.value, registry)
+    action && translateAction(action, before, twin.value, registry)
   let done = twin.value.actions
   const additions = [...added]
   for (const { old, next } of comparison.both ? edits : []) {
     const put = next === null ? null : there(additions.shift() ?? null)
-    const at = old === null ? -1 : placeOf(done, there(old))
+    const at = old === null ? -1 : indexOfAction(done, there(old))
     // An action that the twin omits stays omitted when it is edited.
     if (old !== null && at < 0) continue
     done = [...done.filter((_, i) => i !== at), ...(put ? [put] : [])]
   }
-  return { ...comparison, ...actionsApart(after, twin.value, done, registry) }
+  return { ...comparison, ...diffActions(after, twin.value, done, registry) }
 }
 
 /** Returns the index of an equal action, or −1. */
-export function placeOf(actions: readonly Action[], wanted: Action | null): number {
-  return wanted === null ? -1 : actions.findIndex((action) => keyOf(action) === keyOf(wanted))
+export function indexOfAction(actions: readonly Action[], wanted: Action | null): number {
+  return wanted === null ? -1 : actions.findIndex((action) => recordKey(action) === recordKey(wanted))
 }

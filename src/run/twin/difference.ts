@@ -1,16 +1,16 @@
-import { inTicks, type Variation, type Written, withPreset, withValue } from '../../core/change.ts'
-import { bad, good, type Result } from '../../core/problem.ts'
+import { type RawScenario, rescaleAction, type Variation, withPreset, withValue } from '../../core/change.ts'
+import { err, ok, type Result } from '../../core/problem.ts'
 import {
   type Action,
-  leanScenario,
   type Registry,
   readAction,
   readScenario,
   type Scenario,
   withAction,
+  withoutDefaults,
 } from '../../core/scenario.ts'
-import { withoutUnborn } from '../edit.ts'
-import { leftOver, sameScenario } from '../same.ts'
+import { pruneLateJoiners } from '../edit.ts'
+import { sameScenario, subtractActions } from '../same.ts'
 
 export interface Difference {
   /** Applied in order. */
@@ -37,28 +37,28 @@ export function twinOf(
   { changes, without, also }: Difference,
   registry: Registry,
 ): Result<Scenario> {
-  const kept = leftOver(scenario.actions, without)
-  const compact = leanScenario(
-    withoutUnborn(scenario, { ...scenario, actions: kept }, registry.faults),
+  const kept = subtractActions(scenario.actions, without)
+  const compact = withoutDefaults(
+    pruneLateJoiners(scenario, { ...scenario, actions: kept }, registry.faults),
     registry,
-  ) as Written
+  ) as RawScenario
   let written = compact
   for (const { name, value } of changes) {
     const changed = name === PRESET ? withPreset(written, value, registry) : withValue(written, name, value)
-    if (changed === null) return bad('not-a-choice', { name, choices: String(value) })
+    if (changed === null) return err('not-a-choice', { name, choices: String(value) })
     written = changed
   }
   const bare = readScenario({ ...written, actions: [] }, registry)
   if (!bare.ok) return bare
   const actions = (written.actions ?? []) as readonly unknown[]
-  const moved = actions.flatMap((raw) => translated(raw, scenario, bare.value, registry) ?? [])
-  return good(
+  const moved = actions.flatMap((raw) => translateAction(raw, scenario, bare.value, registry) ?? [])
+  return ok(
     [...moved, ...also].reduce((twin, action) => withActionIfValid(twin, action, registry), bare.value),
   )
 }
 
 /** Converts an action to the same time in another scenario. Returns null if it does not apply there. */
-export function translated(
+export function translateAction(
   raw: unknown,
   from: Scenario,
   to: Scenario,
@@ -70,7 +70,7 @@ export function translated(
   const scale = msPerTick(from) / msPerTick(to)
   // With another tick length, the two runs have no messages in common.
   const isThere = scale === 1 || fault.strikes !== 'message'
-  return isThere ? inTicks(read.value, fault, scale) : null
+  return isThere ? rescaleAction(read.value, fault, scale) : null
 }
 
 /** Adds an action if it is valid for the scenario. The action may add a node. */
@@ -82,7 +82,7 @@ function withActionIfValid(scenario: Scenario, action: Action, { faults, maximum
 /** Returns the difference that turns `scenario` into `twin`, omitting values that follow from others. */
 export function differenceOf(scenario: Scenario, twin: Scenario, registry: Registry): Difference {
   const { protocol, seed, nodes, params } = twin
-  const actionDiff = actionsApart(scenario, twin, twin.actions, registry)
+  const actionDiff = diffActions(scenario, twin, twin.actions, registry)
   let found: Difference = { changes: [], ...actionDiff }
   for (const [name, value] of Object.entries({ protocol, seed, nodes, ...params })) {
     const near = twinOf(scenario, found, registry)
@@ -97,23 +97,23 @@ export function differenceOf(scenario: Scenario, twin: Scenario, registry: Regis
 }
 
 /** Returns the actions that only one of the runs has, given the twin's actions `done`. */
-export function actionsApart(
+export function diffActions(
   scenario: Scenario,
   twin: Scenario,
   done: readonly Action[],
   registry: Registry,
 ): Pick<Difference, 'without' | 'also'> {
   const pairs = scenario.actions.flatMap((action) => {
-    const there = translated(action, scenario, twin, registry)
+    const there = translateAction(action, scenario, twin, registry)
     return there ? [{ action, there }] : []
   })
-  const missing = leftOver(
+  const missing = subtractActions(
     pairs.map(({ there }) => there),
     done,
   )
   return {
     without: pairs.filter(({ there }) => missing.includes(there)).map(({ action }) => action),
-    also: leftOver(
+    also: subtractActions(
       done,
       pairs.map(({ there }) => there),
     ),

@@ -1,18 +1,18 @@
 /** Routes actions made in the comparison run's view to both runs, or to the comparison run alone. */
-import { good, type Result } from '../../core/problem.ts'
+import { ok, type Result } from '../../core/problem.ts'
 import type { Action, Scenario } from '../../core/scenario.ts'
 import { type ActionEdit, withEdits } from '../edit.ts'
 import type { Run } from '../run.ts'
 import { NO_ACTION, type ScheduleCommands } from '../schedule-commands.ts'
-import { type Comparison, placeOf, readComparison } from './comparison.ts'
-import { actionsApart, msPerTick, translated } from './difference.ts'
+import { type Comparison, indexOfAction, readComparison } from './comparison.ts'
+import { diffActions, msPerTick, translateAction } from './difference.ts'
 
 /** Wraps the twin so that its edits are applied to the main run or stored in the comparison. */
 export function withTwinCommands(first: Run, twin: Run): Run {
   /** Main-run ticks per twin tick. */
   const scaleNow = (): number => msPerTick(twin.store.get().scenario) / msPerTick(first.store.get().scenario)
   const comparisonNow = (): Comparison | null =>
-    readComparison(first.looks.get().twin, first.store.get().scenario, first.registry)
+    readComparison(first.viewState.get().twin, first.store.get().scenario, first.registry)
   const nowTick = (): number => Math.ceil(twin.player.store.get().cursorTick)
 
   /** Returns the equivalent edit of the main run, or null if there is none. */
@@ -23,36 +23,36 @@ export function withTwinCommands(first: Run, twin: Run): Run {
     const at =
       old === null
         ? -1
-        : placeOf(
-            actions.map((one) => translated(one, here, there, registry) ?? one),
+        : indexOfAction(
+            actions.map((one) => translateAction(one, here, there, registry) ?? one),
             old,
           )
     if (old !== null && at < 0) return null
-    return { old: actions[at] ?? null, next: next && (translated(next, there, here, registry) ?? next) }
+    return { old: actions[at] ?? null, next: next && (translateAction(next, there, here, registry) ?? next) }
   }
   const revise = async (edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>> => {
     const comparison = comparisonNow()
     const { registry, store } = first
     const edited = first.reportError(withEdits(twin.store.get().scenario, edits, nowTick(), registry))
-    if (!edited.ok || comparison === null) return edited.ok ? good(edited.value.added) : edited
+    if (!edited.ok || comparison === null) return edited.ok ? ok(edited.value.added) : edited
     const { scenario, added } = edited.value
     const others = comparison.both ? edits.map(toMainEdit) : []
     const shared = others.filter((edit) => edit !== null)
     if (shared.length > 0 && shared.length === edits.length) {
       const done = await first.revise(shared)
-      return done.ok ? good(added) : done
+      return done.ok ? ok(added) : done
     }
-    const apart = actionsApart(store.get().scenario, scenario, scenario.actions, registry)
+    const apart = diffActions(store.get().scenario, scenario, scenario.actions, registry)
     await first.compare({ ...comparison, ...apart })
-    return good(added)
+    return ok(added)
   }
   const act = async (raw: unknown): Promise<Result<Action>> => {
     const done = await revise([{ old: null, next: raw }])
-    return done.ok ? good(done.value[0] as Action) : done
+    return done.ok ? ok(done.value[0] as Action) : done
   }
   const revised = async (edits: readonly ActionEdit[]): Promise<Result<Scenario>> => {
     const done = await revise(edits)
-    return done.ok ? good(twin.store.get().scenario) : done
+    return done.ok ? ok(twin.store.get().scenario) : done
   }
   const commands: ScheduleCommands = {
     act,

@@ -4,12 +4,12 @@
  */
 import { NEVER } from '../../core/clock.ts'
 import type { Action, Scenario } from '../../core/scenario.ts'
-import type { Fleet } from '../../fleet/fleet.ts'
-import { createWorkerFleet } from '../../fleet/workers.ts'
+import type { Engine } from '../../fleet/fleet.ts'
+import { createWorkerEngine } from '../../fleet/workers.ts'
 import { createRun } from '../create-run.ts'
-import type { StartFleet } from '../recording.ts'
+import type { StartEngine } from '../recording.ts'
 import type { Run } from '../run.ts'
-import { keyOf, leftOver, sameScenario } from '../same.ts'
+import { recordKey, sameScenario, subtractActions } from '../same.ts'
 import { msPerTick } from './difference.ts'
 
 export interface Twin {
@@ -23,24 +23,28 @@ export interface Twin {
 }
 
 /** The twin's speed range. The speed also sets how far it prefetches; see `createPlaybackLoop`. */
-const LEAST_ROUNDS_PER_SECOND = 4
-const MOST_ROUNDS_PER_SECOND = 64
+const MIN_ROUNDS_PER_SECOND = 4
+const MAX_ROUNDS_PER_SECOND = 64
 
 /** Starts a comparison run with a validated scenario. */
-export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet = createWorkerFleet): Twin {
-  let fleet: Fleet | null = null
+export function openTwin(
+  first: Run,
+  scenario: Scenario,
+  startEngine: StartEngine = createWorkerEngine,
+): Twin {
+  let engine: Engine | null = null
   const run = createRun({
     registry: first.registry,
     scenario,
-    looks: { ...first.looks.get(), twin: null },
-    startFleet(started, listener) {
-      fleet = startFleet(started, listener)
-      return fleet
+    viewState: { ...first.viewState.get(), twin: null },
+    startEngine(started, listener) {
+      engine = startEngine(started, listener)
+      return engine
     },
   })
   const unsubscribes = [
-    first.looks.watch(syncSelection(first, run)),
-    run.looks.watch(syncSelection(run, first)),
+    first.viewState.watch(syncSelection(first, run)),
+    run.viewState.watch(syncSelection(run, first)),
   ]
   const scaleNow = (): number => msPerTick(first.store.get().scenario) / msPerTick(run.store.get().scenario)
   const { player } = run
@@ -53,7 +57,7 @@ export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet 
     const { playing, backward, roundsPerSecond } = first.player.store.get()
     const rounds = ((backward ? -1 : 1) * (tick - run.shownTick)) / run.trace.ticksPerRound
     if (!playing || target !== null || rounds < 0 || rounds > 1) return false
-    const speed = Math.min(Math.max(roundsPerSecond, LEAST_ROUNDS_PER_SECOND), MOST_ROUNDS_PER_SECOND)
+    const speed = Math.min(Math.max(roundsPerSecond, MIN_ROUNDS_PER_SECOND), MAX_ROUNDS_PER_SECOND)
     const now = player.store.get()
     if (now.roundsPerSecond !== speed) player.setSpeed(speed)
     if (!now.playing || now.backward !== backward) player.play(backward)
@@ -77,10 +81,13 @@ export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet 
     run,
     async switchScenario(next) {
       const { actions } = run.store.get().scenario
-      const gone = leftOver(known.actions, next.actions).map(keyOf)
+      const gone = subtractActions(known.actions, next.actions).map(recordKey)
       const edits = [
-        ...actions.filter((old) => gone.includes(keyOf(old))).map((old) => ({ old, next: null })),
-        ...leftOver(next.actions, known.actions).map((action: Action) => ({ old: null, next: action })),
+        ...actions.filter((old) => gone.includes(recordKey(old))).map((old) => ({ old, next: null })),
+        ...subtractActions(next.actions, known.actions).map((action: Action) => ({
+          old: null,
+          next: action,
+        })),
       ]
       known = next
       player.pause()
@@ -100,7 +107,7 @@ export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet 
     end() {
       for (const end of unsubscribes) end()
       first.player.await(NEVER)
-      fleet?.dispose()
+      engine?.dispose()
     },
   }
 }
@@ -108,9 +115,9 @@ export function openTwin(first: Run, scenario: Scenario, startFleet: StartFleet 
 /** Returns a watcher that copies the selection from one run to the other, where the node exists. */
 function syncSelection(from: Run, to: Run): () => void {
   return () => {
-    const { selected, muted, followed } = from.looks.get()
+    const { selected, muted, followed } = from.viewState.get()
     const isThere = selected === null || selected < to.trace.nodes
     const follows = followed === null || followed.member < to.trace.nodes
-    to.looks.set({ muted, ...(isThere ? { selected } : {}), ...(follows ? { followed } : {}) })
+    to.viewState.set({ muted, ...(isThere ? { selected } : {}), ...(follows ? { followed } : {}) })
   }
 }

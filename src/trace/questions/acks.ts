@@ -6,8 +6,8 @@ import { messageKey, originalSeq } from '../message-name.ts'
 import { readEvents } from '../reader.ts'
 import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
-import { isBefore, placeAt } from '../word-place.ts'
-import { opinionsOf } from './notice.ts'
+import { eventOffsetAt, isOffsetBefore } from '../word-place.ts'
+import { beliefCountsOf } from './notice.ts'
 
 /** The messages of one round. */
 interface RoundMessages {
@@ -33,10 +33,10 @@ const messageIndex = perTrace((trace) => createRoundIndex(trace, (words) => read
 /**
  * By node: the last tick before a position at which a message of this kind from it was delivered, or null.
  */
-export function lastReadOf(trace: Trace, kind: number, position: number): readonly (number | null)[] {
+export function lastDeliveryTicks(trace: Trace, kind: number, position: number): readonly (number | null)[] {
   const last: (number | null)[] = new Array<number | null>(trace.nodes).fill(null)
   const index = messageIndex(trace)
-  const now = placeAt(trace, position)
+  const now = eventOffsetAt(trace, position)
   const end = Math.max(0, now.round - MAX_SEARCH_ROUNDS)
   const kindOf = (key: number, readRound: number): number | undefined => {
     // Most messages are delivered in the round they were sent in, but a resumed node reads old ones.
@@ -48,7 +48,7 @@ export function lastReadOf(trace: Trace, kind: number, position: number): readon
   }
   for (let round = now.round; round >= end && last.includes(null); round--)
     for (const { tick, at, from, key } of index.of(round).read)
-      if (last[from] === null && isBefore({ round, at }, now) && kindOf(key, round) === kind)
+      if (last[from] === null && isOffsetBefore({ round, at }, now) && kindOf(key, round) === kind)
         last[from] = tick
   return last
 }
@@ -60,9 +60,9 @@ export function longestUnacked(
   kind: number,
 ): { readonly node: number; readonly tick: number } | null {
   let longest: { readonly node: number; readonly tick: number } | null = null
-  lastReadOf(trace, kind, frame.tick).forEach((tick, node) => {
+  lastDeliveryTicks(trace, kind, frame.tick).forEach((tick, node) => {
     if (tick === null || (longest !== null && longest.tick <= tick)) return
-    if ((opinionsOf(frame, node)[LIVE] as number) > 0) longest = { node, tick }
+    if ((beliefCountsOf(frame, node)[LIVE] as number) > 0) longest = { node, tick }
   })
   return longest
 }

@@ -1,7 +1,7 @@
 /** Lists the calls of the protocol's handlers: a node starts, wakes, reads a message or crashes. */
 import { CRASHED } from '../../core/event.ts'
 import { perTrace } from '../derived.ts'
-import { hearSteps } from '../position.ts'
+import { stepListener } from '../position.ts'
 import { readEvents } from '../reader.ts'
 import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
@@ -85,7 +85,7 @@ function readCalls(words: Uint32Array): readonly Call[] {
     open = []
     steps = 0
   }
-  const { deliver, down, ...others } = hearSteps((kind, tick, node) => {
+  const { deliver, down, ...others } = stepListener((kind, tick, node) => {
     const before = steps++
     if (kind === 'up' || kind === 'wake') open.push({ call: { kind, node, tick, from: -1, seq: -1 }, before })
   })

@@ -5,10 +5,10 @@
  */
 import { messageKey, originalSeq } from '../message-name.ts'
 import type { RoundSpan, Trace } from '../trace.ts'
-import { lanesOf, type NodeStep, type StepName } from './lanes.ts'
+import { lanesOf, type NodeStep, type StepId } from './lanes.ts'
 
 /** The causal past and future of a step, within a range of rounds. */
-export interface Cone {
+export interface CausalCone {
   /** Steps by `stepKey`, excluding the selected one. */
   readonly past: ReadonlySet<number>
   readonly future: ReadonlySet<number>
@@ -17,18 +17,18 @@ export interface Cone {
   readonly futureMessages: ReadonlySet<number>
 }
 
-const MOST_STEPS = 0x1000000
+const MAX_STEPS = 0x1000000
 
 /** Combines a step's round and order into one key. */
-export function stepKey({ round, order }: StepName): number {
-  return round * MOST_STEPS + order
+export function stepKey({ round, order }: StepId): number {
+  return round * MAX_STEPS + order
 }
 
 /**
  * Returns the causal cone of an existing step over `span` and the rounds in between, as far as they are in
  * memory.
  */
-export function coneOf(trace: Trace, selected: StepName, span: RoundSpan): Cone {
+export function causalConeOf(trace: Trace, selected: StepId, span: RoundSpan): CausalCone {
   const past = pastOf(trace, selected, Math.min(span.from, selected.round))
   const future = futureOf(trace, selected, Math.max(span.to, selected.round + 1))
   return {
@@ -45,7 +45,7 @@ interface HalfCone {
 }
 
 /** Walks backwards, tracking the nodes and messages in the causal past. */
-function pastOf(trace: Trace, selected: StepName, from: number): HalfCone {
+function pastOf(trace: Trace, selected: StepId, from: number): HalfCone {
   const steps = new Set<number>()
   const messages = new Set<number>()
   /** By node: whether the earlier steps of its current life are in the causal past. */
@@ -68,7 +68,7 @@ function pastOf(trace: Trace, selected: StepName, from: number): HalfCone {
 }
 
 /** Walks forwards, tracking the nodes and messages in the causal future. */
-function futureOf(trace: Trace, selected: StepName, to: number): HalfCone {
+function futureOf(trace: Trace, selected: StepId, to: number): HalfCone {
   const steps = new Set<number>()
   const messages = new Set<number>()
   const knows = new Uint8Array(trace.nodes)

@@ -1,5 +1,5 @@
 /** Derives from the schedule which links are cut and how that partitions the cluster. */
-import type { Plan } from '../../core/plan.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
 import { type Cuts, createCuts } from './cuts.ts'
 import { NO_SIDE } from './sides.ts'
 
@@ -12,10 +12,10 @@ interface PartitionCache {
   readonly sides: Map<string, Int32Array>
 }
 
-const caches = new WeakMap<Plan, PartitionCache>()
+const caches = new WeakMap<FaultSchedule, PartitionCache>()
 const MAX_CACHED = 64
 
-function cacheOf(plan: Plan): PartitionCache {
+function cacheOf(plan: FaultSchedule): PartitionCache {
   const known = caches.get(plan) ?? { cuts: createCuts(plan), anyCut: new Map(), sides: new Map() }
   caches.set(plan, known)
   return known
@@ -30,7 +30,7 @@ function memoize<Kept>(known: Map<string, Kept>, key: string, find: () => Kept):
 }
 
 /** Whether any link is cut at a tick. */
-export function isAnyCut(plan: Plan, tick: number): boolean {
+export function isAnyCut(plan: FaultSchedule, tick: number): boolean {
   const { cuts, anyCut } = cacheOf(plan)
   if (!cuts.any(tick)) return false
   return memoize(anyCut, keyAt(plan, tick), () => {
@@ -44,13 +44,13 @@ export function isAnyCut(plan: Plan, tick: number): boolean {
  * directly or through other nodes that are up. Paused nodes count, since they forward their backlog later.
  * Sides are numbered from 0 in the order of their first members; a node that is down has NO_SIDE.
  */
-export function cutSides(plan: Plan, tick: number, up: Uint8Array): Int32Array {
+export function cutSides(plan: FaultSchedule, tick: number, up: Uint8Array): Int32Array {
   const { cuts, sides } = cacheOf(plan)
   return memoize(sides, `${keyAt(plan, tick)} ${up.join('')}`, () => sidesUnder(cuts, tick, up))
 }
 
 /** A cache key for the active faults. A fault that changes over time gets a new key each tick. */
-function keyAt({ activeFaults }: Plan, tick: number): string {
+function keyAt({ activeFaults }: FaultSchedule, tick: number): string {
   const keys: string[] = []
   activeFaults.forEach(({ fault, from, until }, at) => {
     if (fault.question !== 'passage' || tick < from || tick >= until) return

@@ -1,11 +1,11 @@
-import type { Plan } from '../../core/plan.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
 import { cutSides } from './cut-sides.ts'
-import type { News } from './news.ts'
+import type { ClusterEvent } from './news.ts'
 
 /**
  * Returns a function that gives the sides at the end of a tick, using the events to tell which nodes were up.
  */
-export function cutSidesIn(news: readonly News[], plan: Plan): (tick: number) => Int32Array {
+export function cutSidesIn(news: readonly ClusterEvent[], plan: FaultSchedule): (tick: number) => Int32Array {
   const lives = news.filter((item) => item.kind === 'down' || item.kind === 'up')
   // Many events share a tick.
   const known = new Map<number, Int32Array>()

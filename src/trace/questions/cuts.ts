@@ -1,7 +1,7 @@
-import type { Dice } from '../../core/dice.ts'
-import { type FlightPlan, strikesTransport } from '../../core/fault.ts'
-import type { Plan } from '../../core/plan.ts'
-import type { Span } from '../../core/span.ts'
+import type { Rng } from '../../core/dice.ts'
+import { affectsTransport, type SentMessage } from '../../core/fault.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
+import type { ActiveFault } from '../../core/span.ts'
 
 export interface Cuts {
   /** Whether every message sent from one node to another at a tick is dropped. */
@@ -12,16 +12,16 @@ export interface Cuts {
   any(tick: number): boolean
 }
 
-export function createCuts({ activeFaults, scenario: { seed } }: Plan): Cuts {
+export function createCuts({ activeFaults, scenario: { seed } }: FaultSchedule): Cuts {
   // A link counts as cut if it drops datagrams, which are nearly all of the traffic.
   const passages = activeFaults.filter(
     ({ action, fault, from, until }) =>
-      fault.question === 'passage' && until > from && strikesTransport(action, 'datagram'),
+      fault.question === 'passage' && until > from && affectsTransport(action, 'datagram'),
   )
-  const inForce = (tick: number): readonly Span[] =>
+  const inForce = (tick: number): readonly ActiveFault[] =>
     passages.filter(({ from, until }) => from <= tick && tick < until)
   const isCut = (from: number, to: number, tick: number): boolean => {
-    const flight: FlightPlan = {
+    const flight: SentMessage = {
       from,
       to,
       seq: 0,
@@ -51,5 +51,5 @@ export function createCuts({ activeFaults, scenario: { seed } }: Plan): Cuts {
 }
 
 /** RNGs stuck at either extreme. A fault that drops a message under both drops every message. */
-const LOWEST: Dice = { next: () => 0, below: () => 0 }
-const HIGHEST: Dice = { next: () => 0xffffffff, below: (sides) => sides - 1 }
+const LOWEST: Rng = { next: () => 0, below: () => 0 }
+const HIGHEST: Rng = { next: () => 0xffffffff, below: (sides) => sides - 1 }

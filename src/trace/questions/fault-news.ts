@@ -4,13 +4,13 @@
  */
 import { NEVER } from '../../core/clock.ts'
 import type { Fault } from '../../core/fault.ts'
-import { isAmong } from '../../core/members.ts'
-import { endOf, type Span } from '../../core/span.ts'
+import { inMemberSet } from '../../core/members.ts'
+import { type ActiveFault, actionEndTick } from '../../core/span.ts'
 
-export interface FaultNews {
+export interface FaultEvent {
   readonly kind: 'fault-begun' | 'fault-over'
   readonly tick: number
-  readonly span: Span
+  readonly span: ActiveFault
   /** Its index in the schedule. */
   readonly index: number
 }
@@ -21,13 +21,13 @@ const TRACED_FAULTS: ReadonlySet<Fault['question']> = new Set(['life', 'flight']
  * Returns the starts and ends of faults in tick order. A fault that another action ends gets no end event;
  * that action has its own.
  */
-export function faultNewsOf(spans: readonly Span[]): readonly FaultNews[] {
-  const events: FaultNews[] = []
+export function faultEventsOf(spans: readonly ActiveFault[]): readonly FaultEvent[] {
+  const events: FaultEvent[] = []
   spans.forEach((span, index) => {
     const { action, fault, from, until } = span
     if (TRACED_FAULTS.has(fault.question)) return
     events.push({ kind: 'fault-begun', tick: from, span, index })
-    const ends = until > from && until < NEVER && until === endOf(action, fault)
+    const ends = until > from && until < NEVER && until === actionEndTick(action, fault)
     if (ends) events.push({ kind: 'fault-over', tick: until, span, index })
   })
   // The sort is stable, so an end stays before a start at the same tick.
@@ -35,7 +35,7 @@ export function faultNewsOf(spans: readonly Span[]): readonly FaultNews[] {
 }
 
 /** Whether a fault affects a node. One that names no node, or partitions the whole cluster, affects all. */
-export function strikes({ action, fault }: Span, node: number): boolean {
+export function faultAffects({ action, fault }: ActiveFault, node: number): boolean {
   let named = false
   for (const field of fault.fields) {
     const value = action[field.name]
@@ -44,24 +44,24 @@ export function strikes({ action, fault }: Span, node: number): boolean {
       if (value === node) return true
     } else if (field.kind === 'members' && !field.proper) {
       named = true
-      if (isAmong(value as string, node)) return true
+      if (inMemberSet(value as string, node)) return true
     }
   }
   return !named
 }
 
 /** Merges two lists sorted by tick. Within a tick, fault events come first. */
-export function merged<Item extends { readonly tick: number }>(
-  faults: readonly FaultNews[],
+export function mergeFaultEvents<Item extends { readonly tick: number }>(
+  faults: readonly FaultEvent[],
   events: readonly Item[],
-): readonly (FaultNews | Item)[] {
+): readonly (FaultEvent | Item)[] {
   if (faults.length === 0) return events
-  const all: (FaultNews | Item)[] = []
+  const all: (FaultEvent | Item)[] = []
   let next = 0
   for (const item of events) {
     for (let fault = faults[next]; fault && fault.tick <= item.tick; fault = faults[++next]) all.push(fault)
     all.push(item)
   }
-  for (; next < faults.length; next++) all.push(faults[next] as FaultNews)
+  for (; next < faults.length; next++) all.push(faults[next] as FaultEvent)
   return all
 }

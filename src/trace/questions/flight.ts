@@ -1,7 +1,7 @@
 /** An in-flight message and its progress from sender to receiver. */
 import type { Frame } from '../frame.ts'
 
-export interface Flight {
+export interface InFlightMessage {
   readonly from: number
   readonly to: number
   readonly seq: number
@@ -25,7 +25,10 @@ interface Move {
 }
 
 /** Returns a message's progress at a position, from 0 at the sender to 1 at the receiver. */
-export function progressOf({ sentTick, dueTick, moves, loss }: Flight, position: number): number {
+export function messageProgress(
+  { sentTick, dueTick, moves, loss }: InFlightMessage,
+  position: number,
+): number {
   const end = loss === null ? position : Math.min(position, loss.tick)
   let progress = 0
   let tick = sentTick
@@ -46,18 +49,18 @@ export function progressOf({ sentTick, dueTick, moves, loss }: Flight, position:
 }
 
 /** Returns the due tick as it stood at a position. */
-export function dueAt({ dueTick, moves }: Flight, position: number): number {
+export function dueAt({ dueTick, moves }: InFlightMessage, position: number): number {
   return moves.findLast(({ tick }) => tick < position)?.dueTick ?? dueTick
 }
 
 /** Whether a message is in flight at a position, or waiting at a paused node. */
-export function isUnderWay(
-  flight: Flight,
+export function isInFlight(
+  flight: InFlightMessage,
   { frozen, frozenTick }: Pick<Frame, 'frozen' | 'frozenTick'>,
   position: number,
 ): boolean {
   const { to, bornTick, loss } = flight
   if (bornTick >= position || (loss !== null && loss.tick < position)) return false
-  if (progressOf(flight, position) < 1) return true
+  if (messageProgress(flight, position) < 1) return true
   return frozen[to] === 1 && dueAt(flight, position) >= (frozenTick[to] as number)
 }

@@ -1,15 +1,15 @@
 /** Lists the messages sent in a range of rounds, with their later delays, duplicates and losses. */
-import { HAND_COPY } from '../../core/event.ts'
+import { MANUAL_COPY } from '../../core/event.ts'
 import { perTrace } from '../derived.ts'
 import { messageKey } from '../message-name.ts'
 import { readEvents } from '../reader.ts'
 import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
-import type { Flight } from './flight.ts'
+import type { InFlightMessage } from './flight.ts'
 
 /** Returns the messages sent from round `first` to `last` inclusive, in sending order. */
-export function flightsBetween(trace: Trace, first: number, last: number): readonly Flight[] {
-  const flights: Flight[] = []
+export function messagesSentBetween(trace: Trace, first: number, last: number): readonly InFlightMessage[] {
+  const flights: InFlightMessage[] = []
   const changes: MessageChange[] = []
   for (const round of traffic(trace).between(first, last)) {
     flights.push(...round.flights)
@@ -19,18 +19,18 @@ export function flightsBetween(trace: Trace, first: number, last: number): reado
 }
 
 /** Returns a round's messages as they were sent, without later changes. */
-export function flightsOf(words: Uint32Array): readonly Flight[] {
+export function messagesSentIn(words: Uint32Array): readonly InFlightMessage[] {
   return readTraffic(words).flights
 }
 
 /** A view needs only a few rounds, and each holds many messages. */
-const MOST_ROUNDS = 16
+const MAX_ROUNDS = 16
 
-const traffic = perTrace((trace) => createRoundIndex(trace, readTraffic, MOST_ROUNDS))
+const traffic = perTrace((trace) => createRoundIndex(trace, readTraffic, MAX_ROUNDS))
 
 /** The messages sent in a round, and the changes to any in-flight message. */
 interface Traffic {
-  readonly flights: readonly Flight[]
+  readonly flights: readonly InFlightMessage[]
   readonly mishaps: readonly MessageChange[]
 }
 
@@ -45,7 +45,7 @@ interface MessageChange {
 }
 
 function readTraffic(words: Uint32Array): Traffic {
-  const flights: Flight[] = []
+  const flights: InFlightMessage[] = []
   const changes: MessageChange[] = []
   const note = (
     does: MessageChange['does'],
@@ -70,17 +70,17 @@ function readTraffic(words: Uint32Array): Traffic {
 
 /** Applies the changes to the messages and appends the duplicates. */
 function applyChanges(
-  flights: readonly Flight[],
+  flights: readonly InFlightMessage[],
   changes: readonly MessageChange[],
   nodes: number,
-): readonly Flight[] {
+): readonly InFlightMessage[] {
   const indexes = new Map<number, number>()
   const all = [...flights]
   all.forEach(({ from, seq }, at) => {
     indexes.set(messageKey(nodes, from, seq), at)
   })
   for (const { does, from, seq, tick, value } of changes) {
-    const index = indexes.get(messageKey(nodes, from, does === 'copy' ? seq - HAND_COPY : seq))
+    const index = indexes.get(messageKey(nodes, from, does === 'copy' ? seq - MANUAL_COPY : seq))
     const flight = index === undefined ? undefined : all[index]
     // The message was sent before these rounds.
     if (index === undefined || flight === undefined) continue

@@ -1,14 +1,14 @@
 /** Statistics of a run, round by round. */
-import { isDoubt, LIVE } from '../../core/belief.ts'
+import { isSuspectedOrFailed, LIVE } from '../../core/belief.ts'
 import { frameAt, perTrace } from '../derived.ts'
 import { createFold } from '../fold.ts'
 import { isRunning } from '../frame.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
-import type { Minds } from './notice.ts'
+import type { BeliefState } from './notice.ts'
 
 /** The state at the end of a round, and its traffic. */
-export interface RoundFigures {
+export interface RoundStats {
   readonly round: number
   readonly up: number
   /** How many members a running node believes live, itself included: mean, minimum and maximum. */
@@ -22,7 +22,7 @@ export interface RoundFigures {
 }
 
 /** Returns the statistics of the rounds before `round`, starting at the earliest available. */
-export function historyOf(trace: Trace, round: number): readonly RoundFigures[] {
+export function roundStatsBefore(trace: Trace, round: number): readonly RoundStats[] {
   const state = histories(trace).upTo(round)
   if (state === null) return []
   const until = Math.min(round, trace.rounds)
@@ -31,7 +31,7 @@ export function historyOf(trace: Trace, round: number): readonly RoundFigures[] 
 }
 
 interface HistoryState {
-  readonly rounds: RoundFigures[]
+  readonly rounds: RoundStats[]
   census: Census
 }
 
@@ -50,12 +50,12 @@ const histories = perTrace((trace) =>
 )
 
 /** Each node's actual state and its count of live members. */
-interface Census extends Pick<Minds, 'up' | 'frozen'> {
+interface Census extends Pick<BeliefState, 'up' | 'frozen'> {
   /** By observer: how many members it believes live. */
   readonly live: Int32Array
 }
 
-function censusOf({ nodes, up, frozen, beliefs }: Minds): Census {
+function censusOf({ nodes, up, frozen, beliefs }: BeliefState): Census {
   const live = new Int32Array(nodes)
   beliefs.forEach((belief, pair) => {
     const observer = Math.floor(pair / nodes)
@@ -85,7 +85,7 @@ function readRound({ rounds, census }: HistoryState, words: Uint32Array, round: 
       frozen[node] = 0
     },
     judge(_tick, observer, subject, from, to) {
-      if (from === LIVE && isDoubt(to) && isRunning(census, subject)) doubts++
+      if (from === LIVE && isSuspectedOrFailed(to) && isRunning(census, subject)) doubts++
       live[observer] = (live[observer] as number) + Number(to === LIVE) - Number(from === LIVE)
     },
     send(_tick, _from, _seq, _to, _due, _kind, size) {
@@ -96,7 +96,7 @@ function readRound({ rounds, census }: HistoryState, words: Uint32Array, round: 
   rounds.push({ round, ...believedBy(census), messages, bytes, doubts })
 }
 
-function believedBy(census: Census): Pick<RoundFigures, 'up' | 'believed' | 'least' | 'most'> {
+function believedBy(census: Census): Pick<RoundStats, 'up' | 'believed' | 'least' | 'most'> {
   const up = census.up.reduce((sum, one) => sum + one, 0)
   const counts = census.live.filter((_, node) => isRunning(census, node))
   if (counts.length === 0) return { up, believed: 0, least: 0, most: 0 }

@@ -3,7 +3,7 @@ import { perTrace } from '../derived.ts'
 import type { Trace } from '../trace.ts'
 
 /** Records that a position is shown and returns the furthest one so far. */
-export function showAt(trace: Trace, position: number): number {
+export function markShown(trace: Trace, position: number): number {
   return horizons(trace).reach(position)
 }
 

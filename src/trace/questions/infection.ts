@@ -5,10 +5,15 @@
 import { perKey } from '../derived.ts'
 import { createFold } from '../fold.ts'
 import type { Trace } from '../trace.ts'
-import { isBefore, placeAt } from '../word-place.ts'
-import { type Infection, type Spell, type Spells, spellRules } from './spells.ts'
+import { eventOffsetAt, isOffsetBefore } from '../word-place.ts'
+import {
+  type Infection,
+  type InfectionInterval,
+  type InfectionIntervals,
+  infectionFoldRules,
+} from './spells.ts'
 
-export type { Infection, Spell } from './spells.ts'
+export type { Infection, InfectionInterval } from './spells.ts'
 
 /** How far a stamp has spread at a position. */
 export interface Spread {
@@ -25,10 +30,10 @@ export function spreadOf(trace: Trace, member: number, stamp: number, tick: numb
   const state = stateAt(trace, member, stamp, tick)
   if (!state)
     return { infections: Array.from({ length: trace.nodes }, () => null), first: null, whole: false }
-  const now = placeAt(trace, tick)
+  const now = eventOffsetAt(trace, tick)
   const infections = state.byNode.map((intervals) => {
-    const interval = intervals.findLast(({ infection }) => isBefore(infection.place, now))
-    return interval && !(interval.until && isBefore(interval.until, now)) ? interval.infection : null
+    const interval = intervals.findLast(({ infection }) => isOffsetBefore(infection.place, now))
+    return interval && !(interval.until && isOffsetBefore(interval.until, now)) ? interval.infection : null
   })
   return { infections, first: state.whole ? firstOf(infections) : null, whole: state.whole }
 }
@@ -46,21 +51,26 @@ export function withinRounds(
 }
 
 /** Returns the infection intervals that began before a position. */
-export function spellsOf(trace: Trace, member: number, stamp: number, tick: number): readonly Spell[] {
-  const now = placeAt(trace, tick)
+export function infectionIntervalsOf(
+  trace: Trace,
+  member: number,
+  stamp: number,
+  tick: number,
+): readonly InfectionInterval[] {
+  const now = eventOffsetAt(trace, tick)
   const intervals = stateAt(trace, member, stamp, tick)?.byNode.flat() ?? []
-  return intervals.filter(({ infection }) => isBefore(infection.place, now))
+  return intervals.filter(({ infection }) => isOffsetBefore(infection.place, now))
 }
 
 /** The page follows only one or two stamps at a time. */
-const MOST_STAMPS = 4
+const MAX_STAMPS = 4
 
-const spreads = perKey(MOST_STAMPS, (trace, member: number, stamp: number) =>
-  createFold(trace, spellRules(trace, member, stamp)),
+const spreads = perKey(MAX_STAMPS, (trace, member: number, stamp: number) =>
+  createFold(trace, infectionFoldRules(trace, member, stamp)),
 )
 
 /** Returns the state up to at least a position, or null if that is not in memory. */
-function stateAt(trace: Trace, member: number, stamp: number, tick: number): Spells | null {
+function stateAt(trace: Trace, member: number, stamp: number, tick: number): InfectionIntervals | null {
   const round = Math.min(Math.floor(tick / trace.ticksPerRound), trace.rounds)
   if (trace.missing({ from: round, to: round + 1 }) !== null) return null
   return spreads(trace, member, stamp).upTo(round + 1)

@@ -1,16 +1,16 @@
 import { originalSeq } from '../message-name.ts'
 import type { Trace } from '../trace.ts'
-import { lanesOf, type NodeStep, type PlacedStep, type Posted, type StepName } from './lanes.ts'
+import { type LocatedStep, lanesOf, type NodeStep, type Posted, type StepId } from './lanes.ts'
 
 /** Returns the step with this id, or null. */
-export function stepOf(trace: Trace, { round, order }: StepName): NodeStep | null {
+export function stepOf(trace: Trace, { round, order }: StepId): NodeStep | null {
   return lanesOf(trace, round).steps[order] ?? null
 }
 
 const MAX_SEARCH_ROUNDS = 300
 
 /** Returns the previous or next step on the same lane, or null. */
-export function stepBeside(trace: Trace, { round, order }: StepName, direction: -1 | 1): PlacedStep | null {
+export function adjacentStep(trace: Trace, { round, order }: StepId, direction: -1 | 1): LocatedStep | null {
   const node = stepOf(trace, { round, order })?.node
   for (let at = round; Math.abs(at - round) < MAX_SEARCH_ROUNDS; at += direction) {
     const { steps } = lanesOf(trace, at)
@@ -24,9 +24,9 @@ export function stepBeside(trace: Trace, { round, order }: StepName, direction: 
 }
 
 /** Returns a node's step nearest to `tick` and before `beforeTick`, or null. */
-export function stepNear(trace: Trace, node: number, tick: number, beforeTick: number): PlacedStep | null {
+export function stepNear(trace: Trace, node: number, tick: number, beforeTick: number): LocatedStep | null {
   const middle = Math.min(Math.floor(tick / trace.ticksPerRound), trace.rounds - 1)
-  let best: PlacedStep | null = null
+  let best: LocatedStep | null = null
   // A step in an adjacent round may be nearer than one in the same round.
   for (let distance = 0; distance < MAX_SEARCH_ROUNDS && (best === null || distance < 2); distance++)
     for (const round of [middle - distance, middle + distance])

@@ -21,12 +21,12 @@ export interface NodeStep {
   readonly seq: number
   /** How many stamps of other members it learned. */
   readonly learned: number
-  readonly judged: readonly Judgement[]
+  readonly judged: readonly BeliefChange[]
   readonly sent: readonly Posted[]
 }
 
 /** A change in a node's belief about a member. */
-export interface Judgement {
+export interface BeliefChange {
   readonly subject: number
   /** Indexes into BELIEFS. */
   readonly from: number
@@ -54,7 +54,7 @@ export interface LostMessage {
 }
 
 /** A fault rescheduled or duplicated an in-flight message. */
-export interface Diversion {
+export interface Rescheduling {
   readonly from: number
   readonly seq: number
   readonly to: number
@@ -65,17 +65,17 @@ export interface Diversion {
 export interface Lanes {
   readonly steps: readonly NodeStep[]
   readonly losses: readonly LostMessage[]
-  readonly diversions: readonly Diversion[]
+  readonly diversions: readonly Rescheduling[]
 }
 
 /** Identifies a step by its round and its order in it. */
-export interface StepName {
+export interface StepId {
   readonly round: number
   readonly order: number
 }
 
 /** A step with its id. */
-export interface PlacedStep extends StepName {
+export interface LocatedStep extends StepId {
   readonly step: NodeStep
 }
 
@@ -88,14 +88,14 @@ const lanes = perTrace((trace) => createRoundIndex(trace, readLanes))
 
 interface OpenStep extends NodeStep {
   learned: number
-  readonly judged: Judgement[]
+  readonly judged: BeliefChange[]
   readonly sent: Posted[]
 }
 
 function readLanes(words: Uint32Array): Lanes {
   const steps: OpenStep[] = []
   const losses: LostMessage[] = []
-  const diversions: Diversion[] = []
+  const diversions: Rescheduling[] = []
   const open = (
     kind: NodeStep['kind'],
     tick: number,

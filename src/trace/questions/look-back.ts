@@ -2,13 +2,13 @@
 import { originalSeq } from '../message-name.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
-import type { WordPlace } from '../word-place.ts'
+import type { EventOffset } from '../word-place.ts'
 import { nodeStepsOf, type StepSpan } from './node-steps.ts'
 
 /** How a node got a stamp. */
 export interface Learned {
   readonly tick: number
-  readonly place: WordPlace
+  readonly place: EventOffset
   /** `from` and `seq` identify the message that carried it; −1 if there was none. */
   readonly from: number
   readonly seq: number
@@ -17,13 +17,13 @@ export interface Learned {
 /** How a message was sent. */
 export interface Sending {
   readonly tick: number
-  readonly place: WordPlace
+  readonly place: EventOffset
   /** An index into the protocol's kinds of messages. */
   readonly kind: number
 }
 
 /** The search reached an evicted round. */
-export const LET_GO = 'let-go'
+export const EVICTED = 'let-go'
 
 /**
  * Finds how the observer learned this stamp of the subject before an offset, in its current life. Returns
@@ -34,8 +34,8 @@ export function findLearned(
   observer: number,
   subject: number,
   stamp: number,
-  before: WordPlace,
-): Learned | null | typeof LET_GO {
+  before: EventOffset,
+): Learned | null | typeof EVICTED {
   const learned: Learned[] = []
   return lookBack(trace, observer, before, ({ round, words, step }) => {
     readEvents(
@@ -57,8 +57,8 @@ export function findSent(
   trace: Trace,
   from: number,
   seq: number,
-  before: WordPlace,
-): Sending | null | typeof LET_GO {
+  before: EventOffset,
+): Sending | null | typeof EVICTED {
   const original = originalSeq(seq)
   const sent: Sending[] = []
   let earlier = false
@@ -89,11 +89,11 @@ interface Past {
 function lookBack<Found>(
   trace: Trace,
   node: number,
-  before: WordPlace,
+  before: EventOffset,
   find: (past: Past) => Found | null | undefined,
-): Found | null | typeof LET_GO {
+): Found | null | typeof EVICTED {
   for (let round = before.round; round >= 0; round--) {
-    if (round < trace.rounds && !trace.holds(round)) return LET_GO
+    if (round < trace.rounds && !trace.holds(round)) return EVICTED
     const words = trace.wordsOf(round)
     const limit = round === before.round ? before.at : words.length
     const steps = nodeStepsOf(trace, round, node)

@@ -1,9 +1,9 @@
 /** Measures how accurate the nodes' beliefs are, over all pairs of a running observer and another node. */
 import { ABSENT, BELIEFS, LIVE, UNKNOWN } from '../../core/belief.ts'
-import { type Verdict, verdictOn } from '../../core/truth.ts'
+import { classifyBelief, type Verdict } from '../../core/truth.ts'
 import { type Frame, isRunning, truthOf } from '../frame.ts'
-import { isAwaited, type Notice, noticeIn, opinionsOf } from './notice.ts'
-import { NO_SIDE, sidesOf, sizesOf } from './sides.ts'
+import { beliefCountsOf, type DetectionCounts, detectionFromCounts, hasNotJoined } from './notice.ts'
+import { believedSidesOf, NO_SIDE, sideSizes } from './sides.ts'
 
 /**
  * The cluster's condition, from best to worst:
@@ -24,12 +24,12 @@ export interface Metrics {
   readonly counts: readonly number[]
   /** The pairs that count. An observer that never knew a down node is excluded. */
   readonly pairs: number
-  /** The pairs that are correct according to `verdictOn`. */
+  /** The pairs that are correct according to `classifyBelief`. */
   readonly right: number
   /** The down or paused nodes, with how far each has been detected. */
-  readonly silent: readonly Notice[]
+  readonly silent: readonly DetectionCounts[]
   /** The running nodes with false positives against them, other than across a cut. */
-  readonly alarms: readonly Notice[]
+  readonly alarms: readonly DetectionCounts[]
   /** The down nodes that some believe live and nobody has detected. */
   readonly unnoticed: number
   /** The false positive pairs that no cut explains. */
@@ -44,17 +44,17 @@ export interface Metrics {
 export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics {
   const counts: number[] = BELIEFS.map(() => 0)
   const verdicts: Record<Verdict, number> = { right: 0, behind: 0, 'false-alarm': 0, none: 0 }
-  const silent: Notice[] = []
-  const alarms: Notice[] = []
+  const silent: DetectionCounts[] = []
+  const alarms: DetectionCounts[] = []
   let [up, frozen, unnoticed, strangers, acrossCut] = [0, 0, 0, 0, 0]
   for (let node = 0; node < frame.nodes; node++) {
     const truth = truthOf(frame, node)
-    const opinions = opinionsOf(frame, node)
+    const opinions = beliefCountsOf(frame, node)
     opinions.forEach((count, belief) => {
       counts[belief] = (counts[belief] as number) + count
-      verdicts[verdictOn(truth, belief)] += count
+      verdicts[classifyBelief(truth, belief)] += count
     })
-    const notice = noticeIn(opinions, node, truth)
+    const notice = detectionFromCounts(opinions, node, truth)
     if (truth !== 'down') {
       up++
       strangers += notice.unaware
@@ -64,7 +64,7 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
     acrossCut += cutOff
     if (truth === 'up' && notice.detected > cutOff) alarms.push(notice)
     // A node that has not joined yet has not failed.
-    if (truth !== 'up' && !isAwaited(frame, node)) silent.push(notice)
+    if (truth !== 'up' && !hasNotJoined(frame, node)) silent.push(notice)
     if (truth === 'down' && notice.believers > 0 && notice.detected === 0) unnoticed++
   }
   const pairs = counts.reduce((sum, count) => sum + count, 0) - verdicts.none
@@ -73,7 +73,7 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
   const condition = (): Condition => {
     if (cut !== null) return 'split'
     if (verdicts.right === pairs) return frozen > 0 ? 'waiting' : 'converged'
-    if (sizesOf(sidesOf(frame)).length > 1) return 'split'
+    if (sideSizes(believedSidesOf(frame)).length > 1) return 'split'
     if (falseAlarms > 0) return 'healing'
     return verdicts.behind > strangers ? 'overlooked' : 'meeting'
   }
@@ -96,7 +96,7 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
  * Returns the only pair of running nodes in which the observer does not know the member; null unless there is
  * exactly one.
  */
-export function lastStrangers(frame: Frame): readonly [observer: number, member: number] | null {
+export function lastUnknownPair(frame: Frame): readonly [observer: number, member: number] | null {
   const { nodes, beliefs } = frame
   let found: readonly [number, number] | null = null
   for (let pair = 0; pair < beliefs.length; pair++) {
@@ -117,7 +117,7 @@ function falsePositivesAcrossCut(frame: Frame, cut: Int32Array, node: number): n
   for (let observer = 0; observer < frame.nodes; observer++) {
     const belief = frame.beliefs[observer * frame.nodes + node] as number
     if (cut[observer] === cut[node] || cut[node] === NO_SIDE || !isRunning(frame, observer)) continue
-    if (verdictOn(truth, belief) === 'false-alarm') count++
+    if (classifyBelief(truth, belief) === 'false-alarm') count++
   }
   return count
 }

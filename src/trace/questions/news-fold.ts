@@ -2,23 +2,23 @@
  * Builds the event log from a trace, round by round: failures, their detection, false positives and
  * convergence.
  */
-import { isDoubt, isGivenUp, LIVE } from '../../core/belief.ts'
+import { isDeadOrRemoved, isSuspectedOrFailed, LIVE } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
-import { verdictOn } from '../../core/truth.ts'
+import { classifyBelief } from '../../core/truth.ts'
 import { frameAt, perTrace } from '../derived.ts'
 import { createFold } from '../fold.ts'
 import { isRunning, truthOf } from '../frame.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
-import { isLasting, type Judged, type News } from './news.ts'
+import { type ClusterEvent, isMajorEvent, type Judged } from './news.ts'
 import {
-  type DoubtStage,
-  type NewsTally,
+  DETECTION_STAGES,
+  type DetectionStage,
+  type EventTally,
   noteBelief,
   noteDown,
   noteFrozen,
   noteUp,
-  STAGES,
   sharedBelief,
   stagesOf,
   tallyOf,
@@ -29,12 +29,12 @@ import {
  * Returns the events of all settled rounds in tick order. Call it once before the first round is evicted, or
  * the log cannot be built.
  */
-export function newsOf(trace: Trace): readonly News[] {
+export function clusterEventsOf(trace: Trace): readonly ClusterEvent[] {
   return eventFolds(trace).upTo(trace.rounds)?.items ?? []
 }
 
 /** The same events, with `tied` set where several observers were first to detect or declare a failure in one tick. */
-export function withTies(trace: Trace, events: readonly News[]): readonly News[] {
+export function withTies(trace: Trace, events: readonly ClusterEvent[]): readonly ClusterEvent[] {
   const ties = eventFolds(trace).upTo(trace.rounds)?.ties
   return events.map((item) => {
     const tied = ties?.get(item)
@@ -46,15 +46,15 @@ export function withTies(trace: Trace, events: readonly News[]): readonly News[]
 const MAX_EVENTS = 20_000
 
 /** The events so far, and the state needed to continue. */
-export interface NewsState {
-  items: News[]
-  tally: NewsTally
+export interface EventLogState {
+  items: ClusterEvent[]
+  tally: EventTally
   /** By event that names a first observer: all observers that reached the same belief in that tick. Omit to skip this. */
-  readonly ties?: WeakMap<News, number[]>
+  readonly ties?: WeakMap<ClusterEvent, number[]>
 }
 
 const eventFolds = perTrace((trace) =>
-  createFold<NewsState>(trace, {
+  createFold<EventLogState>(trace, {
     start: (first) =>
       first === 0
         ? {
@@ -64,9 +64,9 @@ const eventFolds = perTrace((trace) =>
           }
         : null,
     round(state, words) {
-      readNews(state, words)
+      readClusterEvents(state, words)
       if (state.items.length > MAX_EVENTS)
-        state.items = state.items.filter((item, i) => isLasting(item) || i > state.items.length / 2)
+        state.items = state.items.filter((item, i) => isMajorEvent(item) || i > state.items.length / 2)
     },
     rewind(state, round) {
       const tick = round * trace.ticksPerRound
@@ -81,11 +81,11 @@ const eventFolds = perTrace((trace) =>
 )
 
 /** Folds the next round into the events and the tally. */
-export function readNews({ items, tally, ties }: NewsState, words: Uint32Array): void {
+export function readClusterEvents({ items, tally, ties }: EventLogState, words: Uint32Array): void {
   /** The step whose belief changes are being read. */
   let step: { readonly tick: number; readonly observer: number } | null = null
   /** By node: the events of this round that name a first observer of its failure. */
-  const firsts = new Map<number, (News & Judged)[]>()
+  const firsts = new Map<number, (ClusterEvent & Judged)[]>()
   const noteFailureSeen = (judged: Judged): void => {
     const { tick, node, observer, to } = judged
     const known = firsts.get(node) ?? []
@@ -115,7 +115,7 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
    * A node goes down or is paused. It no longer counts as an observer, which may complete the detection of
    * others.
    */
-  const recordOutage = (tick: number, node: number, note: () => void, item: () => News): void => {
+  const recordOutage = (tick: number, node: number, note: () => void, item: () => ClusterEvent): void => {
     closeStep()
     note()
     tally.reported[node] = stagesOf(tally, node)
@@ -163,9 +163,9 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
       if (observer === node || !isRunning(tally, observer)) return
       const judged = { tick, node, observer, to }
       if (truthOf(tally, node) !== 'up') return noteFailureSeen(judged)
-      if (from === LIVE && isDoubt(to)) items.push({ kind: 'false-alarm', ...judged })
-      else if (isGivenUp(to) && !isGivenUp(from)) emitFalseDeclaration(items, tally, judged)
-      if (isDoubt(from) && to === LIVE) {
+      if (from === LIVE && isSuspectedOrFailed(to)) items.push({ kind: 'false-alarm', ...judged })
+      else if (isDeadOrRemoved(to) && !isDeadOrRemoved(from)) emitFalseDeclaration(items, tally, judged)
+      if (isSuspectedOrFailed(from) && to === LIVE) {
         tally.reported[node] = 0
         items.push({ kind: 'recovered', ...judged })
       }
@@ -175,16 +175,16 @@ export function readNews({ items, tally, ties }: NewsState, words: Uint32Array):
 }
 
 /** Ends the latest convergence event. */
-function endAgreement(items: News[], untilTick: number): void {
+function endAgreement(items: ClusterEvent[], untilTick: number): void {
   const at = items.findLastIndex(({ kind }) => kind === 'agreed')
   const last = items[at]
   if (last?.kind === 'agreed') items[at] = { ...last, untilTick }
 }
 
-const DECLARED = 1 << STAGES.indexOf('declared')
+const DECLARED = 1 << DETECTION_STAGES.indexOf('declared')
 
 /** Emits the first declaration of a running, already suspected node as dead. */
-function emitFalseDeclaration(items: News[], { reported }: NewsTally, judged: Judged): void {
+function emitFalseDeclaration(items: ClusterEvent[], { reported }: EventTally, judged: Judged): void {
   if (((reported[judged.node] as number) & DECLARED) !== 0) return
   reported[judged.node] = DECLARED
   items.push({ kind: 'declared', wrongly: true, stages: DECLARED, ...judged })
@@ -196,8 +196,8 @@ function emitFalseDeclaration(items: News[], { reported }: NewsTally, judged: Ju
  * `first-noticed` event.
  */
 function emitStages(
-  items: News[],
-  tally: NewsTally,
+  items: ClusterEvent[],
+  tally: EventTally,
   node: number,
   tick: number,
   judged: Judged | null,
@@ -209,14 +209,20 @@ function emitStages(
   if (fresh === 0) return
   const stages = before | fresh
   tally.reported[node] = stages
-  const isFresh = (stage: DoubtStage): boolean => (fresh & (1 << STAGES.indexOf(stage))) !== 0
+  const isFresh = (stage: DetectionStage): boolean => (fresh & (1 << DETECTION_STAGES.indexOf(stage))) !== 0
   if (judged !== null) {
-    const wrongly = verdictOn(truth, judged.to) === 'false-alarm'
+    const wrongly = classifyBelief(truth, judged.to) === 'false-alarm'
     if (isFresh('first-noticed')) items.push({ kind: 'first-noticed', stages, ...judged })
     else if (isFresh('declared')) items.push({ kind: 'declared', wrongly, stages, ...judged })
   }
   const to = sharedBelief(tally, node)
-  const byAll = { tick, node, stages, to, wrongly: to !== null && verdictOn(truth, to) === 'false-alarm' }
+  const byAll = {
+    tick,
+    node,
+    stages,
+    to,
+    wrongly: to !== null && classifyBelief(truth, to) === 'false-alarm',
+  }
   if (isFresh('all-noticed')) items.push({ kind: 'all-noticed', ...byAll })
   else if (isFresh('all-declared')) items.push({ kind: 'all-declared', ...byAll })
 }

@@ -3,30 +3,30 @@
  * so a partition of twelve nodes is one expandable line instead of 72. Events about one node, or by one node,
  * get their own line. Suspicions across a cut link are not false positives and are grouped separately.
  */
-import type { FaultNews } from './fault-news.ts'
-import { isLasting, type News } from './news.ts'
+import type { FaultEvent } from './fault-news.ts'
+import { type ClusterEvent, isMajorEvent } from './news.ts'
 
 /** Any event in the log. */
-export type NewsItem = News | FaultNews
+export type LogEvent = ClusterEvent | FaultEvent
 
 /** An event that can occur in large numbers. */
-export type PassingNews = Extract<News, { readonly kind: 'false-alarm' | 'declared' | 'recovered' }>
+export type MinorEvent = Extract<ClusterEvent, { readonly kind: 'false-alarm' | 'declared' | 'recovered' }>
 
 /** An observer's belief about a node changed. */
-export type JudgementNews = Pick<PassingNews, 'tick' | 'node' | 'observer'>
+export type BeliefEvent = Pick<MinorEvent, 'tick' | 'node' | 'observer'>
 
 /** One log line: a non-empty list of events in tick order. */
-export type NewsLine = readonly [NewsItem, ...NewsItem[]]
+export type EventGroup = readonly [LogEvent, ...LogEvent[]]
 
-type MinorLine = readonly [PassingNews, ...PassingNews[]]
+type MinorLine = readonly [MinorEvent, ...MinorEvent[]]
 
 /** Groups events into lines, ordered by their first events. */
-export function linesOf(
-  items: readonly NewsItem[],
-  isCutOff: (judgement: JudgementNews) => boolean = () => false,
-): readonly NewsLine[] {
-  const lines: NewsLine[] = []
-  let minor: PassingNews[] = []
+export function groupEvents(
+  items: readonly LogEvent[],
+  isCutOff: (judgement: BeliefEvent) => boolean = () => false,
+): readonly EventGroup[] {
+  const lines: EventGroup[] = []
+  let minor: MinorEvent[] = []
   const close = (): void => {
     const recoveries = minor.filter(({ kind }) => kind === 'recovered')
     const doubts = minor.filter(({ kind }) => kind !== 'recovered')
@@ -39,7 +39,7 @@ export function linesOf(
     minor = []
   }
   for (const item of items) {
-    if (isPassing(item)) minor.push(item)
+    if (isMinorEvent(item)) minor.push(item)
     else {
       close()
       lines.push([item])
@@ -50,18 +50,18 @@ export function linesOf(
 }
 
 /** Whether an event may share its line. */
-export function isPassing(item: NewsItem): item is PassingNews {
-  return 'observer' in item && !isLasting(item)
+export function isMinorEvent(item: LogEvent): item is MinorEvent {
+  return 'observer' in item && !isMajorEvent(item)
 }
 
 /** More lines than this are collapsed into one. */
-const MOST_LINES = 2
+const MAX_LINES = 2
 
 /** Groups events of one kind by node or by observer, or into a single line if that needs too many. */
-function group(items: readonly PassingNews[]): readonly MinorLine[] {
+function group(items: readonly MinorEvent[]): readonly MinorLine[] {
   const lines: MinorLine[] = []
   let rest = items
-  while (rest.length > 0 && lines.length < MOST_LINES) {
+  while (rest.length > 0 && lines.length < MAX_LINES) {
     const { whose, node } = mostShared(rest)
     lines.push(...lineOf(rest.filter((item) => item[whose] === node)))
     rest = rest.filter((item) => item[whose] !== node)
@@ -70,7 +70,7 @@ function group(items: readonly PassingNews[]): readonly MinorLine[] {
 }
 
 /** Returns the most frequent subject or observer; the first on a tie. */
-function mostShared(items: readonly PassingNews[]): { whose: 'node' | 'observer'; node: number } {
+function mostShared(items: readonly MinorEvent[]): { whose: 'node' | 'observer'; node: number } {
   let most = { whose: 'node' as 'node' | 'observer', node: -1, count: 0 }
   for (const whose of ['node', 'observer'] as const) {
     const counts = new Map<number, number>()
@@ -80,7 +80,7 @@ function mostShared(items: readonly PassingNews[]): { whose: 'node' | 'observer'
   return most
 }
 
-function lineOf(items: readonly PassingNews[]): readonly MinorLine[] {
+function lineOf(items: readonly MinorEvent[]): readonly MinorLine[] {
   const [first, ...more] = items
   return first === undefined ? [] : [[first, ...more]]
 }

@@ -1,6 +1,6 @@
 /** The types of the event log: failures, pauses, detections, false positives and convergence. */
 
-export type News =
+export type ClusterEvent =
   | (Staged & {
       readonly kind: 'down'
       readonly tick: number
@@ -23,10 +23,10 @@ export type News =
   | (Judged & { readonly kind: 'false-alarm' })
   /** The node is believed live again. */
   | (Judged & { readonly kind: 'recovered' })
-  | Agreed
+  | ConvergedEvent
 
 /** The cluster has converged: every running node is correct about every other node. */
-export interface Agreed {
+export interface ConvergedEvent {
   readonly kind: 'agreed'
   readonly tick: number
   /** When a belief next became wrong, or NEVER. */
@@ -65,7 +65,7 @@ export interface ByAll extends Staged {
 /**
  * Whether an event is always retained. False positives and recoveries are dropped when there are too many.
  */
-export function isLasting(item: News): boolean {
+export function isMajorEvent(item: ClusterEvent): boolean {
   return (
     item.kind !== 'false-alarm' && item.kind !== 'recovered' && !(item.kind === 'declared' && item.wrongly)
   )

@@ -1,5 +1,5 @@
 import { perTrace } from '../derived.ts'
-import { hearSteps, type StepKind } from '../position.ts'
+import { type StepKind, stepListener } from '../position.ts'
 import { readEvents, type WordSpan } from '../reader.ts'
 import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
@@ -30,6 +30,6 @@ function readSteps(words: Uint32Array, nodes: number): readonly (readonly StepSp
     // Drops and pauses are not the node's own actions.
     if (kind !== 'drop' && kind !== 'pause') byNode[node]?.push(last)
   }
-  readEvents(words, hearSteps(begin))
+  readEvents(words, stepListener(begin))
   return byNode
 }

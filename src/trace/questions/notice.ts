@@ -3,13 +3,13 @@
  * observer either has never known the node, believes it live, suspects it, or has declared it dead or removed
  * it. The last two count as detection if the node is in fact down or paused.
  */
-import { BELIEFS, isDoubt, isGivenUp, LIVE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
+import { BELIEFS, isDeadOrRemoved, isSuspectedOrFailed, LIVE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import { NOT_YET } from '../../core/event.ts'
-import { type Truth, type Verdict, verdictOn } from '../../core/truth.ts'
+import { classifyBelief, type Truth, type Verdict } from '../../core/truth.ts'
 import { type Frame, isRunning, truthOf } from '../frame.ts'
 
 /** Counts of the other running nodes' beliefs about one node. */
-export interface Notice {
+export interface DetectionCounts {
   readonly node: number
   readonly truth: Truth
   /** All other running nodes. */
@@ -24,10 +24,10 @@ export interface Notice {
 }
 
 /** The part of a frame with the actual states and the beliefs. */
-export type Minds = Pick<Frame, 'nodes' | 'up' | 'frozen' | 'beliefs'>
+export type BeliefState = Pick<Frame, 'nodes' | 'up' | 'frozen' | 'beliefs'>
 
 /** Counts the other running nodes that hold each belief about a member, by index into BELIEFS. */
-export function opinionsOf(frame: Minds, subject: number): number[] {
+export function beliefCountsOf(frame: BeliefState, subject: number): number[] {
   const counts: number[] = BELIEFS.map(() => 0)
   for (let observer = 0; observer < frame.nodes; observer++)
     if (observer !== subject && isRunning(frame, observer)) {
@@ -38,12 +38,16 @@ export function opinionsOf(frame: Minds, subject: number): number[] {
 }
 
 /** Returns the detection counts for a node. */
-export function noticeOf(frame: Minds, node: number): Notice {
-  return noticeIn(opinionsOf(frame, node), node, truthOf(frame, node))
+export function detectionCountsOf(frame: BeliefState, node: number): DetectionCounts {
+  return detectionFromCounts(beliefCountsOf(frame, node), node, truthOf(frame, node))
 }
 
 /** Like `detectionCountsOf`, from beliefs that are already counted. */
-export function noticeIn(opinions: ArrayLike<number>, node: number, truth: Truth): Notice {
+export function detectionFromCounts(
+  opinions: ArrayLike<number>,
+  node: number,
+  truth: Truth,
+): DetectionCounts {
   const count = (fits: (belief: number) => boolean): number =>
     BELIEFS.reduce((sum, _, belief) => sum + (fits(belief) ? (opinions[belief] as number) : 0), 0)
   return {
@@ -52,22 +56,22 @@ export function noticeIn(opinions: ArrayLike<number>, node: number, truth: Truth
     observers: count(() => true),
     unaware: opinions[UNKNOWN] as number,
     believers: opinions[LIVE] as number,
-    detected: count(isDoubt),
+    detected: count(isSuspectedOrFailed),
     suspicious: opinions[SUSPECT] as number,
-    declaredDead: count(isGivenUp),
+    declaredDead: count(isDeadOrRemoved),
   }
 }
 
 /** Compares an observer's belief about a node with its actual state. */
-export function verdictOf(frame: Minds, observer: number, subject: number): Verdict {
-  return verdictOn(truthOf(frame, subject), frame.beliefs[observer * frame.nodes + subject] as number)
+export function verdictOf(frame: BeliefState, observer: number, subject: number): Verdict {
+  return classifyBelief(truthOf(frame, subject), frame.beliefs[observer * frame.nodes + subject] as number)
 }
 
 /**
  * Whether an observer believes a down or paused node live, or holds a false positive. Not knowing a node is
  * no error, and neither is suspecting a dead one.
  */
-export function isMistaken(frame: Minds, observer: number, subject: number): boolean {
+export function isMistaken(frame: BeliefState, observer: number, subject: number): boolean {
   const belief = frame.beliefs[observer * frame.nodes + subject]
   return belief === LIVE
     ? truthOf(frame, subject) !== 'up'
@@ -78,7 +82,7 @@ export function isMistaken(frame: Minds, observer: number, subject: number): boo
  * Whether some node is running, none is paused, and every running node is correct about every other. Nobody
  * can know whether a paused node will resume.
  */
-export function isConverged(frame: Minds): boolean {
+export function isConverged(frame: BeliefState): boolean {
   if (frame.frozen.includes(1)) return false
   const running = Array.from(frame.up.keys()).filter((node) => isRunning(frame, node))
   return (
@@ -93,6 +97,6 @@ export function isConverged(frame: Minds): boolean {
 }
 
 /** Whether a node is down only because it has not joined yet. */
-export function isAwaited({ up, reason }: Pick<Frame, 'up' | 'reason'>, node: number): boolean {
+export function hasNotJoined({ up, reason }: Pick<Frame, 'up' | 'reason'>, node: number): boolean {
   return up[node] !== 1 && reason[node] === NOT_YET
 }

@@ -2,14 +2,14 @@
  * Finds the periods in which nodes were down or paused, and when each observer detected them and declared
  * them dead. An observer counts only while it is running and has not gone back to believing the node live.
  */
-import { isDoubt, isGivenUp, UNKNOWN } from '../../core/belief.ts'
+import { isDeadOrRemoved, isSuspectedOrFailed, UNKNOWN } from '../../core/belief.ts'
 import { frameAt, perTrace } from '../derived.ts'
 import { createFold } from '../fold.ts'
 import { isRunning } from '../frame.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
-import { isBefore, placeAt, type WordPlace } from '../word-place.ts'
-import { type Minds, type Notice, noticeOf } from './notice.ts'
+import { type EventOffset, eventOffsetAt, isOffsetBefore } from '../word-place.ts'
+import { type BeliefState, type DetectionCounts, detectionCountsOf } from './notice.ts'
 
 /** An outage as it is known at a position. */
 export interface Outage {
@@ -25,7 +25,7 @@ export interface Outage {
   /** The same for declaring it dead, which is later if a suspicion comes first. */
   readonly givenUp: ReadonlyMap<number, number>
   /** The detection counts now, or at the outage's end. */
-  readonly notice: Notice
+  readonly notice: DetectionCounts
 }
 
 /**
@@ -35,8 +35,8 @@ export interface Outage {
 export function outagesAt(trace: Trace, position: number): readonly Outage[] {
   const state = outages(trace).upTo(Math.floor(position / trace.ticksPerRound) + 1)
   if (state === null) return []
-  const now = placeAt(trace, position)
-  const isPast = (place: WordPlace): boolean => isBefore(place, now)
+  const now = eventOffsetAt(trace, position)
+  const isPast = (place: EventOffset): boolean => isOffsetBefore(place, now)
   return state.all
     .filter(({ begin, tick, end }) => isPast(begin) && end?.tick !== tick)
     .map(({ node, tick, end, doubts, losses }) => {
@@ -45,7 +45,9 @@ export function outagesAt(trace: Trace, position: number): readonly Outage[] {
       const holding = (intervals: readonly BeliefInterval[]): ReadonlyMap<number, number> =>
         new Map(
           intervals
-            .filter(({ from, until }) => isBefore(from, asked) && !(until && isBefore(until, asked)))
+            .filter(
+              ({ from, until }) => isOffsetBefore(from, asked) && !(until && isOffsetBefore(until, asked)),
+            )
             .sort((a, b) => a.sinceTick - b.sinceTick)
             .map(({ observer, sinceTick }) => [observer, sinceTick]),
         )
@@ -55,7 +57,7 @@ export function outagesAt(trace: Trace, position: number): readonly Outage[] {
         endTick: ended?.tick ?? null,
         noticed: holding(doubts),
         givenUp: holding(losses),
-        notice: ended?.notice ?? noticeOf(frameAt(trace, position), node),
+        notice: ended?.notice ?? detectionCountsOf(frameAt(trace, position), node),
       }
     })
 }
@@ -64,15 +66,15 @@ export function outagesAt(trace: Trace, position: number): readonly Outage[] {
 interface BeliefInterval {
   readonly observer: number
   readonly sinceTick: number
-  readonly from: WordPlace
-  until: WordPlace | null
+  readonly from: EventOffset
+  until: EventOffset | null
 }
 
 interface Recorded {
   readonly node: number
   readonly tick: number
-  readonly begin: WordPlace
-  end: { readonly tick: number; readonly place: WordPlace; readonly notice: Notice } | null
+  readonly begin: EventOffset
+  end: { readonly tick: number; readonly place: EventOffset; readonly notice: DetectionCounts } | null
   /** The intervals of detection, and of holding the node dead. */
   readonly doubts: BeliefInterval[]
   readonly losses: BeliefInterval[]
@@ -80,12 +82,12 @@ interface Recorded {
 
 /** The current beliefs and all outages so far. */
 interface State {
-  frame: Minds
+  frame: BeliefState
   all: Recorded[]
 }
 
 const outages = perTrace((trace) => {
-  const beliefsAt = (round: number): Minds => {
+  const beliefsAt = (round: number): BeliefState => {
     const { nodes, up, frozen, beliefs } = frameAt(trace, round * trace.ticksPerRound)
     return { nodes, up: up.slice(), frozen: frozen.slice(), beliefs: beliefs.slice() }
   }
@@ -93,7 +95,7 @@ const outages = perTrace((trace) => {
     start: (first) => ({ round: first, late: first > 0, state: { frame: beliefsAt(first), all: [] } }),
     round: readRound,
     rewind(state, round) {
-      const remains = (place: WordPlace): boolean => place.round < round
+      const remains = (place: EventOffset): boolean => place.round < round
       const left = (intervals: readonly BeliefInterval[]): BeliefInterval[] =>
         intervals
           .filter(({ from }) => remains(from))
@@ -119,13 +121,13 @@ function readRound({ frame, all }: State, words: Uint32Array, round: number): vo
     { node, doubts, losses }: Recorded,
     observer: number,
     tickOf: (known: readonly BeliefInterval[]) => number,
-    place: WordPlace,
+    place: EventOffset,
   ): void => {
     const belief = beliefs[observer * nodes + node] as number
     const isObserver = observer !== node && isRunning(frame, observer)
     for (const [known, holdsBelief] of [
-      [doubts, isDoubt(belief)],
-      [losses, isGivenUp(belief)],
+      [doubts, isSuspectedOrFailed(belief)],
+      [losses, isDeadOrRemoved(belief)],
     ] as const) {
       const last = known.findLast((one) => one.observer === observer)
       const isHeld = last !== undefined && last.until === null
@@ -134,7 +136,7 @@ function readRound({ frame, all }: State, words: Uint32Array, round: number): vo
       else known.push({ observer, sinceTick: tickOf(known), from: place, until: null })
     }
   }
-  const beginOutage = (tick: number, node: number, place: WordPlace): void => {
+  const beginOutage = (tick: number, node: number, place: EventOffset): void => {
     for (const one of open.values()) update(one, node, () => tick, place)
     if (open.has(node)) return
     const outage: Recorded = { node, tick, begin: place, end: null, doubts: [], losses: [] }
@@ -142,9 +144,9 @@ function readRound({ frame, all }: State, words: Uint32Array, round: number): vo
     open.set(node, outage)
     for (let observer = 0; observer < nodes; observer++) update(outage, observer, () => tick, place)
   }
-  const endOutage = (tick: number, node: number, place: WordPlace): void => {
+  const endOutage = (tick: number, node: number, place: EventOffset): void => {
     const outage = open.get(node)
-    if (outage) outage.end = { tick, place, notice: noticeOf(frame, node) }
+    if (outage) outage.end = { tick, place, notice: detectionCountsOf(frame, node) }
     open.delete(node)
   }
   readEvents(words, {

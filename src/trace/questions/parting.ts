@@ -5,14 +5,14 @@ import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 import {
   countEvents,
-  eventsOf,
+  type EncodedEvent,
+  fingerprintEvents,
   isSameEvent,
   type PlainEvent,
-  printOf,
-  type WrittenEvent,
+  plainEventsOf,
 } from './plain-events.ts'
 
-export interface Parting {
+export interface TraceDivergence {
   readonly tick: number
   /**
    * The event that only the first run has there, and the one that only the second has; null if there is none.
@@ -24,7 +24,7 @@ export interface Parting {
 }
 
 /** Returns the first divergence, or null if the runs are equal before `position`. */
-export function partingOf(one: Trace, other: Trace, position: number): Parting | null {
+export function findTraceDivergence(one: Trace, other: Trace, position: number): TraceDivergence | null {
   const { ticksPerRound } = one
   // With different round lengths, ticks are not comparable.
   if (other.ticksPerRound !== ticksPerRound) return { tick: 0, first: null, second: null, alike: 0 }
@@ -39,8 +39,13 @@ export function partingOf(one: Trace, other: Trace, position: number): Parting |
 }
 
 /** Finds the divergence in a round whose events differ. */
-function divergenceInRound(one: Trace, other: Trace, round: number, position: number): Parting | null {
-  const [here, there] = [eventsOf(one.wordsOf(round)), eventsOf(other.wordsOf(round))]
+function divergenceInRound(
+  one: Trace,
+  other: Trace,
+  round: number,
+  position: number,
+): TraceDivergence | null {
+  const [here, there] = [plainEventsOf(one.wordsOf(round)), plainEventsOf(other.wordsOf(round))]
   let index = 0
   for (; index < Math.min(here.length, there.length); index++) {
     const [event, its] = [here[index], there[index]]
@@ -60,8 +65,8 @@ function divergenceInRound(one: Trace, other: Trace, round: number, position: nu
 /** Returns the first event if it is at `tick` and the other run does not have it there too. */
 function uniqueEventAt(
   tick: number,
-  events: readonly WrittenEvent[],
-  others: readonly WrittenEvent[],
+  events: readonly EncodedEvent[],
+  others: readonly EncodedEvent[],
 ): PlainEvent | null {
   const [first] = events
   if (first?.tick !== tick) return null
@@ -88,5 +93,5 @@ const counts = perTrace((trace) => createRoundIndex(trace, countEvents))
 
 /** A fingerprint of each round's events. They are short, so all are cached. */
 const fingerprints = perTrace((trace) =>
-  createRoundIndex(trace, (words) => printOf(eventsOf(words)), Number.POSITIVE_INFINITY),
+  createRoundIndex(trace, (words) => fingerprintEvents(plainEventsOf(words)), Number.POSITIVE_INFINITY),
 )

@@ -3,8 +3,8 @@ import { ABSENT } from '../../core/belief.ts'
 import { frameAt } from '../derived.ts'
 import type { Frame } from '../frame.ts'
 import type { Trace } from '../trace.ts'
-import { placeAt, type WordPlace } from '../word-place.ts'
-import { findLearned, findSent, LET_GO } from './look-back.ts'
+import { type EventOffset, eventOffsetAt } from '../word-place.ts'
+import { EVICTED, findLearned, findSent } from './look-back.ts'
 
 /** One message that carried the stamp. */
 export interface Hop {
@@ -47,13 +47,19 @@ export function pathIn(trace: Trace, frame: Frame, observer: number, subject: nu
   const at = observer * frame.nodes + subject
   const stamp = frame.stamps[at] as number
   if (stamp === ABSENT) return null
-  const now = placeAt(trace, frame.tick)
+  const now = eventOffsetAt(trace, frame.tick)
   const round = Math.floor((frame.learnedTicks[at] as number) / trace.ticksPerRound)
   return pathBefore(trace, observer, subject, stamp, round === now.round ? now : { round, at: Infinity })
 }
 
 /** Returns the path of a stamp that the observer learned before an offset, in its current life. */
-function pathBefore(trace: Trace, observer: number, subject: number, stamp: number, before: WordPlace): Path {
+function pathBefore(
+  trace: Trace,
+  observer: number,
+  subject: number,
+  stamp: number,
+  before: EventOffset,
+): Path {
   const hops: Hop[] = []
   let node = observer
   let offset = before
@@ -62,7 +68,7 @@ function pathBefore(trace: Trace, observer: number, subject: number, stamp: numb
   }
   for (;;) {
     const learned = findLearned(trace, node, subject, stamp, offset)
-    if (learned === LET_GO) return result('let-go', -1)
+    if (learned === EVICTED) return result('let-go', -1)
     if (learned === null) return result('unexplained', -1)
     // A member may create a new stamp in response to a message, and is still its origin.
     const { from, seq, tick } = learned
@@ -70,7 +76,7 @@ function pathBefore(trace: Trace, observer: number, subject: number, stamp: numb
     const sent = findSent(trace, from, seq, learned.place)
     const hop = { from, to: node, seq, deliveredTick: tick }
     node = from
-    if (sent === LET_GO || sent === null) {
+    if (sent === EVICTED || sent === null) {
       hops.push({ ...hop, kind: -1, sentTick: -1 })
       return result(sent ?? 'unexplained', -1)
     }

@@ -1,5 +1,5 @@
 import { type Digest, digestHex, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
-import { hearSteps, type StepKind } from '../position.ts'
+import { type StepKind, stepListener } from '../position.ts'
 import { type EventListener, readEvents } from '../reader.ts'
 
 export interface PlainEvent {
@@ -14,7 +14,7 @@ export interface PlainEvent {
 }
 
 /** An event with its encoded words. */
-export interface WrittenEvent extends PlainEvent {
+export interface EncodedEvent extends PlainEvent {
   readonly words: Uint32Array
 }
 
@@ -24,7 +24,7 @@ interface LocatedEvent extends Omit<PlainEvent, 'kind'> {
 }
 
 /** Returns a round's events in order. */
-export function eventsOf(words: Uint32Array): readonly WrittenEvent[] {
+export function plainEventsOf(words: Uint32Array): readonly EncodedEvent[] {
   const all: LocatedEvent[] = []
   readEvents(
     words,
@@ -49,12 +49,12 @@ export function countEvents(words: Uint32Array): number {
   return count
 }
 
-export function isSameEvent(one: WrittenEvent, other: WrittenEvent): boolean {
-  return printOf([one]) === printOf([other])
+export function isSameEvent(one: EncodedEvent, other: EncodedEvent): boolean {
+  return fingerprintEvents([one]) === fingerprintEvents([other])
 }
 
 /** Returns a hash of the events. */
-export function printOf(events: readonly WrittenEvent[]): string {
+export function fingerprintEvents(events: readonly EncodedEvent[]): string {
   const digest = events.reduce(
     (all: Digest, { tick, node, words }) => foldDigest(foldDigest(all, Uint32Array.of(tick, node)), words),
     EMPTY_DIGEST,
@@ -75,7 +75,7 @@ function listenToAll(emit: EventCallback): EventListener {
   const touch = (tick: number, from: number, _seq: number, to: number, at: number): void =>
     emit('touch', tick, from, to, 0, at)
   return {
-    ...hearSteps((kind, tick, node, at) => emit(kind, tick, node, node, 0, at)),
+    ...stepListener((kind, tick, node, at) => emit(kind, tick, node, node, 0, at)),
     tick(tick, at) {
       emit('tick', tick, -1, -1, 0, at)
       return true

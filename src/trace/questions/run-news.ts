@@ -1,24 +1,28 @@
 /** Adjusts the event log for what the trace alone does not know: cut links and the protocol's purpose. */
-import type { Plan } from '../../core/plan.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
 import { type Declaration, detectsFailures } from '../../core/protocol.ts'
 import type { Trace } from '../trace.ts'
 import { cutSidesIn } from './cut-then.ts'
-import type { News } from './news.ts'
-import { newsOf } from './news-fold.ts'
-import { sizesOf } from './sides.ts'
+import type { ClusterEvent } from './news.ts'
+import { clusterEventsOf } from './news-fold.ts'
+import { sideSizes } from './sides.ts'
 
 /**
  * Returns the events under a schedule. A partitioned cluster has not converged even if no belief is wrong
  * yet, so that event moves to the end of the partition if it still holds. Protocols that detect no failures
  * never converge.
  */
-function eventsUnder(trace: Trace, plan: Plan, protocol: Pick<Declaration, 'beliefs'>): readonly News[] {
-  const events = newsOf(trace)
+function eventsUnder(
+  trace: Trace,
+  plan: FaultSchedule,
+  protocol: Pick<Declaration, 'beliefs'>,
+): readonly ClusterEvent[] {
+  const events = clusterEventsOf(trace)
   if (!detectsFailures(protocol)) return events.filter(({ kind }) => kind !== 'agreed')
   const cuts = plan.activeFaults.filter(({ fault }) => fault.question === 'passage')
   if (cuts.length === 0) return events
   const sidesAt = cutSidesIn(events, plan)
-  const isCut = (tick: number): boolean => sizesOf(sidesAt(tick)).length > 1
+  const isCut = (tick: number): boolean => sideSizes(sidesAt(tick)).length > 1
   const endTick = trace.rounds * trace.ticksPerRound
   const healed = [...new Set(cuts.map(({ until }) => until))].filter(
     (tick) => tick > 0 && tick < endTick && isCut(tick - 1) && !isCut(tick),
@@ -33,11 +37,11 @@ function eventsUnder(trace: Trace, plan: Plan, protocol: Pick<Declaration, 'beli
 }
 
 /** Returns a memoised reader for use on every frame. It recomputes when the trace or the schedule changes. */
-export function createRunNews(
+export function createRunEventReader(
   trace: Trace,
   protocol: Pick<Declaration, 'beliefs'>,
-): (plan: Plan) => readonly News[] {
-  let known: { readonly plan: Plan; readonly news: readonly News[] } | null = null
+): (plan: FaultSchedule) => readonly ClusterEvent[] {
+  let known: { readonly plan: FaultSchedule; readonly news: readonly ClusterEvent[] } | null = null
   const forget = (): void => {
     known = null
   }

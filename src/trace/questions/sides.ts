@@ -1,5 +1,5 @@
 /** Partitions the cluster into sides according to the nodes' own beliefs. */
-import { isDoubt } from '../../core/belief.ts'
+import { isSuspectedOrFailed } from '../../core/belief.ts'
 import type { Frame } from '../frame.ts'
 
 /** The side of a node that is down. */
@@ -9,10 +9,10 @@ export const NO_SIDE = -1
  * Returns each node's side. Two nodes that are up are connected unless each believes that the other has
  * failed, and a side is a connected component. Sides are numbered from 0 in the order of their first members.
  */
-export function sidesOf({ nodes, up, beliefs }: Frame): Int32Array {
+export function believedSidesOf({ nodes, up, beliefs }: Frame): Int32Array {
   const sides = new Int32Array(nodes).fill(NO_SIDE)
   const doubts = (observer: number, subject: number): boolean =>
-    isDoubt(beliefs[observer * nodes + subject] as number)
+    isSuspectedOrFailed(beliefs[observer * nodes + subject] as number)
   const queue = new Int32Array(nodes)
   let side = 0
   for (let first = 0; first < nodes; first++) {
@@ -35,7 +35,7 @@ export function sidesOf({ nodes, up, beliefs }: Frame): Int32Array {
 }
 
 /** Returns the number of nodes on each side. */
-export function sizesOf(sides: Int32Array): readonly number[] {
+export function sideSizes(sides: Int32Array): readonly number[] {
   const sizes: number[] = []
   for (const side of sides) if (side !== NO_SIDE) sizes[side] = (sizes[side] ?? 0) + 1
   return sizes

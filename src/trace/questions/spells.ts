@@ -5,8 +5,8 @@ import type { FoldRules } from '../fold.ts'
 import { KEYFRAME_ROUNDS } from '../keyframes.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
-import { isBefore, type WordPlace } from '../word-place.ts'
-import { findSent, LET_GO } from './look-back.ts'
+import { type EventOffset, isOffsetBefore } from '../word-place.ts'
+import { EVICTED, findSent } from './look-back.ts'
 
 /** A node's receipt of the stamp. */
 export interface Infection {
@@ -24,31 +24,35 @@ export interface Infection {
   readonly hops: number | null
   /** The stamp received, which may be newer than the one queried. */
   readonly stamp: number
-  readonly place: WordPlace
+  readonly place: EventOffset
 }
 
 /** The interval during which a node had the stamp. */
-export interface Spell {
+export interface InfectionInterval {
   readonly infection: Infection
   /** When it went down or removed the member; NEVER if it has not in the rounds read. */
   readonly untilTick: number
 }
 
 /** The infection intervals of all nodes. */
-export interface Spells {
+export interface InfectionIntervals {
   /** By node, in time order. */
   readonly byNode: readonly OpenInterval[][]
   /** Whether nobody had the stamp before the first round read. If not, some infections lack their cause. */
   readonly whole: boolean
 }
 
-interface OpenInterval extends Spell {
+interface OpenInterval extends InfectionInterval {
   untilTick: number
-  until: WordPlace | null
+  until: EventOffset | null
 }
 
 /** Returns the fold rules for a member's stamp. */
-export function spellRules(trace: Trace, member: number, stamp: number): FoldRules<Spells> {
+export function infectionFoldRules(
+  trace: Trace,
+  member: number,
+  stamp: number,
+): FoldRules<InfectionIntervals> {
   return {
     start: (first, last) => beginBefore(trace, member, stamp, first, last),
     round: (intervals, words, round) => readRound(trace, intervals, words, round, member, stamp),
@@ -95,7 +99,7 @@ function beginBefore(trace: Trace, member: number, stamp: number, first: number,
 /** Folds one round into the intervals. */
 function readRound(
   trace: Trace,
-  { byNode }: Spells,
+  { byNode }: InfectionIntervals,
   words: Uint32Array,
   round: number,
   member: number,
@@ -136,8 +140,8 @@ function infectionOf(
   if (node === member) return { ...alone, hops: 0 }
   if (from < 0) return { ...alone, hops: null }
   const sent = findSent(trace, from, seq, place)
-  if (sent === null || sent === LET_GO) return { ...cause, kind: -1, sentTick: -1, parent: null, hops: null }
-  const interval = byNode[from]?.findLast(({ infection }) => isBefore(infection.place, sent.place))
+  if (sent === null || sent === EVICTED) return { ...cause, kind: -1, sentTick: -1, parent: null, hops: null }
+  const interval = byNode[from]?.findLast(({ infection }) => isOffsetBefore(infection.place, sent.place))
   const parent = interval?.infection ?? null
   const hops = parent?.hops == null ? null : parent.hops + 1
   return { ...cause, kind: sent.kind, sentTick: sent.tick, parent, hops }

@@ -1,6 +1,6 @@
 /** Summarises a run up to a position, for comparison with another. */
 import type { Trace } from '../trace.ts'
-import { historyOf } from './history.ts'
+import { roundStatsBefore } from './history.ts'
 import { type Outage, outagesAt } from './outages.ts'
 
 export interface RunSummary {
@@ -20,8 +20,8 @@ export interface RunSummary {
 }
 
 /** Summarises the completed rounds before a position that are still in memory. */
-export function summaryOf(trace: Trace, position: number): RunSummary {
-  const rounds = historyOf(trace, Math.floor(position / trace.ticksPerRound))
+export function summarizeRun(trace: Trace, position: number): RunSummary {
+  const rounds = roundStatsBefore(trace, Math.floor(position / trace.ticksPerRound))
   const nodeRounds = rounds.reduce((sum, { up }) => sum + up, 0)
   const sum = (of: 'messages' | 'bytes' | 'doubts'): number =>
     rounds.reduce((total, round) => total + round[of], 0)

@@ -2,13 +2,13 @@ import './code.css'
 import { useState } from 'react'
 import { readDraft } from '../../run/drafts.ts'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 import { useRun } from '../use-run.ts'
-import { Reading } from './reading/reading.tsx'
-import { textToRead } from './text-to-read.ts'
-import { Untold } from './untold.tsx'
+import { ScriptDebugger } from './reading/reading.tsx'
+import { listingFor } from './text-to-read.ts'
+import { NoListing } from './untold.tsx'
 
-const EditPane = later(async () => (await import('./editor/edit-pane.tsx')).EditPane)
+const EditPane = lazy(async () => (await import('./editor/edit-pane.tsx')).EditPane)
 
 interface Props {
   readonly run: Run
@@ -20,7 +20,7 @@ export function CodeView({ run }: Props) {
   const [isEditing, setEditing] = useState(false)
   /** The editor's line (1-based), the source that editing started from, and the current source. */
   const [cursor, setCursor] = useState({ line: 1, from: '', text: '' })
-  const text = textToRead(scenario)
+  const text = listingFor(scenario)
   // Drafts are keyed by the original source, so another script or another run has its own.
   const began = scenario.code?.text ?? scenario.protocol
   if (isEditing) {
@@ -36,8 +36,8 @@ export function CodeView({ run }: Props) {
   }
   const draft = readDraft(began)
   return text === null ? (
-    <Untold scenario={scenario} edit={() => edit(1)} />
+    <NoListing scenario={scenario} edit={() => edit(1)} />
   ) : (
-    <Reading run={run} text={text} hasDraft={draft !== null && draft !== text} edit={edit} />
+    <ScriptDebugger run={run} text={text} hasDraft={draft !== null && draft !== text} edit={edit} />
   )
 }

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { Tokens } from './token-spans.tsx'
+import { HighlightedCode } from './token-spans.tsx'
 
 interface Props {
   readonly number: number
@@ -30,13 +30,13 @@ export const CodeLine = memo(function CodeLine(props: Props) {
         </button>
       )}
       <code>
-        <Tokens text={text.slice(0, from)} />
+        <HighlightedCode text={text.slice(0, from)} />
         {to > from && (
           <mark className={mark}>
-            <Tokens text={text.slice(from, to)} />
+            <HighlightedCode text={text.slice(from, to)} />
           </mark>
         )}
-        <Tokens text={text.slice(Math.max(from, to))} />
+        <HighlightedCode text={text.slice(Math.max(from, to))} />
       </code>
     </>
   )

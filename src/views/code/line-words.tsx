@@ -1,5 +1,5 @@
 import type { Params } from '../../core/parameter.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { meaningsIn } from './meanings.ts'
 
 interface Props {
@@ -8,8 +8,8 @@ interface Props {
 }
 
 /** Lists the meanings of a line's tokens, for keyboard and touch users. */
-export function LineWords({ line, params }: Props) {
-  const words = useWords()
+export function LineGlossary({ line, params }: Props) {
+  const words = useMessages()
   const meanings = meaningsIn(line, params, words)
   return (
     <details className="code-line-words">

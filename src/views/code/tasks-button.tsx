@@ -1,10 +1,10 @@
 import { useContext } from 'react'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { TasksContext } from '../tasks-context.ts'
 
 /** The button that opens the coding exercises, in both the debugger and the editor. */
 export function TasksButton() {
-  const { codeView } = useWords()
+  const { codeView } = useMessages()
   const openTasks = useContext(TasksContext)
   return (
     <button type="button" className="quiet" onClick={openTasks}>

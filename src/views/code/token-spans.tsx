@@ -1,8 +1,8 @@
-import { tokensOf } from './tokens.ts'
+import { tokenizeLine } from './tokens.ts'
 
 /** Renders code with syntax highlighting. */
-export function Tokens({ text }: { readonly text: string }) {
-  return tokensOf(text).map(({ kind, text: piece }, i) =>
+export function HighlightedCode({ text }: { readonly text: string }) {
+  return tokenizeLine(text).map(({ kind, text: piece }, i) =>
     kind === 'plain' ? (
       piece
     ) : (

@@ -39,7 +39,7 @@ const TOKEN =
   /(\/\/.*)|('(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?|`[^`]*`?)|(\b\d[\d_]*(?:\.\d+)?)|([A-Za-z_$][\w$]*)(?=(\s*\()?)|([=!]==|&&|\|\||[?!])|([^\w$'"`/=!&|?]+|[\s\S])/g
 
 /** Splits a line into tokens that concatenate back to the line. */
-export function tokensOf(line: string): readonly Token[] {
+export function tokenizeLine(line: string): readonly Token[] {
   return [...line.matchAll(TOKEN)].map(([text, comment, quoted, number, word, call, operator]) => ({
     text,
     kind: comment

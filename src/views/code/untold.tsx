@@ -1,8 +1,8 @@
-import { teachingTextOf } from '../../code/texts/registry.ts'
+import { protocolListingOf } from '../../code/texts/registry.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { labelOf, protocolName } from '../../locales/label.ts'
-import { useWords } from '../../ui/words.ts'
-import { leftOut } from './text-to-read.ts'
+import { parameterLabel, protocolName } from '../../locales/label.ts'
+import { useMessages } from '../../ui/words.ts'
+import { unsupportedParameters } from './text-to-read.ts'
 
 interface NoListingProps {
   readonly scenario: Scenario
@@ -10,15 +10,17 @@ interface NoListingProps {
 }
 
 /** Explains why there is no listing, and offers to write a script. */
-export function Untold({ scenario, edit }: NoListingProps) {
-  const { codeView, format, parameters, protocolNames } = useWords()
-  const teaching = teachingTextOf(scenario.protocol)
+export function NoListing({ scenario, edit }: NoListingProps) {
+  const { codeView, format, parameters, protocolNames } = useMessages()
+  const teaching = protocolListingOf(scenario.protocol)
   return (
     <div className="code-untold">
       <p>
         {teaching
           ? codeView.leavesOut(
-              format.list(leftOut(scenario, teaching).map((name) => labelOf(parameters, name))),
+              format.list(
+                unsupportedParameters(scenario, teaching).map((name) => parameterLabel(parameters, name)),
+              ),
             )
           : codeView.untold(protocolName(protocolNames, scenario.protocol))}
       </p>

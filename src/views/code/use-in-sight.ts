@@ -4,11 +4,11 @@ import { type RefObject, useEffect } from 'react'
  * Scrolls a container so that the element matching `selector` is visible with some context. Runs again when
  * `key` changes.
  */
-export function useInSight(box: RefObject<HTMLElement | null>, selector: string, key: unknown): void {
+export function useScrollIntoView(box: RefObject<HTMLElement | null>, selector: string, key: unknown): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands in for DOM state.
   useEffect(() => {
     const element = box.current?.querySelector(selector)
-    if (box.current && element) bringIntoSight(box.current, element)
+    if (box.current && element) scrollWithin(box.current, element)
   }, [selector, key])
 }
 
@@ -19,7 +19,7 @@ const MARGIN_LINES = 6
  * Scrolls only `box`, not its ancestors: on a phone the page itself would move and could not be scrolled
  * back.
  */
-export function bringIntoSight(box: HTMLElement, element: Element): void {
+export function scrollWithin(box: HTMLElement, element: Element): void {
   const bounds = box.getBoundingClientRect()
   const { top, bottom, height } = element.getBoundingClientRect()
   const margin = Math.min(MARGIN_LINES * height, (bounds.height - height) / 2)

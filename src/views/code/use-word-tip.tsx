@@ -1,14 +1,14 @@
 import '../../ui/explained.css'
 import { type PointerEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import type { Params } from '../../core/parameter.ts'
-import type { Meaning } from '../../locales/declared-words.ts'
-import { showTip } from '../../ui/tip.ts'
-import { useWords } from '../../ui/words.ts'
+import type { ReferenceEntry } from '../../locales/declared-words.ts'
+import { showTooltip } from '../../ui/tip.ts'
+import { useMessages } from '../../ui/words.ts'
 import { meaningOf } from './meanings.ts'
 
 interface HoveredToken {
   readonly word: Element
-  readonly meaning: Meaning
+  readonly meaning: ReferenceEntry
 }
 
 interface TokenTooltip {
@@ -23,12 +23,12 @@ interface TokenTooltip {
 }
 
 /** Shows the meaning of the hovered token. `LineGlossary` offers the same to keyboard users. */
-export function useWordTip(params: Params): TokenTooltip {
-  const words = useWords()
+export function useTokenTooltip(params: Params): TokenTooltip {
+  const words = useMessages()
   const [hovered, setHovered] = useState<HoveredToken | null>(null)
   const box = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    if (hovered && box.current) showTip(box.current, hovered.word.getBoundingClientRect())
+    if (hovered && box.current) showTooltip(box.current, hovered.word.getBoundingClientRect())
     else box.current?.togglePopover(false)
   }, [hovered])
   const updateHover = ({ clientX, clientY }: PointerEvent): void => {

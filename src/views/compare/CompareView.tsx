@@ -1,16 +1,16 @@
 import './compare.css'
 import { useState } from 'react'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../use-run.ts'
-import { differenceInWords } from './change-words.ts'
-import { Controls } from './controls.tsx'
-import { Difference } from './difference.tsx'
-import { Pair } from './pair.tsx'
-import { Parting } from './parting.tsx'
-import { pictureOf } from './pictures.ts'
-import { Start } from './start.tsx'
-import { MOST_NODES } from './twin-keeper.ts'
+import { describeDifference } from './change-words.ts'
+import { CompareControls } from './controls.tsx'
+import { MetricsTable } from './difference.tsx'
+import { SideBySide } from './pair.tsx'
+import { DivergenceSummary } from './parting.tsx'
+import { comparableViewByName } from './pictures.ts'
+import { ChangePicker } from './start.tsx'
+import { MAX_COMPARED_NODES } from './twin-keeper.ts'
 import { useTwin } from './use-twin.ts'
 
 interface Props {
@@ -19,16 +19,16 @@ interface Props {
 
 /** Shows the run next to its twin. */
 export function CompareView({ run }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const { comparison, twin, problem } = useTwin(run)
-  const isTooLarge = useRun(run, (state) => state.scenario.nodes > MOST_NODES)
+  const isTooLarge = useRun(run, (state) => state.scenario.nodes > MAX_COMPARED_NODES)
   const [isChoosing, setChoosing] = useState(false)
   const endChoosing = (): void => setChoosing(false)
-  if (isTooLarge) return <p className="note compare">{words.compare.tooLarge(MOST_NODES)}</p>
+  if (isTooLarge) return <p className="note compare">{words.compare.tooLarge(MAX_COMPARED_NODES)}</p>
   return (
     <div className="compare">
       {comparison ? (
-        <Controls
+        <CompareControls
           run={run}
           comparison={comparison}
           isChoosing={isChoosing}
@@ -42,17 +42,17 @@ export function CompareView({ run }: Props) {
           {words.problems[problem.code](problem.values)}
         </p>
       )}
-      {(comparison === null || isChoosing) && <Start run={run} close={endChoosing} />}
+      {(comparison === null || isChoosing) && <ChangePicker run={run} close={endChoosing} />}
       {twin && comparison && (
         <>
-          <Parting run={run} twin={twin} />
-          <Pair
+          <DivergenceSummary run={run} twin={twin} />
+          <SideBySide
             run={run}
             twin={twin}
-            picture={pictureOf(comparison.picture)}
-            heading={differenceInWords(comparison, run, words)}
+            picture={comparableViewByName(comparison.picture)}
+            heading={describeDifference(comparison, run, words)}
           />
-          <Difference run={run} twin={twin} comparison={comparison} />
+          <MetricsTable run={run} twin={twin} comparison={comparison} />
         </>
       )}
     </div>

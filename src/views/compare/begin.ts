@@ -7,14 +7,14 @@ import { type Comparison, comparisonOf, readComparison } from '../../run/twin/co
 import { type Difference, differenceOf, NO_DIFFERENCE } from '../../run/twin/difference.ts'
 
 /** Returns the current comparison, or null. */
-export function comparisonNow(run: Run): Comparison | null {
-  return readComparison(run.looks.get().twin, run.store.get().scenario, run.registry)
+export function currentComparison(run: Run): Comparison | null {
+  return readComparison(run.viewState.get().twin, run.store.get().scenario, run.registry)
 }
 
 /** Starts a comparison with a twin that differs only by `difference`. */
 export async function compareWith(run: Run, difference: Partial<Difference>): Promise<void> {
-  await run.compare(comparisonOf({ ...NO_DIFFERENCE, ...difference }, comparisonNow(run)))
-  showView(run.looks, 'compare')
+  await run.compare(comparisonOf({ ...NO_DIFFERENCE, ...difference }, currentComparison(run)))
+  showView(run.viewState, 'compare')
 }
 
 /** Starts a comparison with another scenario, which must already be validated. */

@@ -3,12 +3,12 @@ import { parametersOf } from '../../core/cluster-parameters.ts'
 import { number, type Parameter, type ParameterValue, valueIn } from '../../core/parameter.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { formatRounds, isTickDuration, parseRounds } from '../rounds-input.ts'
 import { useRun } from '../use-run.ts'
 import { compareWith } from './begin.ts'
-import { MOST_NODES } from './twin-keeper.ts'
-import { nameInWords, PRESET, PROTOCOL, unitOf, valueInWords } from './value-words.ts'
+import { MAX_COMPARED_NODES } from './twin-keeper.ts'
+import { formatSettingValue, PRESET, PROTOCOL, settingLabel, unitOf } from './value-words.ts'
 
 interface ChangeFormProps {
   readonly run: Run
@@ -17,11 +17,11 @@ interface ChangeFormProps {
 }
 
 const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 4294967295 })
-const NODES = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: MOST_NODES })
+const NODES = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: MAX_COMPARED_NODES })
 
 /** The form that selects the one setting to change in the twin. */
 export function ChangeForm({ run, close }: ChangeFormProps) {
-  const words = useWords()
+  const words = useMessages()
   const { compare } = words
   const scenario = useRun(run, (state) => state.scenario)
   const parameters = [
@@ -61,7 +61,7 @@ export function ChangeForm({ run, close }: ChangeFormProps) {
       >
         {[SEED.name, PROTOCOL, ...presets, ...parameters.slice(1).map((one) => one.name)].map((one) => (
           <option key={one} value={one}>
-            {nameInWords(one, words)}
+            {settingLabel(one, words)}
           </option>
         ))}
       </select>
@@ -69,7 +69,7 @@ export function ChangeForm({ run, close }: ChangeFormProps) {
         <select aria-label={compare.value} value={value} onChange={(event) => setInput(event.target.value)}>
           {choices.map((choice) => (
             <option key={choice} value={choice}>
-              {valueInWords(name, parseInput(choice, suggested), scenario.protocol, words)}
+              {formatSettingValue(name, parseInput(choice, suggested), scenario.protocol, words)}
             </option>
           ))}
         </select>
@@ -97,7 +97,7 @@ export function ChangeForm({ run, close }: ChangeFormProps) {
 function suggestedValue(name: string, parameter: Parameter | undefined, run: Run): ParameterValue | null {
   const { scenario } = run.store.get()
   if (name === SEED.name) return scenario.seed + 1
-  if (name === NODES.name) return Math.min(MOST_NODES, scenario.nodes * 2)
+  if (name === NODES.name) return Math.min(MAX_COMPARED_NODES, scenario.nodes * 2)
   if (name === LOSS.name) return 10
   if (parameter?.kind !== 'number') return choicesOf(name, parameter, run)?.[0] ?? null
   return Math.max(parameter.minimum, Math.round(valueIn(scenario.params, parameter) / 2))

@@ -1,8 +1,8 @@
 import '../../ui/form.css'
 import type { Run } from '../../run/run.ts'
 import type { Comparison } from '../../run/twin/comparison.ts'
-import { useWords } from '../../ui/words.ts'
-import { PICTURES, pictureInWords, pictureOf } from './pictures.ts'
+import { useMessages } from '../../ui/words.ts'
+import { COMPARABLE_VIEWS, comparableViewByName, comparableViewLabel } from './pictures.ts'
 
 interface CompareControlsProps {
   readonly run: Run
@@ -13,15 +13,15 @@ interface CompareControlsProps {
 }
 
 /** The toolbar: which view to compare, and whether actions apply to both runs. */
-export function Controls({ run, comparison, isChoosing, choose }: CompareControlsProps) {
-  const words = useWords()
+export function CompareControls({ run, comparison, isChoosing, choose }: CompareControlsProps) {
+  const words = useMessages()
   const { compare } = words
-  const { name: shown } = pictureOf(comparison.picture)
-  const change = (part: Partial<Comparison>): void => run.looks.set({ twin: { ...comparison, ...part } })
+  const { name: shown } = comparableViewByName(comparison.picture)
+  const change = (part: Partial<Comparison>): void => run.viewState.set({ twin: { ...comparison, ...part } })
   return (
     <div className="compare-controls">
       <div className="choices" role="radiogroup" aria-label={compare.picture}>
-        {PICTURES.map(({ name }) => (
+        {COMPARABLE_VIEWS.map(({ name }) => (
           <label key={name}>
             <input
               type="radio"
@@ -29,7 +29,7 @@ export function Controls({ run, comparison, isChoosing, choose }: CompareControl
               checked={shown === name}
               onChange={() => change({ picture: name })}
             />
-            <span>{pictureInWords(name, words)}</span>
+            <span>{comparableViewLabel(name, words)}</span>
           </label>
         ))}
       </div>

@@ -1,12 +1,12 @@
 import '../../ui/table.css'
 import type { Run } from '../../run/run.ts'
 import type { Comparison } from '../../run/twin/comparison.ts'
-import { useWords } from '../../ui/words.ts'
-import { measureWish } from '../measure-wish.ts'
-import { paceOf } from '../moment.ts'
+import { useMessages } from '../../ui/words.ts'
+import { experimentRequest } from '../measure-wish.ts'
+import { runTimeBase } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { type ComparedFigure, figuresOf } from './figures.ts'
-import { areTogether } from './parting-words.ts'
+import { type RunMetric, runMetrics } from './figures.ts'
+import { areInSync } from './parting-words.ts'
 
 interface Props {
   readonly run: Run
@@ -14,7 +14,7 @@ interface Props {
   readonly comparison: Comparison
 }
 
-const METRICS: readonly ComparedFigure[] = [
+const METRICS: readonly RunMetric[] = [
   ...([
     'noticed',
     'noticingFirst',
@@ -26,32 +26,30 @@ const METRICS: readonly ComparedFigure[] = [
     'spread',
   ] as const),
 ]
-const TIMES: readonly ComparedFigure[] = ['noticingFirst', 'noticing', 'declaring']
+const TIMES: readonly RunMetric[] = ['noticingFirst', 'noticing', 'declaring']
 
-const NOT_YET = Object.fromEntries(METRICS.map((name) => [name, null])) as Readonly<
-  Record<ComparedFigure, null>
->
+const NOT_YET = Object.fromEntries(METRICS.map((name) => [name, null])) as Readonly<Record<RunMetric, null>>
 
 /**
  * Shows both runs' metrics, their signed difference, and a button that repeats the comparison over many
  * seeds.
  */
-export function Difference({ run, twin, comparison }: Props) {
+export function MetricsTable({ run, twin, comparison }: Props) {
   useRefresh(run)
   useRefresh(twin)
-  const { compare, format, time } = useWords()
-  const here = figuresOf(run)
+  const { compare, format, time } = useMessages()
+  const here = runMetrics(run)
   // Metrics taken at different times are not comparable.
-  const there = areTogether(run, twin) ? figuresOf(twin) : NOT_YET
+  const there = areInSync(run, twin) ? runMetrics(twin) : NOT_YET
   // Hide metrics that neither run has.
   const figures = METRICS.filter((name) => here[name] !== null || there[name] !== null)
-  const [roundMs, twinRoundMs] = [paceOf(run).roundMs, paceOf(twin).roundMs]
-  const formatMetric = (name: ComparedFigure, value: number | null, perRoundMs: number | null): string => {
+  const [roundMs, twinRoundMs] = [runTimeBase(run).roundMs, runTimeBase(twin).roundMs]
+  const formatMetric = (name: RunMetric, value: number | null, perRoundMs: number | null): string => {
     if (value === null) return '–'
     if (!TIMES.includes(name)) return format.number(roundToThreeDigits(value))
     return perRoundMs === null ? format.exactSeconds(value) : time.duration(value / perRoundMs, perRoundMs)
   }
-  const formatDifference = (name: ComparedFigure): string => {
+  const formatDifference = (name: RunMetric): string => {
     const [one, other] = [here[name], there[name]]
     if (one === null || other === null) return '–'
     if (one === other) return compare.same
@@ -77,10 +75,10 @@ export function Difference({ run, twin, comparison }: Props) {
         </thead>
         <tbody>
           {[
-            { heading: compare.here, say: (name: ComparedFigure) => formatMetric(name, here[name], roundMs) },
+            { heading: compare.here, say: (name: RunMetric) => formatMetric(name, here[name], roundMs) },
             {
               heading: compare.there,
-              say: (name: ComparedFigure) => formatMetric(name, there[name], twinRoundMs),
+              say: (name: RunMetric) => formatMetric(name, there[name], twinRoundMs),
             },
             { heading: compare.difference, say: formatDifference },
           ].map(({ heading, say }) => (
@@ -98,7 +96,7 @@ export function Difference({ run, twin, comparison }: Props) {
         <button
           type="button"
           className="small"
-          onClick={() => measureWish.set({ wish: { change: isSingleChange ? change : null } })}
+          onClick={() => experimentRequest.set({ wish: { change: isSingleChange ? change : null } })}
         >
           {compare.measure}
         </button>

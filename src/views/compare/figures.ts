@@ -3,10 +3,10 @@
 import type { Run } from '../../run/run.ts'
 import { msPerTick } from '../../run/twin/difference.ts'
 import { countUp } from '../../trace/frame.ts'
-import { summaryOf } from '../../trace/questions/summary.ts'
-import { curveOf, roundsTo } from '../spread/curve.ts'
+import { summarizeRun } from '../../trace/questions/summary.ts'
+import { roundsToReach, spreadCurve } from '../spread/curve.ts'
 
-export interface ComparedFigures {
+export interface RunMetrics {
   readonly noticed: number
   /** Times are in ms, because the tick length can differ between the runs. */
   readonly noticingFirst: number | null
@@ -19,20 +19,20 @@ export interface ComparedFigures {
   readonly spread: number | null
 }
 
-export type ComparedFigure = keyof ComparedFigures
+export type RunMetric = keyof RunMetrics
 
 /** Returns the run's metrics up to the cursor. */
-export function figuresOf(run: Run): ComparedFigures {
-  const { trace, frame, store, looks } = run
-  const { firstTicks, noticingTicks, declaringTicks, ...counts } = summaryOf(trace, frame.tick)
+export function runMetrics(run: Run): RunMetrics {
+  const { trace, frame, store, viewState } = run
+  const { firstTicks, noticingTicks, declaringTicks, ...counts } = summarizeRun(trace, frame.tick)
   const toMs = (ticks: number | null): number | null => ticks && ticks * msPerTick(store.get().scenario)
-  const { followed } = looks.get()
-  const curve = followed && curveOf(trace, followed, frame.tick)
+  const { followed } = viewState.get()
+  const curve = followed && spreadCurve(trace, followed, frame.tick)
   return {
     ...counts,
     noticingFirst: toMs(firstTicks),
     noticing: toMs(noticingTicks),
     declaring: toMs(declaringTicks),
-    spread: curve && roundsTo(curve, countUp(frame)),
+    spread: curve && roundsToReach(curve, countUp(frame)),
   }
 }

@@ -1,29 +1,29 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
-import { useWords } from '../../ui/words.ts'
-import { BesideContext } from '../beside.ts'
-import { type Common, CommonContext, createCommon } from '../common.ts'
-import { PointingContext, usePointing } from '../pointing.ts'
+import { useMessages } from '../../ui/words.ts'
+import { ComparedRunContext } from '../beside.ts'
+import { createLinkedViews, type LinkedView, LinkedViewContext } from '../common.ts'
+import { OpenMenuContext, useOpenMenu } from '../pointing.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { besideOf } from './beside-of.ts'
-import type { ComparedPicture } from './pictures.ts'
+import { createComparedRun } from './beside-of.ts'
+import type { ComparableView } from './pictures.ts'
 
 interface Props {
   readonly run: Run
   readonly twin: Run
-  readonly picture: ComparedPicture
+  readonly picture: ComparableView
   /** Describes how the twin differs. */
   readonly heading: string
 }
 
 /** Shows both runs side by side or, on narrow screens, stacked with a slider. */
-export function Pair({ run, twin, picture, heading }: Props) {
-  const { compare } = useWords()
+export function SideBySide({ run, twin, picture, heading }: Props) {
+  const { compare } = useMessages()
   const wide = useMedia(WIDE)
   const [share, setShare] = useState(50)
-  const [here, there] = useMemo(() => createCommon(run), [run])
-  const openMenu = usePointing()
+  const [here, there] = useMemo(() => createLinkedViews(run), [run])
+  const openMenu = useOpenMenu()
   // Actions chosen in the twin's view apply to the twin.
   const openTwinMenu = useMemo(
     () => (pointed: Parameters<typeof openMenu>[0]) => openMenu({ ...pointed, run: twin }),
@@ -36,11 +36,11 @@ export function Pair({ run, twin, picture, heading }: Props) {
       <Side heading={compare.here}>
         <Compared picture={picture} run={run} other={twin} common={here} />
       </Side>
-      <PointingContext value={openTwinMenu}>
+      <OpenMenuContext value={openTwinMenu}>
         <Side heading={heading} style={cut}>
           <Compared picture={picture} run={twin} other={run} common={there} />
         </Side>
-      </PointingContext>
+      </OpenMenuContext>
       {!wide && (
         <input
           type="range"
@@ -56,24 +56,24 @@ export function Pair({ run, twin, picture, heading }: Props) {
 }
 
 interface ComparedProps {
-  readonly picture: ComparedPicture
+  readonly picture: ComparableView
   readonly run: Run
   readonly other: Run
-  readonly common: Common
+  readonly common: LinkedView
 }
 
 /** One side's view, with badges where the other run differs. */
 function Compared({ picture: { Component }, run, other, common }: ComparedProps) {
   // The other run may reach the cursor later.
   useRefresh(other)
-  const { compare } = useWords()
-  const beside = useMemo(() => besideOf(run, other, compare.sign), [run, other, compare])
+  const { compare } = useMessages()
+  const beside = useMemo(() => createComparedRun(run, other, compare.sign), [run, other, compare])
   return (
-    <BesideContext value={beside}>
-      <CommonContext value={common}>
+    <ComparedRunContext value={beside}>
+      <LinkedViewContext value={common}>
         <Component run={run} />
-      </CommonContext>
-    </BesideContext>
+      </LinkedViewContext>
+    </ComparedRunContext>
   )
 }
 

@@ -5,40 +5,45 @@ import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { msPerTick } from '../../run/twin/difference.ts'
 import { withTies } from '../../trace/questions/news-fold.ts'
-import { type Parting, partingOf } from '../../trace/questions/parting.ts'
+import { findTraceDivergence, type TraceDivergence } from '../../trace/questions/parting.ts'
 import type { PlainEvent } from '../../trace/questions/plain-events.ts'
 import { sharedDeliveries } from '../../trace/questions/shared.ts'
-import { nameOf } from '../beliefs-shown.ts'
-import { differencesAbout } from '../different.ts'
-import { paceOf } from '../moment.ts'
+import { beliefName } from '../beliefs-shown.ts'
+import { countDifferingBeliefs } from '../different.ts'
+import { runTimeBase } from '../moment.ts'
 
 /** The maximum number of nodes to list by name. */
-const MOST_NAMED = 4
+const MAX_NAMED = 4
 
 /** Whether both runs show the same time. The twin may still be catching up. */
-export function areTogether(run: Run, twin: Run): boolean {
+export function areInSync(run: Run, twin: Run): boolean {
   const [here, there] = [run, twin].map((one) => one.frame.tick * msPerTick(one.store.get().scenario))
   return Math.abs((there ?? 0) - (here ?? 0)) < msPerTick(run.store.get().scenario)
 }
 
 /** Whether both runs have the same tick length, so that their events can be compared. */
-export function haveOnePace(run: Run, twin: Run): boolean {
+export function haveSameTimeBase(run: Run, twin: Run): boolean {
   const [here, there] = [run.store.get().scenario.params, twin.store.get().scenario.params]
   return here.roundMs === there.roundMs && here.ticksPerRound === there.ticksPerRound
 }
 
 /** Returns the first event that the runs do not share, up to the cursor, or null. */
-export function partingNow(run: Run, twin: Run): Parting | null {
-  return haveOnePace(run, twin)
-    ? partingOf(run.trace, twin.trace, Math.min(run.frame.tick, twin.frame.tick))
+export function currentDivergence(run: Run, twin: Run): TraceDivergence | null {
+  return haveSameTimeBase(run, twin)
+    ? findTraceDivergence(run.trace, twin.trace, Math.min(run.frame.tick, twin.frame.tick))
     : null
 }
 
 /** Describes when the runs diverge and by which event. */
-export function partingInWords(run: Run, twin: Run, divergence: Parting, words: Messages): string {
+export function describeDivergence(
+  run: Run,
+  twin: Run,
+  divergence: TraceDivergence,
+  words: Messages,
+): string {
   const { compare } = words
   const { tick, first, second } = divergence
-  const timeBase = paceOf(run)
+  const timeBase = runTimeBase(run)
   const when =
     tick === 0
       ? compare.atOnce
@@ -61,15 +66,15 @@ function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: Messag
       .find(({ tick, node, to }) => tick === event.tick && node === event.other && to === event.detail)
   const tied = detectionIn(run)?.tied
   return tied && !detectionIn(other)
-    ? words.happened.tie(tied.length, event.other, nameOf(event.detail))
+    ? words.happened.tie(tied.length, event.other, beliefName(event.detail))
     : null
 }
 
 function describeFirstDifference(here: PlainEvent | null, there: PlainEvent | null, words: Messages): string {
   const { compare } = words
-  if (here === null) return there === null ? '' : compare.onlyThere(eventInWords(there, words))
-  if (there === null) return compare.onlyHere(eventInWords(here, words))
-  const [one, other] = [eventInWords(here, words), eventInWords(there, words)]
+  if (here === null) return there === null ? '' : compare.onlyThere(describePlainEvent(there, words))
+  if (there === null) return compare.onlyHere(describePlainEvent(here, words))
+  const [one, other] = [describePlainEvent(here, words), describePlainEvent(there, words)]
   const isCall = here.kind === 'send' && there.kind === 'send' && here.node === there.node
   if (!isCall) return one === other ? compare.otherwise(one) : compare.each(one, other)
   const [node, called, instead] = [here.node, there.other, here.other].map(nodeName) as [
@@ -83,7 +88,7 @@ function describeFirstDifference(here: PlainEvent | null, there: PlainEvent | nu
 }
 
 /** Describes an event in a few words. */
-export function eventInWords(
+export function describePlainEvent(
   { kind, node, other, detail }: PlainEvent,
   { compare, views }: Messages,
 ): string {
@@ -93,7 +98,12 @@ export function eventInWords(
 }
 
 /** Describes what the runs share: events before the divergence, and deliveries after it. */
-export function likenessInWords(run: Run, twin: Run, divergence: Parting, words: Messages): string {
+export function describeSimilarity(
+  run: Run,
+  twin: Run,
+  divergence: TraceDivergence,
+  words: Messages,
+): string {
   const { compare, format } = words
   const position = Math.min(run.frame.tick, twin.frame.tick)
   const share = sharedDeliveries(run.trace, twin.trace, divergence.tick, position)
@@ -108,9 +118,9 @@ export function likenessInWords(run: Run, twin: Run, divergence: Parting, words:
 }
 
 /** Names the members about which beliefs differ at the cursor, matching the badges in both views. */
-export function beliefsInWords(run: Run, twin: Run, { compare }: Messages): string {
-  const counts = Array.from(run.frame.up.keys(), (node) => differencesAbout(run.frame, twin.frame, node))
+export function describeBeliefDifferences(run: Run, twin: Run, { compare }: Messages): string {
+  const counts = Array.from(run.frame.up.keys(), (node) => countDifferingBeliefs(run.frame, twin.frame, node))
   const nodes = counts.flatMap((count, node) => (count > 0 ? [nodeName(node)] : []))
   const all = counts.reduce((sum, count) => sum + count, 0)
-  return all === 0 ? '' : compare.differ(all, nodes.slice(0, MOST_NAMED), nodes.length > MOST_NAMED)
+  return all === 0 ? '' : compare.differ(all, nodes.slice(0, MAX_NAMED), nodes.length > MAX_NAMED)
 }

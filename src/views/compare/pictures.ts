@@ -2,24 +2,24 @@
 import type { ComponentType } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 import { GraphView } from '../graph/GraphView.tsx'
 
-export interface ComparedPicture {
+export interface ComparableView {
   readonly name: string
   readonly Component: ComponentType<{ readonly run: Run }>
   /** Whether its height follows its content. Otherwise it fills the available height. */
   readonly grows: boolean
 }
 
-const Matrix = later(async () => (await import('../matrix/MatrixView.tsx')).MatrixView)
-const SpaceTime = later(async () => (await import('../space-time/SpaceTimeView.tsx')).SpaceTimeView)
-const Spread = later(async () => (await import('../spread/SpreadView.tsx')).SpreadView)
-const Code = later(async () => (await import('../code/CodeView.tsx')).CodeView)
-const Table = later(async () => (await import('../table/TableView.tsx')).TableView)
-const Events = later(async () => (await import('./events.tsx')).Events)
+const Matrix = lazy(async () => (await import('../matrix/MatrixView.tsx')).MatrixView)
+const SpaceTime = lazy(async () => (await import('../space-time/SpaceTimeView.tsx')).SpaceTimeView)
+const Spread = lazy(async () => (await import('../spread/SpreadView.tsx')).SpreadView)
+const Code = lazy(async () => (await import('../code/CodeView.tsx')).CodeView)
+const Table = lazy(async () => (await import('../table/TableView.tsx')).TableView)
+const Events = lazy(async () => (await import('./events.tsx')).ComparedEvents)
 
-export const PICTURES: readonly ComparedPicture[] = [
+export const COMPARABLE_VIEWS: readonly ComparableView[] = [
   { name: 'graph', Component: GraphView, grows: false },
   { name: 'matrix', Component: Matrix, grows: false },
   { name: 'space-time', Component: SpaceTime, grows: false },
@@ -30,10 +30,10 @@ export const PICTURES: readonly ComparedPicture[] = [
 ]
 
 /** Looks up a view by name. Falls back to the first, because links may name unknown views. */
-export function pictureOf(name: string): ComparedPicture {
-  return PICTURES.find((picture) => picture.name === name) ?? (PICTURES[0] as ComparedPicture)
+export function comparableViewByName(name: string): ComparableView {
+  return COMPARABLE_VIEWS.find((picture) => picture.name === name) ?? (COMPARABLE_VIEWS[0] as ComparableView)
 }
 
-export function pictureInWords(name: string, { views }: Messages): string {
+export function comparableViewLabel(name: string, { views }: Messages): string {
   return views.names[name] ?? views.events.heading
 }

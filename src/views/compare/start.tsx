@@ -2,11 +2,11 @@ import type { Scenario } from '../../core/scenario.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import type { Run } from '../../run/run.ts'
 import type { Difference } from '../../run/twin/difference.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../use-run.ts'
 import { compareWith } from './begin.ts'
 import { ChangeForm } from './change-form.tsx'
-import { differenceInWords } from './change-words.ts'
+import { describeDifference } from './change-words.ts'
 
 interface Props {
   readonly run: Run
@@ -17,15 +17,15 @@ interface Props {
 const NOTHING: Difference = { changes: [], without: [], also: [] }
 
 /** Offers common differences as buttons, and a form for the rest. */
-export function Start({ run, close }: Props) {
-  const words = useWords()
+export function ChangePicker({ run, close }: Props) {
+  const words = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   return (
     <div className="compare-start">
       <h2>{words.compare.try}</h2>
       <ul>
         {suggestedDifferences(scenario, run).map((difference) => {
-          const name = differenceInWords(difference, run, words)
+          const name = describeDifference(difference, run, words)
           return (
             <li key={name}>
               <button

@@ -2,10 +2,10 @@
  * Manages a run's twin while it is in use: keeps it in step with the comparison's settings and the run's
  * cursor.
  */
-import { bad, type Problem } from '../../core/problem.ts'
+import { err, type InputError } from '../../core/problem.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
-import { keyOf, sameScenario } from '../../run/same.ts'
+import { recordKey, sameScenario } from '../../run/same.ts'
 import { createStore, type Watched } from '../../run/store.ts'
 import { type Comparison, readComparison } from '../../run/twin/comparison.ts'
 import { twinOf } from '../../run/twin/difference.ts'
@@ -13,28 +13,28 @@ import { openTwin, type Twin } from '../../run/twin/twin.ts'
 import { withTwinCommands } from '../../run/twin/twin-commands.ts'
 import { addPainter } from '../../ui/painters.ts'
 
-export interface Compared {
+export interface TwinState {
   /** Null if nothing is being compared. */
   readonly comparison: Comparison | null
   /** Null if there is no comparison or the twin cannot be created. */
   readonly twin: Run | null
-  readonly problem: Problem | null
+  readonly problem: InputError | null
 }
 
-export interface TwinKeeper {
-  readonly store: Watched<Compared>
+export interface TwinManager {
+  readonly store: Watched<TwinState>
   /** Starts managing the twin and returns a release function. The twin closes with the last release. */
   retain(): () => void
 }
 
 /** Every node of both runs needs a worker, and browsers limit their number. */
-export const MOST_NODES = 64
+export const MAX_COMPARED_NODES = 64
 
-const NOTHING: Compared = { comparison: null, twin: null, problem: null }
-const managers = new WeakMap<Run, TwinKeeper>()
+const NOTHING: TwinState = { comparison: null, twin: null, problem: null }
+const managers = new WeakMap<Run, TwinManager>()
 
 /** Returns the run's twin manager, creating it on first use. */
-export function twinKeeperOf(run: Run): TwinKeeper {
+export function twinManagerOf(run: Run): TwinManager {
   const cached = managers.get(run)
   if (cached) return cached
   const manager = createManager(run)
@@ -42,7 +42,7 @@ export function twinKeeperOf(run: Run): TwinKeeper {
   return manager
 }
 
-function createManager(run: Run): TwinKeeper {
+function createManager(run: Run): TwinManager {
   const store = createStore(NOTHING)
   let twin: Twin | null = null
   let target: Scenario | null = null
@@ -70,7 +70,7 @@ function createManager(run: Run): TwinKeeper {
   }
   const change = (): void => {
     const { scenario } = run.store.get()
-    const comparison = readComparison(run.looks.get().twin, scenario, run.registry)
+    const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
     const next = comparison && twinOf(scenario, comparison, run.registry)
     const problem = next?.ok === false ? next.problem : next && tooLarge(scenario, next.value)
     if (!next?.ok || problem) {
@@ -87,7 +87,7 @@ function createManager(run: Run): TwinKeeper {
     }
   }
   const poll = (): void => {
-    const now = [run.store.get().scenario, run.looks.get().twin]
+    const now = [run.store.get().scenario, run.viewState.get().twin]
     if (!isUpdating && now.some((part, i) => part !== seen[i])) {
       seen = now
       change()
@@ -113,14 +113,14 @@ function createManager(run: Run): TwinKeeper {
   }
 }
 
-function tooLarge(...scenarios: readonly Scenario[]): Problem | null {
+function tooLarge(...scenarios: readonly Scenario[]): InputError | null {
   const value = Math.max(...scenarios.map(({ nodes }) => nodes))
-  if (value <= MOST_NODES) return null
-  const result = bad('out-of-range', { name: 'nodes', value, minimum: 1, maximum: MOST_NODES })
+  if (value <= MAX_COMPARED_NODES) return null
+  const result = err('out-of-range', { name: 'nodes', value, minimum: 1, maximum: MAX_COMPARED_NODES })
   return result.problem
 }
 
 /** A key for a scenario's protocol, seed and parameters, without its actions. */
 function baseOf({ protocol, seed, params }: Scenario): string {
-  return `${protocol} ${seed} ${keyOf(params)}`
+  return `${protocol} ${seed} ${recordKey(params)}`
 }

@@ -1,7 +1,7 @@
 /** Labels for the settings that can vary between runs, and for their values. */
 import type { Parameter, ParameterValue } from '../../core/parameter.ts'
 import type { Messages } from '../../locales/index.ts'
-import { choiceOf, labelOf, wordOf } from '../../locales/label.ts'
+import { choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
 import { PRESET } from '../../run/twin/difference.ts'
 
 export { PRESET }
@@ -11,18 +11,23 @@ export const PROTOCOL = 'protocol'
 
 /** Returns a parameter's unit label, or an empty string. */
 export function unitOf(parameter: Parameter | undefined, words: Messages): string {
-  return parameter?.kind === 'number' ? wordOf(words.units, parameter.unit) : ''
+  return parameter?.kind === 'number' ? lookUpLabel(words.units, parameter.unit) : ''
 }
 
-export function nameInWords(name: string, words: Messages): string {
+export function settingLabel(name: string, words: Messages): string {
   if (name === PRESET) return words.settings.presets
-  return name === PROTOCOL ? words.settings.protocol : labelOf(words.parameters, name)
+  return name === PROTOCOL ? words.settings.protocol : parameterLabel(words.parameters, name)
 }
 
 /** Formats a setting's value. `protocol` is needed to name a preset. */
-export function valueInWords(name: string, value: ParameterValue, protocol: string, words: Messages): string {
+export function formatSettingValue(
+  name: string,
+  value: ParameterValue,
+  protocol: string,
+  words: Messages,
+): string {
   if (typeof value === 'number') return words.format.number(value)
   if (typeof value === 'boolean') return value ? words.settings.on : words.settings.off
-  if (name === PRESET) return wordOf(words.protocols[protocol]?.presets ?? {}, value)
-  return name === PROTOCOL ? wordOf(words.protocolNames, value) : choiceOf(words.choices, name, value)
+  if (name === PRESET) return lookUpLabel(words.protocols[protocol]?.presets ?? {}, value)
+  return name === PROTOCOL ? lookUpLabel(words.protocolNames, value) : choiceLabel(words.choices, name, value)
 }

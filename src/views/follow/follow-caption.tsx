@@ -3,10 +3,10 @@ import type { Followed } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { spreadOf } from '../../trace/questions/infection.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks } from '../use-run.ts'
-import { causeInWords, followedInWords, spreadInWords } from './followed-words.ts'
+import { useViewState } from '../use-run.ts'
+import { describeFollowed, describeInfectionPath, describeSpread } from './followed-words.ts'
 
 interface Props {
   readonly run: Run
@@ -16,19 +16,20 @@ interface Props {
 /** The banner that names the followed update and says how far it has spread. */
 export function FollowCaption({ run, followed }: Props) {
   useRefresh(run)
-  const words = useWords()
-  const selected = useLooks(run, (looks) => looks.selected)
+  const words = useMessages()
+  const selected = useViewState(run, (viewState) => viewState.selected)
   const spread = spreadOf(run.trace, followed.member, followed.stamp, run.frame.tick)
   return (
     <section className="follow-caption" aria-label={words.members.followTitle}>
       <p>
-        <strong>{words.followed.announced(followedInWords(run, followed, spread, words))}</strong>{' '}
-        {spreadInWords(run, spread, words)} {selected !== null && causeInWords(spread, selected, words)}
+        <strong>{words.followed.announced(describeFollowed(run, followed, spread, words))}</strong>{' '}
+        {describeSpread(run, spread, words)}{' '}
+        {selected !== null && describeInfectionPath(spread, selected, words)}
       </p>
       <RoundButton
         icon="close"
         label={words.followed.stop}
-        onClick={() => run.looks.set({ followed: null })}
+        onClick={() => run.viewState.set({ followed: null })}
       />
     </section>
   )

@@ -6,10 +6,10 @@ import type { Run } from '../../run/run.ts'
 import { countUp } from '../../trace/frame.ts'
 import { type Infection, type Spread, withinRounds } from '../../trace/questions/infection.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { stampInWords } from '../stamp.ts'
+import { describeStamp } from '../stamp.ts'
 
 /** Names the followed stamp, or "the next one" if it has not been created yet. */
-export function followedInWords(
+export function describeFollowed(
   run: Run,
   { member, stamp, next }: Followed,
   spread: Spread,
@@ -18,20 +18,20 @@ export function followedInWords(
   const made = next ? spread.first?.stamp : stamp
   return made === undefined
     ? words.followed.next(nodeName(member), words.stamps[run.protocol.stamp].name)
-    : words.followed.heading(member, stampInWords(run.protocol, made, words))
+    : words.followed.heading(member, describeStamp(run.protocol, made, words))
 }
 
 /** Says how many running nodes have the update and, once all do, how many rounds that took. */
-export function spreadInWords(run: Run, spread: Spread, { followed }: Messages): string {
+export function describeSpread(run: Run, spread: Spread, { followed }: Messages): string {
   const { frame, trace } = run
   const holders = spread.infections.filter((infection) => infection !== null)
   if (holders.length === 0)
-    return spread.whole && run.looks.get().followed?.next ? followed.notMade : followed.nobody
-  return reachInWords(spread, countUp(frame), frame.tick, trace.ticksPerRound, { followed })
+    return spread.whole && run.viewState.get().followed?.next ? followed.notMade : followed.nobody
+  return describeReach(spread, countUp(frame), frame.tick, trace.ticksPerRound, { followed })
 }
 
 /** Like `describeSpread`, for an update that some node has. `up` is the number of nodes running at `tick`. */
-export function reachInWords(
+export function describeReach(
   { infections, first }: Pick<Spread, 'infections' | 'first'>,
   up: number,
   tick: number,
@@ -46,7 +46,7 @@ export function reachInWords(
 }
 
 /** Describes the chain of nodes through which a node got the update. Null if there is nothing to explain. */
-export function causeInWords(
+export function describeInfectionPath(
   { infections, first }: Spread,
   node: number,
   { followed }: Messages,

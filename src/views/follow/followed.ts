@@ -6,7 +6,7 @@ import type { Frame } from '../../trace/frame.ts'
 import { messageKey } from '../../trace/message-name.ts'
 import { type Infection, spreadOf } from '../../trace/questions/infection.ts'
 
-export interface Following {
+export interface FollowedSpread {
   /** How each node got the stamp, or null if it does not have it. */
   readonly infections: readonly (Infection | null)[]
   /** The messages that infect a node, by `messageKey`. */
@@ -14,7 +14,7 @@ export interface Following {
 }
 
 /** Returns who has the followed update at the cursor, and the settled messages that will still deliver it. */
-export function followingOf(run: Run, { member, stamp }: Followed): Following {
+export function followedSpread(run: Run, { member, stamp }: Followed): FollowedSpread {
   const { trace, frame } = run
   const { infections } = spreadOf(trace, member, stamp, frame.tick)
   const ahead = Math.floor(frame.tick / trace.ticksPerRound) + 1 + run.plan.flightRounds
@@ -26,7 +26,7 @@ export function followingOf(run: Run, { member, stamp }: Followed): Following {
 }
 
 /** Returns the next stamp that a member will create, or null while it is down. */
-export function nextOf(frame: Frame, member: number): Followed | null {
+export function nextStampOf(frame: Frame, member: number): Followed | null {
   const own = frame.stamps[member * frame.nodes + member] as number
   return own === ABSENT ? null : { member, stamp: own + 1, next: true }
 }

@@ -1,13 +1,13 @@
 import './cut-layer.css'
 import { type PointerEvent, type RefObject, useState } from 'react'
 import type { Point } from '../../draw/point.ts'
-import { type Cutting, toggled } from '../cutting.ts'
-import { divide } from './divide.ts'
-import type { Picture } from './picture.ts'
+import { type PartitionDraft, toggleSide } from '../cutting.ts'
+import { splitByLine } from './divide.ts'
+import type { GraphRenderer } from './picture.ts'
 
 interface Props {
-  readonly cutting: Cutting
-  readonly picture: RefObject<Picture | null>
+  readonly cutting: PartitionDraft
+  readonly picture: RefObject<GraphRenderer | null>
 }
 
 /** Smaller movements count as a click. */
@@ -16,7 +16,7 @@ const SLACK_PX = 6
 const STEP_PX = 3
 
 /** Captures the line that partitions the cluster. A click on a node moves it to the other side. */
-export function CutLayer({ cutting, picture }: Props) {
+export function PartitionLayer({ cutting, picture }: Props) {
   const [line, setLine] = useState<readonly Point[]>([])
   const [drawing, setDrawing] = useState(false)
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent<Element>): Point => {
@@ -42,11 +42,11 @@ export function CutLayer({ cutting, picture }: Props) {
     const isLine = line.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) > SLACK_PX)
     const target = current.targetAt(first, 'mouse')
     if (isLine) {
-      const side = divide(line, current.input.places)
+      const side = splitByLine(line, current.input.places)
       cutting.setSideA(new Set(side))
     } else {
       setLine([])
-      if (target.kind === 'node') cutting.setSideA(toggled(cutting.sideA, target.node))
+      if (target.kind === 'node') cutting.setSideA(toggleSide(cutting.sideA, target.node))
     }
   }
   // Clear the line when the page resets the partition.

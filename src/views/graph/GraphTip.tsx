@@ -4,19 +4,19 @@ import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { opinionsOf } from '../../trace/questions/notice.ts'
-import { useWords } from '../../ui/words.ts'
-import { beliefsShown, nameOf } from '../beliefs-shown.ts'
-import { cellInWords } from '../cell-words.ts'
-import { stateInWords } from '../node-state.ts'
-import { Tip, type TipPlace } from '../tip.tsx'
+import { beliefCountsOf } from '../../trace/questions/notice.ts'
+import { useMessages } from '../../ui/words.ts'
+import { beliefName, beliefsShown } from '../beliefs-shown.ts'
+import { describeCell } from '../cell-words.ts'
+import { describeNodeState } from '../node-state.ts'
+import { type TooltipAnchor, ViewTooltip } from '../tip.tsx'
 import { useRefresh } from '../use-refresh.ts'
-import type { Picture } from './picture.ts'
+import type { GraphRenderer } from './picture.ts'
 
 interface Props {
   readonly run: Run
   readonly stage: RefObject<HTMLElement | null>
-  readonly picture: RefObject<Picture | null>
+  readonly picture: RefObject<GraphRenderer | null>
 }
 
 /** The pointer's position in the graph, or the node that has the keyboard focus. */
@@ -28,9 +28,9 @@ const RING_RADII = 1.7
 const MESSAGE_PX = 12
 
 /** Describes the body, ring or message under the pointer or keyboard focus. */
-export function GraphTip({ run, stage, picture }: Props) {
+export function GraphTooltip({ run, stage, picture }: Props) {
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const [spot, setSpot] = useState<Spot | null>(null)
   useEffect(() => {
     const over = new AbortController()
@@ -53,15 +53,15 @@ export function GraphTip({ run, stage, picture }: Props) {
     return () => over.abort()
   }, [stage])
   const said = spot && picture.current && sayAt(run, spot, picture.current, words)
-  return said && <Tip {...said.place}>{said.text}</Tip>
+  return said && <ViewTooltip {...said.place}>{said.text}</ViewTooltip>
 }
 
 interface Said {
   readonly text: string
-  readonly place: TipPlace
+  readonly place: TooltipAnchor
 }
 
-function sayAt(run: Run, spot: Spot, picture: Picture, words: Messages): Said | null {
+function sayAt(run: Run, spot: Spot, picture: GraphRenderer, words: Messages): Said | null {
   if ('node' in spot) {
     const { place } = nodeAt(picture, spot.node) ?? {}
     const text = `${bodyInWords(run, spot.node, words)} · ${ringInWords(run, spot.node, words)}`
@@ -87,7 +87,7 @@ function sayAt(run: Run, spot: Spot, picture: Picture, words: Messages): Said | 
   return { text: (isBody ? bodyInWords : ringInWords)(run, target.node, words), place: found.place }
 }
 
-function nodeAt({ input }: Picture, node: number) {
+function nodeAt({ input }: GraphRenderer, node: number) {
   const at = input.places[node]
   if (!at) return null
   const reach = input.radius * RING_RADII
@@ -96,17 +96,17 @@ function nodeAt({ input }: Picture, node: number) {
 
 /** Describes a node's actual state or, in an observer's view, the observer's belief about it. */
 function bodyInWords(run: Run, node: number, words: Messages): string {
-  const { observer } = run.looks.get()
-  if (observer !== null && observer !== node) return cellInWords(run, { observer, subject: node }, words)
-  return words.tips.body(nodeName(node), stateInWords(run, node, words))
+  const { observer } = run.viewState.get()
+  if (observer !== null && observer !== node) return describeCell(run, { observer, subject: node }, words)
+  return words.tips.body(nodeName(node), describeNodeState(run, node, words))
 }
 
 /** Summarises the other nodes' beliefs about a node. */
 function ringInWords(run: Run, node: number, words: Messages): string {
-  const opinions = opinionsOf(run.frame, node)
+  const opinions = beliefCountsOf(run.frame, node)
   const held = beliefsShown(run.protocol).filter((belief) => (opinions[belief] as number) > 0)
   return words.tips.ring(
     nodeName(node),
-    held.map((belief) => words.graph.opinions[nameOf(belief)](opinions[belief] as number)),
+    held.map((belief) => words.graph.opinions[beliefName(belief)](opinions[belief] as number)),
   )
 }

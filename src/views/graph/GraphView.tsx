@@ -11,49 +11,50 @@ import {
 import { contains } from '../../draw/box.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useVisible } from '../../ui/visible.ts'
-import { useWords } from '../../ui/words.ts'
-import { BesideContext } from '../beside.ts'
-import { useCutting } from '../cutting.ts'
-import { focusOf } from '../lists/focus.ts'
+import { useMessages } from '../../ui/words.ts'
+import { ComparedRunContext } from '../beside.ts'
+import { usePartitionDraft } from '../cutting.ts'
+import { focusMember } from '../lists/focus.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks, useRun } from '../use-run.ts'
+import { useRun, useViewState } from '../use-run.ts'
 import { Caption } from './Caption.tsx'
 import { NodeButton } from './NodeButton.tsx'
-import { neighbourOf } from './neighbour.ts'
-import { labelOf } from './node-label.ts'
-import { usePicture } from './use-picture.ts'
-import { usePointer } from './use-pointer.ts'
+import { nodeInDirection } from './neighbour.ts'
+import { nodeAccessibleName } from './node-label.ts'
+import { useGraphRenderer } from './use-picture.ts'
+import { useGraphPointer } from './use-pointer.ts'
 import { useZoom } from './use-zoom.ts'
 import { onZoomRequest, ZOOM_STEP } from './zoom-requests.ts'
 
-const CutLayer = later(async () => (await import('./CutLayer.tsx')).CutLayer)
-const GraphTip = later(async () => (await import('./GraphTip.tsx')).GraphTip)
+const CutLayer = lazy(async () => (await import('./CutLayer.tsx')).PartitionLayer)
+const GraphTip = lazy(async () => (await import('./GraphTip.tsx')).GraphTooltip)
 
 /**
  * The cluster as a force graph of member lists. A canvas has the shapes, an SVG layer above it the text, and each node
  * has a button for the pointer, the keyboard and the screen reader.
  */
 export function GraphView({ run }: { readonly run: Run }) {
-  const words = useWords()
+  const words = useMessages()
   useRefresh(run)
   const nodes = useRun(run, (state) => state.scenario.nodes)
-  const selected = useLooks(run, (looks) => looks.selected)
-  useLooks(run, (looks) => looks.observer)
+  const selected = useViewState(run, (viewState) => viewState.selected)
+  useViewState(run, (viewState) => viewState.observer)
   const stage = useRef<HTMLDivElement>(null)
-  const beside = useContext(BesideContext)
+  const beside = useContext(ComparedRunContext)
   const painted = useRef({ words, beside })
   painted.current = { words, beside }
-  const picture = usePicture(run, nodes, stage, painted)
-  const pointer = usePointer(run, picture)
+  const picture = useGraphRenderer(run, nodes, stage, painted)
+  const pointer = useGraphPointer(run, picture)
   const { control, isZoomed } = useZoom(stage, picture, nodes)
   const [reached, setReached] = useState(0)
   /** The node that is in the tab order. */
   const stop = reached < nodes ? reached : 0
 
-  const zoomBy = (factor: number): void => control?.by(factor, picture.current?.input.places[focusOf(run)])
+  const zoomBy = (factor: number): void =>
+    control?.by(factor, picture.current?.input.places[focusMember(run)])
   const visible = useVisible()
   useEffect(() => (visible ? onZoomRequest(zoomBy) : undefined))
   const reach = useCallback(
@@ -75,11 +76,11 @@ export function GraphView({ run }: { readonly run: Run }) {
     if (!plain || !event.key.startsWith('Arrow')) return
     // Consume the key even if there is no node in that direction, or it would step a round.
     event.preventDefault()
-    const next = neighbourOf(picture.current?.input.places ?? [], stop, event.key)
+    const next = nodeInDirection(picture.current?.input.places ?? [], stop, event.key)
     if (next !== null)
       stage.current?.querySelectorAll<HTMLElement>('.graph-node')[next]?.focus({ preventScroll: true })
   }
-  const cutting = useCutting()
+  const cutting = usePartitionDraft()
   const sideA = cutting?.sideA ?? null
   // biome-ignore lint/correctness/useExhaustiveDependencies: another number of nodes has another picture.
   useEffect(() => picture.current?.showPartition(sideA), [picture, sideA, nodes])
@@ -105,7 +106,7 @@ export function GraphView({ run }: { readonly run: Run }) {
             key={nodeName(node)}
             run={run}
             node={node}
-            label={labelOf(run, node, words)}
+            label={nodeAccessibleName(run, node, words)}
             selected={selected === node}
             isStop={stop === node}
             reach={reach}

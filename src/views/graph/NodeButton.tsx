@@ -1,9 +1,9 @@
 import { type KeyboardEvent, memo, type RefObject } from 'react'
 import type { Run } from '../../run/run.ts'
-import { toggled, useCutting } from '../cutting.ts'
-import { middleOf, usePointing } from '../pointing.ts'
+import { toggleSide, usePartitionDraft } from '../cutting.ts'
+import { elementCentre, useOpenMenu } from '../pointing.ts'
 import { useDrag } from './drag.ts'
-import type { Picture } from './picture.ts'
+import type { GraphRenderer } from './picture.ts'
 
 interface Props {
   readonly run: Run
@@ -13,7 +13,7 @@ interface Props {
   /** Whether this node is the graph's single tab stop. Arrow keys move between nodes. */
   readonly isStop: boolean
   reach(node: number): void
-  readonly picture: RefObject<Picture | null>
+  readonly picture: RefObject<GraphRenderer | null>
 }
 
 /** With Shift, the arrow keys move the node by this much. */
@@ -36,13 +36,13 @@ export const NodeButton = memo(function NodeButton({
   picture,
 }: Props) {
   const drag = useDrag((x, y) => picture.current?.pin(node, { x, y }))
-  const point = usePointing()
-  const cutting = useCutting()
+  const point = useOpenMenu()
+  const cutting = usePartitionDraft()
   const hover = (at: number | null): void => picture.current?.hover(at)
   const hear = (event: KeyboardEvent<HTMLElement>): void => {
     if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
       event.preventDefault()
-      point({ target: { kind: 'node', node }, ...middleOf(event.currentTarget) })
+      point({ target: { kind: 'node', node }, ...elementCentre(event.currentTarget) })
       return
     }
     const way = event.shiftKey ? NUDGES[event.key] : undefined
@@ -75,8 +75,8 @@ export const NodeButton = memo(function NodeButton({
       onKeyDown={hear}
       onDoubleClick={() => picture.current?.release(node)}
       onClick={() => {
-        if (cutting) cutting.setSideA(toggled(cutting.sideA, node))
-        else if (!drag.wasDrag()) run.looks.set({ selected: selected ? null : node })
+        if (cutting) cutting.setSideA(toggleSide(cutting.sideA, node))
+        else if (!drag.wasDrag()) run.viewState.set({ selected: selected ? null : node })
       }}
     />
   )

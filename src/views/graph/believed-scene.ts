@@ -5,11 +5,14 @@
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import type { Ink, Shape } from '../../draw/shape.ts'
 import { isMistaken } from '../../trace/questions/notice.ts'
-import { addRing, LABEL_RADIUS, label } from './node-parts.ts'
-import type { SceneInput } from './scene-input.ts'
+import { addRing, LABEL_RADIUS, nodeNameLabel } from './node-parts.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 
 /** The part of the scene's input that this needs. */
-export type BelievedInput = Pick<SceneInput, 'frame' | 'places' | 'radius' | 'names' | 'textScale' | 'muted'>
+export type BelievedInput = Pick<
+  GraphSceneInput,
+  'frame' | 'places' | 'radius' | 'names' | 'textScale' | 'muted'
+>
 
 /** A body's style for a belief. */
 interface Believed {
@@ -37,7 +40,7 @@ export function addBelieved(shapes: Shape[], input: BelievedInput, node: number,
   const width = belief === LIVE ? 1.5 : 2
   shapes.push({ shape: 'circle', x, y, r: radius, fill: filled ? 'body' : 'paper', ink, width, dash })
   if (belief === DEAD) shapes.push({ shape: 'cross', x, y, size: radius * 0.42, ink, width: 2.5, opacity: 1 })
-  else if (radius >= LABEL_RADIUS) shapes.push(label(x, y, names[node] ?? '', radius, textScale))
+  else if (radius >= LABEL_RADIUS) shapes.push(nodeNameLabel(x, y, names[node] ?? '', radius, textScale))
   if (isMistaken(frame, observer, node)) addTruth(shapes, input, node)
 }
 

@@ -2,12 +2,12 @@
  * The links between nodes that recently exchanged a message. They fade in whole rounds rather than with each
  * reply, so that a large cluster's background rarely needs repainting.
  */
-import type { Flight } from '../../trace/questions/flight.ts'
+import type { InFlightMessage } from '../../trace/questions/flight.ts'
 
 /** The number of rounds for which a link stays visible. */
-export const AFTERGLOW_ROUNDS = 2
+export const LINK_FADE_ROUNDS = 2
 
-export interface CallLink {
+export interface RecentLink {
   /** The lower node id. */
   readonly low: number
   readonly high: number
@@ -16,12 +16,12 @@ export interface CallLink {
 }
 
 /** Returns the links that are still visible. */
-export function callsOf(
-  flights: readonly Flight[],
+export function recentLinks(
+  flights: readonly InFlightMessage[],
   nodes: number,
   shownTick: number,
   ticksPerRound: number,
-): readonly CallLink[] {
+): readonly RecentLink[] {
   const now = Math.floor(shownTick / ticksPerRound)
   const latest = new Map<number, number>()
   for (const { from, to, sentTick } of flights) {
@@ -29,9 +29,9 @@ export function callsOf(
     const pair = Math.min(from, to) * nodes + Math.max(from, to)
     latest.set(pair, Math.max(latest.get(pair) ?? 0, Math.floor(sentTick / ticksPerRound)))
   }
-  const calls: CallLink[] = []
+  const calls: RecentLink[] = []
   for (const [pair, round] of latest) {
-    const freshness = 1 - (now - round) / AFTERGLOW_ROUNDS
+    const freshness = 1 - (now - round) / LINK_FADE_ROUNDS
     if (freshness > 0) calls.push({ low: Math.floor(pair / nodes), high: pair % nodes, freshness })
   }
   return calls

@@ -9,7 +9,7 @@ import type { MessageRow } from '../lists/message.ts'
 import { excerpt } from './table-scene.ts'
 
 /** Lengths are at scale 1, from the card's top left corner. */
-export interface Card {
+export interface MessageCard {
   readonly size: Size
   draw(pen: Pen): void
 }
@@ -29,7 +29,7 @@ export function tableCard(
   maxLines: number,
   more: (count: number) => string,
   fill: Ink,
-): Card {
+): MessageCard {
   const shown = excerpt(rows, maxLines, ({ isNew }) => Number(isNew))
   const rest = rows.length > shown.length ? more(rows.length - shown.length) : ''
   const widest = (texts: readonly string[]): number =>
@@ -73,7 +73,7 @@ export function drawMessageRow(
 }
 
 /** A bar for each entry: tall if it is new to the receiver, short if not. */
-export function stripCard(rows: readonly MessageRow[], nodes: number, fill: Ink): Card {
+export function stripCard(rows: readonly MessageRow[], nodes: number, fill: Ink): MessageCard {
   const pitch = Math.min(4, MAX_STRIP_WIDTH / nodes)
   const size = { width: nodes * pitch + PADDING + 2, height: BAR_HEIGHT + PADDING + 2 }
   const foot = size.height - 4

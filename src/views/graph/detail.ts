@@ -4,7 +4,7 @@ import type { Point } from '../../draw/point.ts'
 import type { Size } from '../../draw/size.ts'
 import { gridFor } from './grid.ts'
 
-export type Level = 'table' | 'strip' | 'ring'
+export type DetailLevel = 'table' | 'strip' | 'ring'
 
 /** What a node takes at each level at scale 1; null where the level is not available. */
 export interface NodeSizes {
@@ -14,7 +14,7 @@ export interface NodeSizes {
 }
 
 export interface Detail {
-  readonly level: Level
+  readonly level: DetailLevel
   readonly scale: number
   /** Of one node, in pixels. */
   readonly size: Size
@@ -39,7 +39,7 @@ const maxCoverage = (nodes: number): number => 0.5 + 1 / nodes
 const MAX_SIDES = 4
 
 /** Arranges nodes that stand on the given sides. `textScale` is how much larger than usual the page's text is. */
-export function arrange(
+export function arrangeNodes(
   sides: readonly number[],
   area: Size,
   sizes: NodeSizes,

@@ -11,7 +11,7 @@ const CLOSED_SHARE = 0.2
 const ROUND_STEPS = 16
 
 /** Returns the nodes on the smaller side of the line, or null if all are on one side. */
-export function divide(line: readonly Point[], places: readonly Point[]): readonly number[] | null {
+export function splitByLine(line: readonly Point[], places: readonly Point[]): readonly number[] | null {
   const around = isClosed(line) ? line : prolonged(line, places)
   if (around === null) return null
   const polygon = around.map(({ x, y }): [number, number] => [x, y])

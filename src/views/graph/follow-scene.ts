@@ -2,7 +2,7 @@
 import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
 import type { Infection } from '../../trace/questions/infection.ts'
-import type { Following } from '../follow/followed.ts'
+import type { FollowedSpread } from '../follow/followed.ts'
 
 /** On smaller bodies the hop count replaces the name. */
 const BADGE_RADIUS = 10
@@ -10,9 +10,9 @@ const BADGE_RADIUS = 10
 const ARROW_AT = 0.56
 
 /** Adds an arrow from sender to receiver for each message that delivered the update. */
-export function addTree(
+export function addInfectionTree(
   shapes: Shape[],
-  { infections }: Following,
+  { infections }: FollowedSpread,
   places: readonly Point[],
   radius: number,
   selected: number | null,

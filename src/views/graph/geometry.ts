@@ -1,14 +1,14 @@
 /** Where the parts of each node lie on the screen, at a level of detail. */
-import { type Box, boxAround, centreOf, keptInside, scaled } from '../../draw/box.ts'
+import { type Box, boxAround, centreOf, clampBox, scaled } from '../../draw/box.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Size } from '../../draw/size.ts'
-import type { Lists } from '../lists/rows.ts'
-import { type Detail, type Level, MIN_TEXT_SCALE, type NodeSizes } from './detail.ts'
+import type { MemberLists } from '../lists/rows.ts'
+import { type Detail, type DetailLevel, MIN_TEXT_SCALE, type NodeSizes } from './detail.ts'
 import { stripSize } from './strip-scene.ts'
 import { type TableFormat, tableFormat } from './table-scene.ts'
 
 /** The radius of a node's body at scale 1. */
-const RADIUS: Readonly<Record<Level, number>> = { table: 15, strip: 16, ring: 12.5 }
+const RADIUS: Readonly<Record<DetailLevel, number>> = { table: 15, strip: 16, ring: 12.5 }
 /** How far the ring reaches, in radii. */
 export const RING_REACH = 1.52
 /** A table's card lies this far below and to the right of its box's corner, which the body and ring take. */
@@ -24,7 +24,7 @@ export interface Formats {
 }
 
 /** The sizes of a protocol's lists, with tables no higher than the area. */
-export function formatsOf(lists: Lists, area: Size, textScale: number): Formats {
+export function formatsOf(lists: MemberLists, area: Size, textScale: number): Formats {
   const table = tableFormat(lists, area.height / openScale(area, textScale) - 2 * TABLE_INSET.y)
   const strip = stripSize(lists)
   const { width, height } = table.size
@@ -42,7 +42,7 @@ export function formatsOf(lists: Lists, area: Size, textScale: number): Formats 
   }
 }
 
-export interface Geometry extends Detail {
+export interface GraphGeometry extends Detail {
   /** Of a node's body, in pixels. */
   readonly radius: number
   /** By node: all that it takes. */
@@ -55,7 +55,7 @@ export interface Geometry extends Detail {
   readonly hubs: readonly Point[]
 }
 
-export function geometryOf(detail: Detail, centres: readonly Point[]): Geometry {
+export function graphGeometry(detail: Detail, centres: readonly Point[]): GraphGeometry {
   const { level, scale, size } = detail
   const radius = RADIUS[level] * scale
   const boxes = centres.map((centre) => boxAround(centre, size))
@@ -89,6 +89,6 @@ export function openBox(body: Point, radius: number, format: TableFormat, scale:
   const reach = radius * 1.9
   const x = body.x < area.width / 2 ? body.x + reach : body.x - reach - size.width
   const inner = { width: area.width - 2 * MARGIN, height: area.height - 2 * MARGIN }
-  const box = keptInside({ x: x - MARGIN, y: body.y - radius - MARGIN, ...size }, inner)
+  const box = clampBox({ x: x - MARGIN, y: body.y - radius - MARGIN, ...size }, inner)
   return { ...box, x: box.x + MARGIN, y: box.y + MARGIN }
 }

@@ -1,18 +1,18 @@
 /** Hit testing: finds the message, node or link under the pointer. */
 import { contains } from '../../draw/box.ts'
 import type { Point } from '../../draw/point.ts'
-import type { Flight } from '../../trace/questions/flight.ts'
-import type { Target } from '../pointing.ts'
-import { placeOf } from './flight-way.ts'
+import type { InFlightMessage } from '../../trace/questions/flight.ts'
+import type { MenuTarget } from '../pointing.ts'
+import { messagePosition } from './flight-way.ts'
 import { RING_REACH } from './geometry.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 
 /** Hit radii. Touch is less precise than a mouse. */
 const MESSAGE_PX = { mouse: 11, touch: 20 }
 const LINK_PX = { mouse: 6, touch: 14 }
 
 /** The topmost target at a point. */
-export function targetAt(input: SceneInput, at: Point, by: 'mouse' | 'touch'): Target {
+export function targetAt(input: GraphSceneInput, at: Point, by: 'mouse' | 'touch'): MenuTarget {
   const { open, merge } = input
   if (merge) return { kind: 'cluster' }
   if (open && contains(open.box, at)) return { kind: 'node', node: open.node }
@@ -23,21 +23,23 @@ export function targetAt(input: SceneInput, at: Point, by: 'mouse' | 'touch'): T
   )
 }
 
-function messageAt(input: SceneInput, at: Point, reach: number): Target | null {
+function messageAt(input: GraphSceneInput, at: Point, reach: number): MenuTarget | null {
   const { cards, envelopes } = input.messages
   const flight =
     cards.findLast(({ box }) => contains(box, at))?.flight ??
-    nearest(envelopes, reach, (one: Flight) => distance(placeOf(one, input, input.shownTick), at))
+    nearest(envelopes, reach, (one: InFlightMessage) =>
+      distance(messagePosition(one, input, input.shownTick), at),
+    )
   return flight ? { kind: 'message', from: flight.from, seq: flight.seq, to: flight.to } : null
 }
 
-function nodeAt({ places, cards, radius }: SceneInput, at: Point): Target | null {
+function nodeAt({ places, cards, radius }: GraphSceneInput, at: Point): MenuTarget | null {
   const body = places.findIndex((place) => distance(place, at) <= radius * RING_REACH)
   const node = body < 0 ? cards.findIndex((card) => contains(card, at)) : body
   return node < 0 ? null : { kind: 'node', node }
 }
 
-function linkAt({ hubs, calls, cutLinks }: SceneInput, at: Point, reach: number): Target | null {
+function linkAt({ hubs, calls, cutLinks }: GraphSceneInput, at: Point, reach: number): MenuTarget | null {
   const link = nearest([...calls, ...cutLinks], reach, ({ low, high }) =>
     distanceToLine(hubs[low] as Point, hubs[high] as Point, at),
   )

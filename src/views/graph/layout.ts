@@ -3,13 +3,13 @@
  * open. A dragged node stays where it was put.
  */
 import { forceX, forceY } from 'd3'
-import { type Box, boxAround, centreOf, clamp, keptInside, overlaps } from '../../draw/box.ts'
+import { type Box, boxAround, centreOf, clamp, clampBox, overlaps } from '../../draw/box.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Size } from '../../draw/size.ts'
-import { createSimulation, type Particle } from './simulation.ts'
+import { createForceSimulation, type Particle } from './simulation.ts'
 
 /** What the forces depend on. */
-export interface Room {
+export interface LayoutConstraints {
   readonly area: Size
   readonly homes: readonly Point[]
   /** Of one node. */
@@ -18,11 +18,11 @@ export interface Room {
   readonly obstacle: { readonly box: Box; readonly owner: number } | null
 }
 
-export interface Layout {
+export interface ForceLayout {
   /** The centre of each node. */
   readonly places: readonly Particle[]
   /** Nodes glide to new homes, but jump when the area itself has changed. */
-  setConstraints(room: Room): void
+  setConstraints(room: LayoutConstraints): void
   /** Puts a node somewhere and keeps it there. */
   pin(node: number, at: Point): void
   release(node: number): void
@@ -35,7 +35,7 @@ const PULL = 0.35
 const GAP = 4
 const COLLISION_PASSES = 4
 
-export function createLayout(first: Room): Layout {
+export function createForceLayout(first: LayoutConstraints): ForceLayout {
   const places: Particle[] = first.homes.map((home, index) => ({
     index,
     ...home,
@@ -44,11 +44,11 @@ export function createLayout(first: Room): Layout {
     fx: null,
     fy: null,
   }))
-  const simulation = createSimulation(places)
+  const simulation = createForceSimulation(places)
   let room = first
   const homeOf = ({ index }: Particle): Point => room.homes[index] as Point
 
-  const setConstraints = (next: Room): void => {
+  const setConstraints = (next: LayoutConstraints): void => {
     const [old, { area }] = [room.area, next]
     room = next
     if (area.width !== old.width || area.height !== old.height)
@@ -69,7 +69,7 @@ export function createLayout(first: Room): Layout {
     places,
     setConstraints,
     pin(node, at) {
-      const { x, y } = centreOf(keptInside(boxAround(at, room.size), room.area))
+      const { x, y } = centreOf(clampBox(boxAround(at, room.size), room.area))
       Object.assign(places[node] as Particle, { fx: x, fy: y })
       simulation.warm(0.3)
     },
@@ -89,7 +89,7 @@ export function createLayout(first: Room): Layout {
 }
 
 /** Parts the boxes that overlap. d3's own collision force knows only circles. */
-function collide(places: readonly Particle[], { area, size, obstacle }: Room): void {
+function collide(places: readonly Particle[], { area, size, obstacle }: LayoutConstraints): void {
   const isFree = ({ index, fx }: Particle): boolean => fx === null && index !== obstacle?.owner
   const push = (place: Particle, from: Box, share: number): void => {
     const box = boxAround(place, size)
@@ -116,7 +116,7 @@ function shortestWayOut(box: Box, from: Box, area: Size): Point {
   ]
   const cost = ({ x, y }: Point): number => {
     const moved = { ...box, x: box.x + x, y: box.y + y }
-    const inside = keptInside(moved, area)
+    const inside = clampBox(moved, area)
     return Math.abs(x + y) + 10 * (Math.abs(inside.x - moved.x) + Math.abs(inside.y - moved.y))
   }
   return ways.reduce((best, way) => (cost(way) < cost(best) ? way : best))

@@ -1,8 +1,8 @@
 /** Draws the links of the graph: recent exchanges and cut links. */
 
 import type { Ink, Line, Shape } from '../../draw/shape.ts'
-import type { CallLink } from './calls.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { RecentLink } from './calls.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 
 /** The width of the gap in a cut link. */
 const HOLE_PX = 18
@@ -10,7 +10,7 @@ const STOP_PX = 6
 const CUT_DASH = [5, 4]
 
 /** Adds a line for each recent exchange, and a broken one for each cut link. */
-export function addLinks(shapes: Shape[], input: SceneInput): void {
+export function addLinks(shapes: Shape[], input: GraphSceneInput): void {
   // A card's own tether stands for its link, unless that is cut.
   const tethered = input.messages.cards.filter(
     ({ flight }) => !input.isCut(flight.from, flight.to, input.shownTick),
@@ -26,7 +26,7 @@ export function addLinks(shapes: Shape[], input: SceneInput): void {
   }
 }
 
-function addLink(shapes: Shape[], input: SceneInput, { low, high, freshness }: CallLink): void {
+function addLink(shapes: Shape[], input: GraphSceneInput, { low, high, freshness }: RecentLink): void {
   const { hubs, radius, shownTick, pointed } = input
   const a = hubs[low]
   const b = hubs[high]

@@ -2,25 +2,25 @@
 import { LIVE, UNKNOWN } from '../../core/belief.ts'
 import { LEFT, NOT_YET } from '../../core/event.ts'
 import { type Box, scaled } from '../../draw/box.ts'
-import { createPen, type Pen, wrap } from '../../draw/pen.ts'
+import { createPen, type Pen, wrapText } from '../../draw/pen.ts'
 import type { Ink, Shape } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { isMistaken } from '../../trace/questions/notice.ts'
 import { MIN_TEXT_SCALE } from './detail.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 import { drawStrip, focusInk } from './strip-scene.ts'
 import { CORNER, drawCard, drawTable, HEAD_HEIGHT, TEXT_SIZE } from './table-scene.ts'
 
 /** Whether a node's own list is shown: it has one, and the cluster is not viewed as another node. */
 export function showsList(
-  { frame, observer }: Pick<SceneInput, 'frame' | 'observer'>,
+  { frame, observer }: Pick<GraphSceneInput, 'frame' | 'observer'>,
   node: number,
 ): boolean {
   return frame.up[node] === 1 && (observer === null || observer === node)
 }
 
-export function addList(shapes: Shape[], input: SceneInput, node: number): void {
+export function addList(shapes: Shape[], input: GraphSceneInput, node: number): void {
   const { level, scale, cards, frame, muted, open, selected, formats } = input
   const card = cards[node] as Box
   const pen = createPen(shapes, card, scale)
@@ -40,8 +40,8 @@ export function addList(shapes: Shape[], input: SceneInput, node: number): void 
 
 /** The table that is opened beside a node which has none of its own at this level. */
 export function openTableScene(
-  input: SceneInput,
-  { node, box, scale }: NonNullable<SceneInput['open']>,
+  input: GraphSceneInput,
+  { node, box, scale }: NonNullable<GraphSceneInput['open']>,
 ): Shape[] {
   const shapes: Shape[] = []
   const pen = createPen(shapes, box, scale)
@@ -57,7 +57,7 @@ export function openTableScene(
 }
 
 /** Below a ring there is room for one entry: the node's for the focus member, or the observer's for the node. */
-function drawEntry(pen: Pen, input: SceneInput, node: number, { width, height }: Size): void {
+function drawEntry(pen: Pen, input: GraphSceneInput, node: number, { width, height }: Size): void {
   const { lists, observer, focus } = input
   const style = { size: 12, anchor: 'middle', maxWidth: width + 2 } as const
   if (observer === null && !showsList(input, node)) {
@@ -72,7 +72,7 @@ function drawEntry(pen: Pen, input: SceneInput, node: number, { width, height }:
 }
 
 /** Says what became of a node that is down, or what the observer holds for it. */
-function drawNote(pen: Pen, input: SceneInput, node: number, size: Size): void {
+function drawNote(pen: Pen, input: GraphSceneInput, node: number, size: Size): void {
   const { frame, lists, observer, words, level } = input
   const name = nodeName(node)
   const truth = input.actualStateOf(node)
@@ -86,7 +86,7 @@ function drawNote(pen: Pen, input: SceneInput, node: number, size: Size): void {
         ]
   const textSize = level === 'table' ? TEXT_SIZE : 12
   // A line that is only a little too long is set smaller instead.
-  const lines = texts.flatMap((text) => wrap(text, textSize, size.width * 1.1))
+  const lines = texts.flatMap((text) => wrapText(text, textSize, size.width * 1.1))
   const pitch = Math.min(textSize * 1.3, (size.height - 4) / lines.length)
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', ink: 'bodyEdge', radius: CORNER, dash: [4, 4] })
   for (const [i, line] of lines.entries()) {
@@ -100,6 +100,6 @@ function drawNote(pen: Pen, input: SceneInput, node: number, size: Size): void {
   }
 }
 
-function noteInk({ frame }: SceneInput, node: number): Ink {
+function noteInk({ frame }: GraphSceneInput, node: number): Ink {
   return frame.reason[node] === LEFT || frame.reason[node] === NOT_YET ? 'soft' : 'alarmText'
 }

@@ -8,7 +8,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
 import type { Merge } from '../lists/merge.ts'
 import { drawMessageRow } from './card-scene.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 import {
   CORNER,
   drawCard,
@@ -34,7 +34,7 @@ export interface MergeScene {
   readonly groups: readonly Group[]
 }
 
-export function mergeScene(input: SceneInput, merge: Merge): MergeScene {
+export function mergeScene(input: GraphSceneInput, merge: Merge): MergeScene {
   const { area, textScale, words } = input
   const { flight, sent, merged, changes, changed, isLost } = merge
   const { from, to } = flight
@@ -151,7 +151,7 @@ export function mergeScene(input: SceneInput, merge: Merge): MergeScene {
 
 function drawReceiver(
   pen: Pen,
-  input: SceneInput,
+  input: GraphSceneInput,
   merge: Merge,
   format: TableFormat,
   members: readonly number[],

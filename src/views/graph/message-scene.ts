@@ -3,11 +3,11 @@ import { centreOf } from '../../draw/box.ts'
 import { createPen } from '../../draw/pen.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
-import type { Flight } from '../../trace/questions/flight.ts'
+import type { InFlightMessage } from '../../trace/questions/flight.ts'
 import { edgeTowards } from './card-scene.ts'
-import { placeOf } from './flight-way.ts'
+import { messagePosition } from './flight-way.ts'
 import type { PlacedCard } from './messages.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 
 /** For how many rounds the cross of a lost message is seen. */
 const CROSS_ROUNDS = 0.8
@@ -15,24 +15,28 @@ const CROSS_ROUNDS = 0.8
 const RAIL_SIZES = 0.4
 
 /** How clearly the cross of a lost message is seen, from 1 down to 0 and below. */
-export function crossOpacity({ loss, bornTick }: Flight, shownTick: number, ticksPerRound: number): number {
+export function crossOpacity(
+  { loss, bornTick }: InFlightMessage,
+  shownTick: number,
+  ticksPerRound: number,
+): number {
   const isLost = loss !== null && loss.tick < shownTick && bornTick < shownTick
   return isLost ? 1 - (shownTick - loss.tick) / (CROSS_ROUNDS * ticksPerRound) : 0
 }
 
-export function addEnvelopes(shapes: Shape[], input: SceneInput): void {
+export function addEnvelopes(shapes: Shape[], input: GraphSceneInput): void {
   const { flights, messages, kinds, lettered, shownTick, ticksPerRound, radius } = input
   const size = Math.max(3, Math.min(9, radius * 0.4))
   for (const flight of flights) {
     const opacity = crossOpacity(flight, shownTick, ticksPerRound)
     if (opacity <= 0) continue
-    const { x, y } = placeOf(flight, input, shownTick)
+    const { x, y } = messagePosition(flight, input, shownTick)
     shapes.push({ shape: 'cross', x, y, size: size * 0.8, ink: 'alarm', width: 2, opacity })
   }
   const rails: number[] = []
   const envelopes: Shape[] = []
   for (const flight of messages.envelopes) {
-    const { x, y, dx, dy, behind } = placeOf(flight, input, shownTick)
+    const { x, y, dx, dy, behind } = messagePosition(flight, input, shownTick)
     const ink = input.inkOf(flight)
     const width = outlineWidth(input, flight)
     if (width > 0)
@@ -61,7 +65,7 @@ export function addEnvelopes(shapes: Shape[], input: SceneInput): void {
 }
 
 /** A card may stand off its link, so the link bends through it. Behind a stream it is a double line. */
-export function addTethers(shapes: Shape[], { messages, hubs }: SceneInput): void {
+export function addTethers(shapes: Shape[], { messages, hubs }: GraphSceneInput): void {
   for (const { flight, box } of messages.cards) {
     const [from, card, to] = [hubs[flight.from] as Point, centreOf(box), hubs[flight.to] as Point]
     const behind = { shape: 'line', x1: from.x, y1: from.y, x2: card.x, y2: card.y, opacity: 1 } as const
@@ -82,7 +86,7 @@ export function addTethers(shapes: Shape[], { messages, hubs }: SceneInput): voi
 }
 
 /** A card, with an arrowhead that points at its receiver. */
-export function cardScene(input: SceneInput, { flight, card, box }: PlacedCard): Shape[] {
+export function cardScene(input: GraphSceneInput, { flight, card, box }: PlacedCard): Shape[] {
   const { cardScale, hubs } = input
   const shapes: Shape[] = []
   const screen = createPen(shapes, { x: 0, y: 0 }, 1)
@@ -97,7 +101,7 @@ export function cardScene(input: SceneInput, { flight, card, box }: PlacedCard):
 }
 
 /** A message has an outline while it is pointed at, and in a comparison if the other run lacks it. */
-function outlineWidth({ pointed, isHighlighted }: SceneInput, flight: Flight): number {
+function outlineWidth({ pointed, isHighlighted }: GraphSceneInput, flight: InFlightMessage): number {
   if (pointed?.kind === 'message' && pointed.from === flight.from && pointed.seq === flight.seq) return 2
   return isHighlighted?.(flight) ? 1 : 0
 }

@@ -5,38 +5,38 @@
  * At each whole tick, every card takes the free spot nearest to where its message is. Between ticks it moves straight
  * from one such spot to the next. So a paused picture has no overlaps, and a moving one has no jumps.
  */
-import { type Box, boxAround, centreOf, keptInside, overlaps, scaled } from '../../draw/box.ts'
+import { type Box, boxAround, centreOf, clampBox, overlaps, scaled } from '../../draw/box.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Size } from '../../draw/size.ts'
 import type { Frame } from '../../trace/frame.ts'
-import { dueAt, type Flight, isUnderWay } from '../../trace/questions/flight.ts'
-import type { Card } from './card-scene.ts'
-import { placeOf, type WayInput } from './flight-way.ts'
+import { dueAt, type InFlightMessage, isInFlight } from '../../trace/questions/flight.ts'
+import type { MessageCard } from './card-scene.ts'
+import { type MessagePathInput, messagePosition } from './flight-way.ts'
 
 export interface PlacedCard {
-  readonly flight: Flight
-  readonly card: Card
+  readonly flight: InFlightMessage
+  readonly card: MessageCard
   readonly box: Box
 }
 
 export interface PlacedMessages {
   readonly cards: readonly PlacedCard[]
-  readonly envelopes: readonly Flight[]
+  readonly envelopes: readonly InFlightMessage[]
 }
 
-export interface MessageInput extends WayInput {
+export interface MessageInput extends MessagePathInput {
   readonly area: Size
   readonly frame: Frame
   readonly shownTick: number
   /** Messages sent in the last rounds, in the order of sending. */
-  readonly flights: readonly Flight[]
+  readonly flights: readonly InFlightMessage[]
   /** What cards keep clear of. */
   readonly obstacles: readonly Box[]
   readonly cardScale: number
   /** Null for a message that is drawn as an envelope. */
-  cardOf(flight: Flight): Card | null
+  cardOf(flight: InFlightMessage): MessageCard | null
   /** Whether a message that is due in the tick being drawn has yet to be read. */
-  isUnread(flight: Flight): boolean
+  isUnread(flight: InFlightMessage): boolean
 }
 
 /** The least distance around a card, which leaves room for its arrowhead. */
@@ -46,14 +46,14 @@ const SEARCH_RINGS = 26
 
 export function placeMessages(input: MessageInput): PlacedMessages {
   const { flights, frame, shownTick } = input
-  const isShownAt = (flight: Flight, position: number): boolean =>
-    isUnderWay(flight, frame, position) ||
+  const isShownAt = (flight: InFlightMessage, position: number): boolean =>
+    isInFlight(flight, frame, position) ||
     (flight.loss === null && flight.bornTick < position && dueAt(flight, position) === position)
   const shown = flights.filter((flight) => isShownAt(flight, shownTick) || input.isUnread(flight))
   if (input.level === 'ring') return { cards: [], envelopes: shown }
 
   const [start, end] = [Math.floor(shownTick), Math.ceil(shownTick)]
-  const spotsAt = (tick: number): ReadonlyMap<Flight, Point | null> =>
+  const spotsAt = (tick: number): ReadonlyMap<InFlightMessage, Point | null> =>
     findSpots(
       input,
       tick,
@@ -62,12 +62,12 @@ export function placeMessages(input: MessageInput): PlacedMessages {
   const before = spotsAt(start)
   const after = end === start ? before : spotsAt(end)
   const cards: PlacedCard[] = []
-  const envelopes: Flight[] = []
+  const envelopes: InFlightMessage[] = []
   for (const flight of shown) {
     const card = input.cardOf(flight)
     const size = card && scaled(card.size, input.cardScale)
     const spotIn = (spots: typeof before): Point | null | undefined => spots.get(flight)
-    const from = size && (before.has(flight) ? spotIn(before) : placeOf(flight, input, start, size))
+    const from = size && (before.has(flight) ? spotIn(before) : messagePosition(flight, input, start, size))
     const to = after.has(flight) ? spotIn(after) : from
     if (!card || !size || !from || !to) {
       envelopes.push(flight)
@@ -81,13 +81,18 @@ export function placeMessages(input: MessageInput): PlacedMessages {
 }
 
 /** The centre of each message's card at a tick; null if it has no card, or there is no room for it. */
-function findSpots(input: MessageInput, tick: number, flights: readonly Flight[]): Map<Flight, Point | null> {
+function findSpots(
+  input: MessageInput,
+  tick: number,
+  flights: readonly InFlightMessage[],
+): Map<InFlightMessage, Point | null> {
   const taken = [...input.obstacles]
-  const spots = new Map<Flight, Point | null>()
+  const spots = new Map<InFlightMessage, Point | null>()
   for (const flight of flights) {
     const card = input.cardOf(flight)
     const size = card && scaled(card.size, input.cardScale)
-    const box = size && freeSpot(boxAround(placeOf(flight, input, tick, size), size), taken, input.area)
+    const box =
+      size && freeSpot(boxAround(messagePosition(flight, input, tick, size), size), taken, input.area)
     if (box) taken.push(box)
     spots.set(flight, box && centreOf(box))
   }
@@ -108,7 +113,7 @@ function freeSpot(wanted: Box, taken: readonly Box[], area: Size): Box | null {
         x: wanted.x + ring * step * Math.cos(angle),
         y: wanted.y + ring * step * Math.sin(angle),
       }
-      const box = keptInside(moved, area)
+      const box = clampBox(moved, area)
       if (!taken.some((other) => overlaps(box, other, GAP))) return box
     }
   }

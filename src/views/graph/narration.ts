@@ -5,13 +5,13 @@ import { detectsFailures } from '../../core/protocol.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { isRunning } from '../../trace/frame.ts'
-import { isUnderWay } from '../../trace/questions/flight.ts'
+import { isInFlight } from '../../trace/questions/flight.ts'
 import { informedIn } from '../../trace/questions/metrics.ts'
-import { noticeOf } from '../../trace/questions/notice.ts'
+import { detectionCountsOf } from '../../trace/questions/notice.ts'
 import { readEvents } from '../../trace/reader.ts'
-import { focusOf } from '../lists/focus.ts'
+import { focusMember } from '../lists/focus.ts'
 import { type Merge, mergeOf } from '../lists/merge.ts'
-import { listsOf } from '../lists/rows.ts'
+import { readMemberLists } from '../lists/rows.ts'
 import { recentFlights } from './scene-reader.ts'
 
 export type Phase = 'pick' | 'send' | 'merge' | 'reply'
@@ -21,7 +21,7 @@ export interface GraphCaption {
   readonly text: string
 }
 
-export function captionOf(run: Run, words: Messages): GraphCaption {
+export function graphCaption(run: Run, words: Messages): GraphCaption {
   const merge = mergeOf(run, words)
   if (merge) return { phase: null, text: mergeInWords(merge, words) }
   const { lastMove, cursorTick } = run.player.store.get()
@@ -85,7 +85,7 @@ function phaseOf(run: Run, { narration }: Messages): GraphCaption | null {
   })
   if (deliveries > 0) return { phase: 'merge', text: narration.merging(deliveries, updated.size) }
   if (senders.size > 0) return { phase: 'pick', text: narration.picking(senders.size) }
-  const flights = recentFlights(run).filter((flight) => isUnderWay(flight, frame, shownTick))
+  const flights = recentFlights(run).filter((flight) => isInFlight(flight, frame, shownTick))
   if (flights.length === 0) return null
   return flights.every(({ kind }) => protocol.messageKinds[kind]?.shape === 'answer')
     ? { phase: 'reply', text: narration.replying(flights.length) }
@@ -98,10 +98,10 @@ function focusInWords(run: Run, words: Messages): string {
   const running = [...frame.up.keys()].filter((node) => isRunning(frame, node))
   if (frame.tick === 0) return narration.start
   if (!detectsFailures(protocol)) return narration.informed(informedIn(frame), running.length)
-  const focus = focusOf(run)
-  const lists = listsOf(run, words)
+  const focus = focusMember(run)
+  const lists = readMemberLists(run, words)
   const others = running.filter((node) => node !== focus)
-  const { truth, believers, detected, observers } = noticeOf(frame, focus)
+  const { truth, believers, detected, observers } = detectionCountsOf(frame, focus)
   if (truth === 'down' && frame.reason[focus] === NOT_YET) return narration.notJoined(focus)
   if (truth === 'down' && frame.reason[focus] === LEFT) return narration.left(focus, believers, observers)
   if (truth !== 'up') {

@@ -10,7 +10,7 @@ const WAYS: Readonly<Record<string, Point>> = {
 }
 
 /** Returns the nearest node within 45° of the key's direction, or null. */
-export function neighbourOf(places: readonly Point[], from: number, key: string): number | null {
+export function nodeInDirection(places: readonly Point[], from: number, key: string): number | null {
   const way = WAYS[key]
   const start = places[from]
   if (!way || !start) return null

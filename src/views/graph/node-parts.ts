@@ -1,7 +1,7 @@
 /** Draws a node's belief ring and name. */
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import type { Ink, Label, Shape } from '../../draw/shape.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 
 /** Smaller bodies show no name unless the node is selected. */
 export const LABEL_RADIUS = 8
@@ -18,7 +18,7 @@ export interface RingPart {
 }
 
 /** A ring's parts from the number of nodes that hold each belief. */
-export function partsOf(opinions: readonly number[], left: number | null = null): RingPart[] {
+export function ringParts(opinions: readonly number[], left: number | null = null): RingPart[] {
   return RING_ORDER.map((belief) => ({ belief, count: opinions[belief] as number, left })).filter(
     ({ count }) => count > 0,
   )
@@ -33,7 +33,7 @@ const THINNEST = 0.22
  */
 export function addRing(
   shapes: Shape[],
-  { places, radius, muted }: Pick<SceneInput, 'places' | 'radius' | 'muted'>,
+  { places, radius, muted }: Pick<GraphSceneInput, 'places' | 'radius' | 'muted'>,
   node: number,
   parts: readonly RingPart[],
   gap = 0,
@@ -65,7 +65,7 @@ export function addRing(
   }
 }
 
-export function label(x: number, y: number, text: string, radius: number, textScale: number): Label {
+export function nodeNameLabel(x: number, y: number, text: string, radius: number, textScale: number): Label {
   const size = Math.min(
     Math.max(15 * textScale, radius * 0.5),
     Math.max(8, (radius * 1.6) / Math.max(2, text.length * 0.62)),

@@ -5,17 +5,17 @@
 import { LEFT, NOT_YET } from '../../core/event.ts'
 import type { Shape } from '../../draw/shape.ts'
 import { isRunning } from '../../trace/frame.ts'
-import { opinionsOf } from '../../trace/questions/notice.ts'
+import { beliefCountsOf } from '../../trace/questions/notice.ts'
 import { addBelieved } from './believed-scene.ts'
 import { addHops } from './follow-scene.ts'
 import { RING_REACH } from './geometry.ts'
-import { addRing, LABEL_RADIUS, label, partsOf } from './node-parts.ts'
-import { addArrow, addPause, addPlus } from './node-signs.ts'
-import type { SceneInput } from './scene-input.ts'
+import { addRing, LABEL_RADIUS, nodeNameLabel, ringParts } from './node-parts.ts'
+import { addJoinSymbol, addLeftSymbol, addPauseSymbol } from './node-signs.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 import { addSigns } from './sign-scene.ts'
 
 /** Adds a node's ring, body and signs. */
-export function addNode(shapes: Shape[], input: SceneInput, node: number): void {
+export function addNode(shapes: Shape[], input: GraphSceneInput, node: number): void {
   const { places, radius, selected, observer } = input
   const place = places[node]
   if (!place) return
@@ -43,7 +43,7 @@ export function addNode(shapes: Shape[], input: SceneInput, node: number): void 
   if (node === selected) around(1.72, [], 2)
 }
 
-function addAsItIs(shapes: Shape[], input: SceneInput, node: number): void {
+function addAsItIs(shapes: Shape[], input: GraphSceneInput, node: number): void {
   const { frame, places, radius } = input
   if (frame.up[node] !== 1 && input.muted.down) {
     const { x, y } = places[node] as { x: number; y: number }
@@ -61,10 +61,10 @@ function addAsItIs(shapes: Shape[], input: SceneInput, node: number): void {
 const MAX_SEGMENTS = 16
 const SEGMENT_GAP = 0.025
 
-function addOpinions(shapes: Shape[], input: SceneInput, node: number): void {
+function addOpinions(shapes: Shape[], input: GraphSceneInput, node: number): void {
   const { frame, lists } = input
   if (frame.nodes > MAX_SEGMENTS) {
-    addRing(shapes, input, node, partsOf(opinionsOf(frame, node), input.leastLeft(node)))
+    addRing(shapes, input, node, ringParts(beliefCountsOf(frame, node), input.leastLeft(node)))
     return
   }
   const parts = [...frame.up.keys()]
@@ -77,7 +77,7 @@ function addOpinions(shapes: Shape[], input: SceneInput, node: number): void {
   addRing(shapes, input, node, parts, parts.length > 1 ? SEGMENT_GAP : 0)
 }
 
-function addRunning(shapes: Shape[], input: SceneInput, node: number): void {
+function addRunning(shapes: Shape[], input: GraphSceneInput, node: number): void {
   const { places, radius, names, textScale } = input
   const place = places[node] as { x: number; y: number }
   const { x, y } = place
@@ -86,20 +86,20 @@ function addRunning(shapes: Shape[], input: SceneInput, node: number): void {
   const fill = follows ? 'followSoft' : 'body'
   const ink = follows ? 'follow' : 'bodyEdge'
   shapes.push({ shape: 'circle', x, y, r: radius, fill, ink, width: follows ? 2.5 : 1.5, dash: [] })
-  const name = label(x, y, names[node] ?? '', radius, textScale)
+  const name = nodeNameLabel(x, y, names[node] ?? '', radius, textScale)
   if (radius >= LABEL_RADIUS) shapes.push(node === input.focus ? { ...name, ink: 'follow' } : name)
   if (infection) addHops(shapes, infection, place, radius, textScale)
 }
 
 /** A frozen process shows the pause symbol. */
-function addFrozen(shapes: Shape[], { places, radius }: SceneInput, node: number): void {
+function addFrozen(shapes: Shape[], { places, radius }: GraphSceneInput, node: number): void {
   const { x, y } = places[node] as { x: number; y: number }
   shapes.push({ shape: 'circle', x, y, r: radius, fill: 'frozenSoft', ink: 'frozen', width: 2.5, dash: [] })
-  addPause(shapes, x, y, radius)
+  addPauseSymbol(shapes, x, y, radius)
 }
 
 /** A node without a process: killed, left, or not yet joined. */
-function addAbsent(shapes: Shape[], { frame, places, radius }: SceneInput, node: number): void {
+function addAbsent(shapes: Shape[], { frame, places, radius }: GraphSceneInput, node: number): void {
   const { x, y } = places[node] as { x: number; y: number }
   const reason = frame.reason[node]
   const isQuiet = reason === LEFT || reason === NOT_YET
@@ -114,15 +114,15 @@ function addAbsent(shapes: Shape[], { frame, places, radius }: SceneInput, node:
     width: 2,
     dash: isQuiet ? [2, 4] : [4, 4],
   })
-  if (reason === NOT_YET) addPlus(shapes, x, y, radius)
-  else if (reason === LEFT) addArrow(shapes, x, y, radius)
+  if (reason === NOT_YET) addJoinSymbol(shapes, x, y, radius)
+  else if (reason === LEFT) addLeftSymbol(shapes, x, y, radius)
   else shapes.push({ shape: 'cross', x, y, size: radius * 0.42, ink: 'alarm', width: 2.5, opacity: 1 })
 }
 
 /** Adds the side that a node is on in the partition being drawn: A is square, B is round. */
 function addSide(
   shapes: Shape[],
-  { places, radius, textScale }: SceneInput,
+  { places, radius, textScale }: GraphSceneInput,
   node: number,
   isA: boolean,
 ): void {

@@ -6,7 +6,7 @@ function line(x1: number, y1: number, x2: number, y2: number, width: number, ink
 }
 
 /** Two bars: the node is frozen. */
-export function addPause(shapes: Shape[], x: number, y: number, r: number): void {
+export function addPauseSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   const width = Math.max(2, r * 0.26)
   for (const side of [-1, 1]) {
     const at = x + side * r * 0.26
@@ -15,7 +15,7 @@ export function addPause(shapes: Shape[], x: number, y: number, r: number): void
 }
 
 /** An arrow: the node has left. */
-export function addArrow(shapes: Shape[], x: number, y: number, r: number): void {
+export function addLeftSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   const head = r * 0.3
   const tip = x + r * 0.45
   shapes.push(
@@ -26,13 +26,13 @@ export function addArrow(shapes: Shape[], x: number, y: number, r: number): void
 }
 
 /** A plus: the node has yet to join. */
-export function addPlus(shapes: Shape[], x: number, y: number, r: number): void {
+export function addJoinSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   const reach = r * 0.4
   shapes.push(line(x - reach, y, x + reach, y, 2, 'soft'), line(x, y - reach, x, y + reach, 2, 'soft'))
 }
 
 /** A clock face: the node's clock is skewed. */
-export function addClock(shapes: Shape[], x: number, y: number, r: number): void {
+export function addClockSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   shapes.push(
     { shape: 'circle', x, y, r, fill: 'paper', ink: 'ink', width: 1.5, dash: [] },
     line(x, y, x, y - r * 0.62, 1.5),
@@ -41,7 +41,7 @@ export function addClock(shapes: Shape[], x: number, y: number, r: number): void
 }
 
 /** An hourglass: the node is slow. */
-export function addHourglass(shapes: Shape[], x: number, y: number, r: number): void {
+export function addSlowSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   const w = r * 0.6
   const h = r * 0.85
   shapes.push(

@@ -1,48 +1,55 @@
 /** Paints the graph on its canvas and its text layer, and repaints only what has changed. React makes the elements. */
 import { type Box, clamp } from '../../draw/box.ts'
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
-import { createGround } from '../../draw/ground.ts'
+import { createBackgroundCache } from '../../draw/ground.ts'
 import { readPalette } from '../../draw/palette.ts'
-import type { Painted } from '../../draw/picture-source.ts'
+import type { PaintedScene } from '../../draw/picture-source.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Scene } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
 import { patchGroups } from '../../draw/svg-layer.ts'
 import type { Run } from '../../run/run.ts'
-import type { Target } from '../pointing.ts'
+import type { MenuTarget } from '../pointing.ts'
 import { targetAt } from './hit.ts'
-import { captionOf } from './narration.ts'
-import { type Front, flatten, frontScene, type Ground, groundScene, visibleTexts } from './scene.ts'
-import type { SceneInput } from './scene-input.ts'
-import { type PictureContext, readScene } from './scene-reader.ts'
+import { graphCaption } from './narration.ts'
+import {
+  flattenLayers,
+  type GraphBackground,
+  type GraphForeground,
+  graphBackground,
+  graphForeground,
+  visibleTexts,
+} from './scene.ts'
+import type { GraphSceneInput } from './scene-input.ts'
+import { readGraphInput, type SceneContext } from './scene-reader.ts'
 import { graphShown } from './shown.ts'
-import { createStage, NO_ZOOM, type Stage, type Viewport, type Zoom } from './stage.ts'
+import { createGraphStage, type GraphStage, NO_ZOOM, type Viewport, type Zoom } from './stage.ts'
 
-export type PictureWords = Pick<PictureContext, 'words' | 'beside'>
+export type RendererContext = Pick<SceneContext, 'words' | 'beside'>
 
-export interface PictureElements {
+export interface GraphElements {
   readonly canvas: HTMLCanvasElement
   /** The two groups of the text layer: the nodes' text, and what lies above it. */
   readonly texts: Element
   readonly front: Element
 }
 
-export interface Picture extends Pick<Stage, 'pin' | 'release' | 'maxZoom'> {
+export interface GraphRenderer extends Pick<GraphStage, 'pin' | 'release' | 'maxZoom'> {
   /** What was painted last. */
-  readonly input: SceneInput
+  readonly input: GraphSceneInput
   /** The open table or the merge, which lies over the nodes. */
   readonly cover: Box | null
   resize(size: Size, density: number): void
   /** Reads the theme's colours and text size again. */
   repaintTheme(): void
-  painted(): Painted
+  painted(): PaintedScene
   /** Paints the run's drawn moment. Returns whether the nodes' buttons have to follow. */
-  paint(words: PictureWords, glides: boolean): boolean
-  targetAt(at: Point, by: 'mouse' | 'touch'): Target
+  paint(words: RendererContext, glides: boolean): boolean
+  targetAt(at: Point, by: 'mouse' | 'touch'): MenuTarget
   /** Previews a partition's sides. Null clears the preview. */
   showPartition(sideA: ReadonlySet<number> | null): void
   /** Outlines the message or link that the pointer is over. */
-  highlight(target: Target | null): void
+  highlight(target: MenuTarget | null): void
   /** Opens the table of the node that the mouse or the keyboard is at. */
   hover(node: number | null): void
   zoomTo(zoom: Zoom): void
@@ -51,18 +58,23 @@ export interface Picture extends Pick<Stage, 'pin' | 'release' | 'maxZoom'> {
 /** While more nodes than these are moving through a tick, their rings and numbers are drawn once for that tick. */
 const LARGE_NODES = 64
 
-export function createPicture(run: Run, elements: PictureElements, area: Size, first: PictureWords): Picture {
+export function createGraphRenderer(
+  run: Run,
+  elements: GraphElements,
+  area: Size,
+  first: RendererContext,
+): GraphRenderer {
   const { canvas } = elements
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
-  const backing = createGround()
+  const backing = createBackgroundCache()
   let palette = readPalette(canvas)
   let density = 1
   let viewport: Viewport = { area, textScale: palette.textScale, zoom: NO_ZOOM, hovered: null }
-  let marks: Pick<PictureContext, 'pointed' | 'sideA'> = { pointed: null, sideA: null }
-  const stage = createStage(run, viewport, first.words)
-  let input = readScene(run, stage.staging(), { ...first, ...marks })
-  let ground: Ground = { shapes: [], texts: [] }
-  let front: Front = { envelopes: [], groups: [], cover: null }
+  let marks: Pick<SceneContext, 'pointed' | 'sideA'> = { pointed: null, sideA: null }
+  const stage = createGraphStage(run, viewport, first.words)
+  let input = readGraphInput(run, stage.staging(), { ...first, ...marks })
+  let ground: GraphBackground = { shapes: [], texts: [] }
+  let front: GraphForeground = { envelopes: [], groups: [], cover: null }
   let backed: { readonly shapes: Scene; readonly json: string } = { shapes: [], json: '' }
   let painted: readonly unknown[] = []
   let paintedTick = Number.NaN
@@ -72,7 +84,7 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
     viewport = { ...viewport, ...change }
   }
   const paintGround = (): void => {
-    ground = groundScene(input)
+    ground = graphBackground(input)
     // In a healthy large cluster only the numbers change, and they are not on the canvas.
     const json = input.level === 'ring' ? JSON.stringify(ground.shapes) : ''
     if (json === '' || json !== backed.json) backed = { shapes: ground.shapes, json }
@@ -93,10 +105,10 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
     },
     targetAt: (at, by) => targetAt(input, at, by),
     painted: () => ({
-      scene: flatten(ground, front),
+      scene: flattenLayers(ground, front),
       palette,
       size: viewport.area,
-      caption: captionOf(run, input.words).text,
+      caption: graphCaption(run, input.words).text,
     }),
     showPartition(sideA) {
       marks = { ...marks, sideA }
@@ -136,12 +148,12 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
         for (const wanted of [round, round + (playing && backward ? -1 : 1)])
           details.prefetch(clamp(wanted, 0, trace.rounds))
 
-      const looks = run.looks.get()
+      const viewState = run.viewState.get()
       const stepped = [playing ? null : cursorTick, lastMove]
       const sources = [
         viewport,
         marks,
-        looks,
+        viewState,
         words.words,
         words.beside && words,
         run.plan,
@@ -154,8 +166,8 @@ export function createPicture(run: Run, elements: PictureElements, area: Size, f
       painted = sources
       paintedTick = shownTick
 
-      input = readScene(run, stage.staging(), { ...words, ...marks })
-      front = frontScene(input)
+      input = readGraphInput(run, stage.staging(), { ...words, ...marks })
+      front = graphForeground(input)
       const isCoarse =
         input.level === 'ring' && trace.nodes > LARGE_NODES && (playing || shownTick !== cursorTick)
       const tick = isCoarse ? Math.floor(shownTick) + 0.5 : shownTick

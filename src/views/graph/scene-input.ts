@@ -3,13 +3,13 @@ import type { MessageKind } from '../../core/protocol.ts'
 import type { Box } from '../../draw/box.ts'
 import type { Ink } from '../../draw/shape.ts'
 import type { Messages } from '../../locales/index.ts'
-import type { Flight } from '../../trace/questions/flight.ts'
-import type { Following } from '../follow/followed.ts'
+import type { InFlightMessage } from '../../trace/questions/flight.ts'
+import type { FollowedSpread } from '../follow/followed.ts'
 import type { Merge } from '../lists/merge.ts'
-import type { Signs } from '../node-state.ts'
-import type { Target } from '../pointing.ts'
-import type { CallLink } from './calls.ts'
-import type { Formats, Geometry } from './geometry.ts'
+import type { NodeBadges } from '../node-state.ts'
+import type { MenuTarget } from '../pointing.ts'
+import type { RecentLink } from './calls.ts'
+import type { Formats, GraphGeometry } from './geometry.ts'
 import type { MessageInput, PlacedMessages } from './messages.ts'
 import type { TableInput } from './table-scene.ts'
 
@@ -22,7 +22,7 @@ export interface OpenTable {
   readonly isSelected: boolean
 }
 
-export interface SceneInput extends Geometry, TableInput, MessageInput {
+export interface GraphSceneInput extends GraphGeometry, TableInput, MessageInput {
   readonly words: Messages
   readonly formats: Formats
   readonly messages: PlacedMessages
@@ -35,28 +35,28 @@ export interface SceneInput extends Geometry, TableInput, MessageInput {
   readonly textScale: number
   readonly names: readonly string[]
   /** The links of recent exchanges. */
-  readonly calls: readonly CallLink[]
+  readonly calls: readonly RecentLink[]
   /** The links that were cut one by one. */
   readonly cutLinks: readonly { readonly low: number; readonly high: number }[]
   /** The nodes on side A while a partition is being drawn. */
   readonly sideA: ReadonlySet<number> | null
   /** What the pointer is over. */
-  readonly pointed: Target | null
+  readonly pointed: MenuTarget | null
   readonly selected: number | null
   readonly open: OpenTable | null
   /** The member of the selected observer–member pair. */
   readonly asked: number | null
   /** The node as which the cluster is viewed. */
   readonly observer: number | null
-  readonly following: Following | null
+  readonly following: FollowedSpread | null
   /** After a step by message: its merge, which is shown above everything else. */
   readonly merge: Merge | null
-  badgesOf(node: number): Signs
+  badgesOf(node: number): NodeBadges
   /** A node's actual state, in words. */
   actualStateOf(node: number): string
   /** The share of its timeout that is left for the first node to miss a silent one; null if none is waiting. */
   leastLeft(node: number): number | null
-  inkOf(flight: Flight): Ink
+  inkOf(flight: InFlightMessage): Ink
   /** Whether to outline a message. Defaults to none. */
-  readonly isHighlighted?: ((flight: Flight) => boolean) | undefined
+  readonly isHighlighted?: ((flight: InFlightMessage) => boolean) | undefined
 }

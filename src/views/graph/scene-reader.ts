@@ -1,6 +1,6 @@
 /** Collects everything that the graph's scene needs from a run at the cursor. */
 import { UNKNOWN } from '../../core/belief.ts'
-import type { Plan } from '../../core/plan.ts'
+import type { FaultSchedule } from '../../core/plan.ts'
 import type { Box } from '../../draw/box.ts'
 import type { Ink } from '../../draw/shape.ts'
 import type { Messages } from '../../locales/index.ts'
@@ -10,67 +10,67 @@ import type { Run } from '../../run/run.ts'
 import { messageKey } from '../../trace/message-name.ts'
 import { arrivalsOf } from '../../trace/questions/arrivals.ts'
 import { type Cuts, createCuts } from '../../trace/questions/cuts.ts'
-import type { Flight } from '../../trace/questions/flight.ts'
-import { flightsBetween } from '../../trace/questions/flights.ts'
-import type { Beside } from '../beside.ts'
-import { followingOf } from '../follow/followed.ts'
-import { isLettered } from '../legend/lettered.ts'
+import type { InFlightMessage } from '../../trace/questions/flight.ts'
+import { messagesSentBetween } from '../../trace/questions/flights.ts'
+import type { ComparedRun } from '../beside.ts'
+import { followedSpread } from '../follow/followed.ts'
+import { needsKindLetters } from '../legend/lettered.ts'
 import { mutedOf } from '../legend/muted.ts'
 import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
-import { focusOf } from '../lists/focus.ts'
+import { focusMember } from '../lists/focus.ts'
 import { mergeOf } from '../lists/merge.ts'
 import { messageRows } from '../lists/message.ts'
-import { type Lists, listsOf } from '../lists/rows.ts'
-import { paceOf, truthInWords } from '../moment.ts'
-import { signsOf } from '../node-state.ts'
-import { silenceAbout } from '../silence.ts'
-import { AFTERGLOW_ROUNDS, callsOf } from './calls.ts'
-import { type Card, stripCard, tableCard } from './card-scene.ts'
+import { type MemberLists, readMemberLists } from '../lists/rows.ts'
+import { describeActualState, runTimeBase } from '../moment.ts'
+import { nodeBadges } from '../node-state.ts'
+import { longestSilence } from '../silence.ts'
+import { LINK_FADE_ROUNDS, recentLinks } from './calls.ts'
+import { type MessageCard, stripCard, tableCard } from './card-scene.ts'
 import { MIN_TEXT_SCALE } from './detail.ts'
 import { placeMessages } from './messages.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 import { placeSigns, type SignInput } from './sign-scene.ts'
 import type { Staging } from './stage.ts'
 
 /** What the page adds to the run. */
-export interface PictureContext extends Pick<SceneInput, 'pointed' | 'sideA'> {
+export interface SceneContext extends Pick<GraphSceneInput, 'pointed' | 'sideA'> {
   readonly words: Messages
   /** The other run, in a comparison. */
-  readonly beside: Beside | null
+  readonly beside: ComparedRun | null
 }
 
 /** Messages are cards as long as one tick sends no more than this many per node. */
 const MAX_CARDS_PER_NODE = 1.5
 const CARD_LINES = { table: 8, strip: 4 }
 
-const cutsByPlan = new WeakMap<Plan, Cuts>()
+const cutsByPlan = new WeakMap<FaultSchedule, Cuts>()
 
-export function readScene(
+export function readGraphInput(
   run: Run,
   staging: Staging,
-  { words, beside, pointed, sideA }: PictureContext,
-): SceneInput {
+  { words, beside, pointed, sideA }: SceneContext,
+): GraphSceneInput {
   const { frame, shownTick, trace, protocol, plan } = run
   const { ticksPerRound } = trace
-  const { selected, pair, observer, muted: hidden, followed } = run.looks.get()
+  const { selected, pair, observer, muted: hidden, followed } = run.viewState.get()
   const { level, scale, open, textScale } = staging
   const cuts = cutsByPlan.get(plan) ?? createCuts(plan)
   cutsByPlan.set(plan, cuts)
   const kinds = protocol.messageKinds
   const muted = mutedOf(hidden, kinds)
   const flights = recentFlights(run).filter(({ kind }) => !muted.kinds.has(kind))
-  const lists = listsOf(run, words)
+  const lists = readMemberLists(run, words)
   const merge = mergeOf(run, words)
-  const following = followed && followingOf(run, followed)
-  const inkOf = ({ from, to, seq }: Flight): Ink => {
+  const following = followed && followedSpread(run, followed)
+  const inkOf = ({ from, to, seq }: InFlightMessage): Ink => {
     if (following?.bringers.has(messageKey(frame.nodes, from, seq))) return 'follow'
     return observer === null || observer === from || observer === to ? 'ink' : 'removed'
   }
   const ofNodes: Staging & SignInput = {
     ...staging,
     frame,
-    badgesOf: (node) => ({ ...signsOf(run, node, words), different: beside?.badgeOf(node) }),
-    actualStateOf: (node) => truthInWords(frame, node, paceOf(run), words),
+    badgesOf: (node) => ({ ...nodeBadges(run, node, words), different: beside?.badgeOf(node) }),
+    actualStateOf: (node) => describeActualState(frame, node, runTimeBase(run), words),
   }
   const base = {
     ...ofNodes,
@@ -102,29 +102,29 @@ export function readScene(
     messages: merge ? { cards: [], envelopes: [] } : placeMessages(base),
     changes:
       merge?.changes ?? (level === 'ring' && open === null ? NO_CHANGES : changesInRound(run, words, lists)),
-    focus: lists.members.length === 1 ? (lists.members[0] as number) : focusOf(run),
+    focus: lists.members.length === 1 ? (lists.members[0] as number) : focusMember(run),
     more: words.lists.more,
     names: Array.from({ length: frame.nodes }, (_, node) => nodeName(node)),
-    calls: callsOf(flights, frame.nodes, shownTick, ticksPerRound),
+    calls: recentLinks(flights, frame.nodes, shownTick, ticksPerRound),
     cutLinks: cuts.linksAt(shownTick),
-    lettered: isLettered(protocol, plan.scenario.params),
+    lettered: needsKindLetters(protocol, plan.scenario.params),
     asked: pair?.subject ?? null,
     isHighlighted: beside?.lacks,
     leastLeft(node) {
-      const silence = silenceAbout(run, node)
+      const silence = longestSilence(run, node)
       return silence && Math.max(0, 1 - silence.silentMs / silence.failMs)
     },
   }
 }
 
 /** The messages of the rounds whose links can still be seen, or that can still be in flight. */
-export function recentFlights({ trace, shownTick, plan }: Run): readonly Flight[] {
+export function recentFlights({ trace, shownTick, plan }: Run): readonly InFlightMessage[] {
   const round = Math.floor(shownTick / trace.ticksPerRound)
-  return flightsBetween(trace, round - Math.max(AFTERGLOW_ROUNDS, plan.flightRounds), round)
+  return messagesSentBetween(trace, round - Math.max(LINK_FADE_ROUNDS, plan.flightRounds), round)
 }
 
 /** Inside a tick, a message that is due stays in sight until its own step. */
-function unreadAt({ trace, shownTick }: Run): (flight: Flight) => boolean {
+function unreadAt({ trace, shownTick }: Run): (flight: InFlightMessage) => boolean {
   const tick = Math.floor(shownTick)
   if (tick === shownTick) return () => false
   const keys = new Set(
@@ -153,19 +153,19 @@ function obstaclesOf(input: Staging & SignInput): Box[] {
 function cardsOf(
   run: Run,
   words: Messages,
-  lists: Lists,
+  lists: MemberLists,
   level: Staging['level'],
-  flights: readonly Flight[],
-  inkOf: (flight: Flight) => Ink,
-): (flight: Flight) => Card | null {
+  flights: readonly InFlightMessage[],
+  inkOf: (flight: InFlightMessage) => Ink,
+): (flight: InFlightMessage) => MessageCard | null {
   if (level === 'ring') return () => null
   const { nodes } = run.frame
   const sentAt = new Map<number, number>()
   for (const { sentTick } of flights) sentAt.set(sentTick, (sentAt.get(sentTick) ?? 0) + 1)
   // The cache also has to hold the rounds at both ends, and the one that is prefetched.
   const maxAgeTicks = (run.details.capacity - 3) * run.trace.ticksPerRound
-  const cards = new Map<Flight, Card | null>()
-  const cardOf = (flight: Flight): Card | null => {
+  const cards = new Map<InFlightMessage, MessageCard | null>()
+  const cardOf = (flight: InFlightMessage): MessageCard | null => {
     const { from, to, kind, sentTick, bornTick } = flight
     if ((sentAt.get(sentTick) as number) > MAX_CARDS_PER_NODE * nodes) return null
     if (run.shownTick - sentTick > maxAgeTicks) return null

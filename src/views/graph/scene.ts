@@ -7,16 +7,16 @@ import { boxOfLabel } from '../../draw/pen.ts'
 import type { Scene, Shape } from '../../draw/shape.ts'
 import type { Group } from '../../draw/svg-layer.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { addTree } from './follow-scene.ts'
+import { addInfectionTree } from './follow-scene.ts'
 import { addLinks } from './link-scene.ts'
 import { addList, openTableScene } from './list-scene.ts'
 import { mergeScene } from './merge-scene.ts'
 import { addEnvelopes, addTethers, cardScene } from './message-scene.ts'
 import { addNode } from './node-scene.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 
 /** The links and the nodes. */
-export interface Ground {
+export interface GraphBackground {
   /** All but the text. */
   readonly shapes: Scene
   /** The text of each node that is in sight. */
@@ -24,7 +24,7 @@ export interface Ground {
 }
 
 /** What moves over the ground, or covers it. */
-export interface Front {
+export interface GraphForeground {
   /** These pass behind the nodes, so that they never hide a name or a number. */
   readonly envelopes: Scene
   /** Above the nodes: message cards, and the open table or the merge. */
@@ -35,13 +35,13 @@ export interface Front {
 
 const DIMMING = 0.8
 
-export function groundScene(input: SceneInput): Ground {
+export function graphBackground(input: GraphSceneInput): GraphBackground {
   const { frame, boxes, area, following, hubs, radius, selected, words } = input
   const shapes: Shape[] = []
   const texts: Group[] = []
   addLinks(shapes, input)
   addTethers(shapes, input)
-  if (following) addTree(shapes, following, hubs, radius, selected)
+  if (following) addInfectionTree(shapes, following, hubs, radius, selected)
   for (let node = 0; node < frame.nodes; node++) {
     if (!overlaps(boxes[node] as Box, { x: 0, y: 0, ...area })) continue
     const own: Shape[] = []
@@ -57,7 +57,7 @@ export function groundScene(input: SceneInput): Ground {
   return { shapes, texts }
 }
 
-export function frontScene(input: SceneInput): Front {
+export function graphForeground(input: GraphSceneInput): GraphForeground {
   const { merge, open, messages, words } = input
   if (merge) {
     const { box, groups } = mergeScene(input, merge)
@@ -82,7 +82,7 @@ export function frontScene(input: SceneInput): Front {
 }
 
 /** A veil over the graph, with the sender and the receiver drawn again on top of it. */
-function dimming(input: SceneInput, from: number, to: number, cover: Box): Group {
+function dimming(input: GraphSceneInput, from: number, to: number, cover: Box): Group {
   const veil = { x: 0, y: 0, ...input.area, fill: 'paper', opacity: DIMMING, ink: null, line: 0 } as const
   const nodes: Shape[] = []
   for (const node of [from, to]) addNode(nodes, input, node)
@@ -90,7 +90,7 @@ function dimming(input: SceneInput, from: number, to: number, cover: Box): Group
 }
 
 /** The ground's text without the labels that the front hides. */
-export function visibleTexts({ texts }: Ground, { cover }: Front): readonly Group[] {
+export function visibleTexts({ texts }: GraphBackground, { cover }: GraphForeground): readonly Group[] {
   return cover === null ? texts : texts.map((group) => ({ ...group, shapes: uncovered(group.shapes, cover) }))
 }
 
@@ -99,7 +99,7 @@ function uncovered(shapes: Scene, cover: Box): Scene {
 }
 
 /** The whole picture, from back to front. */
-export function flatten(ground: Ground, front: Front): Scene {
+export function flattenLayers(ground: GraphBackground, front: GraphForeground): Scene {
   const above = [...visibleTexts(ground, front), ...front.groups].flatMap(({ shapes }) => shapes)
   return [...front.envelopes, ...ground.shapes, ...above]
 }

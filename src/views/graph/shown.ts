@@ -1,11 +1,11 @@
 /** What the graph of a run has on screen, so that the legend explains that and nothing else. */
 import type { Run } from '../../run/run.ts'
-import type { Level } from './detail.ts'
+import type { DetailLevel } from './detail.ts'
 import { crossOpacity } from './message-scene.ts'
-import type { SceneInput } from './scene-input.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 
-export interface Shown {
-  readonly level: Level
+export interface GraphContents {
+  readonly level: DetailLevel
   readonly focus: number
   readonly hasMerge: boolean
   readonly hasCards: boolean
@@ -17,8 +17,8 @@ export interface Shown {
 
 export interface GraphShown {
   /** Null before the first picture. */
-  get(): Shown | null
-  report(input: SceneInput): void
+  get(): GraphContents | null
+  report(input: GraphSceneInput): void
 }
 
 const known = new WeakMap<Run, GraphShown>()
@@ -26,7 +26,7 @@ const known = new WeakMap<Run, GraphShown>()
 export function graphShown(run: Run): GraphShown {
   const found = known.get(run)
   if (found) return found
-  let last: SceneInput | null = null
+  let last: GraphSceneInput | null = null
   const shown: GraphShown = {
     report(input) {
       last = input
@@ -37,7 +37,7 @@ export function graphShown(run: Run): GraphShown {
   return shown
 }
 
-function shownIn(input: SceneInput, run: Run): Shown {
+function shownIn(input: GraphSceneInput, run: Run): GraphContents {
   const { level, focus, messages, flights, shownTick, ticksPerRound, merge } = input
   const { playing, cursorTick } = run.player.store.get()
   // While the picture moves, the legend would flicker if it followed single messages.

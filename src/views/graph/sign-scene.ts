@@ -4,18 +4,18 @@ import { textWidth } from '../../draw/pen.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
 import { LABEL_RADIUS } from './node-parts.ts'
-import { addClock, addHourglass } from './node-signs.ts'
-import type { SceneInput } from './scene-input.ts'
+import { addClockSymbol, addSlowSymbol } from './node-signs.ts'
+import type { GraphSceneInput } from './scene-input.ts'
 
 export type SignInput = Pick<
-  SceneInput,
+  GraphSceneInput,
   'places' | 'radius' | 'level' | 'scale' | 'area' | 'frame' | 'badgesOf' | 'actualStateOf'
 >
 
 interface PlacedSign {
   readonly box: Box
   readonly text: string
-  readonly icon: typeof addClock | null
+  readonly icon: typeof addClockSymbol | null
 }
 
 const TEXT_SIZE = 11
@@ -30,8 +30,8 @@ export function placeSigns(input: SignInput, node: number): PlacedSign[] {
   const frozen = isLine && frame.frozen[node] === 1 ? input.actualStateOf(node) : null
   const signs = [
     [frozen, null],
-    [clock, addClock],
-    [slow, addHourglass],
+    [clock, addClockSymbol],
+    [slow, addSlowSymbol],
     [different, null],
   ] as const
   const placed: PlacedSign[] = []

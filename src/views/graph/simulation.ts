@@ -22,7 +22,7 @@ export const AFTER_FRICTION = 0.55
 const COOLING = 0.03
 const RESTING = 0.004
 
-export interface Simulation<B extends Particle> {
+export interface ForceSimulation<B extends Particle> {
   /** Replaces the forces. Each is applied once per step. */
   apply(forces: readonly Force<B, undefined>[]): void
   /** Raises alpha (0 to 1) to at least this value. */
@@ -32,7 +32,7 @@ export interface Simulation<B extends Particle> {
 }
 
 /** Creates a simulation that moves `bodies` in place. */
-export function createSimulation<B extends Particle>(bodies: B[]): Simulation<B> {
+export function createForceSimulation<B extends Particle>(bodies: B[]): ForceSimulation<B> {
   let forces: readonly Force<B, undefined>[] = []
   let alpha = 1
   return {

@@ -5,11 +5,19 @@ import type { Size } from '../../draw/size.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { NO_SIDE } from '../../trace/questions/sides.ts'
-import { listsOf } from '../lists/rows.ts'
-import { trueSides } from '../sides.ts'
-import { type Arrangement, arrange } from './detail.ts'
-import { bodyOf, type Formats, formatsOf, type Geometry, geometryOf, openBox, openScale } from './geometry.ts'
-import { createLayout, type Layout, type Room } from './layout.ts'
+import { readMemberLists } from '../lists/rows.ts'
+import { actualSides } from '../sides.ts'
+import { type Arrangement, arrangeNodes } from './detail.ts'
+import {
+  bodyOf,
+  type Formats,
+  formatsOf,
+  type GraphGeometry,
+  graphGeometry,
+  openBox,
+  openScale,
+} from './geometry.ts'
+import { createForceLayout, type ForceLayout, type LayoutConstraints } from './layout.ts'
 import { showsList } from './list-scene.ts'
 import type { OpenTable } from './scene-input.ts'
 
@@ -30,12 +38,12 @@ export interface Viewport {
   readonly hovered: number | null
 }
 
-export interface Staging extends Geometry, Pick<Viewport, 'area' | 'textScale'> {
+export interface Staging extends GraphGeometry, Pick<Viewport, 'area' | 'textScale'> {
   readonly formats: Formats
   readonly open: OpenTable | null
 }
 
-export interface Stage {
+export interface GraphStage {
   /** Follows the run and the viewport, and moves the nodes by one step. Returns whether any has moved. */
   step(viewport: Viewport, words: Messages): boolean
   /** Where everything stands after the last step. */
@@ -55,52 +63,52 @@ interface Plan {
   readonly arrangement: Arrangement
 }
 
-export function createStage(run: Run, first: Viewport, firstWords: Messages): Stage {
+export function createGraphStage(run: Run, first: Viewport, firstWords: Messages): GraphStage {
   let viewport = first
   let sides: readonly number[] = []
   let plan = planFor(firstWords, null)
   let roomKey = ''
-  const layout: Layout = createLayout(roomFor(null))
+  const layout: ForceLayout = createForceLayout(roomFor(null))
 
   /** A node that is down keeps its place, so that a kill moves nothing. */
   function planFor(words: Messages, old: Plan | null): Plan {
     const { area, textScale } = viewport
-    const now = trueSides(run)
+    const now = actualSides(run)
     const last = Math.max(0, ...now)
     sides = Array.from(now, (side, node) => (side === NO_SIDE ? Math.min(sides[node] ?? 0, last) : side))
     const key = [area.width, area.height, textScale, run.protocol.name, run.protocol.stamp, ...sides].join()
     if (key === old?.key) return old
-    const formats = formatsOf(listsOf(run, words), area, textScale)
-    return { key, formats, arrangement: arrange(sides, area, formats.sizes, textScale) }
+    const formats = formatsOf(readMemberLists(run, words), area, textScale)
+    return { key, formats, arrangement: arrangeNodes(sides, area, formats.sizes, textScale) }
   }
 
-  function roomFor(obstacle: Room['obstacle']): Room {
+  function roomFor(obstacle: LayoutConstraints['obstacle']): LayoutConstraints {
     const { homes, detailAt } = plan.arrangement
     return { area: viewport.area, homes, size: detailAt(1).size, obstacle }
   }
 
   const isOpenable = (node: number | null): node is number =>
-    node !== null && showsList({ frame: run.frame, observer: run.looks.get().observer }, node)
+    node !== null && showsList({ frame: run.frame, observer: run.viewState.get().observer }, node)
 
-  const tableAt = (node: number, { places, radius }: Geometry): OpenTable => {
+  const tableAt = (node: number, { places, radius }: GraphGeometry): OpenTable => {
     const scale = openScale(viewport.area, viewport.textScale)
     return {
       node,
       scale,
-      isSelected: node === run.looks.get().selected,
+      isSelected: node === run.viewState.get().selected,
       box: openBox(places[node] as Point, radius, plan.formats.table, scale, viewport.area),
     }
   }
 
-  const obstacle = (): Room['obstacle'] => {
-    const { selected } = run.looks.get()
+  const obstacle = (): LayoutConstraints['obstacle'] => {
+    const { selected } = run.viewState.get()
     const { homes, detailAt } = plan.arrangement
     const detail = detailAt(1)
     if (detail.level === 'table' || viewport.zoom.k > 1 || !isOpenable(selected)) return null
     const rests = layout.places.map(({ fx, fy }, node) =>
       fx === null || fy === null ? (homes[node] as Point) : { x: fx, y: fy },
     )
-    const { box } = tableAt(selected, geometryOf(detail, rests))
+    const { box } = tableAt(selected, graphGeometry(detail, rests))
     const covered = box.width * box.height + homes.length * detail.size.width * detail.size.height
     return covered <= MAX_COVERAGE * viewport.area.width * viewport.area.height
       ? { box, owner: selected }
@@ -124,8 +132,8 @@ export function createStage(run: Run, first: Viewport, firstWords: Messages): St
     staging() {
       const { area, textScale, zoom, hovered } = viewport
       const centres = layout.places.map(({ x, y }) => ({ x: zoom.k * x + zoom.x, y: zoom.k * y + zoom.y }))
-      const geometry = geometryOf(plan.arrangement.detailAt(zoom.k), centres)
-      const { selected } = run.looks.get()
+      const geometry = graphGeometry(plan.arrangement.detailAt(zoom.k), centres)
+      const { selected } = run.viewState.get()
       const isInSight = (node: number): boolean =>
         contains({ x: 0, y: 0, ...area }, geometry.places[node] as Point)
       const node =

@@ -4,7 +4,7 @@ import type { Pen } from '../../draw/pen.ts'
 import type { Ink } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Lists } from '../lists/rows.ts'
+import type { MemberLists } from '../lists/rows.ts'
 import { stateInk, type TableInput } from './table-scene.ts'
 
 const MIN_WIDTH = 122
@@ -19,7 +19,7 @@ const LINE_HEIGHT = 22
 const MAX_MEMBERS = 64
 
 /** The strip's card at scale 1; null if the list is too long for one. A list of one row needs no bars. */
-export function stripSize({ members }: Lists): Size | null {
+export function stripSize({ members }: MemberLists): Size | null {
   if (members.length > MAX_MEMBERS) return null
   if (members.length === 1) return { width: WORD_WIDTH, height: LINE_HEIGHT }
   const width = Math.max(MIN_WIDTH, members.length * MIN_PITCH + 2 * PADDING)

@@ -5,8 +5,8 @@ import type { Ink } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Muted } from '../legend/muted.ts'
-import type { Changes } from '../lists/changes.ts'
-import type { Lists, Row } from '../lists/rows.ts'
+import type { RowChanges } from '../lists/changes.ts'
+import type { MemberListRow, MemberLists } from '../lists/rows.ts'
 
 export const HEAD_HEIGHT = 26
 export const ROW_HEIGHT = 20
@@ -35,7 +35,7 @@ export interface TableFormat {
 }
 
 /** The columns for a protocol's lists. `wide` leaves room for an old state beside the new one. */
-export function tableFormat(lists: Lists, maxHeight: number, wide = false): TableFormat {
+export function tableFormat(lists: MemberLists, maxHeight: number, wide = false): TableFormat {
   const { headings, members, frame } = lists
   const fitting = Math.floor((maxHeight - HEAD_HEIGHT - FOOT_HEIGHT) / ROW_HEIGHT)
   const lines = Math.min(members.length, MAX_ROWS, Math.max(4, fitting))
@@ -64,8 +64,8 @@ export function excerpt<Item>(
 }
 
 export interface TableInput {
-  readonly lists: Lists
-  readonly changes: Changes
+  readonly lists: MemberLists
+  readonly changes: RowChanges
   readonly focus: number
   readonly muted: Muted
   /** The line for the rows that do not fit. */
@@ -135,8 +135,8 @@ function drawRow(
   { focus, muted }: TableInput,
   format: TableFormat,
   y: number,
-  row: Row,
-  old: Row | null,
+  row: MemberListRow,
+  old: MemberListRow | null,
 ): void {
   const { size, valueLeft, valueRight, detailRight, stateLeft, stateWidth } = format
   const isFocus = row.member === focus

@@ -1,8 +1,8 @@
 /** Pointer handling on the graph: hover, selection and context menus. */
 import { type MouseEvent, type PointerEvent, type RefObject, useRef } from 'react'
 import type { Run } from '../../run/run.ts'
-import { middleOf, type Target, usePointing } from '../pointing.ts'
-import type { Picture } from './picture.ts'
+import { elementCentre, type MenuTarget, useOpenMenu } from '../pointing.ts'
+import type { GraphRenderer } from './picture.ts'
 
 /** The pointer handlers of the graph's container. */
 export interface PointerHandlers {
@@ -23,8 +23,8 @@ const SLACK_PX = 8
  * A right click or long press opens the target's menu. Messages and links cannot be selected, so any click
  * opens theirs.
  */
-export function usePointer(run: Run, picture: RefObject<Picture | null>): PointerHandlers {
-  const openMenu = usePointing()
+export function useGraphPointer(run: Run, picture: RefObject<GraphRenderer | null>): PointerHandlers {
+  const openMenu = useOpenMenu()
   const point: typeof openMenu = (pointed) => {
     // The message must still be in flight when a fault is chosen for it.
     if (pointed.target.kind === 'message') run.player.pause()
@@ -32,7 +32,7 @@ export function usePointer(run: Run, picture: RefObject<Picture | null>): Pointe
   }
   const touch = useRef<{ readonly x: number; readonly y: number; readonly timer: number } | null>(null)
 
-  const targetOf = ({ target, currentTarget, clientX, clientY }: Spot, by: 'mouse' | 'touch'): Target => {
+  const targetOf = ({ target, currentTarget, clientX, clientY }: Spot, by: 'mouse' | 'touch'): MenuTarget => {
     const box = currentTarget.getBoundingClientRect()
     const found = picture.current?.targetAt({ x: clientX - box.left, y: clientY - box.top }, by) ?? {
       kind: 'cluster',
@@ -76,8 +76,9 @@ export function usePointer(run: Run, picture: RefObject<Picture | null>): Pointe
       // A menu opened by keyboard has no pointer position.
       const focused =
         event.button === 2 ? null : event.target instanceof Element ? nodeOf(event.target) : null
-      const at = focused === null ? { x: event.clientX, y: event.clientY } : middleOf(event.target as Element)
-      const target: Target =
+      const at =
+        focused === null ? { x: event.clientX, y: event.clientY } : elementCentre(event.target as Element)
+      const target: MenuTarget =
         focused === null ? targetOf(spotOf(event), 'mouse') : { kind: 'node', node: focused }
       point({ target, ...at })
     },
@@ -88,7 +89,7 @@ export function usePointer(run: Run, picture: RefObject<Picture | null>): Pointe
       // A click on a node's list does what one on its button does, unless it ends a text selection.
       const isOnList = event.target instanceof Element && event.target.closest('button, .cut-layer') === null
       if (target.kind === 'node' && isOnList && getSelection()?.isCollapsed !== false)
-        run.looks.set({ selected: run.looks.get().selected === target.node ? null : target.node })
+        run.viewState.set({ selected: run.viewState.get().selected === target.node ? null : target.node })
     },
   }
 }

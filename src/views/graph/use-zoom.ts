@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useState } from 'react'
-import type { Picture } from './picture.ts'
+import type { GraphRenderer } from './picture.ts'
 import type { ZoomControl } from './zoom.ts'
 
 export interface GraphZoom {
@@ -11,7 +11,7 @@ export interface GraphZoom {
 /** Lets the picture in `stage` be zoomed and panned. Another number of nodes starts unzoomed. */
 export function useZoom(
   stage: RefObject<HTMLElement | null>,
-  picture: RefObject<Picture | null>,
+  picture: RefObject<GraphRenderer | null>,
   nodes: number,
 ): GraphZoom {
   const [control, setControl] = useState<ZoomControl | null>(null)

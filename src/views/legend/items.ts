@@ -5,93 +5,116 @@ import { detectsFailures } from '../../core/protocol.ts'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
-import { beliefsShown, nameOf } from '../beliefs-shown.ts'
-import { graphShown, type Shown } from '../graph/shown.ts'
-import { listsOf } from '../lists/rows.ts'
+import { beliefName, beliefsShown } from '../beliefs-shown.ts'
+import { type GraphContents, graphShown } from '../graph/shown.ts'
+import { readMemberLists } from '../lists/rows.ts'
 import { legendOf } from '../registry.ts'
-import { isLettered } from './lettered.ts'
+import { needsKindLetters } from './lettered.ts'
 import { MUTED_DOWN, mutedMessage } from './muted.ts'
-import { beliefSign, envelopeSign, hopsSign, SIGNS, type Sign, STATE_SIGNS } from './signs.ts'
+import {
+  beliefSymbol,
+  envelopeSymbol,
+  hopsSymbol,
+  LEGEND_SYMBOLS,
+  type LegendSymbol,
+  STATE_SYMBOLS,
+} from './signs.ts'
 import { statesShown } from './states-shown.ts'
 
 export interface LegendItem {
   readonly name: string
-  readonly sign: Sign
+  readonly sign: LegendSymbol
   readonly text: string
   /** Whether it can be hidden, under its name. What is hidden stays in the legend, so that it can be shown again. */
   readonly hides?: true
 }
 
 export function legendItems(run: Run, words: Messages): LegendItem[] {
-  const signs = legendOf(run.looks.get())
+  const signs = legendOf(run.viewState.get())
   if (signs === null) return []
   const states = statesShown(run)
     .filter((state) => signs === 'all' || state !== 'cut')
-    .map((state) => ({ name: `state ${state}`, sign: STATE_SIGNS[state], text: words.legend.states[state] }))
+    .map((state) => ({
+      name: `state ${state}`,
+      sign: STATE_SYMBOLS[state],
+      text: words.legend.states[state],
+    }))
   const ofNodes = [...beliefItems(run, words), ...states]
   const shown = signs === 'all' ? graphShown(run).get() : null
   return shown ? [...listItems(run, words, shown), ...ofNodes, ...messageItems(run, words, shown)] : ofNodes
 }
 
-function listItems(run: Run, words: Messages, { level, focus }: Shown): LegendItem[] {
+function listItems(run: Run, words: Messages, { level, focus }: GraphContents): LegendItem[] {
   const { legend, views } = words
-  const { observer, followed } = run.looks.get()
-  const lists = listsOf(run, words)
+  const { observer, followed } = run.viewState.get()
+  const lists = readMemberLists(run, words)
   const hasLists = level !== 'ring' && run.frame.tick > 0
   const items: (LegendItem | false)[] = [
-    { name: 'body', sign: SIGNS.body, text: observer === null ? legend.body : views.observer.body(observer) },
+    {
+      name: 'body',
+      sign: LEGEND_SYMBOLS.body,
+      text: observer === null ? legend.body : views.observer.body(observer),
+    },
     observer === null
-      ? { name: 'ring', sign: SIGNS.ring, text: legend.ring }
-      : { name: 'truth', sign: SIGNS.truth, text: views.observer.sign },
+      ? { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: legend.ring }
+      : { name: 'truth', sign: LEGEND_SYMBOLS.truth, text: views.observer.sign },
     hasLists &&
       lists.drains && {
         name: 'bar',
-        sign: SIGNS.bar,
+        sign: LEGEND_SYMBOLS.bar,
         text: run.protocol.bySilence ? legend.timeLeft : legend.headroom,
       },
     level !== 'table' &&
-      detectsFailures(run.protocol) && { name: 'focus', sign: SIGNS.focus, text: legend.focus(focus) },
-    hasLists && { name: 'changed', sign: SIGNS.changed, text: legend.changed },
-    followed !== null && { name: 'hops', sign: hopsSign(legend.hopsSign), text: legend.hops },
+      detectsFailures(run.protocol) && {
+        name: 'focus',
+        sign: LEGEND_SYMBOLS.focus,
+        text: legend.focus(focus),
+      },
+    hasLists && { name: 'changed', sign: LEGEND_SYMBOLS.changed, text: legend.changed },
+    followed !== null && { name: 'hops', sign: hopsSymbol(legend.hopsSign), text: legend.hops },
   ]
   return items.filter((item) => item !== false)
 }
 
 function beliefItems(run: Run, words: Messages): LegendItem[] {
-  const { frame, protocol, looks } = run
+  const { frame, protocol, viewState } = run
   const { nodes, up, reason, beliefs } = frame
-  const { muted } = looks.get()
-  const lists = listsOf(run, words)
+  const { muted } = viewState.get()
+  const lists = readMemberLists(run, words)
   const isHeld = (belief: number): boolean =>
     beliefs.some(
       (held, pair) => held === belief && pair % (nodes + 1) !== 0 && up[Math.floor(pair / nodes)] === 1,
     )
   const items = beliefsShown(protocol)
-    .filter((belief) => isHeld(belief) || muted.includes(nameOf(belief)))
+    .filter((belief) => isHeld(belief) || muted.includes(beliefName(belief)))
     .map((belief): LegendItem => {
-      const item = { name: nameOf(belief), sign: beliefSign(belief), text: lists.stateText(belief) }
+      const item = { name: beliefName(belief), sign: beliefSymbol(belief), text: lists.stateText(belief) }
       return belief === UNKNOWN ? item : { ...item, hides: true }
     })
   const isKilled = up.some((isUp, node) => isUp !== 1 && reason[node] !== LEFT && reason[node] !== NOT_YET)
   if (isKilled || muted.includes(MUTED_DOWN))
-    items.push({ name: MUTED_DOWN, sign: SIGNS.killed, text: words.ends.killed, hides: true })
+    items.push({ name: MUTED_DOWN, sign: LEGEND_SYMBOLS.killed, text: words.ends.killed, hides: true })
   return items
 }
 
-function messageItems(run: Run, words: Messages, shown: Shown): LegendItem[] {
-  const { protocol, plan, looks } = run
+function messageItems(run: Run, words: Messages, shown: GraphContents): LegendItem[] {
+  const { protocol, plan, viewState } = run
   const { legend } = words
-  const lettered = isLettered(protocol, plan.scenario.params)
+  const lettered = needsKindLetters(protocol, plan.scenario.params)
   const items = protocol.messageKinds.flatMap((kind, index): LegendItem[] => {
     const name = mutedMessage(kind.name)
-    if (!shown.kinds.has(index) && !looks.get().muted.includes(name)) return []
-    const sign = shown.hasCards ? SIGNS.card : envelopeSign(kind, lettered)
+    if (!shown.kinds.has(index) && !viewState.get().muted.includes(name)) return []
+    const sign = shown.hasCards ? LEGEND_SYMBOLS.card : envelopeSymbol(kind, lettered)
     return [{ name, sign, text: kindName(words.messageKinds, kind), hides: true }]
   })
-  const isBars = shown.level === 'strip' && !shown.hasMerge && listsOf(run, words).drains
+  const isBars = shown.level === 'strip' && !shown.hasMerge && readMemberLists(run, words).drains
   if (shown.hasCards)
-    items.push({ name: 'new', sign: isBars ? SIGNS.newBar : SIGNS.newRow, text: legend.isNew })
-  if (shown.hasStreams) items.push({ name: 'stream', sign: SIGNS.stream, text: legend.stream })
-  if (shown.hasLosses) items.push({ name: 'state lost', sign: STATE_SIGNS.lost, text: legend.states.lost })
+    items.push({
+      name: 'new',
+      sign: isBars ? LEGEND_SYMBOLS.newBar : LEGEND_SYMBOLS.newRow,
+      text: legend.isNew,
+    })
+  if (shown.hasStreams) items.push({ name: 'stream', sign: LEGEND_SYMBOLS.stream, text: legend.stream })
+  if (shown.hasLosses) items.push({ name: 'state lost', sign: STATE_SYMBOLS.lost, text: legend.states.lost })
   return items
 }

@@ -1,21 +1,21 @@
 import './legend.css'
 import { useLayoutEffect, useRef } from 'react'
 import { patchShapes } from '../../draw/svg-layer.ts'
-import { mute } from '../../run/look-commands.ts'
+import { setLegendItemHidden } from '../../run/look-commands.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { legendOf } from '../registry.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks } from '../use-run.ts'
+import { useViewState } from '../use-run.ts'
 import { legendItems } from './items.ts'
-import { SIGN_SIZE, type Sign } from './signs.ts'
+import { type LegendSymbol, SYMBOL_SIZE } from './signs.ts'
 
 /** What the signs on screen mean. Beliefs and kinds of message can be hidden from here. */
 export function Legend({ run }: { readonly run: Run }) {
-  const words = useWords()
+  const words = useMessages()
   useRefresh(run)
-  const muted = useLooks(run, (looks) => looks.muted)
-  if (useLooks(run, legendOf) === null) return null
+  const muted = useViewState(run, (viewState) => viewState.muted)
+  if (useViewState(run, legendOf) === null) return null
   return (
     <ul className="legend" aria-label={words.legend.label}>
       {legendItems(run, words).map(({ name, sign, text, hides }) => (
@@ -26,7 +26,7 @@ export function Legend({ run }: { readonly run: Run }) {
               className="bare sign-button"
               title={words.views.filter.title}
               aria-pressed={!muted.includes(name)}
-              onClick={() => mute(run.looks, name, !muted.includes(name))}
+              onClick={() => setLegendItemHidden(run.viewState, name, !muted.includes(name))}
             >
               <span className="unseen">{words.views.filter.show}</span> <SignMark sign={sign} /> {text}
             </button>
@@ -41,16 +41,16 @@ export function Legend({ run }: { readonly run: Run }) {
   )
 }
 
-function SignMark({ sign }: { readonly sign: Sign }) {
+function SignMark({ sign }: { readonly sign: LegendSymbol }) {
   const svg = useRef<SVGSVGElement>(null)
   useLayoutEffect(() => {
-    if (svg.current) patchShapes(svg.current, sign({ x: SIGN_SIZE / 2, y: SIGN_SIZE / 2 }, 1))
+    if (svg.current) patchShapes(svg.current, sign({ x: SYMBOL_SIZE / 2, y: SYMBOL_SIZE / 2 }, 1))
   }, [sign])
   return (
     <svg
       className="sign"
       ref={svg}
-      viewBox={`0 0 ${SIGN_SIZE} ${SIGN_SIZE}`}
+      viewBox={`0 0 ${SYMBOL_SIZE} ${SYMBOL_SIZE}`}
       textAnchor="middle"
       aria-hidden="true"
     />

@@ -4,22 +4,28 @@ import type { MessageKind } from '../../core/protocol.ts'
 import { createPen, type Pen } from '../../draw/pen.ts'
 import type { Point } from '../../draw/point.ts'
 import type { Ink, Scene, Shape } from '../../draw/shape.ts'
-import { addArrow, addClock, addHourglass, addPause, addPlus } from '../graph/node-signs.ts'
+import {
+  addClockSymbol,
+  addJoinSymbol,
+  addLeftSymbol,
+  addPauseSymbol,
+  addSlowSymbol,
+} from '../graph/node-signs.ts'
 import type { ShownState } from './states-shown.ts'
 
-/** Draws a sign around a point. At scale 1 it fits a square of SIGN_SIZE. */
-export type Sign = (centre: Point, scale: number) => Scene
+/** Draws a sign around a point. At scale 1 it fits a square of SYMBOL_SIZE. */
+export type LegendSymbol = (centre: Point, scale: number) => Scene
 
-export const SIGN_SIZE = 16
+export const SYMBOL_SIZE = 16
 const CENTRE: Point = { x: 0, y: 0 }
 
 const all =
-  (...signs: Sign[]): Sign =>
+  (...signs: LegendSymbol[]): LegendSymbol =>
   (centre, scale) =>
     signs.flatMap((sign) => sign(centre, scale))
 
 const drawn =
-  (draw: (pen: Pen) => void): Sign =>
+  (draw: (pen: Pen) => void): LegendSymbol =>
   (centre, scale) => {
     const shapes: Shape[] = []
     draw(createPen(shapes, centre, scale))
@@ -27,7 +33,7 @@ const drawn =
   }
 
 const ofNode =
-  (add: typeof addPause, r: number): Sign =>
+  (add: typeof addPauseSymbol, r: number): LegendSymbol =>
   ({ x, y }, scale) => {
     const shapes: Shape[] = []
     add(shapes, x, y, r * scale)
@@ -35,20 +41,20 @@ const ofNode =
   }
 
 const circle =
-  (r: number, fill: Ink | null, ink: Ink, width: number, dash: readonly number[] = []): Sign =>
+  (r: number, fill: Ink | null, ink: Ink, width: number, dash: readonly number[] = []): LegendSymbol =>
   (centre, scale) => [{ shape: 'circle', ...centre, r: r * scale, fill, ink, width: width * scale, dash }]
 
 const cross =
-  (size: number, ink: Ink): Sign =>
+  (size: number, ink: Ink): LegendSymbol =>
   (centre, scale) => [{ shape: 'cross', ...centre, size: size * scale, ink, width: 2 * scale, opacity: 1 }]
 
 const arc =
-  (from: number, to: number, ink: Ink, dash: readonly number[] = []): Sign =>
+  (from: number, to: number, ink: Ink, dash: readonly number[] = []): LegendSymbol =>
   (centre, scale) => [{ shape: 'arc', ...centre, r: 6 * scale, from, to, ink, width: 3 * scale, dash }]
 
 const card = drawn((pen) => pen.rect({ x: -8, y: -7, width: 16, height: 14 }, { fill: 'ink', radius: 3 }))
 
-export const SIGNS = {
+export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
   ring: all(arc(0, 0.7, 'live'), arc(0.72, 0.98, 'stale', [2, 1.5])),
   truth: circle(4, null, 'soft', 1, [2, 2]),
@@ -71,14 +77,14 @@ export const SIGNS = {
     drawn((pen) => pen.strokes([0, 5, 0, -5], 'paper', 3)),
   ),
   stream: drawn((pen) => pen.strokes([-8, -2, 8, -2, -8, 2, 8, 2], 'soft', 1.5)),
-} satisfies Record<string, Sign>
+} satisfies Record<string, LegendSymbol>
 
-export const STATE_SIGNS: Readonly<Record<ShownState | 'lost', Sign>> = {
-  frozen: ofNode(addPause, 11),
-  slow: ofNode(addHourglass, 7),
-  clock: ofNode(addClock, 6.5),
-  left: ofNode(addArrow, 13),
-  absent: ofNode(addPlus, 13),
+export const STATE_SYMBOLS: Readonly<Record<ShownState | 'lost', LegendSymbol>> = {
+  frozen: ofNode(addPauseSymbol, 11),
+  slow: ofNode(addSlowSymbol, 7),
+  clock: ofNode(addClockSymbol, 6.5),
+  left: ofNode(addLeftSymbol, 13),
+  absent: ofNode(addJoinSymbol, 13),
   cut: drawn((pen) => {
     pen.strokes([-8, 0, -3, 0, 3, 0, 8, 0], 'soft', 1.5)
     pen.strokes([-3, -5, -3, 5, 3, -5, 3, 5], 'alarm', 2)
@@ -87,7 +93,7 @@ export const STATE_SIGNS: Readonly<Record<ShownState | 'lost', Sign>> = {
 }
 
 /** As in the rings: live is solid, stale and suspect are dashed, dead is crossed and removed is hollow. */
-export function beliefSign(belief: number): Sign {
+export function beliefSymbol(belief: number): LegendSymbol {
   if (belief === LIVE) return circle(5, 'live', 'live', 1)
   if (belief === STALE) return circle(5, null, 'stale', 2.8, [3, 2])
   if (belief === SUSPECT) return circle(5, null, 'suspect', 2.8, [1.4, 1.4])
@@ -95,14 +101,14 @@ export function beliefSign(belief: number): Sign {
   return belief === UNKNOWN ? circle(5.5, null, 'removed', 1.5, [1.5, 2.5]) : circle(5, null, 'removed', 1.8)
 }
 
-export function hopsSign(hops: string): Sign {
+export function hopsSymbol(hops: string): LegendSymbol {
   const number = drawn((pen) =>
     pen.text(hops, 0, 0, { size: 11, ink: 'paper', bold: true, anchor: 'middle' }),
   )
   return all(circle(7, 'follow', 'follow', 1), number)
 }
 
-export function envelopeSign({ shape: look, letter }: MessageKind, lettered: boolean): Sign {
+export function envelopeSymbol({ shape: look, letter }: MessageKind, lettered: boolean): LegendSymbol {
   return (centre, scale) => [
     {
       shape: 'envelope',

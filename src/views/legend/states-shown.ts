@@ -2,7 +2,7 @@
 import { LEFT, NOT_YET } from '../../core/event.ts'
 import type { Run } from '../../run/run.ts'
 import { isAnyCut } from '../../trace/questions/cut-sides.ts'
-import { aheadMsOf, strideOf } from '../node-state.ts'
+import { clockSkewMs, slowdownOf } from '../node-state.ts'
 
 export type ShownState = 'frozen' | 'left' | 'absent' | 'slow' | 'clock' | 'cut'
 
@@ -14,8 +14,8 @@ export function statesShown(run: Run): readonly ShownState[] {
   const down = nodes.filter((node) => frame.up[node] !== 1)
   const shown: readonly (readonly [ShownState, boolean])[] = [
     ['frozen', up.some((node) => frame.frozen[node] === 1)],
-    ['slow', up.some((node) => strideOf(run, node) > 1)],
-    ['clock', up.some((node) => aheadMsOf(run, node) !== 0)],
+    ['slow', up.some((node) => slowdownOf(run, node) > 1)],
+    ['clock', up.some((node) => clockSkewMs(run, node) !== 0)],
     ['left', down.some((node) => frame.reason[node] === LEFT)],
     ['absent', down.some((node) => frame.reason[node] === NOT_YET)],
     ['cut', isAnyCut(run.plan, Math.floor(frame.tick))],

@@ -5,15 +5,15 @@ import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { createFrameReader } from '../../trace/derived.ts'
 import type { Frame } from '../../trace/frame.ts'
-import { type Lists, listsOf, type Row } from './rows.ts'
+import { type MemberListRow, type MemberLists, readMemberLists } from './rows.ts'
 
 /** Returns the row as it was before, or null if it has not changed. */
-export type Changes = (observer: number, member: number) => Row | null
+export type RowChanges = (observer: number, member: number) => MemberListRow | null
 
-export const NO_CHANGES: Changes = () => null
+export const NO_CHANGES: RowChanges = () => null
 
 /** A node's own row changes in every round without any merge, so it counts only when `ownRow` says so. */
-export function changesBetween(before: Lists, now: Lists, ownRow = false): Changes {
+export function changesBetween(before: MemberLists, now: MemberLists, ownRow = false): RowChanges {
   const [old, current] = [before.frame, now.frame]
   return (observer, member) => {
     const pair = observer * current.nodes + member
@@ -30,11 +30,11 @@ export function changesBetween(before: Lists, now: Lists, ownRow = false): Chang
 const roundStartFrame = createFrameReader()
 
 /** What has changed in the round that is drawn; at the end of a round, in that whole round. */
-export function changesInRound(run: Run, words: Messages, now: Lists): Changes {
+export function changesInRound(run: Run, words: Messages, now: MemberLists): RowChanges {
   const { trace } = run
   const round = Math.ceil(now.frame.tick / trace.ticksPerRound) - 1
   if (round < 0 || trace.missing({ from: round, to: round + 1 }) !== null) return NO_CHANGES
-  const before = listsOf(run, words, roundStartFrame(trace, round * trace.ticksPerRound))
+  const before = readMemberLists(run, words, roundStartFrame(trace, round * trace.ticksPerRound))
   // An incarnation only grows when its node refutes a suspicion, which is worth seeing.
   return changesBetween(before, now, run.protocol.stamp === 'incarnation')
 }

@@ -6,8 +6,8 @@ import { type Frame, isRunning } from '../../trace/frame.ts'
  * The member whose entry every node shows: the one last selected or given a fault, or else the one that failed last,
  * or else the first.
  */
-export function focusOf({ looks, frame }: Pick<Run, 'looks' | 'frame'>): number {
-  const { focus, selected, followed } = looks.get()
+export function focusMember({ viewState, frame }: Pick<Run, 'viewState' | 'frame'>): number {
+  const { focus, selected, followed } = viewState.get()
   const node = focus ?? selected ?? followed?.member ?? lastFailed(frame) ?? 0
   return node < frame.nodes ? node : 0
 }

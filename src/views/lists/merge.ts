@@ -1,31 +1,31 @@
 /** One message with its sender and receiver, as a step by message shows them. */
-import { textOf } from '../../core/code.ts'
+import { scriptForNode } from '../../core/code.ts'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { createFrameReader } from '../../trace/derived.ts'
 import { arrivalAt } from '../../trace/questions/arrivals.ts'
-import type { Flight } from '../../trace/questions/flight.ts'
-import { flightsBetween } from '../../trace/questions/flights.ts'
+import type { InFlightMessage } from '../../trace/questions/flight.ts'
+import { messagesSentBetween } from '../../trace/questions/flights.ts'
 import { sendPosition } from '../../trace/questions/send-position.ts'
-import { type Changes, changesBetween, NO_CHANGES } from './changes.ts'
+import { changesBetween, NO_CHANGES, type RowChanges } from './changes.ts'
 import { type MessageRow, messageRows } from './message.ts'
-import { type Lists, listsOf } from './rows.ts'
+import { type MemberLists, readMemberLists } from './rows.ts'
 
 export interface Merge {
-  readonly flight: Flight
+  readonly flight: InFlightMessage
   readonly kind: string
   readonly isLost: boolean
   /** The lists when the message was sent; null if that round is no longer in memory. */
-  readonly sent: Lists | null
+  readonly sent: MemberLists | null
   /** Null while the content is being fetched. */
   readonly rows: readonly MessageRow[] | null
   /** Whether a script sent it, in which case it may carry more than its rows. */
   readonly isScripted: boolean
   /** The lists after the step. */
-  readonly merged: Lists
+  readonly merged: MemberLists
   /** What the step changed. */
-  readonly changes: Changes
+  readonly changes: RowChanges
   /** The members whose rows it changed at the receiver. */
   readonly changed: readonly number[]
 }
@@ -48,22 +48,24 @@ export function mergeOf(run: Run, words: Messages): Merge | null {
   if (trace.missing({ from: round, to: round + 1 }) !== null) return null
   // A frozen node reads its messages later than they were due.
   const firstRound = Math.min(round, waitingSince(run, before, to)) - run.plan.flightRounds
-  const flight = flightsBetween(trace, firstRound, round).find((one) => one.from === from && one.seq === seq)
+  const flight = messagesSentBetween(trace, firstRound, round).find(
+    (one) => one.from === from && one.seq === seq,
+  )
   if (flight === undefined) return null
 
-  const old = listsOf(run, words, frameBefore(trace, before))
-  const merged = listsOf(run, words, frameAfter(trace, after))
+  const old = readMemberLists(run, words, frameBefore(trace, before))
+  const merged = readMemberLists(run, words, frameAfter(trace, after))
   const sentAt = sendPosition(trace, flight)
   const entries = run.details.contentOf(flight, after)
   const changes = isLost ? NO_CHANGES : changesBetween(old, merged, true)
   return {
     flight,
     isLost,
-    isScripted: textOf(run.plan.scenario, from) !== undefined,
+    isScripted: scriptForNode(run.plan.scenario, from) !== undefined,
     merged,
     changes,
     kind: kindName(words.messageKinds, protocol.messageKinds[flight.kind]),
-    sent: sentAt === null ? null : listsOf(run, words, sentFrame(trace, sentAt)),
+    sent: sentAt === null ? null : readMemberLists(run, words, sentFrame(trace, sentAt)),
     rows: entries && messageRows(old, to, entries),
     changed: merged.members.filter((member) => changes(to, member) !== null),
   }

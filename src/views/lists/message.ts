@@ -2,7 +2,7 @@
 import { ABSENT, UNKNOWN } from '../../core/belief.ts'
 import type { MessageEntry } from '../../core/inspection.ts'
 import { isNewTo } from './changes.ts'
-import type { Lists } from './rows.ts'
+import type { MemberLists } from './rows.ts'
 
 export interface MessageRow {
   readonly member: number
@@ -13,7 +13,11 @@ export interface MessageRow {
 }
 
 /** The rows of a message to `receiver`, by member. */
-export function messageRows(lists: Lists, receiver: number, entries: readonly MessageEntry[]): MessageRow[] {
+export function messageRows(
+  lists: MemberLists,
+  receiver: number,
+  entries: readonly MessageEntry[],
+): MessageRow[] {
   return entries
     .map((entry) => {
       const { member, stamp, belief } = entry

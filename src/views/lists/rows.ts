@@ -5,13 +5,13 @@ import { clamp } from '../../draw/box.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import type { Frame } from '../../trace/frame.ts'
-import { nameOf } from '../beliefs-shown.ts'
+import { beliefName } from '../beliefs-shown.ts'
 import { noteOf } from '../panel/notes.ts'
 import { phiIn, phiRules } from '../panel/phi.ts'
 import { stampAges } from '../stamp.ts'
 
 /** What one node holds for one member. */
-export interface Row {
+export interface MemberListRow {
   readonly member: number
   /** An index into BELIEFS. */
   readonly belief: number
@@ -35,14 +35,14 @@ export interface Headings {
   readonly state: string
 }
 
-export interface Lists {
+export interface MemberLists {
   readonly frame: Frame
   readonly headings: Headings
   /** The members that have a row. */
   readonly members: readonly number[]
   /** Whether every live entry counts down to a timeout. */
   readonly drains: boolean
-  row(observer: number, member: number): Row
+  row(observer: number, member: number): MemberListRow
   /** `row(observer, member).left`, without the cost of the texts. */
   left(observer: number, member: number): number | null
   /** A stamp or a belief from a message, written as in the rows. */
@@ -50,7 +50,7 @@ export interface Lists {
   stateText(belief: number): string
 }
 
-type Timeout = Pick<Row, 'left' | 'leftMs'>
+type Timeout = Pick<MemberListRow, 'left' | 'leftMs'>
 
 /** How a protocol's columns differ from the plain ones: stamp and belief. */
 interface Columns {
@@ -58,7 +58,7 @@ interface Columns {
   readonly drains?: true
   readonly members?: readonly number[]
   timeout?(observer: number, member: number): Timeout
-  cells?(observer: number, member: number, plain: Row): Partial<Row>
+  cells?(observer: number, member: number, plain: MemberListRow): Partial<MemberListRow>
   stateText?(belief: number): string | undefined
 }
 
@@ -74,10 +74,11 @@ const NOT_LISTED = '–'
 const LONGEST_PLAIN = 1e7
 
 /** The member lists of a frame, by default the one that is drawn. */
-export function listsOf(run: Run, words: Messages, frame: Frame = run.frame): Lists {
+export function readMemberLists(run: Run, words: Messages, frame: Frame = run.frame): MemberLists {
   const { nodes, stamps, beliefs } = frame
   const columns = columnsOf({ run, frame, words })
-  const stateText = (belief: number): string => columns.stateText?.(belief) ?? words.beliefs[nameOf(belief)]
+  const stateText = (belief: number): string =>
+    columns.stateText?.(belief) ?? words.beliefs[beliefName(belief)]
   const stampText = (stamp: number): string => {
     if (stamp === ABSENT) return NOT_LISTED
     const isTime = run.protocol.stamp === 'timestamp'

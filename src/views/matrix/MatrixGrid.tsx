@@ -2,24 +2,24 @@
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Pair } from '../../run/look-values.ts'
-import { useWords } from '../../ui/words.ts'
-import type { Spot } from './geometry.ts'
+import { useMessages } from '../../ui/words.ts'
+import type { CellPosition } from './geometry.ts'
 
 interface Props {
   readonly nodes: number
   /** The keyboard's cell: its position in display order, its nodes and its description. */
-  readonly spot: Spot
+  readonly spot: CellPosition
   readonly pair: Pair
   readonly text: string
   readonly asked: boolean
-  move(spot: Spot): void
-  ask(spot: Spot): void
+  move(spot: CellPosition): void
+  ask(spot: CellPosition): void
   focus(focused: boolean): void
   /** Reports the pointer's position in the matrix, or null when it leaves. */
   point(at: { readonly x: number; readonly y: number } | null, clicked: boolean): void
 }
 
-const MOVES: Readonly<Record<string, (spot: Spot, last: number, all: boolean) => Spot>> = {
+const MOVES: Readonly<Record<string, (spot: CellPosition, last: number, all: boolean) => CellPosition>> = {
   ArrowLeft: ({ row, column }) => ({ row, column: column - 1 }),
   ArrowRight: ({ row, column }) => ({ row, column: column + 1 }),
   ArrowUp: ({ row, column }) => ({ row: row - 1, column }),
@@ -33,7 +33,7 @@ const MOVES: Readonly<Record<string, (spot: Spot, last: number, all: boolean) =>
  * cells.
  */
 export function MatrixGrid({ nodes, spot, pair, text, asked, move, ask, focus, point }: Props) {
-  const { matrix } = useWords()
+  const { matrix } = useMessages()
   const id = `cell-${pair.observer}-${pair.subject}`
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.metaKey) return

@@ -1,21 +1,21 @@
 import './matrix.css'
 import { useContext, useMemo, useRef, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import { askAbout } from '../../run/look-commands.ts'
+import { selectPair } from '../../run/look-commands.ts'
 import type { Pair } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useWords } from '../../ui/words.ts'
-import { BesideContext } from '../beside.ts'
-import { beliefInWords, cellInWords } from '../cell-words.ts'
-import { useChoiceStore } from '../common.ts'
-import { ages } from '../stamp.ts'
-import { Tip, type TipPlace } from '../tip.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { ComparedRunContext } from '../beside.ts'
+import { describeBelief, describeCell } from '../cell-words.ts'
+import { useViewOptionsStore } from '../common.ts'
+import { hasMeaningfulAge } from '../stamp.ts'
+import { type TooltipAnchor, ViewTooltip } from '../tip.tsx'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks, useRun } from '../use-run.ts'
-import { type Geometry, lensOver, type Spot, spotAt, spotInLens } from './geometry.ts'
+import { useRun, useViewState } from '../use-run.ts'
+import { type CellPosition, cellAt, cellInLens, lensOver, type MatrixGeometry } from './geometry.ts'
 import { MatrixGrid } from './MatrixGrid.tsx'
-import type { MatrixWish } from './read-matrix.ts'
+import type { MatrixOptions } from './read-matrix.ts'
 import { SortControl } from './SortControl.tsx'
 import { useMatrix } from './use-matrix.ts'
 
@@ -30,9 +30,9 @@ export function MatrixView({ run }: { readonly run: Run }) {
 
 function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number }) {
   useRefresh(run)
-  const words = useWords()
-  const asked = useLooks(run, (looks) => looks.pair)
-  const choices = useChoiceStore()
+  const words = useMessages()
+  const asked = useViewState(run, (viewState) => viewState.pair)
+  const choices = useViewOptionsStore()
   const sort = useStore(choices, (all) => all.sort)
   const [cursor, setCursor] = useState(FIRST)
   const [hovered, setHovered] = useState<Pair | null>(null)
@@ -44,25 +44,25 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
   const names = useMemo(() => Array.from({ length: nodes }, (_, node) => nodeName(node)), [nodes])
   const active = hovered ?? (focused ? cursor : null)
   const lensCentre = lensAt ?? active ?? asked
-  const otherRun = useContext(BesideContext)?.run ?? null
-  const options = useRef<MatrixWish>({ sort, names, active, lensCentre, focused, otherRun })
+  const otherRun = useContext(ComparedRunContext)?.run ?? null
+  const options = useRef<MatrixOptions>({ sort, names, active, lensCentre, focused, otherRun })
   options.current = { sort, names, active, lensCentre, focused: focused && hovered === null, otherRun }
   const matrix = useMatrix(run, { stage, cells, marks }, options)
 
-  const pairAt = ({ row, column }: Spot): Pair => {
+  const pairAt = ({ row, column }: CellPosition): Pair => {
     const order = matrix.current?.order
     return { observer: order?.[row] ?? row, subject: order?.[column] ?? column }
   }
-  const spotOf = ({ observer, subject }: Pair): Spot => {
+  const spotOf = ({ observer, subject }: Pair): CellPosition => {
     const order = matrix.current?.order
     return { row: order?.indexOf(observer) ?? observer, column: order?.indexOf(subject) ?? subject }
   }
-  const togglePair = (pair: Pair): void => askAbout(run.looks, isSame(pair, asked) ? null : pair)
+  const togglePair = (pair: Pair): void => selectPair(run.viewState, isSame(pair, asked) ? null : pair)
   const point = (to: { readonly x: number; readonly y: number } | null, clicked: boolean): void => {
     const geometry = matrix.current?.geometry
     const lens = geometry && lensOver(geometry, lensCentre && spotOf(lensCentre))
-    const inLens = to && lens && spotInLens(lens, to.x, to.y)
-    const spot = inLens ?? (to && geometry ? spotAt(geometry, to.x, to.y) : null)
+    const inLens = to && lens && cellInLens(lens, to.x, to.y)
+    const spot = inLens ?? (to && geometry ? cellAt(geometry, to.x, to.y) : null)
     setHovered(spot && pairAt(spot))
     if (spot === null) return
     // The lens stays put while the pointer is inside it.
@@ -72,13 +72,13 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
     togglePair(pairAt(spot))
   }
   const shown = active ?? asked
-  const lead = ages(run.protocol) ? words.matrix.leadAges : words.matrix.lead
+  const lead = hasMeaningfulAge(run.protocol) ? words.matrix.leadAges : words.matrix.lead
   const anchor = active && matrix.current && cellAnchor(matrix.current.geometry, spotOf(active))
   return (
     <div className="matrix">
       <div className="matrix-head">
         <SortControl sort={sort} change={(next) => choices.set({ sort: next })} />
-        <p className="matrix-caption">{shown ? cellInWords(run, shown, words) : lead}</p>
+        <p className="matrix-caption">{shown ? describeCell(run, shown, words) : lead}</p>
       </div>
       <div className="matrix-stage" ref={stage}>
         <canvas ref={cells} />
@@ -87,7 +87,7 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
           nodes={nodes}
           spot={spotOf(cursor)}
           pair={cursor}
-          text={cellInWords(run, cursor, words)}
+          text={describeCell(run, cursor, words)}
           asked={isSame(cursor, asked)}
           move={(spot) => {
             setHovered(null)
@@ -98,13 +98,13 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
           focus={setFocused}
           point={point}
         />
-        {anchor && <Tip {...anchor}>{beliefInWords(run, active, words)}</Tip>}
+        {anchor && <ViewTooltip {...anchor}>{describeBelief(run, active, words)}</ViewTooltip>}
       </div>
     </div>
   )
 }
 
-function cellAnchor({ left, top, cell }: Geometry, { row, column }: Spot): TipPlace {
+function cellAnchor({ left, top, cell }: MatrixGeometry, { row, column }: CellPosition): TooltipAnchor {
   return { x: left + (column + 0.5) * cell, top: top + row * cell, bottom: top + (row + 1) * cell }
 }
 

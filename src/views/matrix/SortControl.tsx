@@ -1,16 +1,16 @@
 import '../../ui/form.css'
 import { useId } from 'react'
-import { useWords } from '../../ui/words.ts'
-import { SORTS, type Sort } from './order.ts'
+import { useMessages } from '../../ui/words.ts'
+import { type MatrixSort, SORTS } from './order.ts'
 
 interface SortControlProps {
-  readonly sort: Sort
-  change(sort: Sort): void
+  readonly sort: MatrixSort
+  change(sort: MatrixSort): void
 }
 
 /** Selects the order of rows and columns. */
 export function SortControl({ sort, change }: SortControlProps) {
-  const { matrix } = useWords()
+  const { matrix } = useMessages()
   const name = useId()
   return (
     <div className="matrix-sort" role="radiogroup" aria-label={matrix.sort}>

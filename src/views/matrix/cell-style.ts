@@ -9,24 +9,24 @@ import type { Ink, Scene, Shape } from '../../draw/shape.ts'
 /** The number of distinguishable age steps. */
 export const SHADES = 6
 /** The style of the diagonal, where a node is its own observer. */
-export const SELF = BELIEFS.length * SHADES
+export const SELF_CELL = BELIEFS.length * SHADES
 /** The style of an empty cell: the observer is down, or the belief is hidden in the legend. */
-export const NOTHING = SELF + 1
-export const STYLES = NOTHING + 1
+export const EMPTY_CELL = SELF_CELL + 1
+export const STYLE_COUNT = EMPTY_CELL + 1
 
 /** Returns a belief's style. `age` is a fraction of the time until the next state change. */
-export function styleOf(belief: number, age: number): number {
+export function cellStyle(belief: number, age: number): number {
   const shade = Math.floor(age * SHADES)
   return belief * SHADES + Math.min(Math.max(shade, 0), SHADES - 1)
 }
 
 /** Returns a style's belief, or null for the diagonal and for empty cells. */
-export function beliefOf(style: number): number | null {
-  return style < SELF ? Math.floor(style / SHADES) : null
+export function beliefOfStyle(style: number): number | null {
+  return style < SELF_CELL ? Math.floor(style / SHADES) : null
 }
 
 /** Returns a style's opacity, which falls with age. */
-export function strengthOf(style: number): number {
+export function opacityOfStyle(style: number): number {
   return 1 - 0.12 * (style % SHADES)
 }
 
@@ -39,13 +39,13 @@ const INKS: Readonly<Record<number, Ink>> = {
   [UNKNOWN]: 'line',
 }
 
-export function inkOf(belief: number): Ink {
+export function beliefInk(belief: number): Ink {
   return INKS[belief] as Ink
 }
 
 /** Returns the shapes of a cell with its top-left corner at (x, y). */
 export function styleShapes(style: number, x: number, y: number, size: number): Scene {
-  const belief = beliefOf(style)
+  const belief = beliefOfStyle(style)
   const gap = size >= 8 ? 1 : 0
   const left = x + gap
   const top = y + gap
@@ -85,11 +85,11 @@ export function styleShapes(style: number, x: number, y: number, size: number): 
   })
   switch (belief) {
     case LIVE:
-      return [filled('live', 1, strengthOf(style))]
+      return [filled('live', 1, opacityOfStyle(style))]
     case STALE: {
       const stripe = Math.max(1, size * 0.12)
       return [
-        filled('stale', 1, strengthOf(style)),
+        filled('stale', 1, opacityOfStyle(style)),
         line(0, 0.5, 0.5, 0, 'paper', stripe),
         line(0, 1, 1, 0, 'paper', stripe),
         line(0.5, 1, 1, 0.5, 'paper', stripe),
@@ -119,7 +119,7 @@ export function styleShapes(style: number, x: number, y: number, size: number): 
         },
       ]
     default:
-      return style === SELF ? [line(0, 0, 1, 1, 'line', 1.5 * thin)] : []
+      return style === SELF_CELL ? [line(0, 0, 1, 1, 'line', 1.5 * thin)] : []
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Size } from '../../draw/size.ts'
 
-export interface Geometry {
+export interface MatrixGeometry {
   readonly nodes: number
   readonly cell: number
   /** The top-left corner of the cells. */
@@ -33,12 +33,12 @@ export interface Lens {
 }
 
 /** A cell's position in display order. */
-export interface Spot {
+export interface CellPosition {
   readonly row: number
   readonly column: number
 }
 
-export interface MatrixRoom extends Size {
+export interface MatrixViewport extends Size {
   /** The device pixel ratio. */
   readonly scale: number
   readonly textScale: number
@@ -57,7 +57,7 @@ const LENS_TOUCH_PX = 26
 const LENS_CELLS = [11, 9, 7, 5]
 
 /** Lays out a matrix of `nodes` rows and columns in a viewport. */
-export function geometryOf(nodes: number, viewport: MatrixRoom): Geometry {
+export function matrixGeometry(nodes: number, viewport: MatrixViewport): MatrixGeometry {
   const { width, height, scale, textScale, coarse } = viewport
   const textPx = 12 * textScale
   const margin = marginPx(nodes, textPx)
@@ -93,14 +93,18 @@ export function marginPx(nodes: number, textPx: number): number {
 }
 
 /** Returns the cell at a point, or null outside the matrix. */
-export function spotAt({ left, top, cell, nodes }: Geometry, x: number, y: number): Spot | null {
+export function cellAt(
+  { left, top, cell, nodes }: MatrixGeometry,
+  x: number,
+  y: number,
+): CellPosition | null {
   const row = Math.floor((y - top) / cell)
   const column = Math.floor((x - left) / cell)
   return row >= 0 && row < nodes && column >= 0 && column < nodes ? { row, column } : null
 }
 
 /** The lens's position and the cells that it shows. */
-export interface LensPlace {
+export interface LensWindow {
   readonly x: number
   readonly y: number
   readonly cell: number
@@ -114,7 +118,7 @@ export interface LensPlace {
  * Returns the lens centred on a cell and clamped to the matrix, or null if there is no lens. Without a cell
  * it shows the first ones, unless it would cover the matrix.
  */
-export function lensOver({ lens, nodes }: Geometry, around: Spot | null): LensPlace | null {
+export function lensOver({ lens, nodes }: MatrixGeometry, around: CellPosition | null): LensWindow | null {
   if (lens === null || (around === null && lens.over)) return null
   const { row, column } = around ?? { row: 0, column: 0 }
   const cells = Math.min(lens.cells, nodes)
@@ -124,11 +128,11 @@ export function lensOver({ lens, nodes }: Geometry, around: Spot | null): LensPl
 }
 
 /** Returns the cell at a point, or null outside the lens. */
-export function spotInLens(
-  { x, y, cell, cells, firstRow, firstColumn }: LensPlace,
+export function cellInLens(
+  { x, y, cell, cells, firstRow, firstColumn }: LensWindow,
   px: number,
   py: number,
-): Spot | null {
+): CellPosition | null {
   const row = Math.floor((py - y) / cell)
   const column = Math.floor((px - x) / cell)
   const inside = row >= 0 && row < cells && column >= 0 && column < cells

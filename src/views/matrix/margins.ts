@@ -1,8 +1,8 @@
 /** Draws the matrix's margins: node names and symbols for their actual state. */
 
 import type { Scene, Shape } from '../../draw/shape.ts'
-import { addPause } from '../graph/node-signs.ts'
-import { type LensPlace, marginPx } from './geometry.ts'
+import { addPauseSymbol } from '../graph/node-signs.ts'
+import { type LensWindow, marginPx } from './geometry.ts'
 import type { MatrixInput } from './matrix-input.ts'
 
 /** The minimum distance between row labels, in font sizes. */
@@ -18,7 +18,7 @@ interface CellWindow {
 }
 
 /** Returns the margins of the whole matrix, or of the lens. */
-export function marginShapes(input: MatrixInput, lens?: LensPlace): Scene {
+export function marginShapes(input: MatrixInput, lens?: LensWindow): Scene {
   const { geometry } = input
   const { left, top, cell, nodes } = geometry
   const whole = { x: left, y: top, cell, cells: nodes, firstRow: 0, firstColumn: 0 }
@@ -129,7 +129,7 @@ function addStateSymbol(
   const frozen = frame.frozen[node] === 1
   const r = geometry.textPx * 0.36
   if (cell >= 10) {
-    if (frozen) addPause(shapes, x, y, r * 1.6)
+    if (frozen) addPauseSymbol(shapes, x, y, r * 1.6)
     else if (up)
       shapes.push({ shape: 'circle', x, y, r, fill: 'body', ink: 'bodyEdge', width: 1.25, dash: [] })
     else shapes.push({ shape: 'cross', x, y, size: r * 0.85, ink: 'alarm', width: 2.25, opacity: 1 })

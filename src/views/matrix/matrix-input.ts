@@ -1,6 +1,6 @@
 /** The input of the matrix scene. */
 import type { Frame } from '../../trace/frame.ts'
-import type { Geometry, Spot } from './geometry.ts'
+import type { CellPosition, MatrixGeometry } from './geometry.ts'
 
 export interface MatrixInput {
   readonly frame: Frame
@@ -12,17 +12,17 @@ export interface MatrixInput {
   ageOf(pair: number): number
   /** Beliefs hidden in the legend. */
   readonly muted: ReadonlySet<number>
-  readonly geometry: Geometry
+  readonly geometry: MatrixGeometry
   readonly names: readonly string[]
   /** The selected node, whose row and column are outlined. */
   readonly selected: number | null
   /** The observer whose row is shown alone. */
   readonly observer: number | null
   /** In display order: the selected cell, and the one under the pointer or keyboard focus. */
-  readonly selectedCell: Spot | null
-  readonly active: Spot | null
+  readonly selectedCell: CellPosition | null
+  readonly active: CellPosition | null
   /** The cell that the lens is centred on. */
-  readonly lensCentre: Spot | null
+  readonly lensCentre: CellPosition | null
   /** Whether the matrix has the keyboard focus. */
   readonly focused: boolean
   /** The other run's frame in a comparison, or null. */

@@ -5,33 +5,43 @@
 
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import { readPalette } from '../../draw/palette.ts'
-import type { Painted } from '../../draw/picture-source.ts'
+import type { PaintedScene } from '../../draw/picture-source.ts'
 import type { Size } from '../../draw/size.ts'
 import type { Run } from '../../run/run.ts'
-import { type Geometry, geometryOf, type MatrixRoom } from './geometry.ts'
+import { type MatrixGeometry, type MatrixViewport, matrixGeometry } from './geometry.ts'
 import type { MatrixInput } from './matrix-input.ts'
-import { type MatrixWish, readMatrix } from './read-matrix.ts'
-import { fillStyles, markScene, matrixScene } from './scene.ts'
+import { type MatrixOptions, readMatrix } from './read-matrix.ts'
+import { fillStyles, matrixOverlayScene, matrixScene } from './scene.ts'
 import { createSprites } from './sprites.ts'
 
-export interface Matrix {
-  readonly geometry: Geometry
+export interface MatrixRenderer {
+  readonly geometry: MatrixGeometry
   /** The node order of the last paint, or null before the first. */
   readonly order: Int32Array | null
   resize(size: Size, scale: number): void
   repaintTheme(): void
-  paint(options: MatrixWish): void
-  painted(): Painted | null
+  paint(options: MatrixOptions): void
+  painted(): PaintedScene | null
 }
 
-export function createMatrix(run: Run, cells: HTMLCanvasElement, marks: HTMLCanvasElement): Matrix {
+export function createMatrixRenderer(
+  run: Run,
+  cells: HTMLCanvasElement,
+  marks: HTMLCanvasElement,
+): MatrixRenderer {
   const cellContext = cells.getContext('2d') as CanvasRenderingContext2D
   const markContext = marks.getContext('2d') as CanvasRenderingContext2D
   const sprites = createSprites()
   const { nodes } = run.trace
   let palette = readPalette(cells)
-  let viewport: MatrixRoom = { width: 1, height: 1, scale: 1, textScale: palette.textScale, coarse: false }
-  let geometry = geometryOf(nodes, viewport)
+  let viewport: MatrixViewport = {
+    width: 1,
+    height: 1,
+    scale: 1,
+    textScale: palette.textScale,
+    coarse: false,
+  }
+  let geometry = matrixGeometry(nodes, viewport)
   let styles = new Uint8Array(nodes * nodes)
   let painted = new Uint8Array(nodes * nodes)
   let isDirty = true
@@ -41,7 +51,7 @@ export function createMatrix(run: Run, cells: HTMLCanvasElement, marks: HTMLCanv
   let input: MatrixInput | null = null
 
   const relayout = (): void => {
-    geometry = geometryOf(nodes, viewport)
+    geometry = matrixGeometry(nodes, viewport)
     sprites.renew(palette, Math.round(geometry.cell * viewport.scale), viewport.scale)
     isDirty = true
   }
@@ -93,7 +103,7 @@ export function createMatrix(run: Run, cells: HTMLCanvasElement, marks: HTMLCanv
     },
     paint(options) {
       const { frame, trace } = run
-      const { selected, observer, pair, muted, followed } = run.looks.get()
+      const { selected, observer, pair, muted, followed } = run.viewState.get()
       const inputs = [...Object.values(options), selected, observer, pair, muted, followed]
       const same = !isDirty && inputs.every((part, i) => part === seen[i])
       const moment = `${frame.tick} ${trace.rounds} ${options.otherRun?.frame.tick}`
@@ -115,7 +125,7 @@ export function createMatrix(run: Run, cells: HTMLCanvasElement, marks: HTMLCanv
         seenMargins = margins
         clearCanvas(markContext)
         // After the swap, `painted` holds the current styles.
-        paintScene(markContext, markScene(input, painted), palette, viewport.scale)
+        paintScene(markContext, matrixOverlayScene(input, painted), palette, viewport.scale)
       }
       isDirty = false
     },

@@ -5,7 +5,7 @@ import { NO_SIDE } from '../../trace/questions/sides.ts'
 
 export const SORTS = ['id', 'age', 'side'] as const
 
-export type Sort = (typeof SORTS)[number]
+export type MatrixSort = (typeof SORTS)[number]
 
 /** Ages are bucketed, so that small changes do not reorder the matrix. */
 const BANDS = 4
@@ -14,9 +14,9 @@ const BANDS = 4
  * Returns the nodes in display order. `sides` gives each node's partition side, and `ageOf` a pair's age as a
  * fraction of the timeout.
  */
-export function orderOf(
+export function sortNodes(
   frame: Frame,
-  sort: Sort,
+  sort: MatrixSort,
   sides: Int32Array,
   ageOf: (pair: number) => number,
 ): Int32Array<ArrayBuffer> {
@@ -27,7 +27,7 @@ export function orderOf(
 }
 
 /** Returns the positions in `order` at which a new side starts. Nodes that are down form a side too. */
-export function bordersOf(sides: Int32Array, order: Int32Array): readonly number[] {
+export function sideBorders(sides: Int32Array, order: Int32Array): readonly number[] {
   const keys = sideKeys(sides)
   const borders: number[] = []
   for (let at = 1; at < order.length; at++)

@@ -3,14 +3,14 @@ import type { Pair } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { mutedOf } from '../legend/muted.ts'
 import { sidesShown } from '../sides.ts'
-import { ageShares } from './age.ts'
-import type { Geometry, Spot } from './geometry.ts'
+import { relativeAges } from './age.ts'
+import type { CellPosition, MatrixGeometry } from './geometry.ts'
 import type { MatrixInput } from './matrix-input.ts'
-import { bordersOf, orderOf, type Sort } from './order.ts'
+import { type MatrixSort, sideBorders, sortNodes } from './order.ts'
 
 /** The matrix's own view options. */
-export interface MatrixWish {
-  readonly sort: Sort
+export interface MatrixOptions {
+  readonly sort: MatrixSort
   readonly names: readonly string[]
   /** The cell under the pointer or keyboard focus. */
   readonly active: Pair | null
@@ -22,14 +22,14 @@ export interface MatrixWish {
 }
 
 /** Builds the scene's input from the run and the view options. */
-export function readMatrix(run: Run, options: MatrixWish, geometry: Geometry): MatrixInput {
+export function readMatrix(run: Run, options: MatrixOptions, geometry: MatrixGeometry): MatrixInput {
   const { frame, protocol } = run
   const { sort, names, focused } = options
-  const { selected, observer, pair, muted, followed } = run.looks.get()
-  const ageOf = ageShares(run)
+  const { selected, observer, pair, muted, followed } = run.viewState.get()
+  const ageOf = relativeAges(run)
   const sides = sidesShown(run)
-  const order = orderOf(frame, sort, sides, ageOf)
-  const spotOf = (cell: Pair | null): Spot | null =>
+  const order = sortNodes(frame, sort, sides, ageOf)
+  const spotOf = (cell: Pair | null): CellPosition | null =>
     cell && { row: order.indexOf(cell.observer), column: order.indexOf(cell.subject) }
   return {
     frame,
@@ -41,7 +41,7 @@ export function readMatrix(run: Run, options: MatrixWish, geometry: Geometry): M
     observer,
     followed,
     focused,
-    borders: sort === 'side' ? bordersOf(sides, order) : [],
+    borders: sort === 'side' ? sideBorders(sides, order) : [],
     muted: mutedOf(muted, protocol.messageKinds).beliefs,
     otherFrame: options.otherRun?.frame ?? null,
     selectedCell: spotOf(pair),

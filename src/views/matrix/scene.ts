@@ -4,9 +4,18 @@
  */
 import { ABSENT, LIVE } from '../../core/belief.ts'
 import type { Scene, Shape } from '../../draw/shape.ts'
-import { isDifferent } from '../different.ts'
-import { beliefOf, inkOf, NOTHING, SELF, STYLES, strengthOf, styleOf, styleShapes } from './cell-style.ts'
-import { type Geometry, type LensPlace, lensOver } from './geometry.ts'
+import { beliefDiffers } from '../different.ts'
+import {
+  beliefInk,
+  beliefOfStyle,
+  cellStyle,
+  EMPTY_CELL,
+  opacityOfStyle,
+  SELF_CELL,
+  STYLE_COUNT,
+  styleShapes,
+} from './cell-style.ts'
+import { type LensWindow, lensOver, type MatrixGeometry } from './geometry.ts'
 import { marginShapes } from './margins.ts'
 import type { MatrixInput } from './matrix-input.ts'
 
@@ -24,10 +33,13 @@ export function fillStyles(
       const subject = order[column] as number
       const pair = rowNode * nodes + subject
       const belief = beliefs[pair] as number
-      let style = NOTHING
-      if (rowNode === subject) style = SELF
+      let style = EMPTY_CELL
+      if (rowNode === subject) style = SELF_CELL
       else if (!isDown && !muted.has(belief))
-        style = styleOf(belief, stamps[pair] === ABSENT ? 0 : belief === LIVE ? ageOf(pair) : ageOf(pair) - 1)
+        style = cellStyle(
+          belief,
+          stamps[pair] === ABSENT ? 0 : belief === LIVE ? ageOf(pair) : ageOf(pair) - 1,
+        )
       styles[at++] = style
     }
   }
@@ -44,26 +56,26 @@ export function matrixScene(input: MatrixInput): Scene {
     for (let column = 0; column < nodes; ) {
       const style = styles[row * nodes + column] as number
       let end = column + 1
-      if (isTiny(cell)) while (end < nodes && styles[row * nodes + end] === style) end++
+      if (isTinyCell(cell)) while (end < nodes && styles[row * nodes + end] === style) end++
       const [x, y] = [left + column * cell, top + row * cell]
       shapes.push(
-        ...(isTiny(cell)
+        ...(isTinyCell(cell)
           ? tinyShapes(style, x, y, (end - column) * cell, cell)
           : styleShapes(style, x, y, cell)),
       )
       column = end
     }
-  return [...shapes, ...markScene(input, styles)]
+  return [...shapes, ...matrixOverlayScene(input, styles)]
 }
 
 /** Whether a cell is too small for shapes. */
-export function isTiny(cellPx: number): boolean {
+export function isTinyCell(cellPx: number): boolean {
   return cellPx < 7
 }
 
 function tinyShapes(style: number, x: number, y: number, width: number, height: number): Scene {
-  const belief = beliefOf(style)
-  if (belief === null || style >= STYLES) return []
+  const belief = beliefOfStyle(style)
+  if (belief === null || style >= STYLE_COUNT) return []
   return [
     {
       shape: 'rect',
@@ -71,8 +83,8 @@ function tinyShapes(style: number, x: number, y: number, width: number, height: 
       y,
       width,
       height,
-      fill: inkOf(belief),
-      opacity: strengthOf(style),
+      fill: beliefInk(belief),
+      opacity: opacityOfStyle(style),
       ink: null,
       line: 0,
     },
@@ -80,7 +92,7 @@ function tinyShapes(style: number, x: number, y: number, width: number, height: 
 }
 
 /** Returns the overlay: margins, highlights and the lens. */
-export function markScene(input: MatrixInput, styles: Uint8Array): Scene {
+export function matrixOverlayScene(input: MatrixInput, styles: Uint8Array): Scene {
   const { geometry, active, selectedCell, lensCentre, focused, order, observer } = input
   const { left, top, cell, side, nodes } = geometry
   const shapes: Shape[] = []
@@ -101,11 +113,11 @@ export function markScene(input: MatrixInput, styles: Uint8Array): Scene {
   addDifferent(shapes, input)
   const selectedRow = input.selected === null ? -1 : order.indexOf(input.selected)
   // Outset the outline, so that it does not hide a thin row.
-  const out = isTiny(cell) ? 1.5 : 0
+  const out = isTinyCell(cell) ? 1.5 : 0
   const outlineRow = (row: number, line: number): void =>
     outline(left - out, top + row * cell - out, side + 2 * out, cell + 2 * out, line)
   if (selectedRow >= 0 && observer === null) {
-    outlineRow(selectedRow, isTiny(cell) ? 1 : 1.5)
+    outlineRow(selectedRow, isTinyCell(cell) ? 1 : 1.5)
     outline(left + selectedRow * cell - out, top - out, cell + 2 * out, side + 2 * out, 1)
   }
   if (row >= 0) outlineRow(row, 2)
@@ -121,7 +133,7 @@ export function markScene(input: MatrixInput, styles: Uint8Array): Scene {
 }
 
 /** Dims all rows but one. */
-function dimOtherRows(shapes: Shape[], { left, top, cell, side, nodes }: Geometry, row: number): void {
+function dimOtherRows(shapes: Shape[], { left, top, cell, side, nodes }: MatrixGeometry, row: number): void {
   for (const [first, rows] of [
     [0, row],
     [row + 1, nodes - row - 1],
@@ -169,7 +181,7 @@ function addDifferent(shapes: Shape[], { frame, order, otherFrame, geometry }: M
   const size = Math.max(2, cell * 0.36)
   for (let row = 0; row < nodes; row++)
     for (let column = 0; column < nodes; column++) {
-      if (!isDifferent(frame, otherFrame, order[row] as number, order[column] as number)) continue
+      if (!beliefDiffers(frame, otherFrame, order[row] as number, order[column] as number)) continue
       shapes.push({
         shape: 'rect',
         x: left + (column + 1) * cell - size,
@@ -189,7 +201,7 @@ function addLens(
   shapes: Shape[],
   input: MatrixInput,
   styles: Uint8Array,
-  lens: LensPlace,
+  lens: LensWindow,
   nodes: number,
 ): void {
   const { x, y, cell, cells, firstRow, firstColumn } = lens

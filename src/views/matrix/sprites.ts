@@ -1,8 +1,8 @@
 /** A sprite sheet of the cell styles, so that a frame only copies pixels. */
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import type { Palette } from '../../draw/palette.ts'
-import { beliefOf, inkOf, isInked, STYLES, strengthOf, styleShapes } from './cell-style.ts'
-import { isTiny } from './scene.ts'
+import { beliefInk, beliefOfStyle, isInked, opacityOfStyle, STYLE_COUNT, styleShapes } from './cell-style.ts'
+import { isTinyCell } from './scene.ts'
 
 export interface Sprites {
   /** Repaints every style at `cellPx` device pixels. */
@@ -18,11 +18,11 @@ export function createSprites(): Sprites {
   return {
     renew(palette, cellPx, scale) {
       size = cellPx
-      canvas.width = STYLES * size
+      canvas.width = STYLE_COUNT * size
       canvas.height = size
       clearCanvas(context)
-      for (let style = 0; style < STYLES; style++) {
-        if (isTiny(size / scale)) paintPixels(context, palette, style, size)
+      for (let style = 0; style < STYLE_COUNT; style++) {
+        if (isTinyCell(size / scale)) paintPixels(context, palette, style, size)
         else paintScene(context, styleShapes(style, (style * size) / scale, 0, size / scale), palette, scale)
       }
     },
@@ -33,11 +33,11 @@ export function createSprites(): Sprites {
 }
 
 function paintPixels(context: CanvasRenderingContext2D, palette: Palette, style: number, size: number): void {
-  const belief = beliefOf(style)
+  const belief = beliefOfStyle(style)
   if (belief === null) return
   context.setTransform(1, 0, 0, 1, 0, 0)
-  context.fillStyle = palette[inkOf(belief)]
-  context.globalAlpha = strengthOf(style)
+  context.fillStyle = palette[beliefInk(belief)]
+  context.globalAlpha = opacityOfStyle(style)
   for (let y = 0; y < size; y++)
     for (let x = 0; x < size; x++)
       if (isInked(belief, x, y, size)) context.fillRect(style * size + x, y, 1, 1)

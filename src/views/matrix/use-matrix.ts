@@ -1,10 +1,10 @@
 import { type RefObject, useCallback, useEffect, useRef } from 'react'
-import { offerPicture } from '../../draw/picture-source.ts'
-import { useStage } from '../../draw/use-stage.ts'
+import { registerPictureSource } from '../../draw/picture-source.ts'
+import { useCanvasHost } from '../../draw/use-stage.ts'
 import type { Run } from '../../run/run.ts'
 import { usePainter, useVisible } from '../../ui/visible.ts'
-import { createMatrix, type Matrix } from './matrix.ts'
-import type { MatrixWish } from './read-matrix.ts'
+import { createMatrixRenderer, type MatrixRenderer } from './matrix.ts'
+import type { MatrixOptions } from './read-matrix.ts'
 
 export interface MatrixElements {
   readonly stage: RefObject<HTMLDivElement | null>
@@ -16,21 +16,21 @@ export interface MatrixElements {
 export function useMatrix(
   run: Run,
   { stage, cells, marks }: MatrixElements,
-  options: RefObject<MatrixWish>,
-): RefObject<Matrix | null> {
-  const matrix = useRef<Matrix | null>(null)
+  options: RefObject<MatrixOptions>,
+): RefObject<MatrixRenderer | null> {
+  const matrix = useRef<MatrixRenderer | null>(null)
   const visible = useVisible()
   useEffect(() => {
     if (!cells.current || !marks.current) return
-    matrix.current = createMatrix(run, cells.current, marks.current)
+    matrix.current = createMatrixRenderer(run, cells.current, marks.current)
     return () => {
       matrix.current = null
     }
   }, [run, cells, marks])
-  useStage(stage, matrix)
+  useCanvasHost(stage, matrix)
   useEffect(() => {
     if (!visible || !cells.current) return
-    return offerPicture({ painted: () => matrix.current?.painted() ?? null, canvas: cells.current })
+    return registerPictureSource({ painted: () => matrix.current?.painted() ?? null, canvas: cells.current })
   }, [visible, cells])
   const paint = useCallback(() => {
     matrix.current?.paint(options.current)

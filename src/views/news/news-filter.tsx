@@ -1,18 +1,18 @@
 import './news-filter.css'
 import { nodeName } from '../../locales/node-name.ts'
-import { useWords } from '../../ui/words.ts'
-import { NEWS_GROUPS, type NewsGroup, type NewsWish } from './news-kinds.ts'
+import { useMessages } from '../../ui/words.ts'
+import { EVENT_CATEGORIES, type EventCategory, type EventLogFilter } from './news-kinds.ts'
 
 interface EventFilterBarProps {
   readonly nodes: number
-  readonly wish: NewsWish
-  change(filter: NewsWish): void
+  readonly wish: EventLogFilter
+  change(filter: EventLogFilter): void
 }
 
 /** Filters the log by event category and by node. */
-export function NewsFilter({ nodes, wish: filter, change }: EventFilterBarProps) {
-  const { newsList } = useWords()
-  const toggle = (group: NewsGroup): void => {
+export function EventFilterBar({ nodes, wish: filter, change }: EventFilterBarProps) {
+  const { newsList } = useMessages()
+  const toggle = (group: EventCategory): void => {
     const groups = new Set(filter.groups)
     if (!groups.delete(group)) groups.add(group)
     change({ ...filter, groups })
@@ -20,7 +20,7 @@ export function NewsFilter({ nodes, wish: filter, change }: EventFilterBarProps)
   return (
     // biome-ignore lint/a11y/useSemanticElements: the filter is not a form.
     <div className="news-filter" role="group" aria-label={newsList.filter}>
-      {NEWS_GROUPS.map((group) => (
+      {EVENT_CATEGORIES.map((group) => (
         <button
           key={group}
           type="button"

@@ -1,15 +1,15 @@
 /** Categorises events, picks their icons, and filters them for the event log. */
-import { strikes } from '../../trace/questions/fault-news.ts'
-import { linesOf, type NewsItem, type NewsLine } from '../../trace/questions/news-lines.ts'
-import type { LaterIconName } from '../../ui/later-icon.tsx'
+import { faultAffects } from '../../trace/questions/fault-news.ts'
+import { type EventGroup, groupEvents, type LogEvent } from '../../trace/questions/news-lines.ts'
+import type { LazyIconName } from '../../ui/later-icon.tsx'
 import { faultIcon } from '../fault-icon.ts'
 
 /** The categories that the log can be filtered by. */
-export const NEWS_GROUPS = ['deaths', 'noticed', 'alarms', 'agreed', 'faults'] as const
+export const EVENT_CATEGORIES = ['deaths', 'noticed', 'alarms', 'agreed', 'faults'] as const
 
-export type NewsGroup = (typeof NEWS_GROUPS)[number]
+export type EventCategory = (typeof EVENT_CATEGORIES)[number]
 
-const ICONS: Readonly<Record<Exclude<NewsItem['kind'], 'fault-begun'>, LaterIconName>> = {
+const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, LazyIconName>> = {
   down: 'cross',
   up: 'reset',
   'first-noticed': 'eye',
@@ -24,12 +24,12 @@ const ICONS: Readonly<Record<Exclude<NewsItem['kind'], 'fault-begun'>, LaterIcon
   'fault-over': 'check',
 }
 
-export function iconOf(item: NewsItem): LaterIconName {
+export function eventIcon(item: LogEvent): LazyIconName {
   if (item.kind === 'fault-begun') return faultIcon(item.span.fault)
   return 'wrongly' in item && item.wrongly ? 'alarm' : ICONS[item.kind]
 }
 
-export function groupOf(item: NewsItem): NewsGroup {
+export function eventCategory(item: LogEvent): EventCategory {
   switch (item.kind) {
     case 'down':
     case 'up':
@@ -54,44 +54,44 @@ export function groupOf(item: NewsItem): NewsGroup {
 }
 
 /** Selects events of the given categories and, unless `node` is null, about that node. */
-export interface NewsWish {
-  readonly groups: ReadonlySet<NewsGroup>
+export interface EventLogFilter {
+  readonly groups: ReadonlySet<EventCategory>
   readonly node: number | null
 }
 
 /** Whether an event passes the filter. Cluster-wide events match every node. */
-export function isWanted(item: NewsItem, { groups, node }: NewsWish): boolean {
-  if (!groups.has(groupOf(item))) return false
+export function matchesFilter(item: LogEvent, { groups, node }: EventLogFilter): boolean {
+  if (!groups.has(eventCategory(item))) return false
   if (node === null || item.kind === 'agreed') return true
-  if ('span' in item) return strikes(item.span, node)
+  if ('span' in item) return faultAffects(item.span, node)
   if ('tied' in item && item.tied?.includes(node)) return true
   return item.node === node || ('observer' in item && item.observer === node)
 }
 
 /** The part of the log that is shown at a tick. */
-export interface Excerpt {
+export interface EventPage {
   /** The lines before the tick, newest first. */
-  readonly latest: readonly NewsLine[]
+  readonly latest: readonly EventGroup[]
   /** The number of older lines left out. */
   readonly older: number
   /** The number of events after the tick, and the first of them. */
   readonly ahead: number
-  readonly next: NewsItem | null
+  readonly next: LogEvent | null
 }
 
 /** Returns up to `limit` matching lines before `tick`, with counts of the rest. */
-export function excerptOf(
-  news: readonly NewsItem[],
+export function eventPage(
+  news: readonly LogEvent[],
   tick: number,
-  filter: NewsWish,
+  filter: EventLogFilter,
   limit: number,
-  toLines: (items: readonly NewsItem[]) => readonly NewsLine[] = linesOf,
-): Excerpt {
+  toLines: (items: readonly LogEvent[]) => readonly EventGroup[] = groupEvents,
+): EventPage {
   const firstAhead = news.findIndex((item) => item.tick >= tick)
   const now = firstAhead < 0 ? news.length : firstAhead
-  const ahead = news.slice(now).filter((item) => isWanted(item, filter))
-  const lines = toLines(news.slice(0, now)).flatMap((line): readonly NewsLine[] => {
-    const [first, ...more] = line.filter((item) => isWanted(item, filter))
+  const ahead = news.slice(now).filter((item) => matchesFilter(item, filter))
+  const lines = toLines(news.slice(0, now)).flatMap((line): readonly EventGroup[] => {
+    const [first, ...more] = line.filter((item) => matchesFilter(item, filter))
     return first === undefined ? [] : [[first, ...more]]
   })
   return {

@@ -1,13 +1,13 @@
 import './news-list.css'
 import { useState } from 'react'
 import type { Run } from '../../run/run.ts'
-import type { NewsItem } from '../../trace/questions/news-lines.ts'
+import type { LogEvent } from '../../trace/questions/news-lines.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { type NewsFeed, useNewsFeed } from './news-feed.ts'
-import { NewsFilter } from './news-filter.tsx'
-import { excerptOf, NEWS_GROUPS, type NewsWish } from './news-kinds.ts'
-import { keyOf, NewsRow } from './news-row.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { type EventFeed, useEventFeed } from './news-feed.ts'
+import { EventFilterBar } from './news-filter.tsx'
+import { EVENT_CATEGORIES, type EventLogFilter, eventPage } from './news-kinds.ts'
+import { EventRow, eventKey } from './news-row.tsx'
 
 interface Props {
   readonly run: Run
@@ -16,12 +16,12 @@ interface Props {
 /** The number of lines shown at first, and added on each request. */
 const PAGE_SIZE = 40
 
-const EVERYTHING: NewsWish = { groups: new Set(NEWS_GROUPS), node: null }
+const EVERYTHING: EventLogFilter = { groups: new Set(EVENT_CATEGORIES), node: null }
 
 /** The event list under its heading. Renders nothing until the cursor has passed an event. */
-export function NewsSection({ run }: Props) {
-  const { events } = useWords().views
-  const feed = useNewsFeed(run)
+export function EventLogSection({ run }: Props) {
+  const { events } = useMessages().views
+  const feed = useEventFeed(run)
   if (!hasEvents(feed, run)) return null
   return (
     <section className="news-list">
@@ -32,30 +32,30 @@ export function NewsSection({ run }: Props) {
 }
 
 /** The event list alone, for a view that would otherwise be blank. */
-export function NewsList({ run }: Props) {
-  const { newsList } = useWords()
-  const feed = useNewsFeed(run)
+export function EventLog({ run }: Props) {
+  const { newsList } = useMessages()
+  const feed = useEventFeed(run)
   return hasEvents(feed, run) ? <EventList run={run} feed={feed} /> : <p className="note">{newsList.none}</p>
 }
 
-function hasEvents({ items: [first] }: NewsFeed, { frame }: Run): boolean {
+function hasEvents({ items: [first] }: EventFeed, { frame }: Run): boolean {
   return first !== undefined && first.tick < frame.tick
 }
 
 /** The events up to the cursor, newest first. Each one links to its moment. */
-function EventList({ run, feed: { items, lines, describe } }: Props & { readonly feed: NewsFeed }) {
-  const { newsList } = useWords()
+function EventList({ run, feed: { items, lines, describe } }: Props & { readonly feed: EventFeed }) {
+  const { newsList } = useMessages()
   const [filter, setFilter] = useState(EVERYTHING)
   const [pages, setPages] = useState(1)
-  const { latest, older, ahead, next } = excerptOf(items, run.frame.tick, filter, pages * PAGE_SIZE, lines)
-  const change = (nextFilter: NewsWish): void => {
+  const { latest, older, ahead, next } = eventPage(items, run.frame.tick, filter, pages * PAGE_SIZE, lines)
+  const change = (nextFilter: EventLogFilter): void => {
     setFilter(nextFilter)
     setPages(1)
   }
-  const goTo = (item: NewsItem): void => void run.player.seek(item.tick + 1)
+  const goTo = (item: LogEvent): void => void run.player.seek(item.tick + 1)
   return (
     <>
-      <NewsFilter nodes={run.trace.nodes} wish={filter} change={change} />
+      <EventFilterBar nodes={run.trace.nodes} wish={filter} change={change} />
       {next !== null && (
         <button type="button" className="quiet ahead" title={newsList.aheadTitle} onClick={() => goTo(next)}>
           <Icon name="up" /> {newsList.ahead(ahead)}
@@ -64,7 +64,7 @@ function EventList({ run, feed: { items, lines, describe } }: Props & { readonly
       {latest.length + ahead === 0 && <p className="note">{newsList.noneSuch}</p>}
       <ol>
         {latest.map((line) => (
-          <NewsRow key={keyOf(line[0])} run={run} line={line} say={describe} goTo={goTo} />
+          <EventRow key={eventKey(line[0])} run={run} line={line} say={describe} goTo={goTo} />
         ))}
       </ol>
       {older > 0 && (

@@ -1,14 +1,14 @@
 import type { Messages } from '../../locales/index.ts'
-import type { Judged, News, Tied } from '../../trace/questions/news.ts'
-import type { PassingNews } from '../../trace/questions/news-lines.ts'
-import { nameOf } from '../beliefs-shown.ts'
-import { endOf } from '../moment.ts'
+import type { ClusterEvent, Judged, Tied } from '../../trace/questions/news.ts'
+import type { MinorEvent } from '../../trace/questions/news-lines.ts'
+import { beliefName } from '../beliefs-shown.ts'
+import { exitReasonKey } from '../moment.ts'
 
 /** Describes an event as a sentence, without the full stop. */
-export function newsInWords(item: News, { happened, views }: Messages): string {
+export function describeEvent(item: ClusterEvent, { happened, views }: Messages): string {
   switch (item.kind) {
     case 'down':
-      return happened[endOf(item.reason)](item.node)
+      return happened[exitReasonKey(item.reason)](item.node)
     case 'up':
       return happened.restarted(item.node)
     case 'froze':
@@ -19,14 +19,14 @@ export function newsInWords(item: News, { happened, views }: Messages): string {
       return describeFirstDetection(item, happened)
     case 'all-noticed':
     case 'all-declared':
-      return happened.byAll(item.node, item.to === null ? null : nameOf(item.to))
+      return happened.byAll(item.node, item.to === null ? null : beliefName(item.to))
     case 'declared':
       return item.wrongly
-        ? happened.falseAlarm(views.believes[nameOf(item.to)](item.observer, item.node))
+        ? happened.falseAlarm(views.believes[beliefName(item.to)](item.observer, item.node))
         : describeFirstDetection(item, happened)
     case 'false-alarm':
     case 'recovered':
-      return passingInWords([item], false, { happened, views })
+      return describeTransientEvents([item], false, { happened, views })
     case 'agreed':
       return happened.agreed
   }
@@ -36,15 +36,17 @@ function describeFirstDetection(
   { node, observer, to, tied }: Judged & Tied,
   happened: Messages['happened'],
 ): string {
-  return tied ? happened.tie(tied.length, node, nameOf(to)) : happened.isFirst[nameOf(to)](observer, node)
+  return tied
+    ? happened.tie(tied.length, node, beliefName(to))
+    : happened.isFirst[beliefName(to)](observer, node)
 }
 
 /**
  * Describes a group of false positives, or their retractions, in one sentence. Suspicion across a partition
  * is not called a false positive.
  */
-export function passingInWords(
-  items: readonly [PassingNews, ...PassingNews[]],
+export function describeTransientEvents(
+  items: readonly [MinorEvent, ...MinorEvent[]],
   isCut: boolean,
   { happened, views }: Pick<Messages, 'happened' | 'views'>,
 ): string {
@@ -57,6 +59,6 @@ export function passingInWords(
     return observers === 1 ? by(observer, nodes) : all(nodes)
   }
   if (kind === 'recovered') return phrase(again.one(observer, node), again)
-  const what = phrase(views.believes[nameOf(to)](observer, node), doubted)
+  const what = phrase(views.believes[beliefName(to)](observer, node), doubted)
   return isCut ? cutOff(what) : falseAlarm(what)
 }

@@ -1,9 +1,9 @@
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 
 interface Props {
   readonly run: Run
 }
 
 /** The event list under its heading, loaded on demand. */
-export const News = later<Props>(async () => (await import('./news-list.tsx')).NewsSection)
+export const LazyEventLog = lazy<Props>(async () => (await import('./news-list.tsx')).EventLogSection)

@@ -3,19 +3,19 @@ import { detectsFailures } from '../../core/protocol.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import type { Frame } from '../../trace/frame.ts'
-import { type Condition, informedIn, lastStrangers, metricsOf } from '../../trace/questions/metrics.ts'
-import { sidesOf, sizesOf } from '../../trace/questions/sides.ts'
+import { type Condition, informedIn, lastUnknownPair, metricsOf } from '../../trace/questions/metrics.ts'
+import { believedSidesOf, sideSizes } from '../../trace/questions/sides.ts'
 import { Icon, type IconName } from '../../ui/icon.tsx'
-import { later } from '../../ui/later.tsx'
-import { useWords } from '../../ui/words.ts'
-import { aheadMsOf, strideOf } from '../node-state.ts'
-import { trueSides } from '../sides.ts'
-import { ages } from '../stamp.ts'
+import { lazy } from '../../ui/later.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { clockSkewMs, slowdownOf } from '../node-state.ts'
+import { actualSides } from '../sides.ts'
+import { hasMeaningfulAge } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { NoticeList } from './notice-list.tsx'
-import { OldestTrusted } from './oldest-trusted.tsx'
+import { DetectionList } from './notice-list.tsx'
+import { OldestLiveStamp } from './oldest-trusted.tsx'
 
-const LastAcked = later(async () => (await import('./last-acked.tsx')).LastAcked)
+const LastAcked = lazy(async () => (await import('./last-acked.tsx')).LastAcked)
 
 interface Props {
   readonly run: Run
@@ -31,19 +31,19 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
 }
 
 /** Shows convergence, undetected failures and false positives for the whole cluster. */
-export function BeliefTruth({ run }: Props) {
+export function ClusterSummary({ run }: Props) {
   useRefresh(run)
-  const { format, views } = useWords()
+  const { format, views } = useMessages()
   const { truth } = views
   const { frame, protocol } = run
-  const sides = trueSides(run)
-  const isCut = sizesOf(sides).length > 1
+  const sides = actualSides(run)
+  const isCut = sideSizes(sides).length > 1
   const metrics = metricsOf(frame, isCut ? sides : null)
   const detects = detectsFailures(protocol)
   const condition = detects ? metrics.condition : null
   const nodes = [...frame.up.keys()].filter((node) => frame.up[node] === 1)
-  const slow = nodes.filter((node) => strideOf(run, node) > 1).length
-  const wrongClocks = nodes.filter((node) => aheadMsOf(run, node) !== 0).length
+  const slow = nodes.filter((node) => slowdownOf(run, node) > 1).length
+  const wrongClocks = nodes.filter((node) => clockSkewMs(run, node) !== 0).length
   return (
     <section className="belief-truth">
       <h2>{truth.heading}</h2>
@@ -56,7 +56,7 @@ export function BeliefTruth({ run }: Props) {
         <span>
           {metrics.condition !== null && !detects
             ? truth.heard(informedIn(frame), metrics.up)
-            : describeCondition(condition, frame, isCut ? sides : sidesOf(frame), isCut, truth)}
+            : describeCondition(condition, frame, isCut ? sides : believedSidesOf(frame), isCut, truth)}
         </span>
       </p>
       <dl>
@@ -86,10 +86,10 @@ export function BeliefTruth({ run }: Props) {
             <dd>{format.number(metrics.acrossCut)}</dd>
           </div>
         )}
-        {ages(protocol) && <OldestTrusted run={run} />}
+        {hasMeaningfulAge(protocol) && <OldestLiveStamp run={run} />}
         {protocol.stamp === 'incarnation' && <LastAcked run={run} />}
       </dl>
-      {detects && <NoticeList metrics={metrics} frame={frame} />}
+      {detects && <DetectionList metrics={metrics} frame={frame} />}
     </section>
   )
 }
@@ -102,7 +102,7 @@ function describeCondition(
   truth: Messages['views']['truth'],
 ): string {
   if (condition === null) return truth.nobody
-  if (condition === 'split') return (isCut ? truth.cut : truth.split)(sizesOf(sides))
-  const unmet = condition === 'meeting' ? lastStrangers(frame) : null
+  if (condition === 'split') return (isCut ? truth.cut : truth.split)(sideSizes(sides))
+  const unmet = condition === 'meeting' ? lastUnknownPair(frame) : null
   return unmet ? truth.unmet(...unmet) : truth[condition]
 }

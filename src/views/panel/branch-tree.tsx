@@ -2,10 +2,10 @@
 import './branch-tree.css'
 import { roundOf } from '../../core/clock.ts'
 import type { Messages } from '../../locales/index.ts'
-import { actionInWords } from '../../locales/label.ts'
+import { actionLabel } from '../../locales/label.ts'
 import type { Branch } from '../../run/branches.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { compareWithScenario } from '../compare/begin.ts'
 import { usePlayer, useRun } from '../use-run.ts'
 
@@ -19,7 +19,7 @@ export function branchName(branch: Branch, words: Messages): string {
   if (branch.name) return branch.name
   if (branch.cause === null) return branches.name(branch.id + 1)
   const { params } = branch.scenario
-  const what = actionInWords(words.faultWords, branch.cause, params)
+  const what = actionLabel(words.faultWords, branch.cause, params)
   return branches.cause[branch.change](
     what,
     words.time.moment(roundOf(branch.cause.at, params), params.roundMs),
@@ -52,7 +52,7 @@ function Branches({
 }
 
 function BranchRow({ run, branch }: Props & { readonly branch: Branch }) {
-  const words = useWords()
+  const words = useMessages()
   const current = useRun(run, (state) => state.branch)
   const { branches } = words.recording
   const { ticksPerRound, roundMs } = branch.scenario.params

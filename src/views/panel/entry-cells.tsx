@@ -1,9 +1,9 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
 import { LIVE } from '../../core/belief.ts'
-import { useWords } from '../../ui/words.ts'
-import { nameOf } from '../beliefs-shown.ts'
+import { useMessages } from '../../ui/words.ts'
+import { beliefName } from '../beliefs-shown.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
-import type { Headings, Row } from '../lists/rows.ts'
+import type { Headings, MemberListRow } from '../lists/rows.ts'
 
 export function EntryHeadings({ first, headings }: { readonly first: string; readonly headings: Headings }) {
   return (
@@ -25,7 +25,7 @@ export function EntryHeadings({ first, headings }: { readonly first: string; rea
 }
 
 interface CellsProps {
-  readonly row: Row
+  readonly row: MemberListRow
   readonly headings: Headings
   readonly isSelf: boolean
   readonly isFocus: boolean
@@ -34,14 +34,14 @@ interface CellsProps {
 }
 
 export function EntryCells({ row, headings, isSelf, isFocus, remark }: CellsProps) {
-  const { format } = useWords()
+  const { format } = useMessages()
   const { belief, value, detail, state, left, leftMs } = row
   const hasBar = belief === LIVE && left !== null
   return (
     <>
       <td className="figure">{value}</td>
       {headings.detail !== null && <td className="figure">{detail}</td>}
-      <td className={`belief ${isSelf ? 'self' : nameOf(belief)}`}>
+      <td className={`belief ${isSelf ? 'self' : beliefName(belief)}`}>
         {hasBar ? (
           <span className="time-left">
             <span className={isFocus ? 'bar focus' : 'bar'} aria-hidden="true">
@@ -51,7 +51,7 @@ export function EntryCells({ row, headings, isSelf, isFocus, remark }: CellsProp
           </span>
         ) : (
           <>
-            {!isSelf && <BeliefMark belief={nameOf(belief)} />} {state}
+            {!isSelf && <BeliefMark belief={beliefName(belief)} />} {state}
           </>
         )}
         {remark && ` · ${remark}`}

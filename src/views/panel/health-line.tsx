@@ -1,5 +1,5 @@
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../use-run.ts'
 import { noteOf } from './notes.ts'
 
@@ -10,7 +10,7 @@ interface Props {
 
 /** Shows a node's local health score (Lifeguard), if the protocol tracks one. */
 export function HealthLine({ run, node }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const { params } = useRun(run, (state) => state.scenario)
   const score = noteOf(run.protocol, run.frame, 'health', node, node)
   if (score === null || params.awareness !== true || run.frame.up[node] !== 1) return null

@@ -6,8 +6,8 @@ import type { Run } from '../../run/run.ts'
 import { isRunning } from '../../trace/frame.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { listsOf } from '../lists/rows.ts'
+import { useMessages } from '../../ui/words.ts'
+import { readMemberLists } from '../lists/rows.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { EntryCells, EntryHeadings } from './entry-cells.tsx'
 
@@ -19,10 +19,10 @@ interface Props {
 /** What each of the other nodes holds for a member, and how long is left until that times out. */
 export function Holders({ run, member }: Props) {
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const { holders } = words.node
   const { frame, protocol, plan } = run
-  const lists = listsOf(run, words)
+  const lists = readMemberLists(run, words)
   const rows = [...frame.up.keys()]
     .filter((node) => node !== member && frame.up[node] === 1)
     .map((node) => ({ node, row: lists.row(node, member) }))

@@ -1,12 +1,12 @@
 import type { Run } from '../../run/run.ts'
-import { dueAt, type Flight, isUnderWay } from '../../trace/questions/flight.ts'
-import { flightsBetween } from '../../trace/questions/flights.ts'
+import { dueAt, type InFlightMessage, isInFlight } from '../../trace/questions/flight.ts'
+import { messagesSentBetween } from '../../trace/questions/flights.ts'
 
 /** Returns the messages in flight at the cursor, in order of arrival. */
-export function messagesUnderWay(run: Run): readonly Flight[] {
+export function messagesInFlight(run: Run): readonly InFlightMessage[] {
   const { trace, frame, shownTick } = run
   const round = Math.floor(shownTick / trace.ticksPerRound)
-  return flightsBetween(trace, round - run.plan.flightRounds, round)
-    .filter((flight) => isUnderWay(flight, frame, shownTick))
+  return messagesSentBetween(trace, round - run.plan.flightRounds, round)
+    .filter((flight) => isInFlight(flight, frame, shownTick))
     .sort((a, b) => dueAt(a, shownTick) - dueAt(b, shownTick) || a.from - b.from || a.seq - b.seq)
 }

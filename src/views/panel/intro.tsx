@@ -2,7 +2,7 @@
 import './intro.css'
 import type { ReactNode } from 'react'
 import { workersFor } from '../../core/shards.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface Props {
   readonly nodes: number
@@ -13,7 +13,7 @@ interface Props {
 }
 
 export function Intro({ nodes, learn, children }: Props) {
-  const { intro } = useWords()
+  const { intro } = useMessages()
   const workers = workersFor(nodes)
   return (
     <section className="intro">

@@ -3,8 +3,8 @@ import { clockAt } from '../../core/clock.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { longestUnacked } from '../../trace/questions/acks.ts'
-import { useWords } from '../../ui/words.ts'
-import { paceOf } from '../moment.ts'
+import { useMessages } from '../../ui/words.ts'
+import { runTimeBase } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
@@ -17,11 +17,11 @@ interface Props {
  */
 export function LastAcked({ run }: Props) {
   useRefresh(run)
-  const { views, format } = useWords()
+  const { views, format } = useMessages()
   const { frame, trace, protocol } = run
   const ack = protocol.messageKinds.findIndex(({ name }) => name === 'ack')
   const longest = longestUnacked(trace, frame, ack)
-  const timeBase = paceOf(run)
+  const timeBase = runTimeBase(run)
   return (
     <div className={longest === null ? 'calm' : 'oldest'}>
       <dt>{views.truth.lastAcked}</dt>
@@ -31,7 +31,11 @@ export function LastAcked({ run }: Props) {
         ) : (
           <>
             {format.seconds(clockAt(frame.tick, timeBase) - clockAt(longest.tick, timeBase))}{' '}
-            <button type="button" className="quiet" onClick={() => run.looks.set({ selected: longest.node })}>
+            <button
+              type="button"
+              className="quiet"
+              onClick={() => run.viewState.set({ selected: longest.node })}
+            >
               {nodeName(longest.node)}
             </button>
           </>

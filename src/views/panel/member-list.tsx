@@ -3,11 +3,11 @@ import './member-list.css'
 import { ABSENT } from '../../core/belief.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { listsOf } from '../lists/rows.ts'
-import { stampInWords } from '../stamp.ts'
+import { useMessages } from '../../ui/words.ts'
+import { readMemberLists } from '../lists/rows.ts'
+import { describeStamp } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks } from '../use-run.ts'
+import { useViewState } from '../use-run.ts'
 import { EntryCells, EntryHeadings } from './entry-cells.tsx'
 import { noteOf } from './notes.ts'
 
@@ -19,10 +19,10 @@ interface Props {
 /** A node's whole member list. A member's name follows the stamp that the node holds for it. */
 export function MemberList({ run, observer }: Props) {
   useRefresh(run)
-  const words = useWords()
-  const followed = useLooks(run, (looks) => looks.followed?.member)
+  const words = useMessages()
+  const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run
-  const lists = listsOf(run, words)
+  const lists = readMemberLists(run, words)
   const remarkOn = (member: number): string => {
     const note = (name: string): number => noteOf(protocol, frame, name, observer, member) ?? 0
     const confirmed = protocol.evidence === 'suspicion' ? note('confirmations') : 0
@@ -49,10 +49,10 @@ export function MemberList({ run, observer }: Props) {
                     type="button"
                     className="member"
                     aria-pressed={followed === member}
-                    aria-label={words.members.follow(member, stampInWords(protocol, stamp, words))}
+                    aria-label={words.members.follow(member, describeStamp(protocol, stamp, words))}
                     title={words.members.followTitle}
                     onClick={() =>
-                      run.looks.set({ followed: followed === member ? null : { member, stamp } })
+                      run.viewState.set({ followed: followed === member ? null : { member, stamp } })
                     }
                   >
                     {nodeName(member)}

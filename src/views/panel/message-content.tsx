@@ -1,15 +1,15 @@
-import { textOf } from '../../core/code.ts'
+import { scriptForNode } from '../../core/code.ts'
 import '../../ui/table.css'
 import './message-content.css'
 import { clockAt } from '../../core/clock.ts'
 import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { recentFlights } from '../graph/scene-reader.ts'
 import { messageRows } from '../lists/message.ts'
-import { listsOf } from '../lists/rows.ts'
-import { paceOf } from '../moment.ts'
+import { readMemberLists } from '../lists/rows.ts'
+import { runTimeBase } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
@@ -22,18 +22,18 @@ interface Props {
 /** What an in-flight message carries, beside what its receiver holds now. */
 export function MessageContent({ run, from, seq }: Props) {
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const { protocol, frame } = run
   const flight = recentFlights(run).find((one) => one.from === from && one.seq === seq)
   if (flight === undefined) return null
   const { message } = words
-  const lists = listsOf(run, words)
+  const lists = readMemberLists(run, words)
   const entries = run.details.contentOf(flight, frame.tick)
   const rows = entries && messageRows(lists, flight.to, entries)
-  const isScripted = textOf(run.plan.scenario, from) !== undefined
+  const isScripted = scriptForNode(run.plan.scenario, from) !== undefined
   const receiver = nodeName(flight.to)
   const kind = kindName(words.messageKinds, protocol.messageKinds[flight.kind])
-  const agoMs = clockAt(frame.tick, paceOf(run)) - clockAt(flight.sentTick, paceOf(run))
+  const agoMs = clockAt(frame.tick, runTimeBase(run)) - clockAt(flight.sentTick, runTimeBase(run))
   const heldFor = (member: number): string => {
     const { value, state } = lists.row(flight.to, member)
     return lists.drains ? value : protocol.evidence === 'reports' ? state : `${state} ${value}`

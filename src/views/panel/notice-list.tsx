@@ -2,9 +2,9 @@ import './notice-list.css'
 import { LEFT } from '../../core/event.ts'
 import type { Frame } from '../../trace/frame.ts'
 import type { Metrics } from '../../trace/questions/metrics.ts'
-import type { Notice } from '../../trace/questions/notice.ts'
+import type { DetectionCounts } from '../../trace/questions/notice.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface DetectionListProps {
   readonly metrics: Metrics
@@ -13,13 +13,13 @@ interface DetectionListProps {
 }
 
 /** Declaring a frozen node dead is a false positive, however many observers agree. */
-function iconOf({ truth, detected, declaredDead, observers }: Notice): 'alarm' | 'check' | 'cross' {
+function iconOf({ truth, detected, declaredDead, observers }: DetectionCounts): 'alarm' | 'check' | 'cross' {
   if (truth === 'frozen' && declaredDead > 0) return 'alarm'
   return detected === observers ? 'check' : 'cross'
 }
 
 /** A graceful leave is not a failure. */
-function hasLeft({ node, truth }: Notice, { reason }: Frame): boolean {
+function hasLeft({ node, truth }: DetectionCounts, { reason }: Frame): boolean {
   return truth === 'down' && reason[node] === LEFT
 }
 
@@ -30,8 +30,8 @@ const MAX_DETECTION_LINES = 4
  * Lists the down or frozen nodes with how many observers have detected them, then the running nodes that are
  * suspected.
  */
-export function NoticeList({ metrics, frame }: DetectionListProps) {
-  const { truth } = useWords().views
+export function DetectionList({ metrics, frame }: DetectionListProps) {
+  const { truth } = useMessages().views
   const { silent, alarms } = metrics
   const lines = [
     ...silent.map((notice) => ({

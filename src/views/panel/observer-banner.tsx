@@ -3,7 +3,7 @@ import type { Run } from '../../run/run.ts'
 import { isMistaken } from '../../trace/questions/notice.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
@@ -17,7 +17,7 @@ interface Props {
  */
 export function ObserverBanner({ run, observer }: Props) {
   useRefresh(run)
-  const words = useWords().observer
+  const words = useMessages().observer
   const { frame } = run
   let mistaken = 0
   for (let subject = 0; subject < frame.nodes; subject++)
@@ -31,7 +31,7 @@ export function ObserverBanner({ run, observer }: Props) {
         </strong>{' '}
         {up ? words.mistaken(mistaken) : words.ended} {up && <span className="explains">{words.text}</span>}
       </p>
-      <RoundButton icon="close" label={words.stop} onClick={() => run.looks.set({ observer: null })} />
+      <RoundButton icon="close" label={words.stop} onClick={() => run.viewState.set({ observer: null })} />
     </section>
   )
 }

@@ -1,8 +1,8 @@
 import './oldest-trusted.css'
-import { askAbout } from '../../run/look-commands.ts'
+import { selectPair } from '../../run/look-commands.ts'
 import type { Run } from '../../run/run.ts'
 import { oldestTrusted } from '../../trace/questions/metrics.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { stampAges } from '../stamp.ts'
 
 interface OldestLiveStampProps {
@@ -12,8 +12,8 @@ interface OldestLiveStampProps {
 /**
  * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
  */
-export function OldestTrusted({ run }: OldestLiveStampProps) {
-  const { views, format } = useWords()
+export function OldestLiveStamp({ run }: OldestLiveStampProps) {
+  const { views, format } = useMessages()
   const { frame, protocol } = run
   const oldest = oldestTrusted(frame, stampAges(run))
   return (
@@ -28,7 +28,9 @@ export function OldestTrusted({ run }: OldestLiveStampProps) {
             <button
               type="button"
               className="quiet"
-              onClick={() => askAbout(run.looks, { observer: oldest.observer, subject: oldest.subject })}
+              onClick={() =>
+                selectPair(run.viewState, { observer: oldest.observer, subject: oldest.subject })
+              }
             >
               {views.truth.oldestOf(oldest.observer, oldest.subject)}
             </button>

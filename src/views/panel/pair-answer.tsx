@@ -4,14 +4,14 @@ import './pair-answer.css'
 import { ABSENT } from '../../core/belief.ts'
 import { clockAt } from '../../core/clock.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { askAbout } from '../../run/look-commands.ts'
+import { selectPair } from '../../run/look-commands.ts'
 import type { Pair } from '../../run/look-values.ts'
 import type { Run } from '../../run/run.ts'
 import { type Hop, pathIn } from '../../trace/questions/path.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
-import { cellInWords } from '../cell-words.ts'
-import { paceOf } from '../moment.ts'
+import { useMessages } from '../../ui/words.ts'
+import { describeCell } from '../cell-words.ts'
+import { runTimeBase } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
@@ -20,22 +20,22 @@ interface Props {
 }
 
 /** Shows what an observer believes about a member, and the chain of messages that brought the stamp. */
-export function PairAnswer({ run, pair }: Props) {
+export function PairDetails({ run, pair }: Props) {
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const { answer } = words
   const { observer, subject } = pair
   const { frame, trace } = run
   const stamp = frame.stamps[observer * frame.nodes + subject] as number
   const path = observer === subject ? null : pathIn(trace, frame, observer, subject)
-  const timeOf = (tick: number): string => words.format.seconds(clockAt(tick, paceOf(run)))
+  const timeOf = (tick: number): string => words.format.seconds(clockAt(tick, runTimeBase(run)))
   return (
     <section className="pair-answer" aria-label={answer.heading(observer, subject)}>
       <div className="panel-head">
         <h3>{answer.heading(observer, subject)}</h3>
-        <RoundButton icon="close" label={answer.close} onClick={() => askAbout(run.looks, null)} />
+        <RoundButton icon="close" label={answer.close} onClick={() => selectPair(run.viewState, null)} />
       </div>
-      <p>{cellInWords(run, pair, words)}.</p>
+      <p>{describeCell(run, pair, words)}.</p>
       {path !== null && (
         <>
           <p className="note">{answer.chain(path.hops.length)}</p>
@@ -53,7 +53,7 @@ export function PairAnswer({ run, pair }: Props) {
         </>
       )}
       {stamp !== ABSENT && (
-        <button type="button" onClick={() => run.looks.set({ followed: { member: subject, stamp } })}>
+        <button type="button" onClick={() => run.viewState.set({ followed: { member: subject, stamp } })}>
           {answer.follow(subject)}
         </button>
       )}
@@ -69,7 +69,7 @@ interface HopProps {
 
 /** One message of the chain. A click seeks to its delivery. */
 function HopRow({ run, hop, timeOf }: HopProps) {
-  const { answer } = useWords()
+  const { answer } = useMessages()
   const sent = hop.sentTick < 0 ? null : timeOf(hop.sentTick)
   const read = timeOf(hop.deliveredTick)
   return (

@@ -3,10 +3,10 @@ import './phi-curve.css'
 import type { PhiRules } from '../../core/phi-parameters.ts'
 import type { Run } from '../../run/run.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun } from '../use-run.ts'
-import { phiDuring, phiInBrief, phiRules, silencesIn } from './phi.ts'
+import { formatPhi, phiDuring, phiRules, silencesIn } from './phi.ts'
 import { phiPath } from './phi-path.ts'
 
 interface Props {
@@ -31,7 +31,7 @@ export function PhiPanel({ run, node }: Props) {
 /** Draws one curve per observer over the recent rounds. */
 function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const [ref, width] = useWidth<HTMLDivElement>()
   const { frame, trace } = run
   const fromTick = Math.max(0, frame.tick - ROUNDS * trace.ticksPerRound)
@@ -56,7 +56,7 @@ function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
     <section className="phi-curve">
       <h3>{words.phi.heading(node)}</h3>
       <p className="note figure">
-        {words.phi.summary(phiInBrief(highest, words), rules.threshold, reached, observers.length)}
+        {words.phi.summary(formatPhi(highest, words), rules.threshold, reached, observers.length)}
       </p>
       <div ref={ref}>
         <svg width={width} height={HEIGHT} aria-hidden="true">

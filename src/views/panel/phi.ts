@@ -1,8 +1,8 @@
 /** Reconstructs φ between heartbeats from the arrival times and interval statistics in the trace. */
 import { ABSENT } from '../../core/belief.ts'
 import type { NodeClock } from '../../core/node-clock.ts'
-import { isReadBy, type Params } from '../../core/parameter.ts'
-import { phiOf, weighed } from '../../core/phi.ts'
+import { type Params, satisfiesParameters } from '../../core/parameter.ts'
+import { phiOf, scaledPhi } from '../../core/phi.ts'
 import { PHI_PARAMETERS, type PhiRules } from '../../core/phi-parameters.ts'
 import type { Declaration } from '../../core/protocol.ts'
 import type { Messages } from '../../locales/index.ts'
@@ -20,7 +20,7 @@ export const PHI_PANEL = 'phi'
 
 /** Returns the φ parameters, or null if the protocol does not use φ. */
 export function phiRules({ panel }: Pick<Declaration, 'panel'>, params: Params): PhiRules | null {
-  return panel === PHI_PANEL && isReadBy(params, PHI_PARAMETERS) ? params : null
+  return panel === PHI_PANEL && satisfiesParameters(params, PHI_PARAMETERS) ? params : null
 }
 
 /** Returns φ for a pair at the frame's tick, on the threshold's scale, or null if it is undefined. */
@@ -29,7 +29,7 @@ export function phiIn(frame: Frame, pair: number, rules: PhiRules, clock: Observ
 }
 
 /** Formats φ with one decimal place. */
-export function phiInBrief(phi: number | null, { format, members }: Messages): string {
+export function formatPhi(phi: number | null, { format, members }: Messages): string {
   if (phi === null) return members.none
   return phi === Number.POSITIVE_INFINITY ? '∞' : format.tenths(phi)
 }
@@ -45,7 +45,7 @@ export function phiDuring(
   if (meanUs === undefined || sdUs === undefined) return null
   const elapsedMs = clock.at(tick) - clock.at(heardTick)
   const phi = phiOf(elapsedMs, meanUs / US_PER_MS, sdUs / US_PER_MS, rules)
-  return phi === null ? null : Math.max(0, weighed(phi, rules.form))
+  return phi === null ? null : Math.max(0, scaledPhi(phi, rules.form))
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The registry of protocol-specific sections in a node's panel. */
 import type { ComponentType } from 'react'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 import { PHI_PANEL } from './phi.ts'
 
 interface Props {
@@ -9,13 +9,13 @@ interface Props {
   readonly node: number
 }
 
-const PhiPanel = later(async () => (await import('./phi-curve.tsx')).PhiPanel)
-const RumourState = later(async () => (await import('./rumour-state.tsx')).RumourState)
+const PhiPanel = lazy(async () => (await import('./phi-curve.tsx')).PhiPanel)
+const RumourState = lazy(async () => (await import('./rumour-state.tsx')).RumourState)
 
 /** Keyed by the `panel` name in a protocol's declaration. */
 const PANELS: Readonly<Record<string, ComponentType<Props>>> = { [PHI_PANEL]: PhiPanel, rumour: RumourState }
 
 /** Returns the named section, or null if the protocol declares none. */
-export function panelOf(name: string | undefined): ComponentType<Props> | null {
+export function protocolPanel(name: string | undefined): ComponentType<Props> | null {
   return name !== undefined && Object.hasOwn(PANELS, name) ? (PANELS[name] ?? null) : null
 }

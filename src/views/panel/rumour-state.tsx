@@ -1,6 +1,6 @@
 import './rumour-state.css'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 
 interface Props {
   readonly run: Run
@@ -12,7 +12,7 @@ interface Props {
  * spent.
  */
 export function RumourState({ run, node }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const { frame } = run
   if (frame.up[node] !== 1) return null
   const [phase = 0, misses = 0, sent = 0] = frame.notes.map((values) => values[node * frame.nodes + node])

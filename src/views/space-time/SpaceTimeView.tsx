@@ -1,20 +1,20 @@
 import './space-time.css'
 import { useCallback, useContext, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { offerPicture } from '../../draw/picture-source.ts'
-import { useStage } from '../../draw/use-stage.ts'
+import { registerPictureSource } from '../../draw/picture-source.ts'
+import { useCanvasHost } from '../../draw/use-stage.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { usePainter } from '../../ui/visible.ts'
-import { useWords } from '../../ui/words.ts'
-import { BesideContext } from '../beside.ts'
-import { useLead } from '../common.ts'
-import { paceOf } from '../moment.ts'
+import { useMessages } from '../../ui/words.ts'
+import { ComparedRunContext } from '../beside.ts'
+import { usePrimaryRun } from '../common.ts'
+import { runTimeBase } from '../moment.ts'
 import { useRun } from '../use-run.ts'
-import { createSpaceTimePicture, type SpaceTimePicture } from './picture.ts'
+import { createSpaceTimeRenderer, type SpaceTimeRenderer } from './picture.ts'
 import { StepCaption } from './step-caption.tsx'
 import { StepTable } from './step-table.tsx'
-import { Tools } from './tools.tsx'
-import { useChoices } from './use-choices.ts'
+import { SpaceTimeToolbar } from './tools.tsx'
+import { useDiagramControls } from './use-choices.ts'
 import { useGestures } from './use-gestures.ts'
 
 interface Props {
@@ -26,35 +26,35 @@ interface Props {
  * selected step.
  */
 export function SpaceTimeView({ run }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const branch = useRun(run, (state) => state.branch)
   const stage = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
-  const picture = useRef<SpaceTimePicture | null>(null)
+  const picture = useRef<SpaceTimeRenderer | null>(null)
   const [asTable, setAsTable] = useState(false)
   const keys = useId()
-  const beside = useContext(BesideContext)
-  const lead = useLead(run)
+  const beside = useContext(ComparedRunContext)
+  const lead = usePrimaryRun(run)
   const names = useMemo(() => Array.from({ length: nodes }, (_, node) => nodeName(node)), [nodes])
-  const stepChoices = useChoices(run, picture)
+  const stepChoices = useDiagramControls(run, picture)
   const { options, select } = stepChoices
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the step does not exist in another branch or cluster.
   useEffect(() => select(null), [branch, nodes])
   useEffect(() => {
     if (!canvas.current) return
-    const current = createSpaceTimePicture(run, canvas.current, lead, beside)
+    const current = createSpaceTimeRenderer(run, canvas.current, lead, beside)
     picture.current = current
-    const unregister = offerPicture({ painted: current.painted, canvas: canvas.current })
+    const unregister = registerPictureSource({ painted: current.painted, canvas: canvas.current })
     return () => {
       unregister()
       picture.current = null
     }
   }, [run, lead, beside])
-  useStage(stage, picture)
+  useCanvasHost(stage, picture)
 
-  const roundName = (round: number): string => words.time.axisLabel(round, paceOf(run).roundMs)
+  const roundName = (round: number): string => words.time.axisLabel(round, runTimeBase(run).roundMs)
   const painted = useRef({ choices: options, names, roundName })
   painted.current = { choices: options, names, roundName }
   const paint = useCallback(() => {
@@ -64,8 +64,8 @@ export function SpaceTimeView({ run }: Props) {
   usePainter(paint)
 
   const gestures = useGestures(stage, {
-    plane: () => (picture.current as SpaceTimePicture).plane(painted.current.choices),
-    pane: () => (picture.current as SpaceTimePicture).pane(painted.current.choices),
+    plane: () => (picture.current as SpaceTimeRenderer).plane(painted.current.choices),
+    pane: () => (picture.current as SpaceTimeRenderer).pane(painted.current.choices),
     bounds: stepChoices.bounds,
     move: stepChoices.move,
     choose(x, y) {
@@ -75,7 +75,7 @@ export function SpaceTimeView({ run }: Props) {
 
   return (
     <section className="space-time">
-      <Tools stepChoices={stepChoices} asTable={asTable} setAsTable={setAsTable} />
+      <SpaceTimeToolbar stepChoices={stepChoices} asTable={asTable} setAsTable={setAsTable} />
       {asTable && <StepTable run={run} stepChoices={stepChoices} picture={picture} />}
       {/* biome-ignore lint/a11y/useSemanticElements: a diagram is not a form. */}
       <div

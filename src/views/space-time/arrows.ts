@@ -1,9 +1,9 @@
 /** Draws messages as arrows between lanes, batched by style because there can be thousands. */
 import type { Ink, Shape } from '../../draw/shape.ts'
 import type { Arrow } from './content.ts'
-import type { Plane } from './plane.ts'
+import type { DiagramLayout } from './plane.ts'
 
-export type ArrowLook = 'faint' | 'plain' | 'lit' | 'follow' | 'past' | 'future'
+export type ArrowStyle = 'faint' | 'plain' | 'lit' | 'follow' | 'past' | 'future'
 
 interface Stroke {
   readonly ink: Ink
@@ -13,7 +13,7 @@ interface Stroke {
 }
 
 /** In painting order. Past and future also differ by dash pattern, not only by colour. */
-const STROKES: Readonly<Record<ArrowLook, Stroke>> = {
+const STROKES: Readonly<Record<ArrowStyle, Stroke>> = {
   faint: { ink: 'soft', width: 1, opacity: 0.22, dash: [] },
   plain: { ink: 'soft', width: 1, opacity: 0.7, dash: [] },
   lit: { ink: 'ink', width: 2, opacity: 0.9, dash: [] },
@@ -26,7 +26,7 @@ const STROKES: Readonly<Record<ArrowLook, Stroke>> = {
 const DENSE_ARROWS = 500
 const DENSE_OPACITY = 0.4
 
-function strokeFor(style: ArrowLook, arrows: number): Stroke {
+function strokeFor(style: ArrowStyle, arrows: number): Stroke {
   const stroke = STROKES[style]
   return style === 'plain' && arrows > DENSE_ARROWS ? { ...stroke, opacity: DENSE_OPACITY } : stroke
 }
@@ -41,10 +41,10 @@ const HEAD_LANE_PX = 7
 export function addArrows(
   shapes: Shape[],
   arrows: readonly Arrow[],
-  plane: Plane,
-  styleOf: (arrow: Arrow) => ArrowLook,
+  plane: DiagramLayout,
+  styleOf: (arrow: Arrow) => ArrowStyle,
 ): void {
-  const groups = new Map<ArrowLook, Arrow[]>()
+  const groups = new Map<ArrowStyle, Arrow[]>()
   for (const arrow of arrows) {
     const [low, high] = [Math.min(arrow.from, arrow.to), Math.max(arrow.from, arrow.to)]
     if (high < plane.firstLane || low > plane.lastLane) continue
@@ -53,13 +53,13 @@ export function addArrows(
     if (group) group.push(arrow)
     else groups.set(style, [arrow])
   }
-  for (const style of Object.keys(STROKES) as ArrowLook[]) {
+  for (const style of Object.keys(STROKES) as ArrowStyle[]) {
     const group = groups.get(style)
     if (group) addGroup(shapes, group, plane, strokeFor(style, arrows.length))
   }
 }
 
-function addGroup(shapes: Shape[], arrows: readonly Arrow[], plane: Plane, stroke: Stroke): void {
+function addGroup(shapes: Shape[], arrows: readonly Arrow[], plane: DiagramLayout, stroke: Stroke): void {
   const { ink, opacity } = stroke
   const lines: number[] = []
   const full: number[] = []

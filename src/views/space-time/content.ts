@@ -1,8 +1,8 @@
 /** Collects the steps and messages within a tick range, for the space-time diagram. */
 import type { Truth } from '../../core/truth.ts'
 import { originalSeq } from '../../trace/message-name.ts'
-import { lanesOf, type PlacedStep, type Posted } from '../../trace/questions/lanes.ts'
-import type { News } from '../../trace/questions/news.ts'
+import { type LocatedStep, lanesOf, type Posted } from '../../trace/questions/lanes.ts'
+import type { ClusterEvent } from '../../trace/questions/news.ts'
 import type { Trace } from '../../trace/trace.ts'
 
 export interface Arrow {
@@ -17,28 +17,28 @@ export interface Arrow {
 }
 
 /** The ticks during which a process existed. */
-export interface Life {
+export interface Lifetime {
   readonly fromTick: number
   readonly toTick: number
 }
 
-export interface FrozenSpan extends Life {
+export interface FrozenSpan extends Lifetime {
   readonly node: number
 }
 
-export interface Content {
+export interface DiagramContent {
   readonly arrows: readonly Arrow[]
   /** In the trace's total order. */
-  readonly steps: readonly PlacedStep[]
+  readonly steps: readonly LocatedStep[]
   /** Per node, in time order. */
-  readonly lives: readonly (readonly Life[])[]
+  readonly lives: readonly (readonly Lifetime[])[]
   /** The intervals during which a node was frozen. */
   readonly pauses: readonly FrozenSpan[]
 }
 
 export interface ContentOptions {
   readonly trace: Trace
-  readonly news: readonly News[]
+  readonly news: readonly ClusterEvent[]
   readonly fromTick: number
   readonly toTick: number
   /** The longest time that a message can be in flight, in rounds. */
@@ -46,11 +46,17 @@ export interface ContentOptions {
 }
 
 /** Collects everything visible between two ticks. */
-export function contentOf({ trace, news, fromTick, toTick, flightRounds }: ContentOptions): Content {
+export function diagramContent({
+  trace,
+  news,
+  fromTick,
+  toTick,
+  flightRounds,
+}: ContentOptions): DiagramContent {
   const { ticksPerRound, rounds, nodes } = trace
   const first = Math.max(0, Math.floor(fromTick / ticksPerRound))
   const last = Math.min(rounds - 1, Math.floor(toTick / ticksPerRound))
-  const steps: PlacedStep[] = []
+  const steps: LocatedStep[] = []
   const sends = new Map<string, { readonly from: number; readonly tick: number; readonly posted: Posted }>()
   const ends = new Map<string, { readonly tick: number; readonly to: number; readonly end: Arrow['end'] }>()
   /** The arrival times of messages that a fault delayed, redirected or duplicated. */
@@ -102,8 +108,8 @@ export function contentOf({ trace, news, fromTick, toTick, flightRounds }: Conte
 }
 
 /** Derives each node's lifetimes from the events. */
-function livesOf(news: readonly News[], up: Uint8Array, endTick: number): Life[][] {
-  const lives: Life[][] = Array.from(up, () => [])
+function livesOf(news: readonly ClusterEvent[], up: Uint8Array, endTick: number): Lifetime[][] {
+  const lives: Lifetime[][] = Array.from(up, () => [])
   const since: (number | null)[] = Array.from(up, (one) => (one === 1 ? 0 : null))
   for (const item of news) {
     if (item.kind === 'up') since[item.node] = item.tick
@@ -119,7 +125,7 @@ function livesOf(news: readonly News[], up: Uint8Array, endTick: number): Life[]
 }
 
 /** Derives the frozen intervals from the events. Going down ends a freeze. */
-function pausesOf(news: readonly News[], nodes: number, endTick: number): FrozenSpan[] {
+function pausesOf(news: readonly ClusterEvent[], nodes: number, endTick: number): FrozenSpan[] {
   const pauses: FrozenSpan[] = []
   const since: (number | null)[] = new Array<number | null>(nodes).fill(null)
   const end = (node: number, toTick: number): void => {
@@ -136,8 +142,8 @@ function pausesOf(news: readonly News[], nodes: number, endTick: number): Frozen
 }
 
 /** Returns whether a node is up, frozen or down at a tick. */
-export function truthAt({ lives, pauses }: Content, node: number, tick: number): Truth {
-  const holds = ({ fromTick, toTick }: Life): boolean => tick >= fromTick && tick < toTick
+export function actualStateAt({ lives, pauses }: DiagramContent, node: number, tick: number): Truth {
+  const holds = ({ fromTick, toTick }: Lifetime): boolean => tick >= fromTick && tick < toTick
   if (lives[node]?.some(holds) !== true) return 'down'
   return pauses.some((pause) => pause.node === node && holds(pause)) ? 'frozen' : 'up'
 }

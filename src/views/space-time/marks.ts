@@ -1,12 +1,12 @@
 /** The marks on a lane: a process starting or stopping, and its belief changes about other members. */
-import { DEAD, isDoubt, LIVE, REMOVED, STALE, SUSPECT } from '../../core/belief.ts'
+import { DEAD, isSuspectedOrFailed, LIVE, REMOVED, STALE, SUSPECT } from '../../core/belief.ts'
 import { CRASHED, LEFT, QUIT } from '../../core/event.ts'
-import { verdictOn } from '../../core/truth.ts'
+import { classifyBelief } from '../../core/truth.ts'
 import type { Ink, Label, Shape } from '../../draw/shape.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { JudgementNews } from '../../trace/questions/news-lines.ts'
-import { type Content, truthAt } from './content.ts'
-import type { Plane } from './plane.ts'
+import type { BeliefEvent } from '../../trace/questions/news-lines.ts'
+import { actualStateAt, type DiagramContent } from './content.ts'
+import type { DiagramLayout } from './plane.ts'
 
 export interface EventMark {
   readonly node: number
@@ -20,7 +20,7 @@ export interface EventMark {
 }
 
 /** The letter of each belief, and its ink. */
-export const BELIEF_SIGNS: Readonly<Record<number, { readonly letter: string; readonly ink: Ink }>> = {
+export const BELIEF_SYMBOLS: Readonly<Record<number, { readonly letter: string; readonly ink: Ink }>> = {
   [LIVE]: { letter: 'L', ink: 'live' },
   [STALE]: { letter: 'S', ink: 'stale' },
   [REMOVED]: { letter: 'R', ink: 'removed' },
@@ -35,9 +35,9 @@ const DOWN_LETTERS: Readonly<Record<number, string>> = { [CRASHED]: 'C', [LEFT]:
  * Returns the marks for the content. First hearing of a member gets no mark, and suspicion across a partition
  * is not a false positive.
  */
-export function marksOf(
-  content: Content,
-  isCutOff: (judgement: JudgementNews) => boolean = () => false,
+export function laneMarks(
+  content: DiagramContent,
+  isCutOff: (judgement: BeliefEvent) => boolean = () => false,
 ): EventMark[] {
   const event = { subject: null, isFalseAlarm: false }
   const marks: EventMark[] = content.pauses.map(({ node, fromTick }) => ({
@@ -53,10 +53,10 @@ export function marksOf(
       marks.push({ node, tick, letter: DOWN_LETTERS[step.reason] ?? 'K', ink: 'alarm', ...event })
     if (kind === 'up' && tick > 0) marks.push({ node, tick, letter: 'U', ink: 'ink', ...event })
     for (const { subject, from, to } of step.judged) {
-      const symbol = BELIEF_SIGNS[to]
-      if (!symbol || !(isDoubt(to) || isDoubt(from))) continue
+      const symbol = BELIEF_SYMBOLS[to]
+      if (!symbol || !(isSuspectedOrFailed(to) || isSuspectedOrFailed(from))) continue
       const isFalseAlarm =
-        verdictOn(truthAt(content, subject, tick), to) === 'false-alarm' &&
+        classifyBelief(actualStateAt(content, subject, tick), to) === 'false-alarm' &&
         !isCutOff({ tick, observer: node, node: subject })
       marks.push({ node, tick, subject, isFalseAlarm, ...symbol })
     }
@@ -83,7 +83,7 @@ interface Group {
 export function addMarks(
   shapes: Shape[],
   marks: readonly EventMark[],
-  plane: Plane,
+  plane: DiagramLayout,
   beforeTick: number,
   textScale: number,
   opacity: number,

@@ -1,49 +1,49 @@
 /** Memoised trace queries for the part of the run in the viewport. */
 import type { Run } from '../../run/run.ts'
-import { type Cone, coneOf } from '../../trace/questions/causality.ts'
-import { type Spell, spellsOf } from '../../trace/questions/infection.ts'
-import type { StepName } from '../../trace/questions/lanes.ts'
-import type { Beside } from '../beside.ts'
-import { cutOffIn } from '../news/cut-off.ts'
-import { horizonOf } from '../news/seen-news.ts'
-import { type Content, contentOf } from './content.ts'
-import { type EventMark, marksOf } from './marks.ts'
-import type { Pane } from './plane.ts'
+import { type CausalCone, causalConeOf } from '../../trace/questions/causality.ts'
+import { type InfectionInterval, infectionIntervalsOf } from '../../trace/questions/infection.ts'
+import type { StepId } from '../../trace/questions/lanes.ts'
+import type { ComparedRun } from '../beside.ts'
+import { createPartitionCheck } from '../news/cut-off.ts'
+import { furthestTickShown } from '../news/seen-news.ts'
+import { type DiagramContent, diagramContent } from './content.ts'
+import { type EventMark, laneMarks } from './marks.ts'
+import type { DiagramViewport } from './plane.ts'
 
-export interface Past {
+export interface TraceReader {
   /** Returns the viewport's content, as the same object while it is unchanged. */
-  contentIn(pane: Pane): Shown
+  contentIn(pane: DiagramViewport): VisibleContent
   /**
    * Returns a step's causal past and future within the viewport, as the same object while it is unchanged.
    */
-  coneIn(pane: Pane, step: StepName): Cone
+  coneIn(pane: DiagramViewport, step: StepId): CausalCone
   /** Returns the intervals during which each node had the followed stamp, or null if none is followed. */
-  infectionIntervals(): readonly Spell[] | null
+  infectionIntervals(): readonly InfectionInterval[] | null
 }
 
-export interface Shown {
-  readonly content: Content
+export interface VisibleContent {
+  readonly content: DiagramContent
   readonly marks: readonly EventMark[]
 }
 
 /** `beside` is the other run of a comparison, if any. */
-export function createPast(run: Run, beside: Beside | null): Past {
+export function createTraceReader(run: Run, beside: ComparedRun | null): TraceReader {
   /** Changes whenever a round of either trace is settled or re-settled. */
   const traceKey = (): string => [run, ...(beside ? [beside.run] : [])].map(digestOf).join()
-  const readContent = memoizeLast((pane: Pane): Shown => {
+  const readContent = memoizeLast((pane: DiagramViewport): VisibleContent => {
     const { trace, events, plan } = run
     const toTick = pane.fromTick + pane.spanTicks
-    const content = contentOf({
+    const content = diagramContent({
       trace,
       news: events,
       fromTick: pane.fromTick,
       toTick,
       flightRounds: plan.flightRounds,
     })
-    return { content, marks: marksOf(content, cutOffIn(run)) }
+    return { content, marks: laneMarks(content, createPartitionCheck(run)) }
   })
-  const readCone = memoizeLast((step: StepName, from: number, to: number) =>
-    coneOf(run.trace, step, { from, to }),
+  const readCone = memoizeLast((step: StepId, from: number, to: number) =>
+    causalConeOf(run.trace, step, { from, to }),
   )
 
   return {
@@ -55,14 +55,17 @@ export function createPast(run: Run, beside: Beside | null): Past {
       const { ticksPerRound } = run.trace
       const from = Math.max(0, Math.floor(fromTick / ticksPerRound))
       // Do not reveal steps beyond the furthest tick shown, not even as a count.
-      const seenTick = Math.min(fromTick + spanTicks, horizonOf(run))
+      const seenTick = Math.min(fromTick + spanTicks, furthestTickShown(run))
       const to = Math.ceil(seenTick / ticksPerRound)
       return readCone(`${step.round} ${step.order} ${from} ${to} ${traceKey()}`, step, from, to)
     },
     infectionIntervals() {
-      const { followed } = run.looks.get()
+      const { followed } = run.viewState.get()
       const { trace } = run
-      return followed && spellsOf(trace, followed.member, followed.stamp, trace.rounds * trace.ticksPerRound)
+      return (
+        followed &&
+        infectionIntervalsOf(trace, followed.member, followed.stamp, trace.rounds * trace.ticksPerRound)
+      )
     },
   }
 }

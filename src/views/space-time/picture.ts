@@ -4,58 +4,58 @@
  */
 
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
-import { createGround } from '../../draw/ground.ts'
+import { createBackgroundCache } from '../../draw/ground.ts'
 import { readPalette } from '../../draw/palette.ts'
-import type { Painted } from '../../draw/picture-source.ts'
+import type { PaintedScene } from '../../draw/picture-source.ts'
 import type { Scene } from '../../draw/shape.ts'
 import type { Size } from '../../draw/size.ts'
-import type { StagedPicture } from '../../draw/use-stage.ts'
+import type { CanvasRenderer } from '../../draw/use-stage.ts'
 import type { Run } from '../../run/run.ts'
-import type { Cone } from '../../trace/questions/causality.ts'
+import type { CausalCone } from '../../trace/questions/causality.ts'
 import { stepOf } from '../../trace/questions/lane-walk.ts'
-import type { PlacedStep, StepName } from '../../trace/questions/lanes.ts'
-import type { Beside } from '../beside.ts'
-import { horizonOf } from '../news/seen-news.ts'
+import type { LocatedStep, StepId } from '../../trace/questions/lanes.ts'
+import type { ComparedRun } from '../beside.ts'
+import { furthestTickShown } from '../news/seen-news.ts'
 import { createBackdrop } from './backdrop.ts'
-import type { Content } from './content.ts'
-import { followingPane, inTicksOf } from './pane.ts'
-import { createPast } from './past.ts'
-import { type Pane, type Plane, planeOf } from './plane.ts'
-import { topScene } from './scene.ts'
+import type { DiagramContent } from './content.ts'
+import { convertViewport, followingViewport } from './pane.ts'
+import { createTraceReader } from './past.ts'
+import { type DiagramLayout, type DiagramViewport, diagramLayout } from './plane.ts'
+import { dynamicLayerScene } from './scene.ts'
 
 /** The diagram's view options. */
-export interface Choices {
+export interface SpaceTimeOptions {
   /** Null while the viewport follows the cursor. */
-  readonly pane: Pane | null
-  readonly chosen: StepName | null
+  readonly pane: DiagramViewport | null
+  readonly chosen: StepId | null
   readonly allLanes: boolean
 }
 
-export interface SpaceTimePicture extends StagedPicture {
+export interface SpaceTimeRenderer extends CanvasRenderer {
   /** Paints the diagram at the cursor, unless nothing has changed. */
-  paint(choices: Choices, names: readonly string[], roundName: (round: number) => string): void
+  paint(choices: SpaceTimeOptions, names: readonly string[], roundName: (round: number) => string): void
   /** Returns the current viewport. */
-  pane(choices: Choices): Pane
-  plane(choices: Choices): Plane
+  pane(choices: SpaceTimeOptions): DiagramViewport
+  plane(choices: SpaceTimeOptions): DiagramLayout
   /** Returns the step nearest to a point, or null if none is close. */
-  stepAt(x: number, y: number, choices: Choices): PlacedStep | null
-  cone(choices: Choices): Cone | null
-  painted(): Painted
+  stepAt(x: number, y: number, choices: SpaceTimeOptions): LocatedStep | null
+  cone(choices: SpaceTimeOptions): CausalCone | null
+  painted(): PaintedScene
 }
 
 /** About the precision of a finger. */
 const HIT_RADIUS_PX = 18
 
 /** Creates a renderer on a canvas. In a comparison, its time axis follows the primary run. */
-export function createSpaceTimePicture(
+export function createSpaceTimeRenderer(
   run: Run,
   canvas: HTMLCanvasElement,
   primary: Run,
-  beside: Beside | null,
-): SpaceTimePicture {
+  beside: ComparedRun | null,
+): SpaceTimeRenderer {
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
-  const background = createGround()
-  const past = createPast(run, beside)
+  const background = createBackgroundCache()
+  const past = createTraceReader(run, beside)
   const backdrop = createBackdrop(run, past, beside)
   let palette = readPalette(canvas)
   let size: Size = { width: 1, height: 1 }
@@ -69,17 +69,22 @@ export function createSpaceTimePicture(
     painted = ''
     background.invalidate()
   }
-  const currentPane = ({ pane, allLanes }: Choices): Pane => {
-    const following = (): Pane =>
-      followingPane(primary.shownTick, horizonOf(primary), primary.trace.ticksPerRound, size.width)
-    return { ...(pane ?? inTicksOf(following(), primary, run)), allLanes }
+  const currentPane = ({ pane, allLanes }: SpaceTimeOptions): DiagramViewport => {
+    const following = (): DiagramViewport =>
+      followingViewport(
+        primary.shownTick,
+        furthestTickShown(primary),
+        primary.trace.ticksPerRound,
+        size.width,
+      )
+    return { ...(pane ?? convertViewport(following(), primary, run)), allLanes }
   }
-  const currentPlane = (choices: Choices): Plane =>
-    planeOf(currentPane(choices), run.trace.nodes, size, palette.textScale)
+  const currentPlane = (choices: SpaceTimeOptions): DiagramLayout =>
+    diagramLayout(currentPane(choices), run.trace.nodes, size, palette.textScale)
   /** The selected step may no longer exist, if its run or round was replaced. */
-  const selectedStep = ({ chosen }: Choices): StepName | null =>
+  const selectedStep = ({ chosen }: SpaceTimeOptions): StepId | null =>
     chosen && stepOf(run.trace, chosen) ? chosen : null
-  const currentCone = (choices: Choices): Cone | null => {
+  const currentCone = (choices: SpaceTimeOptions): CausalCone | null => {
     const chosen = selectedStep(choices)
     return chosen && past.coneIn(currentPane(choices), chosen)
   }
@@ -112,16 +117,16 @@ export function createSpaceTimePicture(
       })
       if (next !== below) painted = ''
       below = next
-      const horizonTick = horizonOf(run)
+      const horizonTick = furthestTickShown(run)
       const now = `${run.shownTick} ${horizonTick} ${names[0]} ${roundName(1)}`
       if (now === painted) return
       painted = now
-      above = topScene({
+      above = dynamicLayerScene({
         plane: currentPlane(choices),
         marks,
         names,
         textScale: palette.textScale,
-        selected: run.looks.get().selected,
+        selected: run.viewState.get().selected,
         chosen,
         roundName,
         horizonTick,
@@ -137,19 +142,19 @@ export function createSpaceTimePicture(
         past.contentIn(currentPane(choices)).content,
         currentPlane(choices),
         { x, y },
-        horizonOf(run),
+        furthestTickShown(run),
       ),
   }
 }
 
 /** Returns the nearest step within the hit radius, among those already shown. */
 function nearestStep(
-  { steps }: Content,
-  plane: Plane,
+  { steps }: DiagramContent,
+  plane: DiagramLayout,
   { x, y }: { readonly x: number; readonly y: number },
   horizonTick: number,
-): PlacedStep | null {
-  let best: PlacedStep | null = null
+): LocatedStep | null {
+  let best: LocatedStep | null = null
   let bestDistance = HIT_RADIUS_PX * HIT_RADIUS_PX
   for (const placed of steps) {
     const [dx, dy] = [plane.xOf(placed.step.tick) - x, plane.yOf(placed.step.node) - y]

@@ -2,7 +2,7 @@
 import type { Size } from '../../draw/size.ts'
 
 /** The visible part of the run. */
-export interface Pane {
+export interface DiagramViewport {
   readonly fromTick: number
   readonly spanTicks: number
   /** The vertical scroll offset, in pixels. */
@@ -11,7 +11,7 @@ export interface Pane {
   readonly allLanes: boolean
 }
 
-export interface Plane {
+export interface DiagramLayout {
   readonly size: Size
   /** The plot area. */
   readonly left: number
@@ -33,18 +33,23 @@ const AXIS_PX = 30
 const TOP_PX = 8
 const RIGHT_PX = 10
 /** The thinnest lane whose label is legible. */
-const LEAST_LANE_PX = 13
-const MOST_LANE_PX = 64
+const MIN_LANE_PX = 13
+const MAX_LANE_PX = 64
 
 /** Computes the scales and plot area for a viewport. */
-export function planeOf(viewport: Pane, nodes: number, size: Size, textScale: number): Plane {
+export function diagramLayout(
+  viewport: DiagramViewport,
+  nodes: number,
+  size: Size,
+  textScale: number,
+): DiagramLayout {
   const left = GUTTER_PX * textScale
   const right = Math.max(left + 1, size.width - RIGHT_PX)
   const top = TOP_PX
   const bottom = Math.max(top + 1, size.height - AXIS_PX * textScale)
   const fitting = (bottom - top) / nodes
-  const minLaneHeight = viewport.allLanes ? 0 : LEAST_LANE_PX * textScale
-  const laneHeight = Math.min(MOST_LANE_PX, Math.max(minLaneHeight, fitting))
+  const minLaneHeight = viewport.allLanes ? 0 : MIN_LANE_PX * textScale
+  const laneHeight = Math.min(MAX_LANE_PX, Math.max(minLaneHeight, fitting))
   const maxScroll = Math.max(0, laneHeight * nodes - (bottom - top))
   const scroll = Math.min(Math.max(0, viewport.scroll), maxScroll)
   const ticksPerPx = viewport.spanTicks / (right - left)

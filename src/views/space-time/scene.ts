@@ -5,31 +5,31 @@
 
 import type { Ink, Scene, Shape } from '../../draw/shape.ts'
 import { messageKey, originalSeq } from '../../trace/message-name.ts'
-import { type Cone, stepKey } from '../../trace/questions/causality.ts'
-import type { Spell } from '../../trace/questions/infection.ts'
-import type { StepName } from '../../trace/questions/lanes.ts'
-import { numberedRounds } from '../timeline/time-scale.ts'
-import { type ArrowLook, addArrows } from './arrows.ts'
-import type { Arrow, Content } from './content.ts'
+import { type CausalCone, stepKey } from '../../trace/questions/causality.ts'
+import type { InfectionInterval } from '../../trace/questions/infection.ts'
+import type { StepId } from '../../trace/questions/lanes.ts'
+import { axisTicks } from '../timeline/time-scale.ts'
+import { type ArrowStyle, addArrows } from './arrows.ts'
+import type { Arrow, DiagramContent } from './content.ts'
 import { addMarks, type EventMark } from './marks.ts'
-import type { Plane } from './plane.ts'
+import type { DiagramLayout } from './plane.ts'
 
-export interface GroundInput {
-  readonly plane: Plane
-  readonly content: Content
+export interface StaticLayerInput {
+  readonly plane: DiagramLayout
+  readonly content: DiagramContent
   readonly names: readonly string[]
   readonly textScale: number
   readonly selected: number | null
   /** The intervals during which each node had the followed stamp, or null. */
-  readonly infectionIntervals: readonly Spell[] | null
-  readonly chosen: StepName | null
-  readonly cone: Cone | null
+  readonly infectionIntervals: readonly InfectionInterval[] | null
+  readonly chosen: StepId | null
+  readonly cone: CausalCone | null
   /** Whether to highlight a message. Defaults to none. */
   readonly isHighlighted?: (arrow: Arrow) => boolean
 }
 
 /** Returns the static layer: lanes and arrows. */
-export function groundScene(input: GroundInput): Scene {
+export function staticLayerScene(input: StaticLayerInput): Scene {
   const shapes: Shape[] = []
   addSelectedLane(shapes, input)
   addLives(shapes, input)
@@ -40,8 +40,8 @@ export function groundScene(input: GroundInput): Scene {
   return shapes
 }
 
-export interface TopInput {
-  readonly plane: Plane
+export interface DynamicLayerInput {
+  readonly plane: DiagramLayout
   readonly marks: readonly EventMark[]
   readonly names: readonly string[]
   readonly textScale: number
@@ -50,13 +50,13 @@ export interface TopInput {
   /** The furthest tick shown so far. */
   readonly horizonTick: number
   readonly selected: number | null
-  readonly chosen: StepName | null
+  readonly chosen: StepId | null
   /** Formats a round's axis label. */
   roundName(round: number): string
 }
 
 /** Returns the dynamic layer: marks, mask and cursor, with the margins on top. */
-export function topScene(input: TopInput): Scene {
+export function dynamicLayerScene(input: DynamicLayerInput): Scene {
   const { plane: layout, cursorTick, horizonTick, marks, textScale } = input
   const shapes: Shape[] = []
   addMarks(shapes, marks, layout, horizonTick, textScale, input.chosen === null ? 1 : 0.4)
@@ -71,7 +71,7 @@ export function topScene(input: TopInput): Scene {
   return shapes
 }
 
-function addSelectedLane(shapes: Shape[], { plane: layout, selected }: GroundInput): void {
+function addSelectedLane(shapes: Shape[], { plane: layout, selected }: StaticLayerInput): void {
   if (selected === null) return
   const y = layout.yOf(selected) - layout.laneHeight / 2
   const width = layout.right - layout.left
@@ -89,7 +89,7 @@ function addSelectedLane(shapes: Shape[], { plane: layout, selected }: GroundInp
 }
 
 /** Adds a line along each lane while its process exists. */
-function addLives(shapes: Shape[], { plane: layout, content }: GroundInput): void {
+function addLives(shapes: Shape[], { plane: layout, content }: StaticLayerInput): void {
   const points: number[] = []
   for (let node = layout.firstLane; node <= layout.lastLane; node++)
     for (const { fromTick, toTick } of content.lives[node] ?? [])
@@ -105,7 +105,7 @@ function addLives(shapes: Shape[], { plane: layout, content }: GroundInput): voi
 }
 
 /** Draws the lane as a row of bars while its process is frozen. */
-function addPauses(shapes: Shape[], { plane: layout, content }: GroundInput): void {
+function addPauses(shapes: Shape[], { plane: layout, content }: StaticLayerInput): void {
   const points: number[] = []
   for (const { node, fromTick, toTick } of content.pauses)
     if (node >= layout.firstLane && node <= layout.lastLane) addSpan(points, layout, node, fromTick, toTick)
@@ -114,7 +114,7 @@ function addPauses(shapes: Shape[], { plane: layout, content }: GroundInput): vo
 }
 
 /** Highlights each lane while its node has the followed stamp. */
-function addHolders(shapes: Shape[], layout: Plane, spells: readonly Spell[]): void {
+function addHolders(shapes: Shape[], layout: DiagramLayout, spells: readonly InfectionInterval[]): void {
   const points: number[] = []
   for (const { infection, untilTick } of spells) {
     const { node, tick } = infection
@@ -131,7 +131,13 @@ function addHolders(shapes: Shape[], layout: Plane, spells: readonly Spell[]): v
   })
 }
 
-function addSpan(points: number[], layout: Plane, node: number, fromTick: number, toTick: number): void {
+function addSpan(
+  points: number[],
+  layout: DiagramLayout,
+  node: number,
+  fromTick: number,
+  toTick: number,
+): void {
   const from = Math.max(layout.xOf(fromTick), layout.left)
   const to = Math.min(layout.xOf(toTick), layout.right)
   const y = layout.yOf(node)
@@ -147,7 +153,7 @@ function arrowStyler({
   cone,
   names,
   isHighlighted,
-}: GroundInput): (arrow: Arrow) => ArrowLook {
+}: StaticLayerInput): (arrow: Arrow) => ArrowStyle {
   const infecting = new Set<number>()
   for (const { infection } of infectionIntervals ?? [])
     if (infection.from >= 0) infecting.add(messageKey(names.length, infection.from, infection.seq))
@@ -166,7 +172,7 @@ function arrowStyler({
 }
 
 /** Adds the selected step and the steps in its causal past and future. */
-function addCone(shapes: Shape[], { plane: layout, content, chosen, cone }: GroundInput): void {
+function addCone(shapes: Shape[], { plane: layout, content, chosen, cone }: StaticLayerInput): void {
   if (!chosen || !cone) return
   const r = Math.min(4, layout.laneHeight * 0.3)
   for (const { round, order, step } of content.steps) {
@@ -188,7 +194,7 @@ const AXIS_SPACING_PX = 140
 const HALF_LABEL_PX = 36
 
 /** Adds the lane labels and the time axis, on opaque margins that hide any overflow. */
-function addMargins(shapes: Shape[], input: TopInput): void {
+function addMargins(shapes: Shape[], input: DynamicLayerInput): void {
   const { plane: layout, names, selected, ticksPerRound, textScale, roundName } = input
   const { left, top, bottom, size } = layout
   shapes.push(paper(0, 0, left, size.height), paper(0, 0, size.width, top))
@@ -215,7 +221,7 @@ function addMargins(shapes: Shape[], input: TopInput): void {
   const from = layout.tickAt(left) / ticksPerRound
   const to = layout.tickAt(layout.right) / ticksPerRound
   const fontPx = 12 * textScale
-  for (const round of numberedRounds(to - from, layout.right - left, AXIS_SPACING_PX * textScale, from)) {
+  for (const round of axisTicks(to - from, layout.right - left, AXIS_SPACING_PX * textScale, from)) {
     const x = layout.xOf(round * ticksPerRound)
     if (size.width - x < HALF_LABEL_PX * textScale) continue
     shapes.push(line(x, bottom, x, bottom + 5, 'soft', 1, 1))
@@ -231,7 +237,7 @@ function addMargins(shapes: Shape[], input: TopInput): void {
   }
 }
 
-function addMask(shapes: Shape[], layout: Plane, from: number, to: number, opacity: number): void {
+function addMask(shapes: Shape[], layout: DiagramLayout, from: number, to: number, opacity: number): void {
   if (to <= from) return
   shapes.push({
     shape: 'rect',

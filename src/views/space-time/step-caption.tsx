@@ -3,24 +3,24 @@ import { UNKNOWN } from '../../core/belief.ts'
 import type { Run } from '../../run/run.ts'
 import { stepOf } from '../../trace/questions/lane-walk.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useWords } from '../../ui/words.ts'
-import { nameOf } from '../beliefs-shown.ts'
+import { useMessages } from '../../ui/words.ts'
+import { beliefName } from '../beliefs-shown.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { BELIEF_SIGNS } from './marks.ts'
-import type { SpaceTimePicture } from './picture.ts'
-import { stepInWords, stepTime } from './step-words.ts'
-import type { StepChoices } from './use-choices.ts'
+import { BELIEF_SYMBOLS } from './marks.ts'
+import type { SpaceTimeRenderer } from './picture.ts'
+import { describeStep, stepTime } from './step-words.ts'
+import type { DiagramControls } from './use-choices.ts'
 
 interface Props {
   readonly run: Run
-  readonly stepChoices: StepChoices
-  readonly picture: RefObject<SpaceTimePicture | null>
+  readonly stepChoices: DiagramControls
+  readonly picture: RefObject<SpaceTimeRenderer | null>
 }
 
 /** Describes the selected step, or shows the legend if none is selected. */
 export function StepCaption({ run, stepChoices, picture }: Props) {
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const { spaceTime } = words
   const { chosen } = stepChoices.options
   const step = chosen && stepOf(run.trace, chosen)
@@ -30,7 +30,7 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
       {step ? (
         <>
           <p>
-            <strong>{stepTime(run, step, words)}</strong> {stepInWords(run, step, words)}.{' '}
+            <strong>{stepTime(run, step, words)}</strong> {describeStep(run, step, words)}.{' '}
             {cone && <span className="note">{spaceTime.cone(cone.past.size, cone.future.size)}</span>}
           </p>
           <button type="button" className="quiet" onClick={() => void run.player.seek(step.tick + 1)}>
@@ -46,7 +46,7 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
 }
 
 function SymbolLegend({ run }: { readonly run: Run }) {
-  const words = useWords()
+  const words = useMessages()
   const { legend } = words.spaceTime
   const { params } = run.store.get().scenario
   const beliefs = run.protocol.beliefs.filter((belief) => belief !== UNKNOWN)
@@ -61,7 +61,7 @@ function SymbolLegend({ run }: { readonly run: Run }) {
     ...(run.protocol.names?.(params) ? ([['Q', words.ends.quit]] as const) : []),
     ['U', legend.up],
     ['F', legend.frozen],
-    ...beliefs.map((belief) => [BELIEF_SIGNS[belief]?.letter ?? '', words.beliefs[nameOf(belief)]]),
+    ...beliefs.map((belief) => [BELIEF_SYMBOLS[belief]?.letter ?? '', words.beliefs[beliefName(belief)]]),
     ['!', legend.wrong],
     ['×2', legend.several],
   ] as const

@@ -1,21 +1,21 @@
 /** The keyboard commands of the space-time diagram: select a step, zoom, and seek to the selected step. */
 import type { KeyboardEvent } from 'react'
 import type { Run } from '../../run/run.ts'
-import { stepBeside, stepNear, stepOf } from '../../trace/questions/lane-walk.ts'
-import type { StepName } from '../../trace/questions/lanes.ts'
-import { horizonOf } from '../news/seen-news.ts'
+import { adjacentStep, stepNear, stepOf } from '../../trace/questions/lane-walk.ts'
+import type { StepId } from '../../trace/questions/lanes.ts'
+import { furthestTickShown } from '../news/seen-news.ts'
 import { ZOOM_STEP } from './pane.ts'
-import type { Pane } from './plane.ts'
+import type { DiagramViewport } from './plane.ts'
 
 interface Controls {
-  readonly chosen: StepName | null
-  choose(step: StepName | null): void
+  readonly chosen: StepId | null
+  choose(step: StepId | null): void
   zoom(by: number): void
-  move(pane: Pane | null): void
+  move(pane: DiagramViewport | null): void
 }
 
 /** Handles the diagram's keys and lets all others bubble. */
-export function hearStepKey(event: KeyboardEvent, run: Run, controls: Controls): void {
+export function handleStepKey(event: KeyboardEvent, run: Run, controls: Controls): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
   const { chosen, choose, zoom, move } = controls
   const commands: Readonly<Record<string, () => void>> = {
@@ -43,14 +43,14 @@ export function hearStepKey(event: KeyboardEvent, run: Run, controls: Controls):
  */
 function moveSelection(run: Run, { chosen, choose }: Controls, direction: -1 | 1, across: boolean): void {
   const { trace } = run
-  const horizon = Math.max(horizonOf(run), run.shownTick)
+  const horizon = Math.max(furthestTickShown(run), run.shownTick)
   const step = chosen && stepOf(trace, chosen)
   if (!chosen || !step) {
-    choose(stepNear(trace, run.looks.get().selected ?? 0, run.shownTick, horizon))
+    choose(stepNear(trace, run.viewState.get().selected ?? 0, run.shownTick, horizon))
     return
   }
   if (!across) {
-    const next = stepBeside(trace, chosen, direction)
+    const next = adjacentStep(trace, chosen, direction)
     if (next && next.step.tick < horizon) choose(next)
     return
   }
@@ -63,7 +63,7 @@ function moveSelection(run: Run, { chosen, choose }: Controls, direction: -1 | 1
   }
 }
 
-function seek(run: Run, chosen: StepName | null): void {
+function seek(run: Run, chosen: StepId | null): void {
   const step = chosen && stepOf(run.trace, chosen)
   if (step) void run.player.seek(step.tick + 1)
 }

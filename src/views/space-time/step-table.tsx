@@ -2,37 +2,37 @@ import '../../ui/table.css'
 import type { RefObject } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { horizonOf } from '../news/seen-news.ts'
+import { useMessages } from '../../ui/words.ts'
+import { furthestTickShown } from '../news/seen-news.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks } from '../use-run.ts'
-import { contentOf } from './content.ts'
-import type { SpaceTimePicture } from './picture.ts'
-import { stepInWords, stepTime } from './step-words.ts'
-import type { StepChoices } from './use-choices.ts'
+import { useViewState } from '../use-run.ts'
+import { diagramContent } from './content.ts'
+import type { SpaceTimeRenderer } from './picture.ts'
+import { describeStep, stepTime } from './step-words.ts'
+import type { DiagramControls } from './use-choices.ts'
 
 interface StepTableProps {
   readonly run: Run
-  readonly stepChoices: StepChoices
-  readonly picture: RefObject<SpaceTimePicture | null>
+  readonly stepChoices: DiagramControls
+  readonly picture: RefObject<SpaceTimeRenderer | null>
 }
 
 /** Only the latest rows are shown. */
-const MOST_ROWS = 120
+const MAX_ROWS = 120
 
 /** The diagram's table alternative: the visible steps of the selected node, or of all nodes, oldest first. */
 export function StepTable({ run, stepChoices, picture }: StepTableProps) {
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const { table } = words.spaceTime
-  const selected = useLooks(run, (looks) => looks.selected)
+  const selected = useViewState(run, (viewState) => viewState.selected)
   const pane = picture.current?.pane(stepChoices.options)
   if (!pane) return null
   const { trace, events } = run
-  const toTick = Math.min(pane.fromTick + pane.spanTicks, horizonOf(run))
-  const { steps } = contentOf({ trace, news: events, fromTick: pane.fromTick, toTick, flightRounds: 0 })
+  const toTick = Math.min(pane.fromTick + pane.spanTicks, furthestTickShown(run))
+  const { steps } = diagramContent({ trace, news: events, fromTick: pane.fromTick, toTick, flightRounds: 0 })
   const all = steps.filter(({ step }) => step.tick < toTick && (selected === null || step.node === selected))
-  const rows = all.slice(-MOST_ROWS)
+  const rows = all.slice(-MAX_ROWS)
   const { chosen } = stepChoices.options
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
@@ -55,7 +55,7 @@ export function StepTable({ run, stepChoices, picture }: StepTableProps) {
                   {stepTime(run, step, words)}
                 </button>
               </th>
-              <td>{stepInWords(run, step, words)}</td>
+              <td>{describeStep(run, step, words)}</td>
             </tr>
           ))}
         </tbody>

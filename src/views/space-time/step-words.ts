@@ -6,22 +6,24 @@ import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { sendingOf } from '../../trace/questions/lane-walk.ts'
 import type { NodeStep, Posted } from '../../trace/questions/lanes.ts'
-import { nameOf } from '../beliefs-shown.ts'
-import { endOf, paceOf } from '../moment.ts'
+import { beliefName } from '../beliefs-shown.ts'
+import { exitReasonKey, runTimeBase } from '../moment.ts'
 
 /** Further belief changes or receivers are only counted. */
-const MOST_NAMED = 4
+const MAX_NAMED = 4
 
 /** Formats a step's round and time. */
 export function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, words: Messages): string {
-  const timeBase = paceOf(run)
+  const timeBase = runTimeBase(run)
   return words.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))
 }
 
 /** Describes what a step did, without a final full stop. */
-export function stepInWords(run: Run, step: NodeStep, words: Messages): string {
+export function describeStep(run: Run, step: NodeStep, words: Messages): string {
   const { spaceTime } = words
-  const judged = step.judged.map(({ subject, to }) => words.views.believes[nameOf(to)](step.node, subject))
+  const judged = step.judged.map(({ subject, to }) =>
+    words.views.believes[beliefName(to)](step.node, subject),
+  )
   const parts = [
     describeTrigger(run, step, words),
     step.learned > 0 ? spaceTime.learns(step.learned) : null,
@@ -38,11 +40,11 @@ function describeTrigger(run: Run, step: NodeStep, words: Messages): string {
     case 'up':
       return step.tick === 0 ? spaceTime.starts(name) : spaceTime.startsAgain(name)
     case 'down':
-      return words.happened[endOf(step.reason)](step.node)
+      return words.happened[exitReasonKey(step.reason)](step.node)
     case 'wake':
       return spaceTime.wakes(name)
     case 'deliver': {
-      const round = roundOf(step.tick, paceOf(run))
+      const round = roundOf(step.tick, runTimeBase(run))
       const sending = sendingOf(run.trace, round, step)
       if (!sending) return spaceTime.readsUnknown(name, nodeName(step.from))
       const kind = kindName(run, sending.posted, words)
@@ -67,7 +69,5 @@ function kindName(run: Run, { kind }: Posted, { messageKinds }: Messages): strin
 }
 
 function truncateList(all: readonly string[], more: (count: number) => string): string[] {
-  return all.length <= MOST_NAMED + 1
-    ? [...all]
-    : [...all.slice(0, MOST_NAMED), more(all.length - MOST_NAMED)]
+  return all.length <= MAX_NAMED + 1 ? [...all] : [...all.slice(0, MAX_NAMED), more(all.length - MAX_NAMED)]
 }

@@ -1,17 +1,17 @@
-import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { useMessages } from '../../ui/words.ts'
 import { ZOOM_STEP } from './pane.ts'
-import type { StepChoices } from './use-choices.ts'
+import type { DiagramControls } from './use-choices.ts'
 
 interface ToolbarProps {
-  readonly stepChoices: StepChoices
+  readonly stepChoices: DiagramControls
   readonly asTable: boolean
   setAsTable(asTable: boolean): void
 }
 
 /** Buttons for everything that gestures can do. */
-export function Tools({ stepChoices, asTable, setAsTable }: ToolbarProps) {
-  const { spaceTime } = useWords()
+export function SpaceTimeToolbar({ stepChoices, asTable, setAsTable }: ToolbarProps) {
+  const { spaceTime } = useMessages()
   const { options, zoom, scrollPages, move, showAllLanes, bounds } = stepChoices
   const buttons = [
     { name: spaceTime.earlier, icon: 'back', press: () => scrollPages(-0.5) },
@@ -36,14 +36,14 @@ export function Tools({ stepChoices, asTable, setAsTable }: ToolbarProps) {
           title={name}
           onClick={press}
         >
-          <LaterIcon name={icon} />
+          <LazyIcon name={icon} />
         </button>
       ))}
       {switches
         .filter(({ icon, on }) => icon !== 'rows' || on || bounds().maxScroll > 0)
         .map(({ name, icon, on, press }) => (
           <button key={name} type="button" className="quiet" aria-pressed={on} title={name} onClick={press}>
-            <LaterIcon name={icon} /> <span className="word">{name}</span>
+            <LazyIcon name={icon} /> <span className="word">{name}</span>
           </button>
         ))}
     </div>

@@ -1,15 +1,15 @@
 /** Drag, pinch and wheel gestures for the space-time diagram. */
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react'
 import type { Point } from '../../draw/point.ts'
-import { type PaneBounds, panned, zoomed } from './pane.ts'
-import type { Pane, Plane } from './plane.ts'
+import { panViewport, type ViewportBounds, zoomViewport } from './pane.ts'
+import type { DiagramLayout, DiagramViewport } from './plane.ts'
 
 /** The state that gestures read and the commands that they call. */
 export interface GestureTarget {
-  plane(): Plane
-  pane(): Pane
-  bounds(): PaneBounds
-  move(pane: Pane): void
+  plane(): DiagramLayout
+  pane(): DiagramViewport
+  bounds(): ViewportBounds
+  move(pane: DiagramViewport): void
   /** Called on a click or tap. */
   choose(x: number, y: number): void
 }
@@ -38,9 +38,9 @@ export function useGestures(stage: RefObject<HTMLElement | null>, target: Gestur
       const { left, right } = plane()
       const ticksPerPx = now.spanTicks / (right - left)
       const sideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
-      if (x < left) move(panned(now, 0, event.deltaY, bounds()))
-      else if (sideways) move(panned(now, (event.deltaX || event.deltaY) * ticksPerPx, 0, bounds()))
-      else if (y >= 0) move(zoomed(now, 2 ** (-event.deltaY / WHEEL_PX), plane().tickAt(x), bounds()))
+      if (x < left) move(panViewport(now, 0, event.deltaY, bounds()))
+      else if (sideways) move(panViewport(now, (event.deltaX || event.deltaY) * ticksPerPx, 0, bounds()))
+      else if (y >= 0) move(zoomViewport(now, 2 ** (-event.deltaY / WHEEL_PX), plane().tickAt(x), bounds()))
     }
     // Keep two-finger gestures from zooming the page.
     const onTouchMove = (event: TouchEvent): void => {
@@ -62,12 +62,12 @@ export function useGestures(stage: RefObject<HTMLElement | null>, target: Gestur
     const { plane, pane, bounds, move } = target
     const { left, right } = plane()
     const byTicks = ((before.x - now.x) * pane().spanTicks) / (right - left)
-    move(panned(pane(), byTicks, before.y - now.y, bounds()))
+    move(panViewport(pane(), byTicks, before.y - now.y, bounds()))
   }
   const pinch = (before: Point, now: Point, other: Point): void => {
     const { plane, pane, bounds, move } = target
     const by = Math.max(8, Math.abs(now.x - other.x)) / Math.max(8, Math.abs(before.x - other.x))
-    move(zoomed(pane(), by, plane().tickAt((now.x + other.x) / 2), bounds()))
+    move(zoomViewport(pane(), by, plane().tickAt((now.x + other.x) / 2), bounds()))
   }
 
   return {

@@ -4,30 +4,30 @@ import './spread.css'
 import { SUSPECT } from '../../core/belief.ts'
 import { detectsFailures } from '../../core/protocol.ts'
 import type { Run } from '../../run/run.ts'
-import { historyOf } from '../../trace/questions/history.ts'
+import { roundStatsBefore } from '../../trace/questions/history.ts'
 import { outagesAt } from '../../trace/questions/outages.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { paceOf } from '../moment.ts'
+import { runTimeBase } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { BelievedSection } from './believed-section.tsx'
 import { CurveSection } from './curve-section.tsx'
 import { OutagesSection } from './outages-section.tsx'
-import { RatesSection } from './rates-section.tsx'
+import { TrafficSection } from './rates-section.tsx'
 
 interface Props {
   readonly run: Run
 }
 
 /** The number of recent rounds that fit in a chart. */
-const MOST_ROUNDS = 80
+const MAX_ROUNDS = 80
 
 /** Shows how a stamp spreads compared with theory, when outages were detected, and the traffic. */
 export function SpreadView({ run }: Props) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { trace, frame } = run
-  const timeBase = paceOf(run)
-  const recent = historyOf(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-MOST_ROUNDS)
+  const timeBase = runTimeBase(run)
+  const recent = roundStatsBefore(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-MAX_ROUNDS)
   return (
     <div className="spread" ref={ref}>
       <CurveSection run={run} width={width} />
@@ -43,7 +43,7 @@ export function SpreadView({ run }: Props) {
             />
           )}
           <BelievedSection rounds={recent} roundMs={timeBase.roundMs} nodes={trace.nodes} width={width} />
-          <RatesSection rounds={recent} roundMs={timeBase.roundMs} width={width} />
+          <TrafficSection rounds={recent} roundMs={timeBase.roundMs} width={width} />
         </>
       )}
     </div>

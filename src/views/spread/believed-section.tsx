@@ -1,12 +1,12 @@
 import { area, curveStepAfter, line } from 'd3'
-import type { RoundFigures } from '../../trace/questions/history.ts'
+import type { RoundStats } from '../../trace/questions/history.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { useWords } from '../../ui/words.ts'
-import { useExtent } from '../common.ts'
-import { Chart, fieldOf } from './chart.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { useSharedExtent } from '../common.ts'
+import { Chart, chartLayout } from './chart.tsx'
 
 interface BelievedSectionProps {
-  readonly rounds: readonly RoundFigures[]
+  readonly rounds: readonly RoundStats[]
   readonly nodes: number
   readonly roundMs: number
   readonly width: number
@@ -16,18 +16,18 @@ const BELIEVED_HEIGHT_PX = 180
 
 /** Charts how many members are believed live against how many are up. */
 export function BelievedSection({ rounds, nodes, roundMs, width }: BelievedSectionProps) {
-  const { spread, format, time } = useWords()
-  const most = useExtent('nodes', nodes)
+  const { spread, format, time } = useMessages()
+  const most = useSharedExtent('nodes', nodes)
   const last = rounds.at(-1)
   if (last === undefined) return null
   const from = rounds[0]?.round ?? 0
-  const layout = fieldOf(width, BELIEVED_HEIGHT_PX, from, from + Math.max(rounds.length, 10), most)
+  const layout = chartLayout(width, BELIEVED_HEIGHT_PX, from, from + Math.max(rounds.length, 10), most)
   const { x, y } = layout
   // A round's values are sampled at its end.
-  const end = ({ round }: RoundFigures): number => x(round + 1)
-  const truth = line<RoundFigures>(end, ({ up }) => y(up)).curve(curveStepAfter)
-  const mean = line<RoundFigures>(end, ({ believed }) => y(believed))
-  const range = area<RoundFigures>(
+  const end = ({ round }: RoundStats): number => x(round + 1)
+  const truth = line<RoundStats>(end, ({ up }) => y(up)).curve(curveStepAfter)
+  const mean = line<RoundStats>(end, ({ believed }) => y(believed))
+  const range = area<RoundStats>(
     end,
     ({ least }) => y(least),
     ({ most }) => y(most),

@@ -1,10 +1,10 @@
 /** A small SVG chart: linear scales, axes and grid lines. */
 import './chart.css'
 import type { ReactNode } from 'react'
-import { numberedRounds } from '../timeline/time-scale.ts'
+import { axisTicks } from '../timeline/time-scale.ts'
 
 /** A chart's plot area and scales. */
-export interface Field {
+export interface ChartLayout {
   readonly width: number
   readonly height: number
   readonly left: number
@@ -27,8 +27,14 @@ const MARGIN = { left: 40, right: 14, top: 14, bottom: 38 }
 const DIGIT_PX = 6.5
 
 /** Lays out a chart of the given size and domain. */
-export function fieldOf(width: number, height: number, xFrom: number, xTo: number, yTo: number): Field {
-  const scale = letterScale()
+export function chartLayout(
+  width: number,
+  height: number,
+  xFrom: number,
+  xTo: number,
+  yTo: number,
+): ChartLayout {
+  const scale = fontScale()
   const left = Math.max(MARGIN.left, DIGIT_PX * String(Math.floor(yTo)).length + 14) * scale
   const { top } = MARGIN
   const right = Math.max(left + 1, width - MARGIN.right * scale)
@@ -46,26 +52,26 @@ export function fieldOf(width: number, height: number, xFrom: number, xTo: numbe
     xTo,
     yTo,
     scale,
-    x: (value) => rounded(left + (value - xFrom) * perX),
-    y: (value) => rounded(bottom - value * perY),
+    x: (value) => roundPx(left + (value - xFrom) * perX),
+    y: (value) => roundPx(bottom - value * perY),
   }
 }
 
 const DEFAULT_FONT_PX = 16
 
 /** Returns the root font size relative to the default. It is larger in presentation mode. */
-export function letterScale(): number {
+export function fontScale(): number {
   if (typeof document === 'undefined') return 1
   return Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / DEFAULT_FONT_PX
 }
 
 /** Rounds to a hundredth of a pixel. */
-export function rounded(px: number): number {
+export function roundPx(px: number): number {
   return Math.round(px * 100) / 100
 }
 
 interface Props {
-  readonly field: Field
+  readonly field: ChartLayout
   /** The chart's text alternative. */
   readonly label: string
   readonly xLabel: string
@@ -78,7 +84,7 @@ export function Chart({ field, label, xLabel, children, number }: Props) {
   const { width, height, left, right, top, bottom, xFrom, xTo, yTo, scale } = field
   return (
     <svg className="chart" width={width} height={height} role="img" aria-label={label}>
-      {(yTo === 0 ? [] : numberedRounds(yTo, bottom - top, 36 * scale)).map((value) => (
+      {(yTo === 0 ? [] : axisTicks(yTo, bottom - top, 36 * scale)).map((value) => (
         <g key={value}>
           <line className="grid" x1={left} x2={right} y1={field.y(value)} y2={field.y(value)} />
           <text className="tick y" x={left - 6} y={field.y(value) + 4 * scale}>
@@ -86,7 +92,7 @@ export function Chart({ field, label, xLabel, children, number }: Props) {
           </text>
         </g>
       ))}
-      {numberedRounds(xTo - xFrom, right - left, 48 * scale, xFrom).map((value) => (
+      {axisTicks(xTo - xFrom, right - left, 48 * scale, xFrom).map((value) => (
         <text key={value} className="tick x" x={field.x(value)} y={bottom + 16 * scale}>
           {number(value)}
         </text>

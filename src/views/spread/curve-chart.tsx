@@ -1,13 +1,13 @@
 /** The chart of a stamp's dissemination, with the theoretical band. */
 import { area, line } from 'd3'
 import type { SpreadTheory } from '../../core/theory.ts'
-import { useWords } from '../../ui/words.ts'
-import { useExtent } from '../common.ts'
-import { Chart, fieldOf, rounded } from './chart.tsx'
-import { type Curve, roundsTo } from './curve.ts'
+import { useMessages } from '../../ui/words.ts'
+import { useSharedExtent } from '../common.ts'
+import { Chart, chartLayout, roundPx } from './chart.tsx'
+import { roundsToReach, type SpreadCurve } from './curve.ts'
 
 interface Props {
-  readonly curve: Curve
+  readonly curve: SpreadCurve
   readonly nodes: number
   readonly theory: SpreadTheory | null
   /** The chart's text alternative. */
@@ -19,16 +19,16 @@ interface Props {
 const HEIGHT_PX = 260
 /** Extra rounds after the last one of interest. */
 const PADDING_ROUNDS = 1
-const LEAST_ROUNDS = 4
+const MIN_ROUNDS = 4
 
 /** Plots how many nodes have the stamp per round, against the theory where it applies. */
 export function CurveChart({ curve, nodes, theory, label, roundMs, width }: Props) {
-  const { spread, format, time } = useWords()
+  const { spread, format, time } = useMessages()
   const expectedEnd = theory ? theory.band.to + PADDING_ROUNDS : 0
-  const full = roundsTo(curve, nodes)
-  const needed = Math.max(LEAST_ROUNDS, expectedEnd, (full ?? Math.ceil(curve.now.rounds)) + PADDING_ROUNDS)
-  const last = useExtent('rounds of a stamp', needed)
-  const layout = fieldOf(width, HEIGHT_PX, 0, last, useExtent('nodes', nodes))
+  const full = roundsToReach(curve, nodes)
+  const needed = Math.max(MIN_ROUNDS, expectedEnd, (full ?? Math.ceil(curve.now.rounds)) + PADDING_ROUNDS)
+  const last = useSharedExtent('rounds of a stamp', needed)
+  const layout = chartLayout(width, HEIGHT_PX, 0, last, useSharedExtent('nodes', nodes))
   const { x, y } = layout
   // The curve is flat once every node has the stamp.
   const points = curve.counts.slice(0, last + 1).map((count, round) => [round, count] as const)
@@ -45,7 +45,7 @@ export function CurveChart({ curve, nodes, theory, label, roundMs, width }: Prop
       xLabel={time.axisTitle(spread.rounds, roundMs)}
       number={format.number}
     >
-      {theory && <Expected theory={theory} last={last} x={x} y={y} />}
+      {theory && <TheoryBand theory={theory} last={last} x={x} y={y} />}
       <path className="measured" d={path([...points, ...now]) ?? ''} />
       {points.map(([round, count]) => (
         <circle key={round} className="measured-point" cx={x(round)} cy={y(count)} r={4}>
@@ -73,8 +73,8 @@ interface TheoryBandProps {
 }
 
 /** Draws the 5–95 % band, the mean, and the range of rounds in which nine runs in ten finish. */
-export function Expected({ theory, last, x, y }: TheoryBandProps) {
-  const { spread, format } = useWords()
+export function TheoryBand({ theory, last, x, y }: TheoryBandProps) {
+  const { spread, format } = useMessages()
   const rounds = Array.from({ length: last + 1 }, (_, round) => round)
   const at = (values: readonly number[], round: number): number => values[round] ?? theory.nodes
   const band = area<number>(
@@ -84,7 +84,7 @@ export function Expected({ theory, last, x, y }: TheoryBandProps) {
   )
   const mean = line<number>(
     (round) => x(round),
-    (round) => rounded(y(at(theory.expected, round))),
+    (round) => roundPx(y(at(theory.expected, round))),
   )
   const { from, to, coverage } = theory.band
   const top = y(theory.nodes)

@@ -2,15 +2,15 @@ import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { countUp } from '../../trace/frame.ts'
 import { spreadOf } from '../../trace/questions/infection.ts'
-import { useWords } from '../../ui/words.ts'
-import { nextOf } from '../follow/followed.ts'
-import { followedInWords } from '../follow/followed-words.ts'
-import { useLooks, useRun } from '../use-run.ts'
-import { curveOf, roundsTo } from './curve.ts'
+import { useMessages } from '../../ui/words.ts'
+import { nextStampOf } from '../follow/followed.ts'
+import { describeFollowed } from '../follow/followed-words.ts'
+import { useRun, useViewState } from '../use-run.ts'
+import { roundsToReach, spreadCurve } from './curve.ts'
 import { CurveChart } from './curve-chart.tsx'
 import { CurveTable } from './curve-table.tsx'
-import { curveInWords, premiseInWords } from './curve-words.ts'
-import { premiseOf } from './premise.ts'
+import { describeApplicability, describeCurve } from './curve-words.ts'
+import { theoryForSpread } from './premise.ts'
 
 interface Props {
   readonly run: Run
@@ -19,17 +19,17 @@ interface Props {
 
 /** Shows how the followed stamp spreads, or offers to follow one. */
 export function CurveSection({ run, width }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const { spread } = words
   const scenario = useRun(run, (state) => state.scenario)
-  const followed = useLooks(run, (looks) => looks.followed)
-  const selected = useLooks(run, (looks) => looks.selected)
+  const followed = useViewState(run, (viewState) => viewState.followed)
+  const selected = useViewState(run, (viewState) => viewState.selected)
   const { trace, frame, events } = run
   if (followed === null) {
     // A node that is down creates no new stamps.
     const isUp = (one: number | null): one is number => one !== null && frame.up[one] === 1
     const node = [selected, ...frame.up.keys()].find(isUp) ?? 0
-    const next = nextOf(frame, node)
+    const next = nextStampOf(frame, node)
     const stamp = words.stamps[run.protocol.stamp].name
     return (
       <section className="spread-part">
@@ -39,20 +39,20 @@ export function CurveSection({ run, width }: Props) {
           type="button"
           className="prime"
           disabled={next === null}
-          onClick={() => run.looks.set({ followed: next })}
+          onClick={() => run.viewState.set({ followed: next })}
         >
           {spread.follow(nodeName(node), stamp)}
         </button>
       </section>
     )
   }
-  const heading = followedInWords(
+  const heading = describeFollowed(
     run,
     followed,
     spreadOf(trace, followed.member, followed.stamp, frame.tick),
     words,
   )
-  const curve = curveOf(trace, followed, frame.tick)
+  const curve = spreadCurve(trace, followed, frame.tick)
   if (curve === null)
     return (
       <section className="spread-part">
@@ -60,10 +60,10 @@ export function CurveSection({ run, width }: Props) {
         <p className="note">{followed.next ? words.followed.notMade : words.followed.nobody}</p>
       </section>
     )
-  const full = roundsTo(curve, countUp(frame))
+  const full = roundsToReach(curve, countUp(frame))
   const madeTick = curve.first.tick
   const tick = full === null ? frame.tick : Math.min(frame.tick, madeTick + full * trace.ticksPerRound)
-  const applicability = premiseOf({
+  const applicability = theoryForSpread({
     scenario,
     spans: run.plan.activeFaults,
     trace,
@@ -72,7 +72,7 @@ export function CurveSection({ run, width }: Props) {
     tick,
   })
   const nodes = applicability.theory?.nodes ?? Math.max(countUp(frame), ...curve.counts)
-  const sentence = curveInWords(curve, countUp(frame), frame.tick, trace.ticksPerRound, applicability, words)
+  const sentence = describeCurve(curve, countUp(frame), frame.tick, trace.ticksPerRound, applicability, words)
   return (
     <section className="spread-part">
       <h2>{spread.heading}</h2>
@@ -105,7 +105,7 @@ export function CurveSection({ run, width }: Props) {
           </>
         )}
       </ul>
-      <p className="note">{premiseInWords(applicability, words)}</p>
+      <p className="note">{describeApplicability(applicability, words)}</p>
       <CurveTable run={run} curve={curve} theory={applicability.theory} />
     </section>
   )

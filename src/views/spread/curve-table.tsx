@@ -3,25 +3,25 @@ import type { SpreadTheory } from '../../core/theory.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { useWords } from '../../ui/words.ts'
-import { paceOf } from '../moment.ts'
-import type { Curve } from './curve.ts'
+import { useMessages } from '../../ui/words.ts'
+import { runTimeBase } from '../moment.ts'
+import type { SpreadCurve } from './curve.ts'
 
 interface CurveTableProps {
   readonly run: Run
-  readonly curve: Curve
+  readonly curve: SpreadCurve
   readonly theory: SpreadTheory | null
 }
 
 /** Later rounds only repeat the last value. */
-const MOST_ROWS = 60
+const MAX_ROWS = 60
 
 /** The chart's table alternative, by round and by node. */
 export function CurveTable({ run, curve, theory }: CurveTableProps) {
-  const words = useWords()
+  const words = useMessages()
   const { spread, format } = words
   const { table } = spread
-  const timeBase = paceOf(run)
+  const timeBase = runTimeBase(run)
   const holders = curve.infections
     .filter((infection) => infection !== null)
     .sort((a, b) => a.tick - b.tick || a.node - b.node)
@@ -40,7 +40,7 @@ export function CurveTable({ run, curve, theory }: CurveTableProps) {
             </tr>
           </thead>
           <tbody>
-            {curve.counts.slice(0, MOST_ROWS).map((count, round) => (
+            {curve.counts.slice(0, MAX_ROWS).map((count, round) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: a round is its index.
               <tr key={round}>
                 <th scope="row">{format.number(round)}</th>

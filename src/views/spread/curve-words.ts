@@ -1,22 +1,22 @@
 /** Describes the followed stamp's spread, compared with theory. */
 import type { Messages } from '../../locales/index.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { reachInWords } from '../follow/followed-words.ts'
-import { type Curve, roundsTo } from './curve.ts'
-import type { Premise } from './premise.ts'
+import { describeReach } from '../follow/followed-words.ts'
+import { roundsToReach, type SpreadCurve } from './curve.ts'
+import type { TheoryApplicability } from './premise.ts'
 
 /** Compares the curve with the theory. Without a theory, says how many running nodes have the stamp. */
-export function curveInWords(
-  curve: Curve,
+export function describeCurve(
+  curve: SpreadCurve,
   up: number,
   tick: number,
   ticksPerRound: number,
-  { theory }: Premise,
+  { theory }: TheoryApplicability,
   words: Messages,
 ): string {
   const { spread, format } = words
-  if (theory === null) return reachInWords(curve, up, tick, ticksPerRound, words)
-  const full = roundsTo(curve, theory.nodes)
+  if (theory === null) return describeReach(curve, up, tick, ticksPerRound, words)
+  const full = roundsToReach(curve, theory.nodes)
   const round = curve.counts.length - 1
   const percent = format.percent(theory.band.coverage)
   const { from, to } = theory.band
@@ -28,7 +28,7 @@ export function curveInWords(
 }
 
 /** Describes the model behind the expected curve, or why none applies. */
-export function premiseInWords({ theory, lack }: Premise, { spread }: Messages): string {
+export function describeApplicability({ theory, lack }: TheoryApplicability, { spread }: Messages): string {
   if (theory) return spread.source(theory.nodes, spread.manners[theory.exchange], theory.fanout)
   return lack === null ? '' : spread.lacks[lack]
 }

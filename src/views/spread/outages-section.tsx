@@ -1,16 +1,16 @@
 /** The spread view's failure detection section: how long each observer took to detect each outage. */
-import { clockAt, type Pace, roundOf } from '../../core/clock.ts'
-import type { Delays } from '../../locales/declared-words.ts'
+import { clockAt, roundOf, type TimeBase } from '../../core/clock.ts'
+import type { DetectionDelays } from '../../locales/declared-words.ts'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Outage } from '../../trace/questions/outages.ts'
-import { useWords } from '../../ui/words.ts'
-import { useExtent } from '../common.ts'
-import { Chart, type Field, fieldOf } from './chart.tsx'
+import { useMessages } from '../../ui/words.ts'
+import { useSharedExtent } from '../common.ts'
+import { Chart, type ChartLayout, chartLayout } from './chart.tsx'
 
 interface Props {
   readonly outages: readonly Outage[]
-  readonly pace: Pace
+  readonly pace: TimeBase
   /** The cursor's tick. */
   readonly tick: number
   readonly width: number
@@ -19,17 +19,17 @@ interface Props {
 }
 
 /** Only the latest outages are shown. */
-const MOST_OUTAGES = 8
+const MAX_OUTAGES = 8
 const ROW_PX = 34
 const FRAME_PX = 48
 
 /** Charts, for each outage, when each observer detected it. */
 export function OutagesSection({ outages, pace, tick, width, suspects }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const { spread, format, time, transport } = words
-  const shown = outages.slice(-MOST_OUTAGES)
+  const shown = outages.slice(-MAX_OUTAGES)
   const describe = (outage: Outage): string =>
-    [outageInWords(outage, tick, pace, words), suspects && describeDeclaration(outage, pace, words)]
+    [describeOutage(outage, tick, pace, words), suspects && describeDeclaration(outage, pace, words)]
       .filter(Boolean)
       .join(' ')
   const longest = Math.max(
@@ -42,8 +42,8 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
       return Math.max(...times.map((at) => (at - outage.tick) / pace.ticksPerRound))
     }),
   )
-  const extent = useExtent('rounds of an outage', longest)
-  const field = fieldOf(width, FRAME_PX + ROW_PX * shown.length, 0, Math.ceil(extent * 1.05), 0)
+  const extent = useSharedExtent('rounds of an outage', longest)
+  const field = chartLayout(width, FRAME_PX + ROW_PX * shown.length, 0, Math.ceil(extent * 1.05), 0)
   return (
     <section className="spread-part">
       <h2>{spread.outagesHeading}</h2>
@@ -89,7 +89,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
 }
 
 /** Describes how many running nodes detected the outage, and when. */
-export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words: Messages): string {
+export function describeOutage(outage: Outage, nowTick: number, pace: TimeBase, words: Messages): string {
   const { node, endTick, noticed, notice } = outage
   const { observers, unaware } = notice
   const over = { isOver: endTick !== null, strangers: unaware }
@@ -105,7 +105,7 @@ export function outageInWords(outage: Outage, nowTick: number, pace: Pace, words
 }
 
 /** Describes how many declared the node dead, and when. Null if none has. */
-function describeDeclaration(outage: Outage, pace: Pace, words: Messages): string | null {
+function describeDeclaration(outage: Outage, pace: TimeBase, words: Messages): string | null {
   const delays = delaysOf(outage, outage.givenUp, pace, words)
   return delays && words.spread.declared(outage.givenUp.size, delays)
 }
@@ -114,9 +114,9 @@ function describeDeclaration(outage: Outage, pace: Pace, words: Messages): strin
 function delaysOf(
   outage: Outage,
   times: ReadonlyMap<number, number>,
-  pace: Pace,
+  pace: TimeBase,
   words: Messages,
-): Delays | null {
+): DetectionDelays | null {
   const ticks = [...times.values()]
   const [first] = ticks
   if (first === undefined) return null
@@ -129,14 +129,14 @@ function delaysOf(
   }
 }
 
-function delayTo(outage: Outage, tick: number, pace: Pace, { time }: Messages): string {
+function delayTo(outage: Outage, tick: number, pace: TimeBase, { time }: Messages): string {
   return time.duration((tick - outage.tick) / pace.ticksPerRound, pace.roundMs)
 }
 
 interface StripProps extends Pick<Props, 'pace' | 'suspects'> {
   readonly outage: Outage
   readonly row: number
-  readonly field: Field
+  readonly field: ChartLayout
 }
 
 const TALL_PX = 12
@@ -147,7 +147,7 @@ const LOW_PX = 7
  * line and declarations below.
  */
 function Strip({ outage, row, field, pace, suspects }: StripProps) {
-  const { spread, time } = useWords()
+  const { spread, time } = useMessages()
   const y = field.top + ROW_PX * (row + 0.5)
   const strokes = (
     times: ReadonlyMap<number, number>,

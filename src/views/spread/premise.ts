@@ -3,25 +3,32 @@
  * send what they knew at the start of the round, and pick peers uniformly. Otherwise no band is drawn.
  */
 import type { Scenario } from '../../core/scenario.ts'
-import type { Span } from '../../core/span.ts'
-import { EXCHANGES, type Manner, type SpreadTheory, spreadTheory } from '../../core/theory.ts'
-import { agreedAt } from '../../trace/questions/agreement.ts'
-import type { News } from '../../trace/questions/news.ts'
+import type { ActiveFault } from '../../core/span.ts'
+import { EXCHANGES, type GossipMode, type SpreadTheory, spreadTheory } from '../../core/theory.ts'
+import { convergedCountAt } from '../../trace/questions/agreement.ts'
+import type { ClusterEvent } from '../../trace/questions/news.ts'
 import type { Trace } from '../../trace/trace.ts'
 
 /** The reason why the model does not apply. */
-export type Lack = 'protocol' | 'stagger' | 'late' | 'replies' | 'strangers' | 'disturbed' | 'let-go'
+export type TheoryMismatch =
+  | 'protocol'
+  | 'stagger'
+  | 'late'
+  | 'replies'
+  | 'strangers'
+  | 'disturbed'
+  | 'let-go'
 
-export interface Premise {
+export interface TheoryApplicability {
   readonly theory: SpreadTheory | null
-  readonly lack: Lack | null
+  readonly lack: TheoryMismatch | null
 }
 
-export interface PremiseOptions {
+export interface ApplicabilityOptions {
   readonly scenario: Scenario
-  readonly spans: readonly Span[]
+  readonly spans: readonly ActiveFault[]
   readonly trace: Trace
-  readonly news: readonly News[]
+  readonly news: readonly ClusterEvent[]
   /** The tick at which the stamp was created. */
   readonly madeTick: number
   /** The end of the observed interval. */
@@ -29,11 +36,11 @@ export interface PremiseOptions {
 }
 
 /** Returns the model for a stamp's spread, or the reason why none applies. */
-export function premiseOf(options: PremiseOptions): Premise {
+export function theoryForSpread(options: ApplicabilityOptions): TheoryApplicability {
   const { scenario, trace, madeTick } = options
   const mismatch = gossipModeMismatch(scenario) ?? (isDisturbed(options) ? 'disturbed' : null)
   if (mismatch !== null) return { theory: null, lack: mismatch }
-  const nodes = agreedAt(trace, madeTick)
+  const nodes = convergedCountAt(trace, madeTick)
   if (nodes === null) return { theory: null, lack: 'let-go' }
   if (nodes === 0) return { theory: null, lack: 'strangers' }
   const { exchange, fanout } = gossipModeOf(scenario, nodes)
@@ -41,12 +48,12 @@ export function premiseOf(options: PremiseOptions): Premise {
 }
 
 /** Returns the gossip mode if the model covers it, assuming full membership and no faults. Otherwise null. */
-export function knownManner(scenario: Scenario): Manner | null {
+export function modelledGossipMode(scenario: Scenario): GossipMode | null {
   return gossipModeMismatch(scenario) === null ? gossipModeOf(scenario, scenario.nodes) : null
 }
 
 /** Returns the model for a converged, fault-free cluster, or the reason why none applies. */
-export function theoryIn(scenario: Scenario): Premise {
+export function theoryForScenario(scenario: Scenario): TheoryApplicability {
   const mismatch = gossipModeMismatch(scenario) ?? (scenario.actions.length > 0 ? 'disturbed' : null)
   if (mismatch !== null) return { theory: null, lack: mismatch }
   const { exchange, fanout } = gossipModeOf(scenario, scenario.nodes)
@@ -54,13 +61,13 @@ export function theoryIn(scenario: Scenario): Premise {
 }
 
 /** Returns the scenario's exchange direction and fanout. */
-function gossipModeOf({ params }: Scenario, nodes: number): Manner {
+function gossipModeOf({ params }: Scenario, nodes: number): GossipMode {
   const exchange = EXCHANGES.find((each) => each === params.exchange) ?? 'push'
   return { exchange, fanout: params.spread === 'broadcast' ? nodes - 1 : Number(params.fanout) }
 }
 
 /** Returns the assumption that the scenario's gossip settings violate, or null. */
-function gossipModeMismatch({ protocol, params }: Scenario): Lack | null {
+function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | null {
   if (protocol !== 'timestamps' && protocol !== 'heartbeats') return 'protocol'
   if (params.stagger === true) return 'stagger'
   const { ticksPerRound: round, latencyMinTicks: minLatency, latencyMaxTicks: maxLatency } = params
@@ -74,7 +81,7 @@ function gossipModeMismatch({ protocol, params }: Scenario): Lack | null {
 }
 
 /** Whether a fault was active or a member was suspected during the spread. */
-function isDisturbed({ spans, news, madeTick, tick }: PremiseOptions): boolean {
+function isDisturbed({ spans, news, madeTick, tick }: ApplicabilityOptions): boolean {
   const hasFault = spans.some(({ from, until }) => from < tick && (from >= madeTick || until > madeTick))
   return hasFault || news.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
 }

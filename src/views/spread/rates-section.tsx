@@ -1,10 +1,10 @@
-import type { RoundFigures } from '../../trace/questions/history.ts'
-import { useWords } from '../../ui/words.ts'
-import { useExtent } from '../common.ts'
-import { Chart, fieldOf } from './chart.tsx'
+import type { RoundStats } from '../../trace/questions/history.ts'
+import { useMessages } from '../../ui/words.ts'
+import { useSharedExtent } from '../common.ts'
+import { Chart, chartLayout } from './chart.tsx'
 
 interface Props {
-  readonly rounds: readonly RoundFigures[]
+  readonly rounds: readonly RoundStats[]
   readonly roundMs: number
   readonly width: number
 }
@@ -12,14 +12,14 @@ interface Props {
 const HEIGHT_PX = 130
 
 /** Charts the messages and bytes sent per node and round. */
-export function RatesSection({ rounds, roundMs, width }: Props) {
-  const { spread, format } = useWords()
+export function TrafficSection({ rounds, roundMs, width }: Props) {
+  const { spread, format } = useMessages()
   const last = rounds.at(-1)
   if (last === undefined) return null
-  const perNode = (value: number, { up }: RoundFigures): number => (up === 0 ? 0 : value / up)
+  const perNode = (value: number, { up }: RoundStats): number => (up === 0 ? 0 : value / up)
   const half = width > 560 ? (width - 24) / 2 : width
-  const messagesOf = (one: RoundFigures): number => perNode(one.messages, one)
-  const bytesOf = (one: RoundFigures): number => perNode(one.bytes, one)
+  const messagesOf = (one: RoundStats): number => perNode(one.messages, one)
+  const bytesOf = (one: RoundStats): number => perNode(one.bytes, one)
   const sentence = spread.rates(twoDecimals(messagesOf(last)), twoDecimals(bytesOf(last)))
   return (
     <section className="spread-part">
@@ -74,20 +74,20 @@ export function RatesSection({ rounds, roundMs, width }: Props) {
 interface BarsProps {
   /** The name of the metric. */
   readonly name: string
-  readonly rounds: readonly RoundFigures[]
+  readonly rounds: readonly RoundStats[]
   readonly roundMs: number
   readonly width: number
   readonly label: string
-  amountOf(one: RoundFigures): number
-  titleOf(one: RoundFigures): string
+  amountOf(one: RoundStats): number
+  titleOf(one: RoundStats): string
 }
 
 function Bars({ name, rounds, roundMs, width, label, amountOf, titleOf }: BarsProps) {
-  const { spread, format, time } = useWords()
+  const { spread, format, time } = useMessages()
   const from = rounds[0]?.round ?? 0
   const to = from + Math.max(rounds.length, 10)
-  const max = useExtent(name, Math.max(1, ...rounds.map(amountOf)))
-  const layout = fieldOf(width, HEIGHT_PX, from, to, max * 1.1)
+  const max = useSharedExtent(name, Math.max(1, ...rounds.map(amountOf)))
+  const layout = chartLayout(width, HEIGHT_PX, from, to, max * 1.1)
   const thick = Math.max(1, layout.x(from + 1) - layout.x(from) - 1)
   return (
     <Chart

@@ -3,14 +3,14 @@ import './table-view.css'
 import { ABSENT } from '../../core/belief.ts'
 import type { Run } from '../../run/run.ts'
 import { type Frame, isRunning } from '../../trace/frame.ts'
-import { opinionsOf } from '../../trace/questions/notice.ts'
-import { useWords } from '../../ui/words.ts'
-import { beliefsShown, nameOf } from '../beliefs-shown.ts'
+import { beliefCountsOf } from '../../trace/questions/notice.ts'
+import { useMessages } from '../../ui/words.ts'
+import { beliefName, beliefsShown } from '../beliefs-shown.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
-import { stateInWords } from '../node-state.ts'
-import { ages, stampAges } from '../stamp.ts'
+import { describeNodeState } from '../node-state.ts'
+import { hasMeaningfulAge, stampAges } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks } from '../use-run.ts'
+import { useViewState } from '../use-run.ts'
 import { TableRow } from './table-row.tsx'
 
 interface Props {
@@ -20,12 +20,12 @@ interface Props {
 /** Lists every node with its actual state and how many observers hold each belief about it. */
 export function TableView({ run }: Props) {
   useRefresh(run)
-  const words = useWords()
-  const selected = useLooks(run, (looks) => looks.selected)
+  const words = useMessages()
+  const selected = useViewState(run, (viewState) => viewState.selected)
   const { frame, protocol } = run
   const columns = beliefsShown(protocol)
   const ageMs = stampAges(run)
-  const hasAges = ages(protocol)
+  const hasAges = hasMeaningfulAge(protocol)
   return (
     <table className="twin nodes">
       <caption className="unseen">{words.twin.caption}</caption>
@@ -36,8 +36,8 @@ export function TableView({ run }: Props) {
           <th scope="col">{words.twin.actions}</th>
           {columns.map((belief) => (
             <th key={belief} scope="col" className="figure">
-              <BeliefMark belief={nameOf(belief)} />{' '}
-              <span className="word">{words.beliefs[nameOf(belief)]}</span>
+              <BeliefMark belief={beliefName(belief)} />{' '}
+              <span className="word">{words.beliefs[beliefName(belief)]}</span>
             </th>
           ))}
           {hasAges && (
@@ -49,7 +49,7 @@ export function TableView({ run }: Props) {
       </thead>
       <tbody>
         {Array.from({ length: frame.nodes }, (_, node) => {
-          const opinions = opinionsOf(frame, node)
+          const opinions = beliefCountsOf(frame, node)
           const [leastMs, mostMs] = hasAges ? ageRange(frame, node, ageMs) : [null, null]
           return (
             <TableRow
@@ -58,7 +58,7 @@ export function TableView({ run }: Props) {
               run={run}
               node={node}
               up={frame.up[node] === 1}
-              truth={stateInWords(run, node, words)}
+              truth={describeNodeState(run, node, words)}
               columns={columns}
               opinions={opinions.join()}
               hasAges={hasAges}

@@ -2,9 +2,9 @@ import { memo } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { nameOf } from '../beliefs-shown.ts'
-import { middleOf, usePointing } from '../pointing.ts'
+import { useMessages } from '../../ui/words.ts'
+import { beliefName } from '../beliefs-shown.ts'
+import { elementCentre, useOpenMenu } from '../pointing.ts'
 
 interface TableRowProps {
   readonly run: Run
@@ -29,8 +29,8 @@ interface TableRowProps {
 /** One node's row. */
 export const TableRow = memo(function TableRow(props: TableRowProps) {
   const { run, node, up, truth, columns, hasAges, leastMs, mostMs, selected } = props
-  const words = useWords()
-  const openMenu = usePointing()
+  const words = useMessages()
+  const openMenu = useOpenMenu()
   const { number, seconds } = words.format
   const counts = props.opinions.split(',').map(Number)
   const kind = up ? 'kill' : 'restart'
@@ -43,7 +43,7 @@ export const TableRow = memo(function TableRow(props: TableRowProps) {
           className="member"
           aria-pressed={selected}
           aria-label={words.twin.select(node)}
-          onClick={() => run.looks.set({ selected: selected ? null : node })}
+          onClick={() => run.viewState.set({ selected: selected ? null : node })}
         >
           {nodeName(node)}
         </button>
@@ -65,14 +65,14 @@ export const TableRow = memo(function TableRow(props: TableRowProps) {
           aria-label={words.acting.menu.moreFor(node)}
           title={words.acting.menu.moreFor(node)}
           onClick={({ currentTarget }) =>
-            openMenu({ target: { kind: 'node', node }, ...middleOf(currentTarget) })
+            openMenu({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
           }
         >
           <Icon name="more" />
         </button>
       </td>
       {columns.map((belief) => (
-        <td key={belief} className={`figure ${counts[belief] === 0 ? 'zero' : nameOf(belief)}`}>
+        <td key={belief} className={`figure ${counts[belief] === 0 ? 'zero' : beliefName(belief)}`}>
           {number(counts[belief] as number)}
         </td>
       ))}

@@ -1,24 +1,24 @@
 /** A scheduled action's bar on the timeline's lanes. */
 import type { KeyboardEvent, MouseEvent } from 'react'
-import type { Pace } from '../../core/clock.ts'
-import type { Span } from '../../core/span.ts'
-import { actionInWords } from '../../locales/label.ts'
-import { LaterIcon } from '../../ui/later-icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import type { TimeBase } from '../../core/clock.ts'
+import type { ActiveFault } from '../../core/span.ts'
+import { actionLabel } from '../../locales/label.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { useMessages } from '../../ui/words.ts'
 import { faultIcon } from '../fault-icon.ts'
-import { middleOf } from '../pointing.ts'
+import { elementCentre } from '../pointing.ts'
 import type { PlacedBar } from './lane-layout.ts'
-import { type Grip, isOpen, lasts } from './reschedule.ts'
-import { spanInWords, timesInWords } from './span-words.ts'
-import type { Hold, Reschedule } from './use-reschedule.ts'
+import { type Grip, isOpenEnded, isResizable } from './reschedule.ts'
+import { describeScheduledAction, describeTimeRange } from './span-words.ts'
+import type { BarGrab, Reschedule } from './use-reschedule.ts'
 
 interface Props {
   /** The action as scheduled or, during a drag, as it would be if dropped now. */
-  readonly span: Span
+  readonly span: ActiveFault
   readonly bar: PlacedBar
   readonly isMoving: boolean
   readonly isCurrent: boolean
-  readonly pace: Pace
+  readonly pace: TimeBase
   readonly hint: string
   readonly reschedule: Reschedule
   /** Opens the action's menu at a viewport position. */
@@ -28,7 +28,7 @@ interface Props {
 }
 
 /** With less space a label would show only a letter or two, so only the icon is drawn. */
-const LEAST_LABEL_PX = 36
+const MIN_LABEL_PX = 36
 /** The tooltip's approximate width. Closer to the left edge, it goes after the bar. */
 const TIP_PX = 190
 const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 }
@@ -36,9 +36,9 @@ const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 
 /** A bar that can be moved, resized, opened and removed. */
 export function LaneBar(props: Props) {
   const { span, bar, isMoving, isCurrent, pace, hint, reschedule } = props
-  const words = useWords()
-  const hold = (grip: Grip): Hold => ({ key: bar.key, span, grip })
-  const canResize = lasts(span)
+  const words = useMessages()
+  const hold = (grip: Grip): BarGrab => ({ key: bar.key, span, grip })
+  const canResize = isResizable(span)
   const onKeyDown = (event: KeyboardEvent): void => {
     const rounds = ROUNDS[event.key]
     if (rounds !== undefined && !event.ctrlKey && !event.metaKey) {
@@ -52,7 +52,7 @@ export function LaneBar(props: Props) {
   const openMenu = (event: MouseEvent<HTMLElement>): void => {
     event.preventDefault()
     // A click made with Enter has no position. Only a primary-button click can be the end of a drag.
-    if (event.detail === 0) props.open(middleOf(event.currentTarget))
+    if (event.detail === 0) props.open(elementCentre(event.currentTarget))
     else if (event.button !== 0 || !reschedule.wasDrag()) props.open({ x: event.clientX, y: event.clientY })
   }
   const grip = (end: 'start' | 'end') => (
@@ -71,7 +71,7 @@ export function LaneBar(props: Props) {
   const classes = [
     'lane-bar',
     canResize ? 'lasting' : 'once',
-    isOpen(span) ? 'open' : '',
+    isOpenEnded(span) ? 'open' : '',
     isMoving ? 'moving' : '',
   ]
   return (
@@ -86,9 +86,9 @@ export function LaneBar(props: Props) {
       <button
         type="button"
         tabIndex={isCurrent ? 0 : -1}
-        aria-label={spanInWords(span, pace, words)}
+        aria-label={describeScheduledAction(span, pace, words)}
         aria-describedby={hint}
-        title={spanInWords(span, pace, words)}
+        title={describeScheduledAction(span, pace, words)}
         onFocus={props.becomeCurrent}
         onBlur={reschedule.commit}
         onKeyDown={onKeyDown}
@@ -99,10 +99,10 @@ export function LaneBar(props: Props) {
         onPointerUp={reschedule.release}
         onPointerCancel={reschedule.cancel}
       >
-        <LaterIcon name={faultIcon(span.fault)} />
-        {bar.labelWidth >= LEAST_LABEL_PX && (
+        <LazyIcon name={faultIcon(span.fault)} />
+        {bar.labelWidth >= MIN_LABEL_PX && (
           <span className="label" style={{ maxWidth: `${bar.labelWidth}px` }}>
-            {actionInWords(words.faultWords, span.action, pace)}
+            {actionLabel(words.faultWords, span.action, pace)}
           </span>
         )}
       </button>
@@ -110,7 +110,7 @@ export function LaneBar(props: Props) {
       {canResize && grip('end')}
       {isMoving && (
         <output className={bar.x < TIP_PX ? 'lane-tip behind' : 'lane-tip'}>
-          {timesInWords(span, pace, words)}
+          {describeTimeRange(span, pace, words)}
         </output>
       )}
     </div>

@@ -2,11 +2,11 @@ import './lanes.css'
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
-import { paceOf } from '../moment.ts'
-import { usePointing } from '../pointing.ts'
+import { useMessages } from '../../ui/words.ts'
+import { runTimeBase } from '../moment.ts'
+import { useOpenMenu } from '../pointing.ts'
 import { usePlan } from '../use-run.ts'
-import { GroupButton } from './group-button.tsx'
+import { LaneGroupButton } from './group-button.tsx'
 import { LaneBar } from './LaneBar.tsx'
 import { createLaneEdits } from './lane-edits.ts'
 import { createLaneKeys } from './lane-keys.ts'
@@ -21,13 +21,13 @@ interface Props {
 
 /** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
 export function Lanes({ run, spanRounds, width }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)
   const { activeFaults, scenario } = usePlan(run)
   const [keys] = useState(createLaneKeys)
   const edits = useMemo(() => createLaneEdits(run, keys), [run, keys])
-  const openMenu = usePointing()
+  const openMenu = useOpenMenu()
   const [all, setAll] = useState(false)
   const [current, setCurrent] = useState<number | null>(null)
   const { ticksPerRound } = run.trace
@@ -76,11 +76,11 @@ export function Lanes({ run, spanRounds, width }: Props) {
           />
         ))}
         {lanes.groups.map(({ group, members }) => (
-          <GroupButton
+          <LaneGroupButton
             key={group.keys[0]}
             group={group}
             spans={members}
-            pace={paceOf(run)}
+            pace={runTimeBase(run)}
             open={showAll(true)}
           />
         ))}

@@ -1,7 +1,7 @@
 import './goal-line.css'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
-import { useLooks } from '../use-run.ts'
+import { useMessages } from '../../ui/words.ts'
+import { useViewState } from '../use-run.ts'
 
 interface GoalLineProps {
   readonly run: Run
@@ -11,8 +11,8 @@ interface GoalLineProps {
 
 /** Marks the tick at which a challenge's goal is reached, or will be if nothing changes. */
 export function GoalLine({ run, spanRounds, width }: GoalLineProps) {
-  const { goal, goalAt } = useWords().lessons
-  const tick = useLooks(run, (looks) => looks.goal)
+  const { goal, goalAt } = useMessages().lessons
+  const tick = useViewState(run, (viewState) => viewState.goal)
   if (tick === null) return null
   const round = tick / run.trace.ticksPerRound
   if (round > spanRounds) return null

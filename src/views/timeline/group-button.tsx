@@ -1,19 +1,19 @@
-import type { Pace } from '../../core/clock.ts'
-import type { Span } from '../../core/span.ts'
+import type { TimeBase } from '../../core/clock.ts'
+import type { ActiveFault } from '../../core/span.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import type { PlacedGroup } from './lane-layout.ts'
 
 interface GroupProps {
   readonly group: PlacedGroup
-  readonly spans: readonly Span[]
-  readonly pace: Pace
+  readonly spans: readonly ActiveFault[]
+  readonly pace: TimeBase
   open(): void
 }
 
 /** A button that stands for several overlapping actions. */
-export function GroupButton({ group, spans, pace, open }: GroupProps) {
-  const { format, acting, time } = useWords()
+export function LaneGroupButton({ group, spans, pace, open }: GroupProps) {
+  const { format, acting, time } = useMessages()
   const { ticksPerRound, roundMs } = pace
   const from = Math.min(...spans.map((span) => span.from)) / ticksPerRound
   const until = Math.max(...spans.map((span) => span.from)) / ticksPerRound

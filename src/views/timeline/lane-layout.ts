@@ -10,7 +10,7 @@ export interface LaneItem {
   readonly label: number
 }
 
-export interface LaneRoom {
+export interface LaneConstraints {
   readonly width: number
   /** The maximum number of rows. */
   readonly rows: number
@@ -53,7 +53,7 @@ interface Box {
 }
 
 /** Places items in time order, each in the first row with room for it and its label. */
-export function placeLanes(items: readonly LaneItem[], constraints: LaneRoom): LaneLayout {
+export function layoutLanes(items: readonly LaneItem[], constraints: LaneConstraints): LaneLayout {
   const boxes = items.map((item) => boxOf(item, constraints)).sort((a, b) => a.from - b.from || b.to - a.to)
   const whole = fill(boxes, constraints.rows, constraints.width)
   if (whole.left.length === 0) return withLabelWidths(whole.rows, [], constraints.width)
@@ -64,7 +64,7 @@ export function placeLanes(items: readonly LaneItem[], constraints: LaneRoom): L
 }
 
 /** Returns an item's extent, widened to the minimum and kept within the timeline. */
-function boxOf({ key, x, width, label }: LaneItem, constraints: LaneRoom): Box {
+function boxOf({ key, x, width, label }: LaneItem, constraints: LaneConstraints): Box {
   const isPoint = width === 0
   const wide = Math.max(width, constraints.minWidth)
   const from = isPoint ? x - wide / 2 : x

@@ -1,5 +1,5 @@
 /** Lays out the timeline's marks without overlaps. */
-import { FALSE_ALARM_RANK, type TimelineMark } from './marks.ts'
+import { FALSE_POSITIVE_RANK, type TimelineMark } from './marks.ts'
 
 export interface PlacedMark extends TimelineMark {
   readonly x: number
@@ -10,7 +10,7 @@ export interface PlacedMark extends TimelineMark {
   readonly hidden: number
 }
 
-export interface MarkRoom {
+export interface MarkConstraints {
   readonly width: number
   readonly spanTicks: number
   readonly lanes: number
@@ -27,7 +27,10 @@ const GAP_PX = 8
 const STEM_PX = 3
 
 /** Places the marks by rank and counts those that do not fit. Labels then get the remaining space. */
-export function placeMarks(marks: readonly TimelineMark[], constraints: MarkRoom): readonly PlacedMark[] {
+export function layoutMarks(
+  marks: readonly TimelineMark[],
+  constraints: MarkConstraints,
+): readonly PlacedMark[] {
   const placed: PlacedMark[] = []
   for (const mark of dedupe(marks, constraints).sort((a, b) => a.rank - b.rank || a.tick - b.tick)) {
     const x = (mark.tick / constraints.spanTicks) * constraints.width
@@ -46,7 +49,7 @@ export function placeMarks(marks: readonly TimelineMark[], constraints: MarkRoom
 }
 
 /** Returns a mark's candidate labels, longest first. */
-function labelsOf({ text, hidden }: PlacedMark, { more }: MarkRoom): readonly string[] {
+function labelsOf({ text, hidden }: PlacedMark, { more }: MarkConstraints): readonly string[] {
   return hidden === 0 ? [text] : [`${text} ${more(hidden)}`, more(hidden)]
 }
 
@@ -54,7 +57,7 @@ function labelsOf({ text, hidden }: PlacedMark, { more }: MarkRoom): readonly st
 function fitInLane(
   mark: PlacedMark,
   others: readonly PlacedMark[],
-  constraints: MarkRoom,
+  constraints: MarkConstraints,
 ): PlacedMark | null {
   const end = endOf(mark, constraints)
   if (mark.label !== '' && end > constraints.width + 2 * GAP_PX) return null
@@ -71,16 +74,19 @@ function fitInLane(
   return null
 }
 
-function endOf({ x, label }: PlacedMark, { halfWidth, measure }: MarkRoom): number {
+function endOf({ x, label }: PlacedMark, { halfWidth, measure }: MarkConstraints): number {
   return x + halfWidth + (label === '' ? 0 : 2 + measure(label)) + GAP_PX
 }
 
 /** Keeps one false positive mark per slot, because a run can have thousands. */
-function dedupe(marks: readonly TimelineMark[], { width, spanTicks, halfWidth }: MarkRoom): TimelineMark[] {
+function dedupe(
+  marks: readonly TimelineMark[],
+  { width, spanTicks, halfWidth }: MarkConstraints,
+): TimelineMark[] {
   const unique = new Map<string, TimelineMark>()
   for (const mark of marks) {
     const place = Math.floor(((mark.tick / spanTicks) * width) / (2 * halfWidth))
-    const key = mark.rank < FALSE_ALARM_RANK ? mark.key : `${place}`
+    const key = mark.rank < FALSE_POSITIVE_RANK ? mark.key : `${place}`
     if (!unique.has(key)) unique.set(key, mark)
   }
   return [...unique.values()]

@@ -2,4 +2,4 @@
 import { createStore } from '../../run/store.ts'
 import type { TimelineMark } from './marks.ts'
 
-export const otherMarks = createStore<{ readonly marks: readonly TimelineMark[] }>({ marks: [] })
+export const extraMarks = createStore<{ readonly marks: readonly TimelineMark[] }>({ marks: [] })

@@ -3,32 +3,34 @@ import { NEVER } from '../../core/clock.ts'
 import { FOR_TICKS } from '../../core/fault.ts'
 import { valueIn } from '../../core/parameter.ts'
 import type { Action } from '../../core/scenario.ts'
-import type { Span } from '../../core/span.ts'
+import type { ActiveFault } from '../../core/span.ts'
 
 /** The part of a bar that is dragged. */
 export type Grip = 'whole' | 'start' | 'end'
 
 /** Returns the fault's duration field, or null for an instantaneous fault. */
-function durationField({ fault }: Span): { readonly minimum: number; readonly maximum: number } | null {
+function durationField({
+  fault,
+}: ActiveFault): { readonly minimum: number; readonly maximum: number } | null {
   const field = fault.fields.find(({ name }) => name === FOR_TICKS.name)
   return field?.kind === 'number' ? field : null
 }
 
 /** Whether the action has a duration, and so can be resized. */
-export function lasts(span: Span): boolean {
+export function isResizable(span: ActiveFault): boolean {
   return durationField(span) !== null
 }
 
 /** Whether the action lasts forever. */
-export function isOpen(span: Span): boolean {
-  return lasts(span) && span.until === NEVER
+export function isOpenEnded(span: ActiveFault): boolean {
+  return isResizable(span) && span.until === NEVER
 }
 
 /**
  * Returns the action with `grip` moved by `ticks`, clamped to the start of the run and to its minimum
  * duration. Moving the end past `lastTick` makes it open-ended.
  */
-export function moved(span: Span, grip: Grip, ticks: number, lastTick: number): Action {
+export function rescheduledAction(span: ActiveFault, grip: Grip, ticks: number, lastTick: number): Action {
   const { action, from, until } = span
   const duration = durationField(span)
   if (grip === 'whole' || duration === null) return { ...action, at: Math.max(0, action.at + ticks) }
@@ -38,7 +40,7 @@ export function moved(span: Span, grip: Grip, ticks: number, lastTick: number): 
     const at = Math.max(0, open ? from + ticks : Math.min(from + ticks, endOf(action) - minTicks))
     return { ...action, at, forTicks: open ? 0 : Math.min(endOf(action) - at, duration.maximum) }
   }
-  const end = (isOpen(span) ? lastTick : until) + ticks
+  const end = (isOpenEnded(span) ? lastTick : until) + ticks
   if (end > lastTick && duration.minimum === 0) return { ...action, forTicks: 0 }
   return { ...action, forTicks: Math.min(Math.max(minTicks, end - from), duration.maximum) }
 }

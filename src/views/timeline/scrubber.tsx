@@ -3,8 +3,8 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { clockAt, roundOf } from '../../core/clock.ts'
 import type { Run } from '../../run/run.ts'
 import { addPainter } from '../../ui/painters.ts'
-import { useWords } from '../../ui/words.ts'
-import { paceOf } from '../moment.ts'
+import { useMessages } from '../../ui/words.ts'
+import { runTimeBase } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { createSeeker } from './seeker.ts'
 
@@ -17,7 +17,7 @@ interface Props {
 /** The cursor's slider. Drag it, or step a round at a time with the arrow keys. */
 export function Scrubber({ run, spanRounds, width }: Props) {
   useRefresh(run)
-  const words = useWords()
+  const words = useMessages()
   const [seeker] = useState(() => createSeeker(run))
   const input = useRef<HTMLInputElement>(null)
   const past = useRef<HTMLDivElement>(null)
@@ -47,7 +47,7 @@ export function Scrubber({ run, spanRounds, width }: Props) {
     if (thumb.current) thumb.current.style.transform = `translateX(${(tick / spanTicks) * width}px)`
     seeker.seek(tick)
   }
-  const timeBase = paceOf(run)
+  const timeBase = runTimeBase(run)
   const shown = run.frame.tick
   return (
     <div className="scrubber">

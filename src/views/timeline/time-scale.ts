@@ -2,11 +2,11 @@
 import { ticks } from 'd3'
 
 const STEPS = [2, 3, 4, 5, 6, 8, 10]
-const LEAST_ROUNDS = 20
+const MIN_ROUNDS = 20
 
 /** Returns the timeline's length in rounds: a round number with headroom, so that it rarely changes. */
-export function spanFor(rounds: number): number {
-  const needed = Math.max(LEAST_ROUNDS, rounds * 1.04 + 1)
+export function timelineSpan(rounds: number): number {
+  const needed = Math.max(MIN_ROUNDS, rounds * 1.04 + 1)
   for (let power = 10; ; power *= 10) {
     const step = STEPS.find((candidate) => candidate * power >= needed)
     if (step !== undefined) return step * power
@@ -14,11 +14,6 @@ export function spanFor(rounds: number): number {
 }
 
 /** Returns whole-number tick values, about one per `spacing` pixels. */
-export function numberedRounds(
-  spanRounds: number,
-  width: number,
-  spacing: number,
-  from = 0,
-): readonly number[] {
+export function axisTicks(spanRounds: number, width: number, spacing: number, from = 0): readonly number[] {
   return ticks(from, from + spanRounds, Math.max(2, Math.floor(width / spacing))).filter(Number.isInteger)
 }

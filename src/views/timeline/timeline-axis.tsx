@@ -1,7 +1,7 @@
 import './timeline-axis.css'
 import { memo } from 'react'
-import { useWords } from '../../ui/words.ts'
-import { numberedRounds } from './time-scale.ts'
+import { useMessages } from '../../ui/words.ts'
+import { axisTicks } from './time-scale.ts'
 
 interface Props {
   readonly spanRounds: number
@@ -15,9 +15,9 @@ const HALF_LABEL_PX = 40
 
 /** The rounds below the timeline, with seconds beside them. */
 export const TimelineAxis = memo(function TimelineAxis({ spanRounds, roundMs, width }: Props) {
-  const { time } = useWords()
+  const { time } = useMessages()
   if (width === 0) return null
-  const rounds = numberedRounds(spanRounds, width, SPACING_PX)
+  const rounds = axisTicks(spanRounds, width, SPACING_PX)
   const stepPx = ((rounds[1] ?? spanRounds) / spanRounds) * width
   return (
     <div className="axis" aria-hidden="true">

@@ -4,18 +4,18 @@ import type { Action } from '../../core/action.ts'
 import { clockAt, roundOf } from '../../core/clock.ts'
 import { labelWidth } from '../../draw/label-width.ts'
 import type { Run } from '../../run/run.ts'
-import type { News } from '../../trace/questions/news.ts'
-import { LaterIcon } from '../../ui/later-icon.tsx'
+import type { ClusterEvent } from '../../trace/questions/news.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
 import { NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useWords } from '../../ui/words.ts'
-import { paceOf } from '../moment.ts'
-import { useSeenNews } from '../news/seen-news.ts'
+import { useMessages } from '../../ui/words.ts'
+import { runTimeBase } from '../moment.ts'
+import { useSeenEvents } from '../news/seen-news.ts'
 import { usePlan } from '../use-run.ts'
 import { GoalLine } from './goal-line.tsx'
-import { type PlacedMark, placeMarks } from './mark-places.ts'
-import { marksOfNews } from './marks.ts'
-import { otherMarks } from './other-marks.ts'
+import { layoutMarks, type PlacedMark } from './mark-places.ts'
+import { timelineMarks } from './marks.ts'
+import { extraMarks } from './other-marks.ts'
 
 interface Props {
   readonly run: Run
@@ -29,32 +29,35 @@ const REACH_PX = 9
 const THUMB_REACH_PX = 20
 
 /** Returns a filter that drops events caused by scheduled actions, which the lanes already show. */
-function isUnplanned(actions: readonly Action[]): (item: News) => boolean {
+function isUnplanned(actions: readonly Action[]): (item: ClusterEvent) => boolean {
   const planned = new Set(actions.map(({ at, node }) => `${at} ${node}`))
   return (item) => !('node' in item && isAction(item) && planned.has(`${item.tick} ${item.node}`))
 }
 
-function isAction({ kind }: News): boolean {
+function isAction({ kind }: ClusterEvent): boolean {
   return kind === 'down' || kind === 'up' || kind === 'froze' || kind === 'goes-on'
 }
 
 /** Renders the event marks above the timeline. */
 export function TimelineMarks({ run, spanRounds, width }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const { scenario } = usePlan(run)
   const hasLanes = !useMedia(NO_LANES)
-  const { news } = useSeenNews(run)
+  const { news } = useSeenEvents(run)
   const { ticksPerRound } = run.trace
   const lanes = width >= TWO_LANES_PX ? 2 : 1
   const eventCount = news.length
-  const others = useStore(otherMarks, ({ marks }) => marks)
+  const others = useStore(extraMarks, ({ marks }) => marks)
   // biome-ignore lint/correctness/useExhaustiveDependencies: events are only appended, so their count tracks changes.
   const marks = useMemo(
     () =>
       width === 0
         ? []
-        : placeMarks(
-            [...others, ...marksOfNews(hasLanes ? news.filter(isUnplanned(scenario.actions)) : news, words)],
+        : layoutMarks(
+            [
+              ...others,
+              ...timelineMarks(hasLanes ? news.filter(isUnplanned(scenario.actions)) : news, words),
+            ],
             {
               width,
               spanTicks: spanRounds * ticksPerRound,
@@ -92,8 +95,8 @@ interface PlacedProps {
 
 /** Clicking a mark moves the cursor to just after its event. */
 const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
-  const { news, transport } = useWords()
-  const timeBase = paceOf(run)
+  const { news, transport } = useMessages()
+  const timeBase = runTimeBase(run)
   return (
     <div className="marks">
       {marks.map(({ key, tick, x, lane, look, icon, label, hidden, text, more = [] }) => {
@@ -112,7 +115,7 @@ const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
             aria-label={[...accessibleName(label, text), ...others].join(', ')}
             onClick={() => void run.player.seek(tick + 1)}
           >
-            <LaterIcon name={icon} />
+            <LazyIcon name={icon} />
             {label !== '' && <span>{label}</span>}
           </button>
         )

@@ -2,18 +2,18 @@
 import './timeline.css'
 import { useMemo } from 'react'
 import type { Run } from '../../run/run.ts'
-import { later } from '../../ui/later.tsx'
+import { lazy } from '../../ui/later.tsx'
 import { useWidth } from '../../ui/use-width.ts'
-import { paceOf } from '../moment.ts'
-import { horizonOf } from '../news/seen-news.ts'
+import { runTimeBase } from '../moment.ts'
+import { furthestTickShown } from '../news/seen-news.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useLooks, usePlan } from '../use-run.ts'
+import { usePlan, useViewState } from '../use-run.ts'
 import { Scrubber } from './scrubber.tsx'
-import { spanFor } from './time-scale.ts'
+import { timelineSpan } from './time-scale.ts'
 import { TimelineAxis } from './timeline-axis.tsx'
 
-const TimelineMarks = later(async () => (await import('./timeline-marks.tsx')).TimelineMarks)
-const Lanes = later(async () => (await import('./Lanes.tsx')).Lanes)
+const TimelineMarks = lazy(async () => (await import('./timeline-marks.tsx')).TimelineMarks)
+const Lanes = lazy(async () => (await import('./Lanes.tsx')).Lanes)
 
 interface Props {
   readonly run: Run
@@ -28,22 +28,22 @@ export function Timeline({ run }: Props) {
   const [ref, width] = useWidth<HTMLDivElement>()
   const { activeFaults } = usePlan(run)
   const { ticksPerRound } = run.trace
-  const horizon = Math.ceil(horizonOf(run) / ticksPerRound)
-  const reach = spanFor(horizon) * SCHEDULE_LOOKAHEAD * ticksPerRound
-  const goal = useLooks(run, (looks) => looks.goal) ?? 0
+  const horizon = Math.ceil(furthestTickShown(run) / ticksPerRound)
+  const reach = timelineSpan(horizon) * SCHEDULE_LOOKAHEAD * ticksPerRound
+  const goal = useViewState(run, (viewState) => viewState.goal) ?? 0
   const scheduled = useMemo(
     () => [goal, ...activeFaults.flatMap(({ from, until }) => [from, until])],
     [goal, activeFaults],
   )
     .filter((tick) => tick < reach)
     .map((tick) => tick / ticksPerRound)
-  const spanRounds = spanFor(Math.max(horizon, ...scheduled))
+  const spanRounds = timelineSpan(Math.max(horizon, ...scheduled))
   return (
     <div className="timeline-place" ref={ref}>
       <div className="timeline">
         <TimelineMarks run={run} spanRounds={spanRounds} width={width} />
         <Scrubber run={run} spanRounds={spanRounds} width={width} />
-        <TimelineAxis spanRounds={spanRounds} roundMs={paceOf(run).roundMs} width={width} />
+        <TimelineAxis spanRounds={spanRounds} roundMs={runTimeBase(run).roundMs} width={width} />
       </div>
       <div className="lanes-place">
         {activeFaults.length > 0 && <Lanes run={run} spanRounds={spanRounds} width={width} />}

@@ -1,13 +1,13 @@
 import { useMemo } from 'react'
-import { type Span, spansOf } from '../../core/span.ts'
+import { type ActiveFault, activeFaultsOf } from '../../core/span.ts'
 import { labelWidth } from '../../draw/label-width.ts'
-import { actionInWords } from '../../locales/label.ts'
+import { actionLabel } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
-import { useWords } from '../../ui/words.ts'
+import { useMessages } from '../../ui/words.ts'
 import { usePlan } from '../use-run.ts'
 import type { LaneKeys } from './lane-keys.ts'
-import { type LaneItem, type PlacedBar, type PlacedGroup, placeLanes } from './lane-layout.ts'
-import { lasts } from './reschedule.ts'
+import { type LaneItem, layoutLanes, type PlacedBar, type PlacedGroup } from './lane-layout.ts'
+import { isResizable } from './reschedule.ts'
 import type { Reschedule } from './use-reschedule.ts'
 
 interface LaneOptions {
@@ -20,8 +20,8 @@ interface LaneOptions {
 interface DrawnLanes {
   readonly rows: number
   /** In time order. A bar being dragged keeps its index, and therefore the focus. */
-  readonly bars: readonly { readonly bar: PlacedBar; readonly span: Span }[]
-  readonly groups: readonly { readonly group: PlacedGroup; readonly members: readonly Span[] }[]
+  readonly bars: readonly { readonly bar: PlacedBar; readonly span: ActiveFault }[]
+  readonly groups: readonly { readonly group: PlacedGroup; readonly members: readonly ActiveFault[] }[]
 }
 
 const WIDE_PX = 520
@@ -37,7 +37,7 @@ export function useLanes(
   { width, pxPerTick, all }: LaneOptions,
   nextOf: Reschedule['nextOf'],
 ): DrawnLanes {
-  const words = useWords()
+  const words = useMessages()
   const { activeFaults, faults, scenario } = usePlan(run)
   const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
 
@@ -47,27 +47,27 @@ export function useLanes(
   )
   const lanes = useMemo(() => {
     const items = [...byKey].map(([key, span]): LaneItem => {
-      const label = ICON_PX + labelWidth(actionInWords(words.faultWords, span.action, scenario.params))
+      const label = ICON_PX + labelWidth(actionLabel(words.faultWords, span.action, scenario.params))
       return { key, ...extentOf(span, pxPerTick, width), label }
     })
     const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
-    return placeLanes(items, { width, rows, minWidth })
+    return layoutLanes(items, { width, rows, minWidth })
   }, [byKey, words, pxPerTick, width, minWidth, all, scenario.params])
 
   /** The bar being dragged is drawn at its new position; the others stay in place. */
-  const shown = (key: number, span: Span): Span => {
+  const shown = (key: number, span: ActiveFault): ActiveFault => {
     const next = nextOf(key)
     if (next === undefined) return span
     const after = scenario.actions.map((action) => (action === span.action ? next : action))
-    return spansOf(after, faults).find(({ action }) => action === next) ?? span
+    return activeFaultsOf(after, faults).find(({ action }) => action === next) ?? span
   }
-  const drawn = (bar: PlacedBar, span: Span): PlacedBar => {
+  const drawn = (bar: PlacedBar, span: ActiveFault): PlacedBar => {
     if (nextOf(bar.key) === undefined) return bar
     const { x, width: wide } = extentOf(span, pxPerTick, width)
     const long = Math.max(wide, minWidth)
     return {
       ...bar,
-      x: lasts(span) ? x : x - minWidth / 2,
+      x: isResizable(span) ? x : x - minWidth / 2,
       width: long,
       labelWidth: Math.max(bar.labelWidth, long),
     }
@@ -89,7 +89,7 @@ export function useLanes(
 }
 
 function extentOf(
-  { from, until }: Span,
+  { from, until }: ActiveFault,
   pxPerTick: number,
   width: number,
 ): { readonly x: number; readonly width: number } {

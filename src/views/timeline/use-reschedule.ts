@@ -1,9 +1,9 @@
 /** Dragging and keyboard editing of the bars on the timeline's lanes. */
 import { type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
 import type { Action } from '../../core/scenario.ts'
-import type { Span } from '../../core/span.ts'
+import type { ActiveFault } from '../../core/span.ts'
 import type { LaneEdits } from './lane-edits.ts'
-import { type Grip, moved } from './reschedule.ts'
+import { type Grip, rescheduledAction } from './reschedule.ts'
 
 /** A bar's new position, not yet applied to the run. */
 export interface BarDraft {
@@ -12,9 +12,9 @@ export interface BarDraft {
 }
 
 /** A bar and the part of it that is being dragged. */
-export interface Hold {
+export interface BarGrab {
   readonly key: number
-  readonly span: Span
+  readonly span: ActiveFault
   readonly grip: Grip
 }
 
@@ -30,13 +30,13 @@ export interface Reschedule {
   /** Returns a bar's new action while it is being dragged or its edit is pending. */
   nextOf(key: number): Action | undefined
   /** Starts a drag. */
-  grab(event: PointerEvent<HTMLElement>, hold: Hold): void
+  grab(event: PointerEvent<HTMLElement>, hold: BarGrab): void
   drag(event: PointerEvent<HTMLElement>): void
   release(): void
   /** Whether the last pointer interaction was a drag rather than a click. */
   wasDrag(): boolean
   /** Moves a bar by keyboard. The edit is committed after a pause or on blur. */
-  nudge(hold: Hold, rounds: number): void
+  nudge(hold: BarGrab, rounds: number): void
   /** Applies the edit in progress. */
   commit(): void
   /** Discards the edit in progress. */
@@ -52,14 +52,14 @@ const KEY_COMMIT_DELAY_MS = 700
 export function useReschedule(edits: LaneEdits, scale: LaneScale): Reschedule {
   const [draft, setDraft] = useState<BarDraft | null>(null)
   const [pending, setPending] = useState<readonly BarDraft[]>([])
-  const held = useRef<(Hold & { readonly x: number }) | null>(null)
+  const held = useRef<(BarGrab & { readonly x: number }) | null>(null)
   const dragged = useRef(false)
   const timer = useRef(0)
   // A ref, because the last pointer move may not have rendered before the release.
   const moving = useRef<BarDraft | null>(null)
 
-  const move = ({ key, span, grip }: Hold, ticks: number): void => {
-    moving.current = { key, next: moved(span, grip, ticks, scale.lastTick) }
+  const move = ({ key, span, grip }: BarGrab, ticks: number): void => {
+    moving.current = { key, next: rescheduledAction(span, grip, ticks, scale.lastTick) }
     setDraft(moving.current)
   }
   const cancel = useCallback((): void => {

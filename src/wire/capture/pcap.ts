@@ -1,5 +1,5 @@
 /** Reads the UDP and TCP packets of a tcpdump capture (pcap, not pcapng). */
-import { hostOf } from '../address.ts'
+import { ipFromBytes } from '../address.ts'
 
 export interface Packet {
   /** Milliseconds since the first packet. */
@@ -14,7 +14,7 @@ export interface Packet {
 }
 
 /** Why a file cannot be read as a capture. */
-export type NoCapture = 'no-capture' | 'pcapng' | 'link-type'
+export type CaptureError = 'no-capture' | 'pcapng' | 'link-type'
 
 const HEADER_BYTES = 24
 const RECORD_BYTES = 16
@@ -27,7 +27,7 @@ const TCP = 6
 const UDP = 17
 
 /** Parses a capture. Skips a truncated last record and packets that are neither UDP nor TCP. */
-export function readCapture(bytes: Uint8Array): readonly Packet[] | NoCapture {
+export function readCapture(bytes: Uint8Array): readonly Packet[] | CaptureError {
   if (bytes.length < HEADER_BYTES) return 'no-capture'
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   if (view.getUint32(0) === PCAPNG) return 'pcapng'
@@ -84,8 +84,8 @@ function readSegment(
   const headBytes = protocol === UDP ? 8 : 20
   if ((protocol !== UDP && protocol !== TCP) || bytes.length < headBytes) return null
   const view = viewOf(bytes)
-  const from = { host: hostOf(source) ?? '', port: view.getUint16(0) }
-  const to = { host: hostOf(target) ?? '', port: view.getUint16(2) }
+  const from = { host: ipFromBytes(source) ?? '', port: view.getUint16(0) }
+  const to = { host: ipFromBytes(target) ?? '', port: view.getUint16(2) }
   if (protocol === UDP)
     return { protocol: 'udp', from, to, sequence: 0, isSyn: false, payload: bytes.subarray(headBytes) }
   const start = 4 * (view.getUint8(12) >> 4)

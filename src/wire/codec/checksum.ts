@@ -8,7 +8,7 @@ const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
 })
 
 /** Returns the CRC-32 (IEEE 802.3) that memberlist prefixes to datagrams from protocol version 5 on. */
-export function checksum(bytes: Uint8Array): number {
+export function crc32(bytes: Uint8Array): number {
   let rest = 0xffffffff
   for (const byte of bytes) rest = (rest >>> 8) ^ (TABLE[(rest ^ byte) & 0xff] as number)
   return (rest ^ 0xffffffff) >>> 0

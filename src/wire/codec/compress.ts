@@ -1,13 +1,13 @@
-import { CLEAR, END, FIRST, NARROWEST, WIDEST } from './decompress.ts'
+import { CLEAR, END, FIRST, MAX_CODE_BITS, MIN_CODE_BITS } from './decompress.ts'
 
 /** The last code is never assigned: the table is cleared first. */
-const FULL = (1 << WIDEST) - 1
+const FULL = (1 << MAX_CODE_BITS) - 1
 
 /** Compresses to the same bytes as Go's compress/lzw. */
 export function compress(input: Uint8Array): Uint8Array {
   const bytes: number[] = []
   const table = new Map<number, number>()
-  let width = NARROWEST
+  let width = MIN_CODE_BITS
   let newest = FIRST - 1
   let bitBuffer = 0
   let bits = 0
@@ -24,7 +24,7 @@ export function compress(input: Uint8Array): Uint8Array {
     if (newest < FULL) return
     write(CLEAR)
     table.clear()
-    width = NARROWEST
+    width = MIN_CODE_BITS
     newest = FIRST - 1
   }
 

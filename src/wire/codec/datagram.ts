@@ -1,15 +1,15 @@
 /** Encodes and decodes memberlist datagrams: single or compound, optionally compressed and checksummed. */
-import { checksum } from './checksum.ts'
+import { crc32 } from './checksum.ts'
 import { decompress } from './decompress.ts'
 import { readFields } from './fields.ts'
 import { CHECKED, COMPOUND, COMPRESSED, type Part } from './part.ts'
 import { readPart } from './read-part.ts'
-import { type Decoded, got, type Refusal, refused } from './refusal.ts'
-import { wholeAt } from './span.ts'
-import { joined } from './write-part.ts'
+import { type Decoded, type DecodeError, decodeErr, decodeOk } from './refusal.ts'
+import { readUintAt } from './span.ts'
+import { concatBytes } from './write-part.ts'
 
-const MOST_BYTES = 65_536
-const MOST_PARTS = 1024
+const MAX_BYTES = 65_536
+const MAX_PARTS = 1024
 /** The nesting limit for compound and compressed messages. memberlist itself needs one level of each. */
 const MAX_DEPTH = 4
 const CHECKSUM_BYTES = 4
@@ -17,7 +17,7 @@ const CHECKSUM_BYTES = 4
 /** memberlist's datagram size limit, chosen to fit one frame. */
 const MAX_DATAGRAM_BYTES = 1400
 /** A compound message has a one-byte count and a two-byte length per part. */
-const MOST_IN_COMPOUND = 255
+const MAX_IN_COMPOUND = 255
 const LENGTH_BYTES = 2
 
 /** The remaining limits for one datagram, shared by all its layers. */
@@ -28,25 +28,25 @@ interface Budget {
 
 /** Decodes a datagram. One invalid part rejects all of it. */
 export function readDatagram(bytes: Uint8Array): Decoded<readonly Part[]> {
-  if (bytes.length > MOST_BYTES) return refused('too-much')
+  if (bytes.length > MAX_BYTES) return decodeErr('too-much')
   const parts: Part[] = []
   const why = unpackChecked(bytes, parts)
-  return why === null ? got(parts) : refused(why)
+  return why === null ? decodeOk(parts) : decodeErr(why)
 }
 
-function unpackChecked(bytes: Uint8Array, parts: Part[]): Refusal | null {
-  const budget = { bytes: MOST_BYTES, parts: MOST_PARTS }
+function unpackChecked(bytes: Uint8Array, parts: Part[]): DecodeError | null {
+  const budget = { bytes: MAX_BYTES, parts: MAX_PARTS }
   if (bytes[0] !== CHECKED) return unpack(bytes, 0, budget, parts)
   const start = 1 + CHECKSUM_BYTES
   if (bytes.length < start) return 'truncated'
   const rest = bytes.subarray(start)
-  return wholeAt(bytes, 1, CHECKSUM_BYTES) === checksum(rest)
+  return readUintAt(bytes, 1, CHECKSUM_BYTES) === crc32(rest)
     ? unpack(rest, 0, budget, parts)
     : 'bad-checksum'
 }
 
 /** Appends a message's parts to `parts`. Returns an error, or null on success. */
-function unpack(bytes: Uint8Array, depth: number, budget: Budget, parts: Part[]): Refusal | null {
+function unpack(bytes: Uint8Array, depth: number, budget: Budget, parts: Part[]): DecodeError | null {
   if (depth > MAX_DEPTH) return 'too-much'
   const [type] = bytes
   if (type === COMPOUND) return unpackCompound(bytes, depth, budget, parts)
@@ -62,12 +62,12 @@ function unpack(bytes: Uint8Array, depth: number, budget: Budget, parts: Part[])
   return part.ok ? null : part.why
 }
 
-function unpackCompound(bytes: Uint8Array, depth: number, budget: Budget, parts: Part[]): Refusal | null {
+function unpackCompound(bytes: Uint8Array, depth: number, budget: Budget, parts: Part[]): DecodeError | null {
   const count = bytes[1] ?? 0
   let at = 2 + LENGTH_BYTES * count
   if (bytes.length < at) return 'truncated'
   for (let i = 0; i < count; i++) {
-    const end = at + wholeAt(bytes, 2 + LENGTH_BYTES * i, LENGTH_BYTES)
+    const end = at + readUintAt(bytes, 2 + LENGTH_BYTES * i, LENGTH_BYTES)
     if (end > bytes.length) return 'truncated'
     const why = unpack(bytes.subarray(at, end), depth + 1, budget, parts)
     if (why !== null) return why
@@ -82,7 +82,7 @@ export function readCompressed(bytes: Uint8Array, maxBytes: number): Decoded<Uin
   if (!fields.ok) return fields
   const algorithm = fields.value.uint('Algo', 255)
   const packed = fields.value.bytes('Buf', maxBytes)
-  return fields.value.isValid && algorithm === 0 ? decompress(packed, maxBytes) : refused('malformed')
+  return fields.value.isValid && algorithm === 0 ? decompress(packed, maxBytes) : decodeErr('malformed')
 }
 
 /** Packs encoded parts, in order, into as few datagrams as possible. */
@@ -92,7 +92,7 @@ export function writeDatagrams(parts: readonly Uint8Array[], checked: boolean): 
   for (const part of parts) {
     const size = part.length + LENGTH_BYTES
     const last = datagrams.at(-1)
-    if (last !== undefined && size <= free && last.length < MOST_IN_COMPOUND) {
+    if (last !== undefined && size <= free && last.length < MAX_IN_COMPOUND) {
       last.push(part)
       free -= size
     } else {
@@ -107,12 +107,12 @@ function compound(parts: readonly Uint8Array[]): Uint8Array {
   const [only] = parts
   if (only !== undefined && parts.length === 1) return only
   const lengths = parts.flatMap(({ length }) => [length >> 8, length & 0xff])
-  return joined([Uint8Array.of(COMPOUND, parts.length, ...lengths), ...parts])
+  return concatBytes([Uint8Array.of(COMPOUND, parts.length, ...lengths), ...parts])
 }
 
 function withChecksum(bytes: Uint8Array): Uint8Array {
-  const sum = checksum(bytes)
-  return joined([
+  const sum = crc32(bytes)
+  return concatBytes([
     Uint8Array.of(CHECKED, sum >>> 24, (sum >>> 16) & 0xff, (sum >>> 8) & 0xff, sum & 0xff),
     bytes,
   ])

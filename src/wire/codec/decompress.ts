@@ -2,15 +2,15 @@
  * LZW (Welch 1984), compatible with Go's compress/lzw in LSB order with 8-bit literals. Codes have 9 to 12
  * bits; 256 clears the table and 257 ends the data.
  */
-import { type Decoded, got, refused } from './refusal.ts'
+import { type Decoded, decodeErr, decodeOk } from './refusal.ts'
 
 export const CLEAR = 256
 export const END = 257
 /** The first code that stands for more than one byte. */
 export const FIRST = 258
-export const NARROWEST = 9
-export const WIDEST = 12
-const CODES = 1 << WIDEST
+export const MIN_CODE_BITS = 9
+export const MAX_CODE_BITS = 12
+const CODES = 1 << MAX_CODE_BITS
 const NONE = -1
 
 /** Decompresses LZW data. Fails if the output would exceed `maxBytes`. */
@@ -25,7 +25,7 @@ export function decompress(bytes: Uint8Array, maxBytes: number): Decoded<Uint8Ar
   }
   let output = new Uint8Array(Math.min(maxBytes, 4 * bytes.length + CLEAR))
   let size = 0
-  let width = NARROWEST
+  let width = MIN_CODE_BITS
   let next = FIRST
   let last = NONE
   let bitBuffer = 0
@@ -34,24 +34,24 @@ export function decompress(bytes: Uint8Array, maxBytes: number): Decoded<Uint8Ar
 
   for (;;) {
     while (bits < width) {
-      if (pos === bytes.length) return refused('truncated')
+      if (pos === bytes.length) return decodeErr('truncated')
       bitBuffer |= (bytes[pos++] as number) << bits
       bits += 8
     }
     const code = bitBuffer & ((1 << width) - 1)
     bitBuffer >>>= width
     bits -= width
-    if (code === END) return got(output.subarray(0, size))
+    if (code === END) return decodeOk(output.subarray(0, size))
     if (code === CLEAR) {
-      width = NARROWEST
+      width = MIN_CODE_BITS
       next = FIRST
       last = NONE
       continue
     }
     const isNew = code === next && last !== NONE
-    if (code >= next && !isNew) return refused('malformed')
+    if (code >= next && !isNew) return decodeErr('malformed')
     const count = isNew ? (length[last] as number) + 1 : (length[code] as number)
-    if (size + count > maxBytes) return refused('too-much')
+    if (size + count > maxBytes) return decodeErr('too-much')
     if (size + count > output.length) output = grown(output, Math.min(maxBytes, 2 * (size + count)))
     let at = size + count
     // A code that is not in the table yet is the previous string plus its own first byte.
@@ -67,7 +67,7 @@ export function decompress(bytes: Uint8Array, maxBytes: number): Decoded<Uint8Ar
       byte[next] = output[size - count] as number
       length[next] = (length[last] as number) + 1
       next++
-      if (next === 1 << width && width < WIDEST) width++
+      if (next === 1 << width && width < MAX_CODE_BITS) width++
     }
     last = code
   }

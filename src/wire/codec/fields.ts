@@ -1,8 +1,8 @@
 /** Reads the fields of a MessagePack map and validates their types and sizes. */
 import { decode } from '@msgpack/msgpack'
-import { type Address, hostOf } from '../address.ts'
-import { type Decoded, got, refused } from './refusal.ts'
-import { endOf } from './span.ts'
+import { type Address, ipFromBytes } from '../address.ts'
+import { type Decoded, decodeErr, decodeOk } from './refusal.ts'
+import { msgpackEnd } from './span.ts'
 
 /** Strings and binary data share one type on the wire, and binary data need not be valid UTF-8. */
 const OPTIONS = { rawStrings: true }
@@ -23,10 +23,10 @@ export interface FieldReader {
 
 /** Decodes a map that must span all of `bytes`. */
 export function readFields(bytes: Uint8Array): Decoded<FieldReader> {
-  const end = endOf(bytes, 0)
+  const end = msgpackEnd(bytes, 0)
   if (!end.ok) return end
   const map = end.value === bytes.length ? decodeMap(bytes) : null
-  return map === null ? refused('malformed') : got(fieldsOf(map))
+  return map === null ? decodeErr('malformed') : decodeOk(fieldsOf(map))
 }
 
 function decodeMap(bytes: Uint8Array): object | null {
@@ -78,7 +78,7 @@ function fieldsOf(map: object): FieldReader {
     address(host, port) {
       const written = bytes(host, 16)
       if (written.length === 0) return null
-      const read = hostOf(written)
+      const read = ipFromBytes(written)
       return read === null ? invalid(null) : { host: read, port: uint(port, 65_535) }
     },
   }

@@ -21,7 +21,7 @@ export const ERROR = 13
 export const LABEL = 244
 
 /** Incarnation and sequence numbers are 32-bit. */
-export const LARGEST = 0xffff_ffff
+export const MAX_UINT32 = 0xffff_ffff
 /** What a member advertises besides its address. */
 export interface Profile {
   readonly meta: Uint8Array
@@ -54,7 +54,7 @@ export interface IndirectPing {
   readonly source: Source | null
 }
 
-export interface ProbeAnswer {
+export interface ProbeReply {
   readonly kind: 'ack' | 'nack'
   readonly seq: number
 }
@@ -76,9 +76,9 @@ export interface Accusation {
 }
 
 /** An application message carried by memberlist. */
-export interface User {
+export interface UserMessage {
   readonly kind: 'user'
   readonly bytes: Uint8Array
 }
 
-export type Part = Ping | IndirectPing | ProbeAnswer | Alive | Accusation | User
+export type Part = Ping | IndirectPing | ProbeReply | Alive | Accusation | UserMessage

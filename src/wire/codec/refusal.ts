@@ -1,7 +1,7 @@
 /** The result and error types of the memberlist decoders. */
 
 /** Why untrusted bytes were rejected. Decoding never throws, and its memory and time are bounded. */
-export type Refusal =
+export type DecodeError =
   /** The bytes end before the message does. On a stream, more may follow. */
   | 'truncated'
   /** The bytes are not a message, or a field is invalid. */
@@ -17,14 +17,14 @@ export type Refusal =
 
 export type Decoded<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly why: Refusal }
+  | { readonly ok: false; readonly why: DecodeError }
 
 /** Returns a successful result. */
-export function got<T>(value: T): Decoded<T> {
+export function decodeOk<T>(value: T): Decoded<T> {
   return { ok: true, value }
 }
 
 /** Returns a failed result. */
-export function refused(why: Refusal): { readonly ok: false; readonly why: Refusal } {
+export function decodeErr(why: DecodeError): { readonly ok: false; readonly why: DecodeError } {
   return { ok: false, why }
 }

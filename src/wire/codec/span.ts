@@ -1,4 +1,4 @@
-import { type Decoded, got, refused } from './refusal.ts'
+import { type Decoded, decodeErr, decodeOk } from './refusal.ts'
 
 /** The default limit on values per message. memberlist's largest have a dozen or two. */
 const DEFAULT_MAX_VALUES = 1024
@@ -54,34 +54,34 @@ const VALUES: Readonly<Record<number, readonly [length: number, each: number]>> 
  * decoder: a few bytes can announce billions of values or nest once per byte, and this scan proves that the
  * announced values are present and within the limit.
  */
-export function endOf(bytes: Uint8Array, at: number, maxValues = DEFAULT_MAX_VALUES): Decoded<number> {
+export function msgpackEnd(bytes: Uint8Array, at: number, maxValues = DEFAULT_MAX_VALUES): Decoded<number> {
   let pos = at
   let values = 0
   for (let left = 1; left > 0; left--) {
-    if (values++ === maxValues) return refused('too-much')
-    if (pos >= bytes.length) return refused('truncated')
+    if (values++ === maxValues) return decodeErr('too-much')
+    if (pos >= bytes.length) return decodeErr('truncated')
     const head = bytes[pos++] as number
     const sized = BYTES[head]
     const counted = VALUES[head]
     if (sized !== undefined) {
       const [length, more] = sized
-      if (length > bytes.length - pos) return refused('truncated')
-      pos += length + more + wholeAt(bytes, pos, length)
+      if (length > bytes.length - pos) return decodeErr('truncated')
+      pos += length + more + readUintAt(bytes, pos, length)
     } else if (counted !== undefined) {
       const [length, each] = counted
-      if (length > bytes.length - pos) return refused('truncated')
-      left += each * wholeAt(bytes, pos, length)
+      if (length > bytes.length - pos) return decodeErr('truncated')
+      left += each * readUintAt(bytes, pos, length)
       pos += length
     } else if (head >= 128 && head < 144) left += 2 * (head - 128)
     else if (head >= 144 && head < 160) left += head - 144
     else if (head >= 160 && head < 192) pos += head - 160
     else pos += FIXED[head] ?? 0
   }
-  return pos <= bytes.length ? got(pos) : refused('truncated')
+  return pos <= bytes.length ? decodeOk(pos) : decodeErr('truncated')
 }
 
 /** Reads a big-endian unsigned integer of `length` bytes. */
-export function wholeAt(bytes: Uint8Array, at: number, length: number): number {
+export function readUintAt(bytes: Uint8Array, at: number, length: number): number {
   let value = 0
   for (let i = at; i < at + length; i++) value = value * 256 + (bytes[i] as number)
   return value

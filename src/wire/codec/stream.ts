@@ -9,15 +9,15 @@ import { compress } from './compress.ts'
 import { readCompressed } from './datagram.ts'
 import { type FieldReader, readFields } from './fields.ts'
 import { COMPRESSED, ERROR, type Part, type Profile, PUSH_PULL, USER } from './part.ts'
-import { incarnationOf, nameIn, profileIn, readPart } from './read-part.ts'
-import { type Decoded, got, refused } from './refusal.ts'
-import { endOf } from './span.ts'
-import { joined, memberFields, message } from './write-part.ts'
+import { readIncarnation, readMemberName, readPart, readProfile } from './read-part.ts'
+import { type Decoded, decodeErr, decodeOk } from './refusal.ts'
+import { msgpackEnd } from './span.ts'
+import { concatBytes, encodeTagged, memberFields } from './write-part.ts'
 
 /** The size limit of a stream, both before and after decompression. */
-export const MOST_BYTES = 4_194_304
-const MOST_MEMBERS = 4096
-const MOST_ERROR_BYTES = 1024
+export const MAX_STREAM_BYTES = 4_194_304
+const MAX_MEMBERS = 4096
+const MAX_ERROR_BYTES = 1024
 
 /** memberlist's member states, indexed by their wire value. */
 export const STATES = ['alive', 'suspect', 'dead', 'left'] as const
@@ -44,91 +44,91 @@ export interface RemoteError {
   readonly text: string
 }
 
-export type Speech = PushPull | RemoteError | Part
+export type StreamMessage = PushPull | RemoteError | Part
 
 /** Decodes the bytes received so far. `truncated` means that more are needed. */
-export function readStream(bytes: Uint8Array): Decoded<Speech> {
+export function readStream(bytes: Uint8Array): Decoded<StreamMessage> {
   if (bytes[0] !== COMPRESSED) return readUncompressed(bytes)
-  const end = endOf(bytes, 1)
+  const end = msgpackEnd(bytes, 1)
   if (!end.ok) return end
-  const text = readCompressed(bytes.subarray(1, end.value), MOST_BYTES)
+  const text = readCompressed(bytes.subarray(1, end.value), MAX_STREAM_BYTES)
   if (!text.ok) return requireComplete(text)
   return requireComplete(readUncompressed(text.value))
 }
 
 /** A decompressed payload is complete, so a truncated message in it is malformed. */
 function requireComplete<T>(read: Decoded<T>): Decoded<T> {
-  return !read.ok && read.why === 'truncated' ? refused('malformed') : read
+  return !read.ok && read.why === 'truncated' ? decodeErr('malformed') : read
 }
 
-function readUncompressed(bytes: Uint8Array): Decoded<Speech> {
-  if (bytes.length > MOST_BYTES) return refused('too-much')
+function readUncompressed(bytes: Uint8Array): Decoded<StreamMessage> {
+  if (bytes.length > MAX_STREAM_BYTES) return decodeErr('too-much')
   const [type] = bytes
   if (type === PUSH_PULL) return readPushPull(bytes)
   if (type === USER) return readUser(bytes)
   if (type === ERROR) {
     const fields = fieldsAt(bytes, 1)
     if (!fields.ok) return fields
-    const text = fields.value.fields.text('Error', MOST_ERROR_BYTES)
-    return got({ kind: 'error', text })
+    const text = fields.value.fields.text('Error', MAX_ERROR_BYTES)
+    return decodeOk({ kind: 'error', text })
   }
   // An unknown type is rejected at once, whatever follows it.
-  const end = endOf(bytes, 1)
+  const end = msgpackEnd(bytes, 1)
   return readPart(end.ok ? bytes.subarray(0, end.value) : bytes)
 }
 
 /** Decodes the map at offset `at` and returns it with its end offset. */
 function fieldsAt(bytes: Uint8Array, at: number) {
-  const end = endOf(bytes, at)
+  const end = msgpackEnd(bytes, at)
   if (!end.ok) return end
   const fields = readFields(bytes.subarray(at, end.value))
-  return fields.ok ? got({ fields: fields.value, end: end.value }) : fields
+  return fields.ok ? decodeOk({ fields: fields.value, end: end.value }) : fields
 }
 
-function readUser(bytes: Uint8Array): Decoded<Speech> {
+function readUser(bytes: Uint8Array): Decoded<StreamMessage> {
   const head = fieldsAt(bytes, 1)
   if (!head.ok) return head
   const { fields, end } = head.value
-  const length = fields.uint('UserMsgLen', MOST_BYTES)
-  if (!fields.isValid) return refused('malformed')
-  if (end + length > bytes.length) return refused('truncated')
-  return got({ kind: 'user', bytes: bytes.subarray(end, end + length) })
+  const length = fields.uint('UserMsgLen', MAX_STREAM_BYTES)
+  if (!fields.isValid) return decodeErr('malformed')
+  if (end + length > bytes.length) return decodeErr('truncated')
+  return decodeOk({ kind: 'user', bytes: bytes.subarray(end, end + length) })
 }
 
 function readPushPull(bytes: Uint8Array): Decoded<PushPull> {
   const head = fieldsAt(bytes, 1)
   if (!head.ok) return head
   const { fields } = head.value
-  const count = fields.uint('Nodes', MOST_MEMBERS)
-  const length = fields.uint('UserStateLen', MOST_BYTES)
+  const count = fields.uint('Nodes', MAX_MEMBERS)
+  const length = fields.uint('UserStateLen', MAX_STREAM_BYTES)
   const join = fields.flag('Join')
-  if (!fields.isValid) return refused('malformed')
+  if (!fields.isValid) return decodeErr('malformed')
   const members: Member[] = []
   let at = head.value.end
   for (let i = 0; i < count; i++) {
     const entry = fieldsAt(bytes, at)
     if (!entry.ok) return entry
     const member = memberIn(entry.value.fields)
-    if (member === null) return refused('malformed')
+    if (member === null) return decodeErr('malformed')
     members.push(member)
     at = entry.value.end
   }
-  if (at + length > bytes.length) return refused('truncated')
-  return got({ kind: 'push-pull', join, members, user: bytes.subarray(at, at + length) })
+  if (at + length > bytes.length) return decodeErr('truncated')
+  return decodeOk({ kind: 'push-pull', join, members, user: bytes.subarray(at, at + length) })
 }
 
 function memberIn(fields: FieldReader): Member | null {
-  const name = nameIn(fields, 'Name')
+  const name = readMemberName(fields, 'Name')
   const address = fields.address('Addr', 'Port')
   const state = STATES[fields.uint('State', STATES.length - 1)]
-  const rest = { profile: profileIn(fields), ...incarnationOf(fields) }
+  const rest = { profile: readProfile(fields), ...readIncarnation(fields) }
   if (!fields.isValid || name === '' || address === null || state === undefined) return null
   return { name, address, state, ...rest }
 }
 
 /** Encodes a push/pull message. */
 export function writePushPull({ join, members, user }: Omit<PushPull, 'kind'>): Uint8Array {
-  const head = message(PUSH_PULL, { Nodes: members.length, UserStateLen: user.length, Join: join })
+  const head = encodeTagged(PUSH_PULL, { Nodes: members.length, UserStateLen: user.length, Join: join })
   const entries = members.map(({ name, address, profile, incarnation, state }) =>
     encode({
       Name: name,
@@ -137,11 +137,11 @@ export function writePushPull({ join, members, user }: Omit<PushPull, 'kind'>): 
       State: STATES.indexOf(state),
     }),
   )
-  return compressIfShorter(joined([head, ...entries, user]))
+  return compressIfShorter(concatBytes([head, ...entries, user]))
 }
 
 /** Compresses a message if that makes it shorter. */
 function compressIfShorter(text: Uint8Array): Uint8Array {
-  const shorter = message(COMPRESSED, { Algo: 0, Buf: compress(text) })
+  const shorter = encodeTagged(COMPRESSED, { Algo: 0, Buf: compress(text) })
   return shorter.length < text.length ? shorter : text
 }

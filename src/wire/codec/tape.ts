@@ -1,5 +1,5 @@
 /** A contiguous buffer for a stream's bytes. It grows by doubling, so appends take amortised linear time. */
-export interface Tape {
+export interface StreamBuffer {
   /** Appends a chunk. Returns false if that would exceed the size limit. */
   add(chunk: Uint8Array): boolean
   readonly bytes: Uint8Array
@@ -8,7 +8,7 @@ export interface Tape {
 const FIRST_BYTES = 4096
 
 /** Creates an empty buffer with a size limit. */
-export function createTape(maxBytes: number): Tape {
+export function createStreamBuffer(maxBytes: number): StreamBuffer {
   let buffer = new Uint8Array(FIRST_BYTES)
   let size = 0
   return {

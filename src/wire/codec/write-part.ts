@@ -1,5 +1,5 @@
 import { encode } from '@msgpack/msgpack'
-import { type Address, bytesOf } from '../address.ts'
+import { type Address, ipToBytes } from '../address.ts'
 import {
   ACK,
   ALIVE,
@@ -18,11 +18,11 @@ import {
 export function writePart(part: Part): Uint8Array {
   switch (part.kind) {
     case 'ping':
-      return message(PING, { SeqNo: part.seq, Node: part.node, ...sourceFields(part.source) })
+      return encodeTagged(PING, { SeqNo: part.seq, Node: part.node, ...sourceFields(part.source) })
     case 'indirect-ping': {
       const { seq, node, nack, target, source } = part
-      const target4 = { Target: bytesOf(target.host), Port: target.port }
-      return message(INDIRECT_PING, {
+      const target4 = { Target: ipToBytes(target.host), Port: target.port }
+      return encodeTagged(INDIRECT_PING, {
         SeqNo: seq,
         ...target4,
         Node: node,
@@ -31,35 +31,39 @@ export function writePart(part: Part): Uint8Array {
       })
     }
     case 'ack':
-      return message(ACK, { SeqNo: part.seq, Payload: null })
+      return encodeTagged(ACK, { SeqNo: part.seq, Payload: null })
     case 'nack':
-      return message(NACK, { SeqNo: part.seq })
+      return encodeTagged(NACK, { SeqNo: part.seq })
     case 'alive': {
       const { incarnation, node, address, profile } = part
-      return message(ALIVE, { Incarnation: incarnation, Node: node, ...memberFields(address, profile) })
+      return encodeTagged(ALIVE, { Incarnation: incarnation, Node: node, ...memberFields(address, profile) })
     }
     case 'suspect':
     case 'dead': {
       const { kind, incarnation, node, from } = part
-      return message(kind === 'dead' ? DEAD : SUSPECT, { Incarnation: incarnation, Node: node, From: from })
+      return encodeTagged(kind === 'dead' ? DEAD : SUSPECT, {
+        Incarnation: incarnation,
+        Node: node,
+        From: from,
+      })
     }
     case 'user':
-      return joined([Uint8Array.of(USER), part.bytes])
+      return concatBytes([Uint8Array.of(USER), part.bytes])
   }
 }
 
 /** Returns the wire fields for a member's address, metadata and versions. */
 export function memberFields({ host, port }: Address, { meta, versions }: Profile) {
-  return { Addr: bytesOf(host), Port: port, Meta: meta, Vsn: versions }
+  return { Addr: ipToBytes(host), Port: port, Meta: meta, Vsn: versions }
 }
 
 /** Encodes a type byte followed by a MessagePack map. */
-export function message(type: number, fields: object): Uint8Array {
-  return joined([Uint8Array.of(type), encode(fields)])
+export function encodeTagged(type: number, fields: object): Uint8Array {
+  return concatBytes([Uint8Array.of(type), encode(fields)])
 }
 
 /** Concatenates byte arrays. */
-export function joined(pieces: readonly Uint8Array[]): Uint8Array {
+export function concatBytes(pieces: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(pieces.reduce((size, piece) => size + piece.length, 0))
   let at = 0
   for (const piece of pieces) {
@@ -71,5 +75,5 @@ export function joined(pieces: readonly Uint8Array[]): Uint8Array {
 
 function sourceFields(source: Source | null): object {
   if (source === null) return {}
-  return { SourceAddr: bytesOf(source.host), SourcePort: source.port, SourceNode: source.name }
+  return { SourceAddr: ipToBytes(source.host), SourcePort: source.port, SourceNode: source.name }
 }

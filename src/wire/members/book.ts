@@ -3,19 +3,19 @@
  * directory is bounded: untrusted input can fill it, after which new members are rejected, but cannot grow
  * it.
  */
-import { type Address, writeAddress } from '../address.ts'
+import { type Address, formatHostPort } from '../address.ts'
 import type { Profile } from '../codec/part.ts'
-import { createNumbers } from './numbers.ts'
+import { createInternTable } from './numbers.ts'
 
 /** The index of the local node. Its address and profile also have the number 0. */
 export const SELF = 0
-export const NOBODY = -1
+export const NO_MEMBER = -1
 /** The limit on members ever seen, including the local node. */
-export const MEMBERS = 224
+export const MAX_REAL_MEMBERS = 224
 /** The limit on distinct addresses, and on distinct profiles, ever seen. */
-const MOST_VALUES = 4096
+const MAX_VALUES = 4096
 
-export interface Book {
+export interface MemberDirectory {
   /** How often a name was rejected because the directory was full. */
   readonly rejected: number
   /** Returns a name's index, or NO_MEMBER if it is unknown. */
@@ -27,7 +27,7 @@ export interface Book {
    * Records a member's address and profile and returns their numbers, or null if the directory is full.
    * Claims about the local node get numbers but are not recorded.
    */
-  record(member: number, address: Address, profile: Profile): Noted | null
+  record(member: number, address: Address, profile: Profile): InternedIds | null
   /** The last address and profile recorded for a member, if any. */
   addressOf(member: number): Address | undefined
   profileOf(member: number): Profile | undefined
@@ -38,28 +38,28 @@ export interface Book {
   profileAt(number: number): Profile | undefined
 }
 
-export interface Noted {
+export interface InternedIds {
   readonly address: number
   readonly profile: number
 }
 
 /** Creates a directory that contains only the local node. */
-export function createBook(name: string, address: Address, profile: Profile): Book {
-  const names = createNumbers<string>((text) => text, MEMBERS)
-  const addresses = createNumbers(writeAddress, MOST_VALUES)
-  const profiles = createNumbers(profileKey, MOST_VALUES)
-  const noted: (Noted | undefined)[] = []
+export function createMemberDirectory(name: string, address: Address, profile: Profile): MemberDirectory {
+  const names = createInternTable<string>((text) => text, MAX_REAL_MEMBERS)
+  const addresses = createInternTable(formatHostPort, MAX_VALUES)
+  const profiles = createInternTable(profileKey, MAX_VALUES)
+  const noted: (InternedIds | undefined)[] = []
   const at = new Map<number, number>()
   let turnedAway = 0
 
-  const directory: Book = {
+  const directory: MemberDirectory = {
     get rejected() {
       return turnedAway
     },
     find: names.find,
     add(wanted) {
       const member = names.of(wanted)
-      if (member === NOBODY) turnedAway++
+      if (member === NO_MEMBER) turnedAway++
       return member
     },
     nameOf: (member) => names.at(member) ?? '',
@@ -71,9 +71,9 @@ export function createBook(name: string, address: Address, profile: Profile): Bo
       at.set(numbers.address, member)
       return numbers
     },
-    addressOf: (member) => addresses.at(noted[member]?.address ?? NOBODY),
-    profileOf: (member) => profiles.at(noted[member]?.profile ?? NOBODY),
-    memberAt: (where) => at.get(addresses.find(where)) ?? NOBODY,
+    addressOf: (member) => addresses.at(noted[member]?.address ?? NO_MEMBER),
+    profileOf: (member) => profiles.at(noted[member]?.profile ?? NO_MEMBER),
+    memberAt: (where) => at.get(addresses.find(where)) ?? NO_MEMBER,
     addressAt: (number) => addresses.at(number),
     profileAt: (number) => profiles.at(number),
   }

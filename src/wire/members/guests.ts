@@ -1,10 +1,10 @@
-import { type Address, writeAddress } from '../address.ts'
-import { MEMBERS } from './book.ts'
+import { type Address, formatHostPort } from '../address.ts'
+import { MAX_REAL_MEMBERS } from './book.ts'
 
 /** The number of guests remembered at a time. */
 const GUESTS = 32
 /** The total number of indexes, for members and guests. */
-export const INDEXES = MEMBERS + GUESTS
+export const INDEXES = MAX_REAL_MEMBERS + GUESTS
 
 /**
  * A peer that gets replies without being a known member: one that pings before its alive message has
@@ -33,16 +33,16 @@ export function createGuests(): Guests {
   const slots: (Guest | undefined)[] = []
   let next = 0
   const isAt = (guest: Guest | undefined, address: string): boolean =>
-    guest !== undefined && guest.reply === null && writeAddress(guest.address) === address
+    guest !== undefined && guest.reply === null && formatHostPort(guest.address) === address
   return {
     assign(guest) {
-      const address = writeAddress(guest.address)
+      const address = formatHostPort(guest.address)
       const old = guest.reply === null ? slots.findIndex((other) => isAt(other, address)) : -1
       const seat = old < 0 ? next : old
       if (old < 0) next = (next + 1) % GUESTS
       slots[seat] = guest
-      return MEMBERS + seat
+      return MAX_REAL_MEMBERS + seat
     },
-    at: (index) => slots[index - MEMBERS],
+    at: (index) => slots[index - MAX_REAL_MEMBERS],
   }
 }

@@ -1,5 +1,5 @@
 /** Interns values as numbers from 0, because the protocols only compare addresses for equality. */
-export interface Numbers<Value> {
+export interface InternTable<Value> {
   /** Returns a value's number, assigning one if it is new. Returns −1 if the table is full. */
   of(value: Value): number
   /** Returns a value's number, or −1 if it has none. */
@@ -8,7 +8,10 @@ export interface Numbers<Value> {
 }
 
 /** Creates a table for at most `capacity` values, compared by key. */
-export function createNumbers<Value>(keyOf: (value: Value) => string, capacity: number): Numbers<Value> {
+export function createInternTable<Value>(
+  keyOf: (value: Value) => string,
+  capacity: number,
+): InternTable<Value> {
   const numbers = new Map<string, number>()
   const values: Value[] = []
   return {

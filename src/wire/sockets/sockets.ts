@@ -2,16 +2,16 @@
 import { createSocket, type Socket as Datagrams } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer, type Server, type Socket as Stream } from 'node:net'
-import { type Address, canonical, writeAddress } from '../address.ts'
-import type { Speech } from '../codec/stream.ts'
-import { hearOne } from './hear.ts'
-import { codeOf, fine, type SocketResult, type Trouble, trouble } from './trouble.ts'
+import { type Address, canonicalIp, formatHostPort } from '../address.ts'
+import type { StreamMessage } from '../codec/stream.ts'
+import { receiveMessage } from './hear.ts'
+import { type ConnectionError, type SocketResult, socketErr, socketOk, systemErrorCode } from './trouble.ts'
 
 /** Handlers for incoming messages. */
-export interface Ears {
+export interface SocketHandlers {
   datagram(bytes: Uint8Array, from: Address): void
   /** Handles a stream's message. Returns false if there will be no reply. Replying ends the stream. */
-  stream(speech: Speech, from: Address, reply: (bytes: Uint8Array) => void): boolean
+  stream(speech: StreamMessage, from: Address, reply: (bytes: Uint8Array) => void): boolean
 }
 
 export interface Sockets {
@@ -21,26 +21,26 @@ export interface Sockets {
   close(): Promise<void>
 }
 
-const MOST_STREAMS = 64
+const MAX_STREAMS = 64
 /** A port that the system picks is free for TCP but may be taken for UDP, so retry. */
 const TRIES = 8
 
 /** Opens both sockets. Port 0 picks a free port. */
-export async function openSockets(at: Address, handlers: Ears): Promise<SocketResult<Sockets>> {
+export async function openSockets(at: Address, handlers: SocketHandlers): Promise<SocketResult<Sockets>> {
   for (let tries = 1; ; tries++) {
     const opened = await open(at, handlers)
     if (opened.ok || at.port !== 0 || opened.trouble.what !== 'port-taken' || tries === TRIES) return opened
   }
 }
 
-async function open(at: Address, handlers: Ears): Promise<SocketResult<Sockets>> {
+async function open(at: Address, handlers: SocketHandlers): Promise<SocketResult<Sockets>> {
   const streams = new Set<Stream>()
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     streams.add(socket)
     socket.once('close', () => streams.delete(socket))
     void serveConnection(socket, handlers)
   })
-  server.maxConnections = MOST_STREAMS
+  server.maxConnections = MAX_STREAMS
   const datagrams = createSocket(at.host.includes(':') ? 'udp6' : 'udp4')
   let address = at
   try {
@@ -53,15 +53,15 @@ async function open(at: Address, handlers: Ears): Promise<SocketResult<Sockets>>
   } catch (error) {
     server.close()
     closeQuietly(datagrams)
-    return trouble(bindError(codeOf(error), address))
+    return socketErr(bindError(systemErrorCode(error), address))
   }
   // A datagram that cannot be sent counts as lost.
   datagrams.on('error', ignore)
   server.on('error', ignore)
   datagrams.on('message', (bytes, { address: host, port }) =>
-    handlers.datagram(bytes, { host: canonical(host), port }),
+    handlers.datagram(bytes, { host: canonicalIp(host), port }),
   )
-  return fine(socketsOf(address, datagrams, server, streams))
+  return socketOk(socketsOf(address, datagrams, server, streams))
 }
 
 function socketsOf(
@@ -89,16 +89,16 @@ function socketsOf(
 }
 
 /** Serves one incoming connection. */
-async function serveConnection(socket: Stream, handlers: Ears): Promise<void> {
-  const host = canonical(socket.remoteAddress ?? '')
+async function serveConnection(socket: Stream, handlers: SocketHandlers): Promise<void> {
+  const host = canonicalIp(socket.remoteAddress ?? '')
   const from = { host, port: socket.remotePort ?? 0 }
-  const result = await hearOne(socket)
+  const result = await receiveMessage(socket)
   if (!result.ok) socket.destroy()
   else if (!handlers.stream(result.value, from, (bytes) => socket.end(bytes))) socket.end()
 }
 
-function bindError(code: string, at: Address): Trouble {
-  const address = writeAddress(at)
+function bindError(code: string, at: Address): ConnectionError {
+  const address = formatHostPort(at)
   if (code === 'EADDRINUSE') return { what: 'port-taken', address }
   if (code === 'EADDRNOTAVAIL') return { what: 'no-such-address', address }
   return { what: 'no-socket', address, code }

@@ -1,11 +1,11 @@
 /** Errors in connecting to a cluster, as plain data. `format.ts` turns them into sentences. */
-import type { Refusal } from '../codec/refusal.ts'
+import type { DecodeError } from '../codec/refusal.ts'
 
-export type Trouble =
+export type ConnectionError =
   /** The connection failed or timed out. */
   | { readonly what: 'no-answer'; readonly address: string; readonly code: string }
   /** The reply is not a valid memberlist message. */
-  | { readonly what: 'not-understood'; readonly address: string; readonly why: Refusal }
+  | { readonly what: 'not-understood'; readonly address: string; readonly why: DecodeError }
   /** The remote end reported an error. */
   | { readonly what: 'complaint'; readonly address: string; readonly text: string }
   | { readonly what: 'no-host'; readonly host: string }
@@ -17,19 +17,19 @@ export type Trouble =
 
 export type SocketResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly trouble: Trouble }
+  | { readonly ok: false; readonly trouble: ConnectionError }
 
 /** Returns a successful result. */
-export function fine<T>(value: T): SocketResult<T> {
+export function socketOk<T>(value: T): SocketResult<T> {
   return { ok: true, value }
 }
 
 /** Returns a failed result. */
-export function trouble(what: Trouble): { readonly ok: false; readonly trouble: Trouble } {
+export function socketErr(what: ConnectionError): { readonly ok: false; readonly trouble: ConnectionError } {
   return { ok: false, trouble: what }
 }
 
 /** Returns an error's system code, such as ECONNREFUSED. */
-export function codeOf(error: unknown): string {
+export function systemErrorCode(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : 'unknown'
 }

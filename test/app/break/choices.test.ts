@@ -1,9 +1,9 @@
 /** The fault menu offers only faults that have an effect. */
 import { expect, test } from 'vitest'
-import { choicesFor, fitsStream } from '../../../src/app/break/choices.ts'
-import type { Moment } from '../../../src/app/break/moment.ts'
+import { appliesToStream, faultChoicesFor } from '../../../src/app/break/choices.ts'
+import type { FaultContext } from '../../../src/app/break/moment.ts'
 
-const moment: Moment = {
+const moment: FaultContext = {
   pace: { roundMs: 250, ticksPerRound: 10 },
   nodes: 3,
   mostNodes: 256,
@@ -13,24 +13,26 @@ const moment: Moment = {
   names: false,
   inForce: [],
 }
-const kinds = (choices: ReturnType<typeof choicesFor>): string[] => choices.map(({ fault }) => fault.kind)
+const kinds = (choices: ReturnType<typeof faultChoicesFor>): string[] =>
+  choices.map(({ fault }) => fault.kind)
 
 test('a stream message cannot be duplicated or corrupted', () => {
-  const choices = choicesFor({ kind: 'message', from: 0, to: 1, seq: 7 }, moment)
+  const choices = faultChoicesFor({ kind: 'message', from: 0, to: 1, seq: 7 }, moment)
   const all = kinds(choices)
-  const fit = kinds(choices.filter(fitsStream))
+  const fit = kinds(choices.filter(appliesToStream))
   expect(all.filter((kind) => !fit.includes(kind))).toEqual(['duplicate', 'flip'])
   expect(fit).toContain('drop')
 })
 
 test('removal is offered only if the protocol has that command', () => {
-  const offered = (removes: boolean) => kinds(choicesFor({ kind: 'node', node: 1 }, { ...moment, removes }))
+  const offered = (removes: boolean) =>
+    kinds(faultChoicesFor({ kind: 'node', node: 1 }, { ...moment, removes }))
   expect(offered(true)).toContain('remove')
   expect(offered(false)).not.toContain('remove')
 })
 
 test('a name conflict is offered only if the protocol has names', () => {
-  const offered = (names: boolean) => kinds(choicesFor({ kind: 'cluster' }, { ...moment, names }))
+  const offered = (names: boolean) => kinds(faultChoicesFor({ kind: 'cluster' }, { ...moment, names }))
   expect(offered(true)).toContain('conflict')
   expect(offered(false)).not.toContain('conflict')
 })

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { callsOf, countsOf, newestStamp } from '../../../src/app/crowd/counts.ts'
+import { contactsOf, newestStamp, sampleCountsOf } from '../../../src/app/crowd/counts.ts'
 import { ABSENT, REMOVED } from '../../../src/core/belief.ts'
-import type { Column } from '../../../src/run/crowd/crowd.ts'
+import type { RoundSample } from '../../../src/run/crowd/crowd.ts'
 
 test('no node has an update for a member that all have removed', () => {
-  const column: Column = {
+  const column: RoundSample = {
     round: 99,
     member: 2,
     live: 0.7,
@@ -17,7 +17,7 @@ test('no node has an update for a member that all have removed', () => {
     calls: new Uint16Array(0),
     lost: new Uint8Array(0),
   }
-  expect(countsOf(column, newestStamp(column))).toEqual({
+  expect(sampleCountsOf(column, newestStamp(column))).toEqual({
     others: 3,
     doubts: 3,
     strangers: 0,
@@ -28,6 +28,6 @@ test('no node has an update for a member that all have removed', () => {
 
 test('a lost message counts as sent but not as received', () => {
   const round = { calls: Uint16Array.of(1, 0, 2, 0, 0, 3), lost: Uint8Array.of(0, 1, 1) }
-  expect(callsOf(round, 0)).toEqual({ called: [3], missed: [3], callers: [1] })
-  expect(callsOf(round, 1).missed).toEqual([])
+  expect(contactsOf(round, 0)).toEqual({ called: [3], missed: [3], callers: [1] })
+  expect(contactsOf(round, 1).missed).toEqual([])
 })

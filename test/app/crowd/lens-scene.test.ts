@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lensScene } from '../../../src/app/crowd/lens-scene.ts'
+import { closeUpScene } from '../../../src/app/crowd/lens-scene.ts'
 import { LIVE, STALE } from '../../../src/core/belief.ts'
 
 test('the lens shows a node among its peers, each as the node believes it to be', () => {
@@ -16,7 +16,7 @@ test('the lens shows a node among its peers, each as the node believes it to be'
     close: null,
     list: Uint8Array.of(LIVE, STALE, LIVE, LIVE, LIVE),
   }
-  const scene = lensScene(column, 2, { width: 400, height: 200 }, 1)
+  const scene = closeUpScene(column, 2, { width: 400, height: 200 }, 1)
   const names = scene.flatMap((shape) => (shape.shape === 'label' ? [shape.text] : []))
   expect(names).toEqual(['n4', 'n1', 'n2'])
   // n4 stands right of the middle and n1 left: each line has a head of two strokes, and both heads point right.
@@ -26,7 +26,7 @@ test('the lens shows a node among its peers, each as the node believes it to be'
   expect(lines).toEqual(['200 1', '336 -1', '336 -1', '200 -1', '168 -1', '168 -1'])
   const rings = scene.flatMap((shape) => (shape.shape === 'arc' ? [shape.ink] : []))
   expect(rings).toEqual(['live', 'stale'])
-  const lost = lensScene({ ...column, lost: Uint8Array.of(1, 0, 0) }, 2, { width: 400, height: 200 }, 1)
+  const lost = closeUpScene({ ...column, lost: Uint8Array.of(1, 0, 0) }, 2, { width: 400, height: 200 }, 1)
   expect(lost.slice(2, 4), 'what is lost ends half way, in a cross').toMatchObject([
     { shape: 'line', x1: 200, x2: 284 },
     { shape: 'cross', x: 284, size: 7 },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { amplePatience, patienceOf, withPatience } from '../../../src/app/crowd/patience.ts'
-import { readColumn } from '../../../src/fleet/crowd/column.ts'
-import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
+import { safeTimeoutRounds, timeoutRoundsOf, withTimeoutRounds } from '../../../src/app/crowd/patience.ts'
+import { readRoundSample } from '../../../src/fleet/crowd/column.ts'
+import { createCrowdEngine } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { IS_FULL } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -14,10 +14,10 @@ test.each(['push', 'push-pull'])(
       params: { exchange, tFailMs: 2000 },
     })
     const rounds = 30
-    const [doubted, trusted] = [short, withPatience(short, amplePatience(short))].map((scenario) => {
-      const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
-      fleet.run(rounds * scenario.params.ticksPerRound)
-      return readColumn(fleet, 0, rounds).live
+    const [doubted, trusted] = [short, withTimeoutRounds(short, safeTimeoutRounds(short))].map((scenario) => {
+      const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
+      engine.run(rounds * scenario.params.ticksPerRound)
+      return readRoundSample(engine, 0, rounds).live
     })
     expect(doubted).toBeLessThan(1)
     expect(trusted).toBe(1)
@@ -25,7 +25,7 @@ test.each(['push', 'push-pull'])(
 )
 
 test('a longer timeout delays the cleanup by the same amount', () => {
-  const scenario = withPatience(scenarioOf({ params: { tFailMs: 2000, tCleanupMs: 6000 } }), 20)
-  expect(patienceOf(scenario)).toBe(20)
+  const scenario = withTimeoutRounds(scenarioOf({ params: { tFailMs: 2000, tCleanupMs: 6000 } }), 20)
+  expect(timeoutRoundsOf(scenario)).toBe(20)
   expect(scenario.params).toMatchObject({ tFailMs: 5000, tCleanupMs: 15_000 })
 })

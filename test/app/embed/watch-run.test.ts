@@ -10,8 +10,8 @@ afterEach(() => void vi.useRealTimers())
 test('rewinding and replaying emits the events again', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5, actions: [{ at: 30, kind: 'kill', node: 2 }] }))
   const heard: object[] = []
-  const door = { state: async () => ({}) } as unknown as Playground
-  watchRun(run, door, (event) => heard.push(event))
+  const api = { state: async () => ({}) } as unknown as Playground
+  watchRun(run, api, (event) => heard.push(event))
   const newsAfter = async (...ticks: readonly number[]): Promise<readonly object[]> => {
     heard.length = 0
     for (const tick of ticks) await run.player.seek(tick)

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { stepOf } from '../../../src/app/guide/next-step.ts'
+import { guideStepOf } from '../../../src/app/guide/next-step.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test('the guide leads from the first step to a detected failure, and ends if the user does something else', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 6, params: { exchange: 'push-pull', tFailMs: 2000 } }))
   const steps: unknown[] = []
-  const note = (): void => void steps.push(stepOf(run)?.step ?? null)
+  const note = (): void => void steps.push(guideStepOf(run)?.step ?? null)
   note()
   await drawAt(run, 10)
   note()
   await drawAt(run, 100)
   note()
-  run.looks.set({ selected: 4 })
+  run.viewState.set({ selected: 4 })
   note()
   await run.act({ kind: 'kill', node: 4 })
   await drawAt(run, 110)

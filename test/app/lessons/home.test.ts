@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { backHome, homeOf } from '../../../src/app/lessons/home.ts'
+import { saveStudentRun, waitForRestore } from '../../../src/app/lessons/home.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 
@@ -9,13 +9,13 @@ test('the original run is restored after going straight from one lesson to the n
   const before = pictureOf(run)
   for (const nodes of [3, 4, 5]) {
     const lesson = scenarioOf({ nodes })
-    await backHome(run)
-    const home = homeOf(run, 'home', [lesson])
+    await waitForRestore(run)
+    const home = saveStudentRun(run, 'home', [lesson])
     await run.load(lesson)
     // The page does not await this before it opens the next lesson.
     void home()
   }
-  await backHome(run)
+  await waitForRestore(run)
   const { branches, ...now } = pictureOf(run)
   const { branches: _, ...then } = before
   expect(now).toEqual(then)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { readOwnLesson } from '../../../src/app/lessons/own/read-own.ts'
-import { startSession } from '../../../src/app/lessons/session.ts'
+import { readCustomLesson } from '../../../src/app/lessons/own/read-own.ts'
+import { startLesson } from '../../../src/app/lessons/session.ts'
 import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { lesson as rumour } from '../../../src/lessons/rumour/lesson.ts'
 import type { Run } from '../../../src/run/run.ts'
@@ -42,7 +42,7 @@ async function begin() {
   const { run } = openSmallRun()
   await run.player.seek(70)
   const before = pictureOf(run)
-  const session = startSession(run, rumour, names)
+  const session = startLesson(run, rumour, names)
   await settled(run)
   return { run, session, before }
 }
@@ -116,10 +116,10 @@ describe('a lesson', () => {
   test.each([false, true])(
     'continues when the awaited event never happens (in class: %s)',
     async (inClass) => {
-      const own = readOwnLesson(neverAnswered, WORKER_REGISTRY)
+      const own = readCustomLesson(neverAnswered, WORKER_REGISTRY)
       if (!own.ok) throw new Error(own.problem.code)
       const { run } = openSmallRun()
-      const session = startSession(run, own.value.lesson, names)
+      const session = startLesson(run, own.value.lesson, names)
       session.setInClass(inClass)
       await settled(run)
       session.next()
@@ -139,7 +139,7 @@ describe('a lesson', () => {
     const [first] = rumour.questions
     if (!first) throw new Error('the lesson asks nothing')
     const lesson = { ...rumour, questions: [{ ...first, markedNode: () => 3 }, ...rumour.questions.slice(1)] }
-    const session = startSession(run, lesson, { ...names, at: { question: 0, phase: 'why' } })
+    const session = startLesson(run, lesson, { ...names, at: { question: 0, phase: 'why' } })
     // Leave the question while the run is still seeking to the answer.
     const stop = run.player.store.watch(() => {
       if (run.player.store.get().settledRounds < 5 || session.get().question !== 0) return
@@ -148,7 +148,7 @@ describe('a lesson', () => {
     })
     for (let i = 0; i < 5; i++) await settled(run)
     expect(session.get()).toMatchObject({ question: 1, phase: 'ask' })
-    expect(run.looks.get().selected).toBe(null)
+    expect(run.viewState.get().selected).toBe(null)
     expect(run.player.store.get().cursorTick).toBe(lesson.questions[1]?.askedTick)
   })
 
@@ -187,17 +187,17 @@ describe('a lesson', () => {
 
   test('keeps the page-level settings between phases and on leaving', async () => {
     const { run } = openSmallRun()
-    const session = startSession(run, rumour, names)
+    const session = startLesson(run, rumour, names)
     const page = { hide: ['tools'], present: true, language: 'zh' } as const
-    run.looks.set(page)
+    run.viewState.set(page)
     for (const _ of Array(4)) {
       session.next()
       await settled(run)
-      expect(run.looks.get()).toMatchObject(page)
+      expect(run.viewState.get()).toMatchObject(page)
     }
     expect(session.get()).toMatchObject({ question: 1, phase: 'ask' })
     await session.leave()
-    expect(run.looks.get()).toMatchObject({ ...page, followed: null })
+    expect(run.viewState.get()).toMatchObject({ ...page, followed: null })
   })
 
   test('keeps the branches that the student made', async () => {

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { expectedOf } from '../../../src/app/measure/expected.ts'
+import { expectedValuesOf } from '../../../src/app/measure/expected.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { blocksOf } from '../../../src/lab/sweep/block.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
-import { rowsOf } from '../../../src/lab/sweep/table.ts'
-import { tryBlock } from '../../../src/lab/sweep/task.ts'
+import { sweepRows } from '../../../src/lab/sweep/table.ts'
+import { runSweepBlock } from '../../../src/lab/sweep/task.ts'
 import { IS_FULL, measured, PATIENCE_MS } from '../../support/cases.ts'
 
 const expected = (raw: object, outcome = 'allKnow') => {
   const across = { name: 'nodes', values: [2, 3] }
   const plan = readPlan({ measure: 'spreading', across, ...raw }, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  return expectedOf(plan.value, outcome)
+  return expectedValuesOf(plan.value, outcome)
 }
 
 test('theory gives the rounds to full spread where it applies, and otherwise the reason why not', () => {
@@ -37,10 +37,10 @@ test('theory gives nothing for other outcomes', () => {
 const held = (raw: object, ...outcomes: readonly string[]) => {
   const plan = readPlan(raw, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  const found = blocksOf(plan.value).map((block) => tryBlock(plan.value, block))
+  const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
   return outcomes.flatMap((outcome) => {
-    const { values } = expectedOf(plan.value, outcome)
-    return rowsOf(plan.value, found, [outcome]).map(({ mean, sd, trials }, cell) => {
+    const { values } = expectedValuesOf(plan.value, outcome)
+    return sweepRows(plan.value, found, [outcome]).map(({ mean, sd, trials }, cell) => {
       const error = (sd ?? 0) / Math.sqrt(trials)
       return { outcome, found: mean ?? Number.NaN, error, wanted: values[cell] ?? Number.NaN }
     })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { grown, growthOf } from '../../../src/app/measure/growth.ts'
+import { fittedValues, logFitsOf } from '../../../src/app/measure/growth.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
-import { rowsOf } from '../../../src/lab/sweep/table.ts'
+import { sweepRows } from '../../../src/lab/sweep/table.ts'
 
 const planOf = (values: readonly number[], measure = 'spreading') => {
   const plan = readPlan({ measure, across: { name: 'nodes', values } }, LOCAL_REGISTRY)
@@ -12,15 +12,15 @@ const planOf = (values: readonly number[], measure = 'spreading') => {
 const measured = (values: readonly number[], means: readonly (number | null)[], measure?: string) => {
   const plan = planOf(values, measure)
   const outcome = Object.keys(plan.measure.outcomes)[0] ?? ''
-  const rows = rowsOf(plan, [], [outcome]).map((row, at) => ({ ...row, mean: means[at] ?? null }))
-  return { rows, growth: growthOf(plan, rows) }
+  const rows = sweepRows(plan, [], [outcome]).map((row, at) => ({ ...row, mean: means[at] ?? null }))
+  return { rows, growth: logFitsOf(plan, rows) }
 }
 
 test('times that grow by a constant per doubling lie on the fitted line', () => {
   const { rows, growth } = measured([8, 16, 64, 256], [4, 5.5, 8.5, null])
   expect(growth[0]?.intercept).toBeCloseTo(-0.5)
   expect(growth[0]?.slope).toBeCloseTo(1.5)
-  const drawn = grown(growth, rows).map((value) => value?.toFixed(6))
+  const drawn = fittedValues(growth, rows).map((value) => value?.toFixed(6))
   expect(drawn).toEqual(['4.000000', '5.500000', '8.500000', undefined])
 })
 

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest'
 import { planOfDraft } from '../../../src/app/measure/draft.ts'
-import { asksOther, draftOf, inputs, questionOf, recallInputs } from '../../../src/app/measure/inputs.ts'
-import { planOf, type TimeoutQuestion } from '../../../src/app/measure/timeout/question.ts'
+import {
+  fillFormsFromPlan,
+  formDiffersFromPlan,
+  formState,
+  planDraftOf,
+  timeoutQuestionOf,
+} from '../../../src/app/measure/inputs.ts'
+import { type TimeoutQuestion, timeoutPlanOf } from '../../../src/app/measure/timeout/question.ts'
 import { readScenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
@@ -24,7 +30,7 @@ test('a measurement from a link fills in the form that would produce it', () => 
     lineValues: '0 10',
   }
   const raw = planOfDraft(draft, { scenario: scenario.value, registry: LOCAL_REGISTRY })
-  expect(draftOf(read(raw))).toEqual(draft)
+  expect(planDraftOf(read(raw))).toEqual(draft)
 })
 
 test('a timeout query from a link does too, and later input is kept', () => {
@@ -37,11 +43,11 @@ test('a timeout query from a link does too, and later input is kept', () => {
     trials: 3,
     systems: ['Consul LAN'],
   }
-  const plan = read(planOf(question))
-  expect(questionOf(plan)).toEqual(question)
-  inputs.set({ question: { ...question, latencyMs: 1 } })
-  recallInputs(plan)
-  expect(inputs.get().question?.latencyMs).toBe(1)
+  const plan = read(timeoutPlanOf(question))
+  expect(timeoutQuestionOf(plan)).toEqual(question)
+  formState.set({ question: { ...question, latencyMs: 1 } })
+  fillFormsFromPlan(plan)
+  expect(formState.get().question?.latencyMs).toBe(1)
 })
 
 test('results are outdated when the fields change, but not when only the number of runs does', () => {
@@ -57,9 +63,9 @@ test('results are outdated when the fields change, but not when only the number 
     trials: 3,
     systems: ['Consul LAN', 'Consul WAN'],
   }
-  const plan = read(planOf(question))
+  const plan = read(timeoutPlanOf(question))
   const isOld = (part: Partial<TimeoutQuestion>, form: 'cluster' | 'timeout' = 'timeout') =>
-    asksOther({ draft: null, question: { ...question, ...part } }, form, plan, cluster)
+    formDiffersFromPlan({ draft: null, question: { ...question, ...part } }, form, plan, cluster)
   expect([isOld({}), isOld({ trials: 20 })]).toEqual([false, false])
   expect([isOld({ nodes: 50 }), isOld({ loss: 30 }), isOld({ nodes: Number.NaN })]).toEqual([
     true,
@@ -78,6 +84,6 @@ test('results are outdated when the fields change, but not when only the number 
   }
   const drawn = read(planOfDraft(draft, cluster))
   const isOldDraft = (acrossValues: string) =>
-    asksOther({ draft: { ...draft, acrossValues }, question: null }, 'cluster', drawn, cluster)
+    formDiffersFromPlan({ draft: { ...draft, acrossValues }, question: null }, 'cluster', drawn, cluster)
   expect([isOldDraft('16 8'), isOldDraft('8 32'), isOldDraft('8 many')]).toEqual([false, true, true])
 })

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { evenScale, powerScale } from '../../../src/app/measure/places.ts'
+import { linearChartScale, logChartScale } from '../../../src/app/measure/places.ts'
 
 test('a linear scale starts at 0, has round steps and covers all values', () => {
-  const { steps, at } = evenScale(4.7, 5)
+  const { steps, at } = linearChartScale(4.7, 5)
   expect(steps).toEqual([0, 1, 2, 3, 4, 5])
   expect([at(0), at(2.5), at(5)]).toEqual([0, 0.5, 1])
-  expect(evenScale(0.0003, 5).steps.length).toBeLessThan(8)
+  expect(linearChartScale(0.0003, 5).steps.length).toBeLessThan(8)
 })
 
 test('a logarithmic scale puts zero on the baseline, below all other values', () => {
-  const { steps, at } = powerScale([0, 0.02, 30])
+  const { steps, at } = logChartScale([0, 0.02, 30])
   expect(steps.map((step) => Number(step.toPrecision(3)))).toEqual([0, 0.01, 0.1, 1, 10, 100])
   expect(at(0)).toBe(0)
   expect(at(0.01)).toBeCloseTo(0.2, 9)

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { newsOf } from '../../../src/app/measure/trial-link.ts'
-import { createLeanFleet } from '../../../src/fleet/lean/lean.ts'
+import { trialUpdateOf } from '../../../src/app/measure/trial-link.ts'
+import { createFastEngine } from '../../../src/fleet/lean/lean.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { trialOf } from '../../../src/lab/sweep/block.ts'
+import { prepareTrial } from '../../../src/lab/sweep/block.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
 
 test.each([
@@ -14,14 +14,14 @@ test.each([
   const across = { name: 'nodes', values: [9] }
   const plan = readPlan({ measure: 'spreading', scenario: { protocol, params }, across }, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  const trial = trialOf(plan.value, 0, 3)
+  const trial = prepareTrial(plan.value, 0, 3)
   const { scenario, tick, node } = trial
-  const fleet = createLeanFleet({ scenario, registry: LOCAL_REGISTRY })
-  const said = () => fleet.hosts[node ?? 0]?.members().stamps[node ?? 0] ?? 0
-  fleet.run(tick)
+  const engine = createFastEngine({ scenario, registry: LOCAL_REGISTRY })
+  const said = () => engine.hosts[node ?? 0]?.members().stamps[node ?? 0] ?? 0
+  engine.run(tick)
   const old = said()
-  fleet.run(tick + scenario.params.ticksPerRound)
-  const followed = newsOf(trial, LOCAL_REGISTRY)
+  engine.run(tick + scenario.params.ticksPerRound)
+  const followed = trialUpdateOf(trial, LOCAL_REGISTRY)
   expect(followed?.member).toBe(node)
   expect(followed?.stamp).toBeGreaterThan(old)
   expect(followed?.stamp).toBeLessThanOrEqual(said())

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { clusterInWords } from '../../../src/app/measure/value-words.ts'
+import { describeSweepCluster } from '../../../src/app/measure/value-words.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
-import { enLater } from '../../../src/locales/en-later.ts'
+import { enLazy } from '../../../src/locales/en-later.ts'
 
 const inWords = (across: object): string => {
   const scenario = { protocol: 'swim', nodes: 16 }
   const plan = readPlan({ measure: 'calm', scenario, across }, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  return clusterInWords(plan.value, enLater)
+  return describeSweepCluster(plan.value, enLazy)
 }
 
 test('a linked measurement describes its cluster, except for the swept parameters', () => {
@@ -18,6 +18,6 @@ test('a linked measurement describes its cluster, except for the swept parameter
 })
 
 test('long durations are shown in minutes', () => {
-  expect(enLater.measure.left(90_400)).toMatch(/^about 91\ss left$/)
-  expect(enLater.measure.left(1_142_000)).toBe('about 20 minutes left')
+  expect(enLazy.measure.left(90_400)).toMatch(/^about 91\ss left$/)
+  expect(enLazy.measure.left(1_142_000)).toBe('about 20 minutes left')
 })

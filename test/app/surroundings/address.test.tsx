@@ -1,13 +1,13 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { linkOf } from '../../../src/app/door/door.ts'
+import { runLink } from '../../../src/app/door/door.ts'
 import { SharePanel } from '../../../src/app/share/share-panel.tsx'
-import { keepAddress } from '../../../src/app/surroundings/address.ts'
+import { syncUrl } from '../../../src/app/surroundings/address.ts'
 import { PAGE_REGISTRY } from '../../../src/fleet/browser-registry.ts'
-import { enLater } from '../../../src/locales/en-later.ts'
-import { zhLater } from '../../../src/locales/zh-later.ts'
+import { enLazy } from '../../../src/locales/en-later.ts'
+import { zhLazy } from '../../../src/locales/zh-later.ts'
 import { readFragment } from '../../../src/run/share/link.ts'
-import { WordsContext } from '../../../src/ui/words.ts'
+import { MessagesContext } from '../../../src/ui/words.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -35,7 +35,7 @@ describe('the URL', () => {
 
   test('stays readable after a reload, even when the run is too long for a link', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 4 }))
-    const stop = keepAddress(run, { isRestored: () => true, recordFormerUrl: () => undefined })
+    const stop = syncUrl(run, { isRestored: () => true, recordFormerUrl: () => undefined })
     await run.player.seek(30)
     vi.advanceTimersByTime(REST_MS)
     const before = page.hash
@@ -51,23 +51,23 @@ describe('the URL', () => {
   })
 
   test('is refused, with a reason, when a link to such a run is requested', () => {
-    expect(linkOf(openLocalRun(scenarioOf({})))).toMatchObject({ ok: true })
+    expect(runLink(openLocalRun(scenarioOf({})))).toMatchObject({ ok: true })
     const long = openLocalRun(scenarioOf({ actions: actions(3300) }))
-    expect(linkOf(long)).toEqual({ ok: false, problem: { code: 'too-long-for-link', values: {} } })
+    expect(runLink(long)).toEqual({ ok: false, problem: { code: 'too-long-for-link', values: {} } })
   })
 
-  test.each([enLater, zhLater])(
+  test.each([enLazy, zhLazy])(
     'is not offered in the share panel for such a run, which suggests a file instead',
     (words) => {
       const panelOf = (count: number): string =>
         renderToStaticMarkup(
-          <WordsContext value={words}>
+          <MessagesContext value={words}>
             <SharePanel
               run={openLocalRun(scenarioOf({ actions: actions(count) }))}
               learn={() => undefined}
               close={() => undefined}
             />
-          </WordsContext>,
+          </MessagesContext>,
         )
       const reason = words.problems['too-long-for-link']({})
       const [short, long] = [panelOf(5), panelOf(3300)]

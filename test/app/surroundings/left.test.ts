@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { readLeft, writeLeft } from '../../../src/app/surroundings/left.ts'
+import { readTabSnapshot, writeTabSnapshot } from '../../../src/app/surroundings/left.ts'
 
 const here = { pathname: '/gossip/', search: '', hash: '' }
 
@@ -15,10 +15,10 @@ beforeEach(() => {
 afterEach(() => void vi.unstubAllGlobals())
 
 test('a saved session is restored on the same page only', () => {
-  writeLeft({ address: '', fragment: '#run=1', file: null })
-  expect(readLeft()?.fragment).toBe('#run=1')
+  writeTabSnapshot({ address: '', fragment: '#run=1', file: null })
+  expect(readTabSnapshot()?.fragment).toBe('#run=1')
   for (const other of [{ search: '?lesson=pause' }, { pathname: '/another/' }, { hash: '#run=2' }]) {
     vi.stubGlobal('location', { ...here, ...other })
-    expect(readLeft(), JSON.stringify(other)).toBeNull()
+    expect(readTabSnapshot(), JSON.stringify(other)).toBeNull()
   }
 })

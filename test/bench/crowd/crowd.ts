@@ -1,7 +1,7 @@
 /**
  * Benchmarks a cluster of 10,000 against the baseline loop over the same arrays, alternating in one process.
  */
-import { megabytesOf } from '../../../src/app/crowd/memory.ts'
+import { estimateMegabytes } from '../../../src/app/crowd/memory.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'
 import { startBareCrowd } from './bare.ts'
@@ -65,7 +65,7 @@ export async function benchCrowd(repeats: number): Promise<CrowdFigures> {
     ratio: roundMs / Math.min(...Object.values(bareMs)),
     startMs,
     megabytes,
-    saidMegabytes: megabytesOf(NODES, { protocol: 'timestamps', params: {} }),
+    saidMegabytes: estimateMegabytes(NODES, { protocol: 'timestamps', params: {} }),
     rumoursPerSecond: await rumours(),
     swim: ['paper', 'memberlist'].map((dialect) => measureSwimAlone(dialect, repeats)),
   }

@@ -1,7 +1,7 @@
 import type { Params } from '../../../src/core/parameter.ts'
 import { type Action, readScenario } from '../../../src/core/scenario.ts'
-import { type Overheard, readColumn } from '../../../src/fleet/crowd/column.ts'
-import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
+import { type RoundSends, readRoundSample } from '../../../src/fleet/crowd/column.ts'
+import { createCrowdEngine } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 
 export interface Crowd {
@@ -19,8 +19,8 @@ export function openCrowd(
   const raw = { protocol, nodes, params, actions }
   const read = readScenario(raw, { ...LOCAL_REGISTRY, maximumNodes: nodes })
   if (!read.ok) throw new Error(read.problem.code)
-  let heard: Overheard
-  const fleet = createCrowdFleet(read.value, LOCAL_REGISTRY, ({ from, to }, isLost) => {
+  let heard: RoundSends
+  const engine = createCrowdEngine(read.value, LOCAL_REGISTRY, ({ from, to }, isLost) => {
     heard.calls.push(from, to)
     heard.lost.push(Number(isLost))
   })
@@ -28,8 +28,8 @@ export function openCrowd(
   return {
     next() {
       heard = { calls: [], lost: [] }
-      fleet.run(++round * read.value.params.ticksPerRound)
-      readColumn(fleet, 1, round, null, heard)
+      engine.run(++round * read.value.params.ticksPerRound)
+      readRoundSample(engine, 1, round, null, heard)
     },
   }
 }

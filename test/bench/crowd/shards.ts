@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import type { Browser } from '@playwright/test'
-import { megabytesOf } from '../../../src/app/crowd/memory.ts'
+import { estimateMegabytes } from '../../../src/app/crowd/memory.ts'
 import { readScenario, type Scenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { launchBrowser } from '../browser.ts'
@@ -43,7 +43,7 @@ export async function benchCrowdShards(url: string, part: string): Promise<reado
     if (!read.ok) throw new Error(read.problem.code)
     for (const shards of [1, 2, 4]) {
       const { roundMs, megabytes } = await measure(url, read.value, shards)
-      const said = megabytesOf(read.value.nodes, read.value, shards)
+      const said = estimateMegabytes(read.value.nodes, read.value, shards)
       // Of thousands that fail at once the page says only that they take far more.
       const judged = name.includes('halves') ? '' : verdict(Math.abs(megabytes / said - 1) <= MEMORY_BAR)
       rows.push([name, ...[shards, roundMs, megabytes, said].map((figure) => figure.toFixed(0)), judged])

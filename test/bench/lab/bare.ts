@@ -3,7 +3,7 @@
  * and so gives the same result. It assumes push, fanout 1, synchronous rounds, no faults, no staleness and
  * delivery within the round.
  */
-import { openDice } from '../../../src/core/dice.ts'
+import { createRng } from '../../../src/core/dice.ts'
 import type { SweepTrial } from '../../../src/lab/sweep/measure.ts'
 
 /** In which round all know what the trial's node says of itself after its tick. */
@@ -30,10 +30,10 @@ export function spreadBarely({ scenario, tick: settled, node }: SweepTrial): num
         if (member !== from && ((stamps[from * nodes + member] as number) >= 0 || isSeed))
           known[count++] = member
       }
-      const to = known[openDice(seed, from, tick, 'target').below(count)] as number
+      const to = known[createRng(seed, from, tick, 'target').below(count)] as number
       called[from] = to
       due[from] =
-        tick + least + openDice(seed, from, tick, 'latency', to ^ (round << 14)).below(most - least + 1)
+        tick + least + createRng(seed, from, tick, 'latency', to ^ (round << 14)).below(most - least + 1)
     }
     told.set(stamps)
     for (let at = tick + least; at <= tick + most; at++)

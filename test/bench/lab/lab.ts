@@ -1,6 +1,6 @@
 /** Measures trials per second against a special-purpose baseline loop. */
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { trialOf } from '../../../src/lab/sweep/block.ts'
+import { prepareTrial } from '../../../src/lab/sweep/block.ts'
 import { spreading } from '../../../src/lab/sweep/finding/spreading.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
 import { median } from '../statistics.ts'
@@ -30,7 +30,7 @@ export interface LabFigures {
 export function benchLab(repeats: number): LabFigures {
   const plan = readPlan(PLAN, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  const trials = Array.from({ length: TRIALS }, (_, number) => trialOf(plan.value, 0, number))
+  const trials = Array.from({ length: TRIALS }, (_, number) => prepareTrial(plan.value, 0, number))
   const ours: number[] = []
   const bare: number[] = []
   // The first two turns only let the engine compile.

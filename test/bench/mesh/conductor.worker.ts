@@ -3,7 +3,7 @@
  * and forwards the ports of new channels. A node starts a round only after merging all messages of the
  * previous one, so one round trip per round is enough. A final trip without messages closes the last round.
  */
-import { type FromNode, NOBODY, type ToConductor, type ToNode } from './wire.ts'
+import { type FromNode, NOBODY, type ToCoordinator, type ToNode } from './wire.ts'
 
 let workers: Worker[] = []
 /** By node: lists sent to it on this trip. */
@@ -12,7 +12,7 @@ let open = 0
 let done: () => void
 let settled = 0
 
-self.onmessage = async ({ data }: MessageEvent<ToConductor>) => {
+self.onmessage = async ({ data }: MessageEvent<ToCoordinator>) => {
   if (data.type === 'begin') return begin(data.nodes, data.nodeUrl)
   for (; settled < data.round; settled++) await trip(true)
   await trip(false)

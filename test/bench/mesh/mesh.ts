@@ -3,9 +3,9 @@
  * and the same lazily opened channels. In each lock-step round, every node sends a list of the same length to
  * one random peer, which merges it by maximum. It has no protocol module, latency or trace.
  */
-import conductorUrl from './conductor.worker.ts?worker&url'
+import coordinatorUrl from './conductor.worker.ts?worker&url'
 import nodeUrl from './node.worker.ts?worker&url'
-import type { ToConductor } from './wire.ts'
+import type { ToCoordinator } from './wire.ts'
 
 export interface BareMesh {
   /** Answers when all rounds before `round` have ended. */
@@ -15,8 +15,8 @@ export interface BareMesh {
 
 /** Starts the workers at once. */
 export function createBareMesh(nodes: number): BareMesh {
-  const worker = new Worker(conductorUrl, { type: 'module' })
-  const tell = (message: ToConductor): void => worker.postMessage(message)
+  const worker = new Worker(coordinatorUrl, { type: 'module' })
+  const tell = (message: ToCoordinator): void => worker.postMessage(message)
   tell({ type: 'begin', nodes, nodeUrl: new URL(nodeUrl, location.href).href })
   return {
     advance: (round) =>

@@ -4,7 +4,7 @@
  */
 
 /** From the page to the conductor. */
-export type ToConductor =
+export type ToCoordinator =
   | { readonly type: 'begin'; readonly nodes: number; readonly nodeUrl: string }
   | { readonly type: 'advance'; readonly round: number }
 

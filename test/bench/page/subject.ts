@@ -1,9 +1,9 @@
 /** The subjects that the bench page can measure, behind a common two-method interface. */
 import { readScenario, type Scenario } from '../../../src/core/scenario.ts'
-import type { Fleet } from '../../../src/fleet/fleet.ts'
+import type { Engine } from '../../../src/fleet/fleet.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { createWorkerFleet } from '../../../src/fleet/workers.ts'
+import { createWorkerEngine } from '../../../src/fleet/workers.ts'
 import { createBareMesh } from '../mesh/mesh.ts'
 
 export type SubjectName = 'ours' | 'bare' | 'local'
@@ -19,9 +19,9 @@ export function createSubject(name: SubjectName, nodes: number): Subject {
   switch (name) {
     case 'ours':
       // A worker for each node, as the bare mesh has, also where the page would let some share one.
-      return fromFleet(createWorkerFleet(scenarioOf(nodes), { crashed: complain, failed: complain }, nodes))
+      return fromEngine(createWorkerEngine(scenarioOf(nodes), { crashed: complain, failed: complain }, nodes))
     case 'local':
-      return fromFleet(createLocalRun(scenarioOf(nodes), LOCAL_REGISTRY))
+      return fromEngine(createLocalRun(scenarioOf(nodes), LOCAL_REGISTRY))
     case 'bare': {
       const mesh = createBareMesh(nodes)
       return { advance: (round) => mesh.advance(round).then(() => 0), dispose: mesh.dispose }
@@ -29,13 +29,13 @@ export function createSubject(name: SubjectName, nodes: number): Subject {
   }
 }
 
-function fromFleet(fleet: Fleet): Subject {
+function fromEngine(engine: Engine): Subject {
   return {
     async advance(round) {
-      const chunks = await fleet.advance(round)
+      const chunks = await engine.advance(round)
       return chunks.reduce((sum, chunk) => sum + chunk.words.length, 0)
     },
-    dispose: fleet.dispose,
+    dispose: engine.dispose,
   }
 }
 

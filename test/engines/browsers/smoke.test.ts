@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { buildIfNeeded } from '../../../scripts/build.mjs'
 import { findProgram } from '../../../scripts/programs.mjs'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { drawSchedule } from '../../../src/lab/storm/draw.ts'
+import { generateFuzzCase } from '../../../src/lab/storm/draw.ts'
 import { MENU_VIEWS, VIEW_NAMES } from '../../browser/controls.ts'
 import { cli } from '../../support/cli.ts'
 import { CROWDS, expectAsInOneThread } from '../../support/crowd-agreement.ts'
@@ -163,7 +163,7 @@ for (const { name, program, start, documents } of ENGINES) {
     test(`gives the same digest for ${SHARDED} fuzzed scenarios in one to four workers`, async () => {
       await openPage()
       for (let number = 0; number < SHARDED; number++) {
-        const { scenario, rounds } = drawSchedule(7, number, LOCAL_REGISTRY)
+        const { scenario, rounds } = generateFuzzCase(7, number, LOCAL_REGISTRY)
         const wanted = digestOf(play(scenario, rounds))
         for (const shards of [1, 2, 3, 4]) {
           await runIn(shards)

@@ -1,7 +1,7 @@
 /** Scripts give the same results in Firefox and WebKit as in Node, including faulty and hostile ones. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findProgram } from '../../../scripts/programs.mjs'
-import { TEACHING_TEXTS } from '../../support/told.ts'
+import { PROTOCOL_LISTINGS } from '../../support/told.ts'
 import { bundle } from '../bundle.ts'
 import { endsOf, inBrief, toldDigests } from '../texts.ts'
 import type { Browser } from './browser.ts'
@@ -53,7 +53,7 @@ for (const { name, program, start } of ENGINES) {
     })
     afterAll(() => browser?.close())
 
-    test.each(TEACHING_TEXTS.map(({ protocol }) => protocol))('%s', async (protocol) => {
+    test.each(PROTOCOL_LISTINGS.map(({ protocol }) => protocol))('%s', async (protocol) => {
       for (let from = 0; from < STORMS; from += PART) {
         const to = Math.min(STORMS, from + PART)
         const there = browser.run((...which) => window.toldInBrief(...which), protocol, from, to)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { GONE, LINK_COPY, reasonOf } from '../../../src/core/event.ts'
-import { createLocalFleet } from '../../../src/fleet/local.ts'
+import { faultReasonCode, GONE, LINK_COPY } from '../../../src/core/event.ts'
+import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { act, at, type Scene, stage } from '../../support/diary.ts'
 import { hear } from '../../support/play.ts'
 
@@ -93,10 +93,10 @@ test('drops in one tick are recorded by sender and sequence number, each with it
   const delay = (from: number) => ({ at: 3, kind: 'delay', from, seq: 0, ticks: 1 })
   const actions = [at(0, 'kill', { node: 2 }), { at: 0, kind: 'cut', from: 0, to: 1 }, delay(1), delay(0)]
   const lost: number[][] = []
-  hear(createLocalFleet(stage({ sends: [1, 2], says: [1, 2], actions })).run(10), {
+  hear(createLocalEngine(stage({ sends: [1, 2], says: [1, 2], actions })).run(10), {
     drop: (tick, from, seq, _, reason) => lost.push([tick, from, seq, reason]),
   })
-  const cut = reasonOf('cut')
+  const cut = faultReasonCode('cut')
   expect(lost).toEqual([
     [4, 0, 0, GONE],
     [4, 0, 1, GONE],

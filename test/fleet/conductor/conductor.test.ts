@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
 import { headWord, TICK, WAKE } from '../../../src/core/event.ts'
-import { type Account, createConductor } from '../../../src/fleet/conductor/conductor.ts'
+import { createCoordinator, type WindowReport } from '../../../src/fleet/conductor/conductor.ts'
 import { packPosting } from '../../../src/fleet/posting.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { act } from '../../support/diary.ts'
@@ -10,11 +10,11 @@ import { hear, scenarioOf } from '../../support/play.ts'
 const { faults } = LOCAL_REGISTRY
 
 function conduct(raw: object, answers = false) {
-  return createConductor({ scenario: scenarioOf(raw), faults, answers })
+  return createCoordinator({ scenario: scenarioOf(raw), faults, answers })
 }
 
 /** A report of a node that did nothing but wake. */
-function account(node: number, wakeTick: number, posted: readonly number[] = [], at?: number): Account {
+function account(node: number, wakeTick: number, posted: readonly number[] = [], at?: number): WindowReport {
   const words = at === undefined ? [] : [headWord(TICK, 0, 0), at, headWord(WAKE, node, 0)]
   return {
     node,
@@ -30,8 +30,8 @@ const three = { nodes: 3, params: { latencyMinTicks: 3, latencyMaxTicks: 3 } }
 
 describe('a window', () => {
   test('ends before any message sent in it can arrive', () => {
-    const conductor = conduct(three)
-    expect(conductor.plan(100)).toEqual({
+    const coordinator = conduct(three)
+    expect(coordinator.plan(100)).toEqual({
       from: 0,
       until: 3,
       downs: [],
@@ -41,10 +41,10 @@ describe('a window', () => {
   })
 
   test('is longer when no node can send, and opens only nodes with work', () => {
-    const conductor = conduct(three)
-    const first = conductor.plan(100)
-    if (first) conductor.settle(first, [account(0, 10, [1, 5]), account(1, 20), account(2, 30)])
-    expect(conductor.plan(100)).toMatchObject({
+    const coordinator = conduct(three)
+    const first = coordinator.plan(100)
+    if (first) coordinator.settle(first, [account(0, 10, [1, 5]), account(1, 20), account(2, 30)])
+    expect(coordinator.plan(100)).toMatchObject({
       from: 3,
       until: 13,
       opens: [{ node: 0 }, { node: 1 }],
@@ -52,45 +52,45 @@ describe('a window', () => {
   })
 
   test('is shorter when receivers may reply', () => {
-    const conductor = conduct(three, true)
-    const first = conductor.plan(100)
-    if (first) conductor.settle(first, [account(0, 10, [1, 5]), account(1, 20), account(2, 30)])
-    expect(conductor.plan(100)).toMatchObject({ from: 3, until: 8, opens: [{ node: 1 }] })
+    const coordinator = conduct(three, true)
+    const first = coordinator.plan(100)
+    if (first) coordinator.settle(first, [account(0, 10, [1, 5]), account(1, 20), account(2, 30)])
+    expect(coordinator.plan(100)).toMatchObject({ from: 3, until: 8, opens: [{ node: 1 }] })
   })
 
   test('ends at the limit, with no window after it', () => {
-    const conductor = conduct(three)
-    const window = conductor.plan(2)
+    const coordinator = conduct(three)
+    const window = coordinator.plan(2)
     expect(window?.until).toBe(2)
     if (window)
-      conductor.settle(
+      coordinator.settle(
         window,
         [0, 1, 2].map((node) => account(node, 10)),
       )
-    expect(conductor.plan(2)).toBe(null)
+    expect(coordinator.plan(2)).toBe(null)
   })
 
   test('ends at an action, which then runs first', () => {
-    const conductor = conduct({ ...three, actions: [{ at: 2, kind: 'kill', node: 1 }] })
-    const first = conductor.plan(100)
+    const coordinator = conduct({ ...three, actions: [{ at: 2, kind: 'kill', node: 1 }] })
+    const first = coordinator.plan(100)
     expect(first?.until).toBe(2)
     if (first)
-      conductor.settle(
+      coordinator.settle(
         first,
         [0, 1, 2].map((node) => account(node, 10)),
       )
-    expect(conductor.plan(100)).toMatchObject({ from: 2, downs: [{ node: 1, crash: false }] })
-    expect(conductor.isUp(1)).toBe(false)
+    expect(coordinator.plan(100)).toMatchObject({ from: 2, downs: [{ node: 1, crash: false }] })
+    expect(coordinator.isUp(1)).toBe(false)
   })
 
   test('skips a paused node and opens it when it resumes', () => {
-    const conductor = conduct({ ...three, actions: [{ at: 2, kind: 'freeze', node: 1, forTicks: 10 }] })
-    const first = conductor.plan(100)
-    if (first) conductor.settle(first, [account(0, 100), account(1, 5), account(2, 100)])
-    const pause = conductor.plan(100)
+    const coordinator = conduct({ ...three, actions: [{ at: 2, kind: 'freeze', node: 1, forTicks: 10 }] })
+    const first = coordinator.plan(100)
+    if (first) coordinator.settle(first, [account(0, 100), account(1, 5), account(2, 100)])
+    const pause = coordinator.plan(100)
     expect(pause).toMatchObject({ from: 2, until: 12, opens: [] })
-    if (pause) conductor.settle(pause, [])
-    expect(conductor.plan(100)).toMatchObject({
+    if (pause) coordinator.settle(pause, [])
+    expect(coordinator.plan(100)).toMatchObject({
       from: 12,
       until: 15,
       opens: [{ node: 1, thawed: true }],
@@ -98,14 +98,14 @@ describe('a window', () => {
   })
 
   test('is skipped when no node will ever act', () => {
-    const conductor = conduct(three)
-    const first = conductor.plan(100)
+    const coordinator = conduct(three)
+    const first = coordinator.plan(100)
     if (first)
-      conductor.settle(
+      coordinator.settle(
         first,
         [0, 1, 2].map((node) => account(node, NEVER)),
       )
-    expect(conductor.plan(100)).toMatchObject({ from: 3, until: 100, opens: [] })
+    expect(coordinator.plan(100)).toMatchObject({ from: 3, until: 100, opens: [] })
   })
 })
 
@@ -122,17 +122,17 @@ describe('several actions at one tick', () => {
   })
 
   test('do not kill a node that is already down', () => {
-    const conductor = conduct({
+    const coordinator = conduct({
       ...three,
       actions: at('kill', 'kill', 'crash').map((one) => ({ ...one, at: 2 })),
     })
-    const first = conductor.plan(100)
+    const first = coordinator.plan(100)
     if (first)
-      conductor.settle(
+      coordinator.settle(
         first,
         [0, 1, 2].map((node) => account(node, 10)),
       )
-    expect(conductor.plan(100)?.downs).toEqual([{ node: 1, crash: false }])
+    expect(coordinator.plan(100)?.downs).toEqual([{ node: 1, crash: false }])
   })
 
   test('do not end a process that has not started', () => {
@@ -146,17 +146,17 @@ describe('a message in flight to a node that dies', () => {
       { at: 4, kind: 'kill', node: 1 },
       { at: 6, kind: 'restart', node: 1 },
     ]
-    const conductor = conduct({ ...three, actions })
+    const coordinator = conduct({ ...three, actions })
     const wakes = new Map([[0, 100]])
-    for (let window = conductor.plan(20); window !== null; window = conductor.plan(20)) {
+    for (let window = coordinator.plan(20); window !== null; window = coordinator.plan(20)) {
       const { from, opens } = window
       const accounts = opens.map(({ node }) =>
         account(node, wakes.get(node) ?? 100, from === 0 && node === 0 ? [1, 9] : []),
       )
-      conductor.settle(window, accounts)
+      coordinator.settle(window, accounts)
     }
     const drops: number[][] = []
-    hear(conductor.takeChunks(), {
+    hear(coordinator.takeChunks(), {
       drop: (tick, sender, seq, to, reason) => drops.push([tick, sender, seq, to, reason]),
     })
     expect(drops).toEqual([[9, 0, 0, 1, 2]])
@@ -165,21 +165,21 @@ describe('a message in flight to a node that dies', () => {
 
 describe('a node that does not report', () => {
   test('has crashed at the window’s start', () => {
-    const conductor = conduct(three)
-    const window = conductor.plan(10)
-    if (window) conductor.settle(window, [account(0, 10), account(2, 10)])
-    expect([0, 1, 2].map((node) => conductor.isUp(node))).toEqual([true, false, true])
-    const next = conductor.plan(10)
-    if (next) conductor.settle(next, [])
+    const coordinator = conduct(three)
+    const window = coordinator.plan(10)
+    if (window) coordinator.settle(window, [account(0, 10), account(2, 10)])
+    expect([0, 1, 2].map((node) => coordinator.isUp(node))).toEqual([true, false, true])
+    const next = coordinator.plan(10)
+    if (next) coordinator.settle(next, [])
     const downs: number[][] = []
-    hear(conductor.takeChunks(), { down: (tick, node, reason) => downs.push([tick, node, reason]) })
+    hear(coordinator.takeChunks(), { down: (tick, node, reason) => downs.push([tick, node, reason]) })
     expect(downs[0]).toEqual([0, 1, 1])
   })
 })
 
 test('the streams of a node lost just before a checkpoint are also dropped after resuming from it', () => {
   const first = conduct(three)
-  const settle = (...accounts: readonly Account[]) => {
+  const settle = (...accounts: readonly WindowReport[]) => {
     const window = first.plan(10)
     if (window) first.settle(window, accounts)
   }
@@ -188,13 +188,13 @@ test('the streams of a node lost just before a checkpoint are also dropped after
   settle()
   expect([first.now, first.isUp(1)]).toEqual([10, false])
   const from = first.snapshot()
-  const second = createConductor({ scenario: scenarioOf(three), faults, answers: false, from })
+  const second = createCoordinator({ scenario: scenarioOf(three), faults, answers: false, from })
   first.takeChunks()
-  const drops = [first, second].map((conductor) => {
+  const drops = [first, second].map((coordinator) => {
     const found: number[][] = []
-    for (let window = conductor.plan(20); window !== null; window = conductor.plan(20))
-      conductor.settle(window, [])
-    hear(conductor.takeChunks(), { drop: (tick, sender, seq, to) => found.push([tick, sender, seq, to]) })
+    for (let window = coordinator.plan(20); window !== null; window = coordinator.plan(20))
+      coordinator.settle(window, [])
+    hear(coordinator.takeChunks(), { drop: (tick, sender, seq, to) => found.push([tick, sender, seq, to]) })
     return found
   })
   expect(drops).toEqual([[[10, 1, 0, 0]], [[10, 1, 0, 0]]])
@@ -202,33 +202,33 @@ test('the streams of a node lost just before a checkpoint are also dropped after
 
 describe('rounds', () => {
   test('each get a chunk once complete, even if empty', () => {
-    const conductor = conduct(three)
-    const first = conductor.plan(35)
+    const coordinator = conduct(three)
+    const first = coordinator.plan(35)
     if (first)
-      conductor.settle(
+      coordinator.settle(
         first,
         [0, 1, 2].map((node) => account(node, NEVER, [], 0)),
       )
-    expect(conductor.takeChunks()).toEqual([])
-    const second = conductor.plan(35)
-    if (second) conductor.settle(second, [])
-    const chunks = conductor.takeChunks()
+    expect(coordinator.takeChunks()).toEqual([])
+    const second = coordinator.plan(35)
+    if (second) coordinator.settle(second, [])
+    const chunks = coordinator.takeChunks()
     expect(chunks.map(({ round, words }) => [round, words.length])).toEqual([
       [0, 5],
       [1, 0],
       [2, 0],
     ])
-    expect(conductor.takeChunks()).toEqual([])
+    expect(coordinator.takeChunks()).toEqual([])
   })
 })
 
 test('checkpoints are taken only between rounds', () => {
-  const conductor = conduct(three)
-  expect(conductor.snapshot().now).toBe(0)
-  const window = conductor.plan(100)
-  if (window) conductor.settle(window, [account(0, 10), account(1, 10), account(2, 10)])
-  expect(conductor.now).toBe(3)
-  expect(() => conductor.snapshot()).toThrow('between two rounds')
+  const coordinator = conduct(three)
+  expect(coordinator.snapshot().now).toBe(0)
+  const window = coordinator.plan(100)
+  if (window) coordinator.settle(window, [account(0, 10), account(1, 10), account(2, 10)])
+  expect(coordinator.now).toBe(3)
+  expect(() => coordinator.snapshot()).toThrow('between two rounds')
 })
 
 describe('a window in which n0 is slow', () => {
@@ -239,16 +239,16 @@ describe('a window in which n0 is slow', () => {
     posted: readonly number[],
     answers: boolean,
   ) => {
-    const conductor = conduct(
+    const coordinator = conduct(
       { ...three, actions: [{ at: 0, kind: 'slow', node: 0, every: 10 }, ...actions] },
       answers,
     )
     const said: string[] = []
-    for (let window = conductor.plan(30); window && said.length < 9; window = conductor.plan(30)) {
+    for (let window = coordinator.plan(30); window && said.length < 9; window = coordinator.plan(30)) {
       const { from, until, opens } = window
       said.push([`${from}–${until}`, ...opens.map(({ node }) => `n${node}`)].join(' '))
       const first = [account(0, wakeTick), account(1, NEVER, posted), account(2, NEVER)]
-      conductor.settle(window, from === 0 ? first : opens.map(({ node }) => account(node, NEVER)))
+      coordinator.settle(window, from === 0 ? first : opens.map(({ node }) => account(node, NEVER)))
     }
     return said.slice(1).join(', ')
   }
@@ -302,23 +302,23 @@ describe('a window in which n0 is slow', () => {
 })
 
 test('a lost node crashes once, unless it was down, and its next process runs', () => {
-  const conductor = conduct({
+  const coordinator = conduct({
     ...three,
     actions: [
       { at: 0, kind: 'kill', node: 2 },
       { at: 5, kind: 'restart', node: 1 },
     ],
   })
-  conductor.markCrashed([1])
-  conductor.markCrashed([2])
-  for (let window = conductor.plan(10); window; window = conductor.plan(10))
-    conductor.settle(
+  coordinator.markCrashed([1])
+  coordinator.markCrashed([2])
+  for (let window = coordinator.plan(10); window; window = coordinator.plan(10))
+    coordinator.settle(
       window,
       window.opens.map(({ node }) => account(node, NEVER)),
     )
   const downs: number[] = []
-  hear(conductor.takeChunks(), { down: (_, node) => downs.push(node) })
-  expect([downs, [0, 1, 2].map(conductor.isUp)]).toEqual([
+  hear(coordinator.takeChunks(), { down: (_, node) => downs.push(node) })
+  expect([downs, [0, 1, 2].map(coordinator.isUp)]).toEqual([
     [2, 1],
     [true, true, false],
   ])

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
-import { createLedger } from '../../../src/fleet/conductor/ledger.ts'
-import { firstAccounts } from '../../../src/fleet/conductor/node-account.ts'
-import { createOrders } from '../../../src/fleet/conductor/orders.ts'
+import { createTraceWriter } from '../../../src/fleet/conductor/ledger.ts'
+import { initialNodeStatuses } from '../../../src/fleet/conductor/node-account.ts'
+import { createNodeOrders } from '../../../src/fleet/conductor/orders.ts'
 import { createPauses } from '../../../src/fleet/conductor/pauses.ts'
 import { hear } from '../../support/play.ts'
 
@@ -10,7 +10,7 @@ const start = (node: number) => ({ node, tick: 0, firstSeq: 0 })
 
 describe('the orders for a window', () => {
   test('end and start processes, and are issued once', () => {
-    const orders = createOrders()
+    const orders = createNodeOrders()
     orders.start(start(1))
     orders.start(start(2))
     // One that was only about to start never runs.
@@ -20,7 +20,7 @@ describe('the orders for a window', () => {
   })
 
   test('include a node’s pause state and inbox edits in its opening', () => {
-    const orders = createOrders()
+    const orders = createNodeOrders()
     const edits = [1, 2].map((seq) => ({ from: 0, seq, does: 'drop' as const }))
     expect(orders.hasPending()).toBe(false)
     for (const edit of edits) orders.edit(4, edit)
@@ -36,7 +36,7 @@ describe('the orders for a window', () => {
   })
 
   test('are cleared for a node that went down, and for all after opening', () => {
-    const orders = createOrders()
+    const orders = createNodeOrders()
     const fill = () => {
       orders.thaw(5)
       orders.edit(5, { from: 0, seq: 0, does: 'drop' })
@@ -55,9 +55,9 @@ describe('the orders for a window', () => {
 
 describe('a pause', () => {
   const open = () => {
-    const ledger = createLedger(10)
-    const orders = createOrders()
-    const accounts = firstAccounts(3)
+    const ledger = createTraceWriter(10)
+    const orders = createNodeOrders()
+    const accounts = initialNodeStatuses(3)
     const told = (): string[] => {
       const events: string[] = []
       ledger.enqueue([], 100)

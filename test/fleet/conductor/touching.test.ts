@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import { HAND_COPY } from '../../../src/core/event.ts'
+import { MANUAL_COPY } from '../../../src/core/event.ts'
 import { act, at, type Scene } from '../../support/diary.ts'
 
 /** Done at tick 3 to the message that is due at tick 4; as a stream it is due at tick 6. */
 const touch = (kind: string, more: object = {}) => ({ at: 3, kind, from: 1, seq: 0, ...more })
 const double = touch('duplicate', { ticks: 3 })
 const flip = touch('flip', { subject: 1, bit: 3 })
-const twice = `4 reads #0, 7 reads #${HAND_COPY}`
+const twice = `4 reads #0, 7 reads #${MANUAL_COPY}`
 
 test.each<[string, Scene, string, string]>([
   ['that is dropped is lost at once', { actions: [touch('drop')] }, '', '3 #0 lost'],
@@ -25,11 +25,16 @@ test.each<[string, Scene, string, string]>([
     '3 #0 moved',
   ],
   ['is doubled once at most', { actions: [double, { ...double, ticks: 4 }] }, twice, '3 copied'],
-  ['that is a copy is not doubled', { actions: [double, { ...double, seq: HAND_COPY }] }, twice, '3 copied'],
+  [
+    'that is a copy is not doubled',
+    { actions: [double, { ...double, seq: MANUAL_COPY }] },
+    twice,
+    '3 copied',
+  ],
   [
     'that was doubled and garbled can still be dropped',
     { actions: [double, flip, touch('drop')] },
-    `7 reads #${HAND_COPY}`,
+    `7 reads #${MANUAL_COPY}`,
     '3 copied, 3 #0 garbled, 3 #0 lost',
   ],
   [
@@ -42,7 +47,7 @@ test.each<[string, Scene, string, string]>([
     'to a process that has ended is lost with its copy',
     { actions: [at(3, 'restart'), double] },
     '3 starts',
-    `3 n0 killed, 3 copied, 3 n0 up, 4 #0 lost, 7 #${HAND_COPY} lost`,
+    `3 n0 killed, 3 copied, 3 n0 up, 4 #0 lost, 7 #${MANUAL_COPY} lost`,
   ],
   [
     'to a frozen node is dropped without waking it',
@@ -77,5 +82,7 @@ test('a new process gets no edits for messages to its predecessor', () => {
 })
 
 test('a duplicate can be dropped by its own sequence number', () => {
-  expect(act({ sends: [2], actions: [double, touch('drop', { seq: HAND_COPY })] }).deeds()).toBe('4 reads #0')
+  expect(act({ sends: [2], actions: [double, touch('drop', { seq: MANUAL_COPY })] }).deeds()).toBe(
+    '4 reads #0',
+  )
 })

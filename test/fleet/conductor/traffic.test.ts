@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { createTraffic, NO_LIFE, type Traffic, type Unread } from '../../../src/fleet/conductor/traffic.ts'
+import {
+  createTraffic,
+  NO_LIFE,
+  type Traffic,
+  type UnreadMessage,
+} from '../../../src/fleet/conductor/traffic.ts'
 
-const row = (from: number, seq: number, to = 2, life = 1, isStream = 0): Unread => ({
+const row = (from: number, seq: number, to = 2, life = 1, isStream = 0): UnreadMessage => ({
   from,
   seq,
   to,

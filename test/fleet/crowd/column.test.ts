@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { planOf } from '../../../src/core/plan.ts'
+import { scheduleOf } from '../../../src/core/plan.ts'
 import type { Scenario } from '../../../src/core/scenario.ts'
-import { readColumn } from '../../../src/fleet/crowd/column.ts'
-import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
+import { readRoundSample } from '../../../src/fleet/crowd/column.ts'
+import { createCrowdEngine } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { drawSchedule } from '../../../src/lab/storm/draw.ts'
+import { generateFuzzCase } from '../../../src/lab/storm/draw.ts'
 import { createTrace } from '../../../src/trace/trace.ts'
 import { PATIENCE_MS, share } from '../../support/cases.ts'
 import { columnFrom, openCrowdHere } from '../../support/crowd.ts'
@@ -17,18 +17,18 @@ describe('a large cluster', () => {
     `agrees with the trace about every member, in ${STORMS} fuzzed runs of any protocol`,
     () => {
       for (let number = 0; number < STORMS; number++) {
-        const { scenario, rounds } = drawSchedule(23, number, LOCAL_REGISTRY)
+        const { scenario, rounds } = generateFuzzCase(23, number, LOCAL_REGISTRY)
         const { nodes, params } = scenario
-        const { absent } = planOf(scenario, LOCAL_REGISTRY.faults)
+        const { absent } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
         const trace = createTrace({ nodes, absent, ticksPerRound: params.ticksPerRound })
         const frame = trace.firstFrame()
-        const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
+        const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
         for (const chunk of play(scenario, rounds)) {
           trace.append(chunk)
           trace.seek(frame, trace.rounds * params.ticksPerRound)
-          fleet.run(trace.rounds * params.ticksPerRound)
+          engine.run(trace.rounds * params.ticksPerRound)
           for (let member = 0; member < nodes; member++) {
-            const { up, beliefs, has, stamps } = readColumn(fleet, member, trace.rounds)
+            const { up, beliefs, has, stamps } = readRoundSample(engine, member, trace.rounds)
             const inTrace = Array.from(up, (_, observer) => observer * nodes + member)
             const known = Array.from(has, (place) => stamps[place])
             expect([up, [...beliefs], known], JSON.stringify({ number, member, scenario })).toEqual([
@@ -49,11 +49,11 @@ describe('a large cluster', () => {
     const order = (scenario: Scenario, rounds: number) => columnFrom(crowd, { scenario, rounds, member: 2 })
     const killed = scenarioOf({ nodes: 8, seed: 3, actions: [{ at: 100, kind: 'kill', node: 2 }] })
     const told = [await order(calm, 10), await order(killed, 35)]
-    const fleet = createCrowdFleet(killed, LOCAL_REGISTRY)
-    fleet.run(350)
+    const engine = createCrowdEngine(killed, LOCAL_REGISTRY)
+    engine.run(350)
     expect(told.map(({ live }) => live)).toEqual([1, (7 / 8) ** 2])
     const { calls = [], lost = [], ...column } = told[1] ?? {}
-    const { calls: _, lost: __, ...wanted } = readColumn(fleet, 2, 35)
+    const { calls: _, lost: __, ...wanted } = readRoundSample(engine, 2, 35)
     expect(column).toEqual(wanted)
     // Seven are left, and each calls one other in a round.
     expect([calls.length, lost.length]).toEqual([14, 7])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
 import type { NodeState, Protocol } from '../../../src/core/protocol.ts'
-import { connect, neighboursBehind } from '../../../src/fleet/crowd/crowd-mesh.ts'
+import { connectShards, neighboursFromPorts } from '../../../src/fleet/crowd/crowd-mesh.ts'
 import { createCrowdShard } from '../../../src/fleet/crowd/crowd-shard.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { createRows } from '../../../src/protocols/compact/rows.ts'
@@ -36,10 +36,10 @@ async function readAfter({ quitTick, kind }: { quitTick?: number; kind?: string 
     params,
     actions: kind ? [{ at: 3, kind, node: 0 }] : [],
   })
-  const mesh = connect(2)
+  const mesh = connectShards(2)
   const registry = { ...LOCAL_REGISTRY, protocols: [sender] }
   await Promise.all(
-    mesh.map((ports) => createCrowdShard(scenario, registry, neighboursBehind(ports)).run(100)),
+    mesh.map((ports) => createCrowdShard(scenario, registry, neighboursFromPorts(ports)).run(100)),
   )
   for (const port of mesh.flat()) port?.close()
   return read.sort()

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { Scenario } from '../../../src/core/scenario.ts'
 import { spreadTheory } from '../../../src/core/theory.ts'
-import { compactOf, fitsCrowd } from '../../../src/fleet/crowd/crowd-fleet.ts'
+import { compactVariantOf, hasCompactVariant } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { pagesFor } from '../../../src/protocols/compact/lists.ts'
 import { columnFrom, openCrowdHere } from '../../support/crowd.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -85,5 +85,8 @@ test.each([
   ['swim', true],
   ['ring', false],
 ])('whether a large cluster of %s has compact lists: %s', (protocol, has) => {
-  expect([fitsCrowd(protocol), compactOf(scenarioOf({ protocol }), () => []) !== null]).toEqual([has, has])
+  expect([
+    hasCompactVariant(protocol),
+    compactVariantOf(scenarioOf({ protocol }), () => []) !== null,
+  ]).toEqual([has, has])
 })

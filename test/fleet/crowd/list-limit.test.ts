@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
+import { createCrowdEngine } from '../../../src/fleet/crowd/crowd-fleet.ts'
 import { createListLimit } from '../../../src/fleet/crowd/list-limit.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { PING, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
@@ -17,7 +17,7 @@ test('a mass SWIM join hits the limit while a converged cluster continues', () =
   const run = (acquainted: boolean) => () => {
     const scenario = scenarioOf({ protocol: 'swim', nodes: 16, params: { acquainted } })
     const { ticksPerRound } = scenario.params
-    createCrowdFleet(scenario, LOCAL_REGISTRY, createListLimit(ticksPerRound, 30)).run(2 * ticksPerRound)
+    createCrowdEngine(scenario, LOCAL_REGISTRY, createListLimit(ticksPerRound, 30)).run(2 * ticksPerRound)
   }
   expect(run(false)).toThrow(RangeError)
   expect(run(true)).not.toThrow()

@@ -3,12 +3,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import wabt from 'wabt'
 import { inProject } from '../../../scripts/project.mjs'
-import { LIST_CODE } from '../../../src/fleet/crowd/list-code.ts'
+import { LIST_WASM_BASE64 } from '../../../src/fleet/crowd/list-code.ts'
 import { createListWork } from '../../../src/fleet/crowd/list-work.ts'
 import {
-  createPlainWork,
+  createPlainListOps,
   type ListMemory,
-  type ListWork,
+  type ListOps,
   PAGE,
 } from '../../../src/protocols/compact/lists.ts'
 
@@ -16,7 +16,7 @@ test('the embedded WebAssembly matches its source', async () => {
   const { parseWat } = await wabt()
   const text = readFileSync(inProject('test/fleet/crowd/list-work.wat'), 'utf8')
   const { buffer } = parseWat('list-work.wat', text, { simd: true }).toBinary({})
-  expect(LIST_CODE).toBe(Buffer.from(buffer).toString('base64'))
+  expect(LIST_WASM_BASE64).toBe(Buffer.from(buffer).toString('base64'))
 })
 
 test('the SIMD operations match the scalar ones', () => {
@@ -26,7 +26,7 @@ test('the SIMD operations match the scalar ones', () => {
     minLength: 3 * width,
     maxLength: 3 * width,
   })
-  const outcome = (make: (memory: ListMemory) => ListWork, lists: readonly number[], place: number) => {
+  const outcome = (make: (memory: ListMemory) => ListOps, lists: readonly number[], place: number) => {
     const memory = new WebAssembly.Memory({ initial: 1 })
     expect(memory.buffer.byteLength).toBe(PAGE)
     new Uint16Array(memory.buffer).set(lists)
@@ -40,7 +40,7 @@ test('the SIMD operations match the scalar ones', () => {
   }
   fc.assert(
     fc.property(numbers, fc.nat(width), (lists, place) => {
-      expect(outcome(createListWork, lists, place)).toEqual(outcome(createPlainWork, lists, place))
+      expect(outcome(createListWork, lists, place)).toEqual(outcome(createPlainListOps, lists, place))
     }),
   )
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { FollowOrder } from '../../../src/fleet/follow/follow-thread.ts'
+import type { FollowRequest } from '../../../src/fleet/follow/follow-thread.ts'
 import { startFollower } from '../../../src/fleet/follow/follower.ts'
 import { turn, withDummyWorkers } from '../../support/dummy-worker.ts'
 
@@ -9,7 +9,7 @@ function open() {
   const follower = startFollower()
   const answers: unknown[] = []
   const ask = (text: string, line?: number): void =>
-    void follower.follow({ text, line } as FollowOrder).then((answer) => answers.push([text, answer]))
+    void follower.follow({ text, line } as FollowRequest).then((answer) => answers.push([text, answer]))
   return { follower, answers, ask }
 }
 

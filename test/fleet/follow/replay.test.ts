@@ -1,13 +1,17 @@
 import { describe, expect, test, vi } from 'vitest'
-import type { FollowedInvocation } from '../../../src/code/follow.ts'
-import { codeProtocol } from '../../../src/code/protocol.ts'
+import type { ReplayedCall } from '../../../src/code/follow.ts'
+import { scriptProtocol } from '../../../src/code/protocol.ts'
 import { TIMESTAMPS } from '../../../src/code/texts/timestamps.ts'
-import { openDice, pickSome } from '../../../src/core/dice.ts'
+import { createRng, pickSome } from '../../../src/core/dice.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
 import { followRun } from '../../../src/fleet/follow/follow-calls.ts'
-import { type FollowedCall, type FollowOrder, runFollower } from '../../../src/fleet/follow/follow-thread.ts'
-import { type CallName, createReplay } from '../../../src/fleet/follow/replay.ts'
-import { createLocalFleet } from '../../../src/fleet/local.ts'
+import {
+  type FollowedCall,
+  type FollowRequest,
+  runFollower,
+} from '../../../src/fleet/follow/follow-thread.ts'
+import { type CallId, createCallReplay } from '../../../src/fleet/follow/replay.ts'
+import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { type Call, callBefore, nextCall } from '../../../src/trace/questions/calls.ts'
 import { share } from '../../support/cases.ts'
@@ -37,13 +41,13 @@ function allCalls(): readonly Call[] {
 
 describe('a replayed run', () => {
   const told = findProtocol(scenario, LOCAL_REGISTRY)
-  const protocol = codeProtocol(programOf(TIMESTAMPS, told), told)
-  const replay = createReplay({ ...scenario, code: { text: TIMESTAMPS, members: '' } }, LOCAL_REGISTRY)
+  const protocol = scriptProtocol(programOf(TIMESTAMPS, told), told)
+  const replay = createCallReplay({ ...scenario, code: { text: TIMESTAMPS, members: '' } }, LOCAL_REGISTRY)
 
   test('reaches every call of the trace in any order, with the node’s state at the time', () => {
     const calls = allCalls()
     expect(calls.length).toBeGreaterThan(400)
-    const asked = pickSome(calls, Math.max(5, share(250)), openDice(7, 0, 0, 'calls'))
+    const asked = pickSome(calls, Math.max(5, share(250)), createRng(7, 0, 0, 'calls'))
     for (const call of asked) {
       const frame = trace.firstFrame()
       const before = callBefore(trace, call, call.node)
@@ -61,7 +65,7 @@ describe('a replayed run', () => {
   })
 
   test('reports a call that never happens, and continues', () => {
-    const never: CallName = { kind: 'deliver', node: 1, tick: 50, from: 2, seq: 9999 }
+    const never: CallId = { kind: 'deliver', node: 1, tick: 50, from: 2, seq: 9999 }
     expect(replay.visit(never, () => expect.unreachable())).toBe(false)
     expect(replay.visit(allCalls()[70] as Call, () => undefined)).toBe(true)
   })
@@ -71,7 +75,7 @@ describe('a replayed run', () => {
       TIMESTAMPS.split('\n').findIndex((text) => text.includes(piece)) + 1
     const run = followRun(scenario, TIMESTAMPS, LOCAL_REGISTRY)
     const line = lineOf('memberList[id] = list[id]')
-    const runsIn = (call: CallName) => run.follow(call)?.steps.some((step) => step.line === line) === true
+    const runsIn = (call: CallId) => run.follow(call)?.steps.some((step) => step.line === line) === true
     const calls = allCalls()
     const after = calls[200] as Call
     const found = run.find(after, line)
@@ -87,16 +91,16 @@ describe('a replayed run', () => {
       'function onRound() {\n  if (self === 3 && now() > 2000) range(1)[1]',
     )
     const failing = { ...scenario, code: { text, members: '' } }
-    const fleet = createLocalFleet({ scenario: failing, registry: LOCAL_REGISTRY })
-    fleet.run(400)
-    const [crash] = fleet.crashes
+    const engine = createLocalEngine({ scenario: failing, registry: LOCAL_REGISTRY })
+    engine.run(400)
+    const [crash] = engine.crashes
     const thread: Parameters<typeof runFollower>[0] = {
       onmessage: null,
       postMessage: (said) => answers.push(said),
     }
-    const answers: (FollowedInvocation | null)[] = []
+    const answers: (ReplayedCall | null)[] = []
     runFollower(thread)
-    const call: CallName = { kind: 'down', node: 3, tick: crash?.tick ?? -1, from: -1, seq: -1 }
+    const call: CallId = { kind: 'down', node: 3, tick: crash?.tick ?? -1, from: -1, seq: -1 }
     thread.onmessage?.(new MessageEvent('message', { data: { scenario: failing, text, call } }))
     expect(answers).toHaveLength(1)
     expect(answers[0]?.complaint).toMatchObject({ code: 'no-entry', line: 11 })
@@ -104,7 +108,7 @@ describe('a replayed run', () => {
   })
 })
 
-const named = (kind: CallName['kind'], node: number, tick: number, from = -1, seq = -1): CallName => ({
+const named = (kind: CallId['kind'], node: number, tick: number, from = -1, seq = -1): CallId => ({
   kind,
   node,
   tick,
@@ -126,8 +130,8 @@ describe('a replay of a few calls', () => {
       protocol: { resume: (memory) => memory },
       hasText: true,
     })
-    const replay = createReplay(staged.scenario, staged.registry)
-    const shown = (name: CallName) => {
+    const replay = createCallReplay(staged.scenario, staged.registry)
+    const shown = (name: CallId) => {
       const seen: string[] = []
       expect(replay.visit(name, ({ does }, _, { tick }) => seen.push(`${tick} ${does}`))).toBe(
         seen.length > 0,
@@ -153,7 +157,7 @@ describe('a replay of a few calls', () => {
 
   test('finds the next call, in the same tick or a later one, but not at the limit', () => {
     const { replay } = open()
-    const next = (after: CallName, limit = 20) => replay.find(after, limit, () => true)
+    const next = (after: CallId, limit = 20) => replay.find(after, limit, () => true)
     const order = [
       named('up', 0, 0),
       named('up', 1, 0),
@@ -195,7 +199,7 @@ describe('a replay of a few calls', () => {
 test('the thread uses each request’s own script, and searches a hundred rounds for a line', () => {
   const thread = new DummyWorker()
   runFollower(thread)
-  const ask = (round: number, order: Partial<FollowOrder>) => {
+  const ask = (round: number, order: Partial<FollowRequest>) => {
     const text = TIMESTAMPS.replace(
       'function onRound() {',
       `function onRound() {\n  if (now() >= ${250 * round})\n    alarm = 0`,

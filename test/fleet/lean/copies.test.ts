@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createCopies } from '../../../src/fleet/lean/copies.ts'
+import { createPooledCopier } from '../../../src/fleet/lean/copies.ts'
 
 test('a copy is unaffected by changes to the list and by later copies', () => {
-  const copy = createCopies()
+  const copy = createPooledCopier()
   const list = new Float64Array(700)
   const copies = Array.from({ length: 8 }, (_, i) => copy(list.fill(i)))
   for (const [i, one] of copies.entries()) expect(one).toEqual(new Float64Array(700).fill(i))
@@ -10,7 +10,7 @@ test('a copy is unaffected by changes to the list and by later copies', () => {
 })
 
 test('copies share a pool until it is full', () => {
-  const copy = createCopies()
+  const copy = createPooledCopier()
   const rooms = [1, 2047, 1].map((length) => copy(new Float64Array(length)).buffer)
   expect(rooms.map((room) => room === rooms[0])).toEqual([true, true, false])
 })

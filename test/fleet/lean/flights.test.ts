@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
 import { LINK_COPY } from '../../../src/core/event.ts'
 import type { Message, Transport } from '../../../src/core/protocol.ts'
-import { createFlights, type Flights } from '../../../src/fleet/lean/flights.ts'
+import { createMessageQueue, type MessageQueue } from '../../../src/fleet/lean/flights.ts'
 
 const sent = (from: number, to: number, seq: number, transport: Transport = 'datagram'): Message => ({
   from,
@@ -17,7 +17,7 @@ const sent = (from: number, to: number, seq: number, transport: Transport = 'dat
 })
 
 /** What the nodes read, by node. */
-function readAll(flights: Flights, nodes: number): unknown[][] {
+function readAll(flights: MessageQueue, nodes: number): unknown[][] {
   return Array.from({ length: nodes }, (_, node) => {
     const read: unknown[] = []
     for (let message = flights.takeFor(node); message; message = flights.takeFor(node))
@@ -28,7 +28,7 @@ function readAll(flights: Flights, nodes: number): unknown[][] {
 
 describe('in-flight messages', () => {
   test('come out unchanged at their due tick', () => {
-    const flights = createFlights(3, [sent(2, 1, 7, 'stream')])
+    const flights = createMessageQueue(3, [sent(2, 1, 7, 'stream')])
     expect(flights.nextTick()).toBe(6)
     flights.open(5)
     expect(flights.takeFor(1)).toBeNull()
@@ -38,7 +38,7 @@ describe('in-flight messages', () => {
   })
 
   test('are read by sender and sequence number, whenever they were sent', () => {
-    const flights = createFlights(3)
+    const flights = createMessageQueue(3)
     const copy = LINK_COPY + 1
     for (const [from, to, seq] of [
       [2, 0, 5],
@@ -54,7 +54,7 @@ describe('in-flight messages', () => {
   })
 
   test('are lost with their receiver, and streams also with their sender', () => {
-    const flights = createFlights(3)
+    const flights = createMessageQueue(3)
     for (const message of [sent(0, 1, 1), sent(1, 0, 1), sent(1, 2, 2, 'stream'), sent(2, 0, 1, 'stream')])
       flights.put(message)
     flights.hangUp(1)
@@ -62,7 +62,7 @@ describe('in-flight messages', () => {
   })
 
   test('can be of any number', () => {
-    const flights = createFlights(2)
+    const flights = createMessageQueue(2)
     for (let seq = 100; seq > 0; seq--) flights.put(sent(0, 1, seq))
     flights.open(6)
     const all = Array.from({ length: 100 }, (_, i) => `0/${i + 1}`)

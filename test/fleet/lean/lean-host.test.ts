@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
-import { planOf } from '../../../src/core/plan.ts'
+import { scheduleOf } from '../../../src/core/plan.ts'
 import type { Message } from '../../../src/core/protocol.ts'
-import { createLeanHost } from '../../../src/fleet/lean/lean-host.ts'
+import { createFastHost } from '../../../src/fleet/lean/lean-host.ts'
 import { act, type Scene, stage } from '../../support/diary.ts'
 
 function open(scene: Scene = {}) {
@@ -16,9 +16,9 @@ function open(scene: Scene = {}) {
     restart: vi.fn(),
   }
   const [post, overhear] = [vi.fn(), vi.fn()]
-  const planUnder = (actions: readonly object[]) => planOf(stage({ actions }).scenario, registry.faults)
-  const host = createLeanHost({
-    plan: planOf(scenario, registry.faults),
+  const planUnder = (actions: readonly object[]) => scheduleOf(stage({ actions }).scenario, registry.faults)
+  const host = createFastHost({
+    plan: scheduleOf(scenario, registry.faults),
     protocol,
     post,
     overhear,

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { createLeanFleet } from '../../../src/fleet/lean/lean.ts'
-import type { LeanProcess } from '../../../src/fleet/lean/lean-host.ts'
+import { createFastEngine } from '../../../src/fleet/lean/lean.ts'
+import type { FastProcess } from '../../../src/fleet/lean/lean-host.ts'
 import { createQuits } from '../../../src/fleet/lean/quits.ts'
 import { act, at, type Scene, stage } from '../../support/diary.ts'
 
@@ -10,9 +10,9 @@ const remember = (tick: number) => at(tick, 'restart', { memory: true })
 function actLean(scene: Scene) {
   const staged = stage(scene)
   const overhear = vi.fn()
-  const fleet = createLeanFleet({ ...staged, overhear })
-  fleet.run(30)
-  return { ...staged, fleet, sent: overhear.mock.calls.map(([{ seq }]) => seq) }
+  const engine = createFastEngine({ ...staged, overhear })
+  engine.run(30)
+  return { ...staged, engine, sent: overhear.mock.calls.map(([{ seq }]) => seq) }
 }
 
 test.each<[string, Scene]>([
@@ -32,17 +32,17 @@ test.each<[string, Scene]>([
   ['ends by itself while nothing else happens', { wakes: [2], quits: 4 }],
   ['starts again before it would end by itself', { wakes: [2, 28], quits: 4, actions: [at(4, 'restart')] }],
 ])('a fast-engine node matches a traced node that %s', (_, scene) => {
-  const [lean, whole] = [actLean(scene), act(scene)].map(({ deeds, fleet }) => [
+  const [lean, whole] = [actLean(scene), act(scene)].map(({ deeds, engine }) => [
     deeds(),
-    fleet.hosts[0]?.memory(),
+    engine.hosts[0]?.memory(),
   ])
   expect(lean).toEqual(whole)
 })
 
 test('a fast-engine node sees no time pass while paused, and buffers its messages', () => {
-  const { diary, fleet } = actLean({ sends: [4, 6], actions: [at(5, 'freeze'), at(9, 'freeze')] })
+  const { diary, engine } = actLean({ sends: [4, 6], actions: [at(5, 'freeze'), at(9, 'freeze')] })
   expect(diary()).toBe('4 rests')
-  expect([...fleet.bodies()]).toHaveLength(2)
+  expect([...engine.bodies()]).toHaveLength(2)
 })
 
 test('a fast-engine node’s sequence numbers continue across restarts', () => {
@@ -61,10 +61,10 @@ test('a fast-engine node wakes when a message sets its timer, and knows the time
 
 test('after restoring a checkpoint, down nodes stay down and quitting nodes quit', () => {
   const staged = act({ wakes: [28], quits: 5, actions: [at(3, 'kill', { node: 2 })] })
-  const fleet = createLeanFleet({ ...staged, from: staged.fleet.checkpoint() })
+  const engine = createFastEngine({ ...staged, from: staged.engine.checkpoint() })
   const upBefore = (tick: number) => {
-    fleet.run(tick)
-    return fleet.hosts.map(Boolean)
+    engine.run(tick)
+    return engine.hosts.map(Boolean)
   }
   expect([33, 34].map(upBefore)).toEqual([
     [true, true, false],
@@ -73,7 +73,7 @@ test('after restoring a checkpoint, down nodes stay down and quitting nodes quit
 })
 
 test('each quitting node ends at its own tick', () => {
-  const quits = createQuits([7, 5].map((quitTick, node) => ({ node, state: { quitTick } }) as LeanProcess))
+  const quits = createQuits([7, 5].map((quitTick, node) => ({ node, state: { quitTick } }) as FastProcess))
   expect([4, 5, 7].map(quits.dueAt)).toEqual([[], [1], [0, 1]])
   quits.forget(1)
   expect(quits.nextTick()).toBe(7)

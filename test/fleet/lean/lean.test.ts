@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../src/core/scenario.ts'
-import { createLeanFleet, isLean, type LeanFleet } from '../../../src/fleet/lean/lean.ts'
-import { createLocalFleet } from '../../../src/fleet/local.ts'
+import { createFastEngine, type FastEngine, supportsFastEngine } from '../../../src/fleet/lean/lean.ts'
+import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -26,12 +26,12 @@ const TROUBLE = [
 const STOPS = [1, 24, 52, 75, 98, 100, 137, 200, 241, 260, 303]
 
 /** All that the nodes are, by node, and how much is under way. */
-const stateOf = (fleet: LeanFleet) => ({
-  hosts: fleet.hosts.map(
+const stateOf = (engine: FastEngine) => ({
+  hosts: engine.hosts.map(
     (host) =>
       host && structuredClone({ memory: host.memory(), members: host.members(), glance: host.glance(1) }),
   ),
-  bodies: [...fleet.bodies()].length,
+  bodies: [...engine.bodies()].length,
 })
 
 const names = registry.protocols.map(({ name }) => name)
@@ -40,10 +40,10 @@ describe.each(names)('the fast engine, with %s', (protocol) => {
   const scenario = scenarioOf({ nodes: 5, seed: 3, protocol, actions: TROUBLE })
 
   test('matches the traced engine at every point', () => {
-    const whole = createLocalFleet({ scenario, registry, records: false })
-    const lean = createLeanFleet({ scenario, registry })
+    const whole = createLocalEngine({ scenario, registry, records: false })
+    const lean = createFastEngine({ scenario, registry })
     for (const tick of STOPS) {
-      for (const fleet of [whole, lean]) fleet.run(tick)
+      for (const engine of [whole, lean]) engine.run(tick)
       expect(stateOf(lean).hosts, `at tick ${tick}`).toEqual(stateOf(whole).hosts)
     }
   })
@@ -51,17 +51,17 @@ describe.each(names)('the fast engine, with %s', (protocol) => {
   test('continues with added actions, and from a checkpoint', () => {
     const earlier: Scenario = { ...scenario, actions: scenario.actions.filter(({ at }) => at < 110) }
     const [early, late] = [
-      createLeanFleet({ scenario: earlier, registry }),
-      createLeanFleet({ scenario, registry }),
+      createFastEngine({ scenario: earlier, registry }),
+      createFastEngine({ scenario, registry }),
     ]
-    for (const fleet of [early, late]) fleet.run(112)
+    for (const engine of [early, late]) engine.run(112)
     expect(stateOf(early)).toEqual(stateOf(late))
     early.follow(scenario)
-    for (const fleet of [early, late]) fleet.run(303)
+    for (const engine of [early, late]) engine.run(303)
     expect(stateOf(early)).toEqual(stateOf(late))
-    const whole = createLocalFleet({ scenario, registry })
+    const whole = createLocalEngine({ scenario, registry })
     whole.run(160)
-    const further = createLeanFleet({ scenario, registry, from: whole.checkpoint() })
+    const further = createFastEngine({ scenario, registry, from: whole.checkpoint() })
     further.run(303)
     expect(stateOf(further)).toEqual(stateOf(late))
   })
@@ -69,19 +69,22 @@ describe.each(names)('the fast engine, with %s', (protocol) => {
 
 test('the fast engine does not support clock faults, joins, leaves or scripts', () => {
   const scenario = scenarioOf({ nodes: 5, actions: TROUBLE })
-  expect(isLean(scenario, registry)).toBe(true)
+  expect(supportsFastEngine(scenario, registry)).toBe(true)
   for (const action of [
     { at: 5, kind: 'offset', node: 1, aheadMs: 1200 },
     { at: 5, kind: 'slow', node: 1 },
     { at: 5, kind: 'leave', node: 1 },
     { at: 5, kind: 'drop', from: 1, seq: 0 },
   ])
-    expect(isLean(scenarioOf({ nodes: 5, actions: [action] }), registry), action.kind).toBe(false)
-  expect(isLean({ ...scenario, code: { text: '', members: '' } }, registry)).toBe(false)
+    expect(supportsFastEngine(scenarioOf({ nodes: 5, actions: [action] }), registry), action.kind).toBe(false)
+  expect(supportsFastEngine({ ...scenario, code: { text: '', members: '' } }, registry)).toBe(false)
 })
 
 test('a protocol that never lets a tick end is stopped', () => {
   const protocols = registry.protocols.map((protocol) => ({ ...protocol, onTick: () => [] }))
-  const fleet = createLeanFleet({ scenario: scenarioOf({ nodes: 1 }), registry: { ...registry, protocols } })
-  expect(() => fleet.run(20)).toThrow('node 0 does not let tick 0 end')
+  const engine = createFastEngine({
+    scenario: scenarioOf({ nodes: 1 }),
+    registry: { ...registry, protocols },
+  })
+  expect(() => engine.run(20)).toThrow('node 0 does not let tick 0 end')
 })

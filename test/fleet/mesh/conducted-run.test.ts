@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest'
-import { packComplaint } from '../../../src/core/complaint.ts'
-import { createLocalFleet } from '../../../src/fleet/local.ts'
+import { packDiagnostic } from '../../../src/core/complaint.ts'
+import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'
-import { createConductedRun } from '../../../src/fleet/mesh/conducted-run.ts'
+import { createCoordinatedRun } from '../../../src/fleet/mesh/conducted-run.ts'
 import { runShard } from '../../../src/fleet/shard/shard-thread.ts'
 import { at, type Scene, stage } from '../../support/diary.ts'
 import { DummyWorker } from '../../support/dummy-worker.ts'
@@ -25,7 +25,7 @@ function open(scene: Scene = {}) {
     return worker
   }
   const crashed = vi.fn()
-  return { ...here, run: createConductedRun({ ...here, shards: 1, launch, crashed }), workers, crashed }
+  return { ...here, run: createCoordinatedRun({ ...here, shards: 1, launch, crashed }), workers, crashed }
 }
 
 function openLocal(scene: Scene = {}) {
@@ -34,7 +34,7 @@ function openLocal(scene: Scene = {}) {
 }
 
 const straight = (actions: Scene['actions'], rounds: number) =>
-  createLocalFleet(stage({ wakes, actions })).run(10 * rounds)
+  createLocalEngine(stage({ wakes, actions })).run(10 * rounds)
 
 describe.each([
   ['in workers', open],
@@ -129,14 +129,16 @@ test('a script crashes its node on every run, leaving the same state as on one t
   const list = stage({}).protocol.members
   const members: typeof list = (state, env) => {
     if (env.tick !== 15) return list(state, env)
-    throw new Error(packComplaint({ code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} }))
+    throw new Error(
+      packDiagnostic({ code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} }),
+    )
   }
   const { run, crashed, scenario, registry } = open({
     actions: [at(25, 'restart', { memory: true })],
     protocol: { members },
     hasText: true,
   })
-  const whole = createLocalFleet({ scenario, registry })
+  const whole = createLocalEngine({ scenario, registry })
   expect(await run.advance(4)).toEqual(whole.run(40))
   expect(crashed.mock.calls.map(([crash]) => crash)).toEqual(whole.crashes)
   expect(whole.crashes).toMatchObject([{ nodes: [0], recurs: true }])

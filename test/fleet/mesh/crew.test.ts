@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { createCrew } from '../../../src/fleet/mesh/crew.ts'
+import { createSupervisor } from '../../../src/fleet/mesh/crew.ts'
 import { createPlacement } from '../../../src/fleet/mesh/placement.ts'
 import { packReports } from '../../../src/fleet/shard/parcel.ts'
 import { DummyWorker, turn } from '../../support/dummy-worker.ts'
@@ -17,7 +17,7 @@ function open() {
   const dummies = [new DummyWorker(), new DummyWorker(), new DummyWorker()] as const
   const unused = [...dummies]
   const [remember, crashed] = [vi.fn(), vi.fn()]
-  const crew = createCrew({
+  const crew = createSupervisor({
     scenario,
     shards: 3,
     placement,

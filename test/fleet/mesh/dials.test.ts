@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createDials } from '../../../src/fleet/mesh/dials.ts'
+import { createPortRelay } from '../../../src/fleet/mesh/dials.ts'
 import { callersIn, packWork, unpackWork } from '../../../src/fleet/shard/work-order.ts'
 
 const work = { window: 7, expect: 3, from: 20, until: 30, starts: [], opens: [{ node: 4 }, { node: 5 }] }
@@ -8,7 +8,7 @@ const work = { window: 7, expect: 3, from: 20, until: 30, starts: [], opens: [{ 
 function dialled() {
   const posted: unknown[] = []
   const ends = [0, 1, 2].map(() => new MessageChannel().port1)
-  const dials = createDials((shard, message, along = []) => {
+  const dials = createPortRelay((shard, message, along = []) => {
     const said = 'type' in message ? message : { work: unpackWork(message), callers: callersIn(message) }
     posted.push({ shard, ...said, ends: along.map((end) => ends.indexOf(end)) })
   })

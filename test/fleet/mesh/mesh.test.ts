@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
-import { launcherOf } from '../../../src/fleet/mesh/launch.ts'
+import { shardLauncher } from '../../../src/fleet/mesh/launch.ts'
 import type { NodeLoss } from '../../../src/fleet/mesh/losses.ts'
 import { createMesh } from '../../../src/fleet/mesh/mesh.ts'
 import type { HostSnapshot } from '../../../src/fleet/node/host.ts'
 import { packReports } from '../../../src/fleet/shard/parcel.ts'
-import { createRoom } from '../../../src/fleet/shard/room.ts'
+import { createBufferPool } from '../../../src/fleet/shard/room.ts'
 import { unpackWork } from '../../../src/fleet/shard/work-order.ts'
 import type { FromShard, ToShard } from '../../../src/fleet/thread/wire.ts'
 import type { TickWindow } from '../../../src/fleet/tick-window.ts'
@@ -62,7 +62,7 @@ function open(shards = NODES) {
   const mesh = createMesh({
     scenario: scenarioOf({ nodes: NODES }),
     shards,
-    launch: launcherOf('shard.js'),
+    launch: shardLauncher('shard.js'),
     crashed: (lost) => losses.push(lost),
   })
   return { mesh, losses }
@@ -79,7 +79,7 @@ const report = (...nodes: readonly number[]) =>
   packReports(
     nodes.map((node) => ({ node, posted: [], ...IDLE, words: new Uint32Array(0) })),
     [],
-    createRoom<Uint32Array>(Uint32Array),
+    createBufferPool<Uint32Array>(Uint32Array),
   )
 const says = (node: number): void => dummies[node]?.says(report(node))
 const asked = (type: Told): number => dummies.filter((dummy) => dummy.counts(type) > 0).length
@@ -211,7 +211,9 @@ describe('a mesh of two workers', () => {
     const opened = open(2)
     const settled = opened.mesh.settle(windowOf(0, all, all), false)
     says(0)
-    dummies[1]?.says(packReports([], [{ shard: 0, isFirst: false }], createRoom<Uint32Array>(Uint32Array)))
+    dummies[1]?.says(
+      packReports([], [{ shard: 0, isFirst: false }], createBufferPool<Uint32Array>(Uint32Array)),
+    )
     await settled
     return opened
   }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { HAND_COPY } from '../../../src/core/event.ts'
+import { MANUAL_COPY } from '../../../src/core/event.ts'
 import type { Message } from '../../../src/core/protocol.ts'
-import { createComing } from '../../../src/fleet/conductor/coming.ts'
+import { createEventQueue } from '../../../src/fleet/conductor/coming.ts'
 import { createInbox } from '../../../src/fleet/node/inbox.ts'
 
 const message = (dueTick: number, from: number, seq: number): Message => ({
@@ -52,12 +52,12 @@ describe('the inbox of a node', () => {
     expect(inbox.edit({ from: 1, seq: 0, does: 'flip', subject: 0, bit: 0 }, upper)).toBe(true)
     expect(inbox.edit({ from: 1, seq: 4, does: 'drop' }, upper), 'there is none of that name').toBe(false)
     expect(inbox.all().map(({ body }) => body)).toEqual(expect.arrayContaining(['SAID', 'said', 'said']))
-    expect(read(99)).toEqual(['9 1/0', '10 1/5', `12 1/${5 + HAND_COPY}`])
+    expect(read(99)).toEqual(['9 1/0', '10 1/5', `12 1/${5 + MANUAL_COPY}`])
   })
 })
 
 test('the event queue yields each item once when due, and skips those before its start', () => {
-  const coming = createComing(
+  const coming = createEventQueue(
     [3, 5, 5, 9].map((at, name) => ({ at, name })),
     5,
   )
@@ -68,5 +68,5 @@ test('the event queue yields each item once when due, and skips those before its
     undefined,
   ])
   expect([coming.nextTick, coming.take(9)?.name, coming.take(99)]).toEqual([9, 3, null])
-  expect(coming.nextTick).toBe(createComing([], 0).nextTick)
+  expect(coming.nextTick).toBe(createEventQueue([], 0).nextTick)
 })

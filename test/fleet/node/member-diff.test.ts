@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/core/belief.ts'
 import {
-  detailOf,
   EVENT_WORDS,
+  eventDetail,
+  eventKind,
+  eventNode,
   fromWords,
   JUDGE,
-  kindOf,
   LEARN,
   NOTE,
-  nodeOf,
 } from '../../../src/core/event.ts'
 import { createMemberDiff } from '../../../src/fleet/node/member-diff.ts'
 import { wordsBy } from '../../support/written.ts'
@@ -31,14 +31,14 @@ function said(words: Uint32Array): string[] {
   const events: string[] = []
   for (let at = 0; at < words.length; ) {
     const [head = 0, a = 0, b = 0] = words.subarray(at)
-    const detail = detailOf(head)
+    const detail = eventDetail(head)
     const told: Readonly<Record<number, string>> = {
-      [LEARN]: `learn ${nodeOf(head)} ${fromWords(a, b)}`,
-      [JUDGE]: `judge ${nodeOf(head)} ${detail & 15} ${detail >> 4}`,
-      [NOTE]: `note ${nodeOf(head)} ${detail} ${a | 0}`,
+      [LEARN]: `learn ${eventNode(head)} ${fromWords(a, b)}`,
+      [JUDGE]: `judge ${eventNode(head)} ${detail & 15} ${detail >> 4}`,
+      [NOTE]: `note ${eventNode(head)} ${detail} ${a | 0}`,
     }
-    events.push(told[kindOf(head)] ?? `kind ${kindOf(head)}`)
-    at += EVENT_WORDS[kindOf(head)] ?? 1
+    events.push(told[eventKind(head)] ?? `kind ${eventKind(head)}`)
+    at += EVENT_WORDS[eventKind(head)] ?? 1
   }
   return events
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { ABSENT, LIVE, UNKNOWN } from '../../../src/core/belief.ts'
-import { createNodeRecord } from '../../../src/fleet/node/node-record.ts'
+import { createNodeRecorder } from '../../../src/fleet/node/node-record.ts'
 import { readEvents } from '../../../src/trace/reader.ts'
 
 const membersOf = (...stamps: readonly number[]) => ({
@@ -26,7 +26,7 @@ function eventsIn(words: Uint32Array): string[] {
 }
 
 test('a node’s recorder opens each tick once, and marks streams and corrupted messages', () => {
-  const record = createNodeRecord(0, 3)
+  const record = createNodeRecorder(0, 3)
   record.began(5, membersOf(100, ABSENT, ABSENT))
   record.sent({ ...message, transport: 'datagram' }, false)
   record.sent({ ...message, seq: 8, transport: 'stream' }, true)
@@ -48,7 +48,7 @@ test('a node’s recorder opens each tick once, and marks streams and corrupted 
 })
 
 test('a restarted recorder reports only what the trace does not have', () => {
-  const record = createNodeRecord(0, 3)
+  const record = createNodeRecorder(0, 3)
   record.began(5, membersOf(100, ABSENT, ABSENT))
   record.restart(membersOf(100, 250, ABSENT))
   record.woke(5, membersOf(100, 250, 300))

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { ABSENT } from '../../../src/core/belief.ts'
 import { NEVER } from '../../../src/core/clock.ts'
 import { LEFT } from '../../../src/core/event.ts'
-import { createLocalFleet } from '../../../src/fleet/local.ts'
+import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { timestamps } from '../../../src/protocols/timestamps.ts'
 import { act, at, type Scene, stage } from '../../support/diary.ts'
@@ -19,8 +19,8 @@ test('a protocol that keeps waking in the same tick throws instead of looping', 
     },
   }
   const registry = { ...LOCAL_REGISTRY, protocols: [restless] }
-  const fleet = createLocalFleet({ scenario: scenarioOf({ nodes: 3 }), registry })
-  expect(() => fleet.run(100)).toThrow('node 1 does not let tick 20 end')
+  const engine = createLocalEngine({ scenario: scenarioOf({ nodes: 3 }), registry })
+  expect(() => engine.run(100)).toThrow('node 1 does not let tick 20 end')
 })
 
 const pause = at(5, 'freeze', { forTicks: 5 })
@@ -142,7 +142,7 @@ test.each([
   for (const records of [true, false]) {
     const overhear = vi.fn()
     const protocol = { [call]: () => [{ to: 1, kind: 0, body: call, bytes: 1 }] }
-    createLocalFleet({ ...stage({ actions: [action], protocol }), records, overhear }).run(20)
+    createLocalEngine({ ...stage({ actions: [action], protocol }), records, overhear }).run(20)
     expect(overhear.mock.calls).toMatchObject([[{ body: call, sentTick: 9 }, false]])
   }
 })
@@ -156,7 +156,7 @@ test('the trace records all that a process does, replies included, from the tick
   const members = () => ({ stamps: new Float64Array(3).fill(ABSENT), beliefs: new Uint8Array(3) })
   const onMessage = () => [{ to: 2, kind: 0, body: null, bytes: 8 }]
   const actions = [at(1, 'join', { through: 1 }), remove, at(9, 'leave')]
-  const [chunk] = createLocalFleet(
+  const [chunk] = createLocalEngine(
     stage({
       sends: [6],
       actions,

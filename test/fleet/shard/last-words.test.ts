@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { ALL_CAME, createLastWords } from '../../../src/fleet/shard/last-words.ts'
+import { createDrain, DRAIN_MESSAGES } from '../../../src/fleet/shard/last-words.ts'
 import { runShard } from '../../../src/fleet/shard/shard-thread.ts'
 import type { FromShard, Thread, ToShard } from '../../../src/fleet/thread/wire.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test('a drain completes once when every peer has replied or ended, and at once without peers', () => {
-  const lastWords = createLastWords()
+  const lastWords = createDrain()
   const goOn = vi.fn()
   const asked: number[] = []
   lastWords.ask([4, 7], (peer) => asked.push(peer), goOn)
@@ -36,9 +36,9 @@ test('a process reports its final state only after its peers have received its m
   expect(said.splice(0)).toEqual([expect.any(Uint32Array)])
   tell({ type: 'dialled', callers: [1] }, [port2])
   tell({ type: 'end', nodes: [0], peers: [0, 1, 2] })
-  await vi.waitFor(() => expect(heard).toEqual([ALL_CAME.question]))
+  await vi.waitFor(() => expect(heard).toEqual([DRAIN_MESSAGES.question]))
   expect(said).toEqual([])
-  peer.postMessage(ALL_CAME.answer)
+  peer.postMessage(DRAIN_MESSAGES.answer)
   await vi.waitFor(() => expect(said).toMatchObject([{ type: 'memories' }]))
   peer.close()
 })

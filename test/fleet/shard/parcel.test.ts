@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
-import { openDice } from '../../../src/core/dice.ts'
+import { createRng } from '../../../src/core/dice.ts'
 import { MAXIMUM_MEMBERS } from '../../../src/core/event.ts'
-import { nodePlanOf } from '../../../src/core/node-plan.ts'
-import { planOf } from '../../../src/core/plan.ts'
-import { garbleAny, garbleStamp } from '../../../src/fleet/node/garble.ts'
-import { createWorld } from '../../../src/fleet/node/world.ts'
-import { packBlock, unpackBlock, windowOf } from '../../../src/fleet/shard/block.ts'
+import { nodeScheduleOf } from '../../../src/core/node-plan.ts'
+import { scheduleOf } from '../../../src/core/plan.ts'
+import { corruptRandomStamp, corruptStamp } from '../../../src/fleet/node/garble.ts'
+import { createNodeEnvironment } from '../../../src/fleet/node/world.ts'
+import { blockWindow, packBlock, unpackBlock } from '../../../src/fleet/shard/block.ts'
 import { packReports, unpackReports } from '../../../src/fleet/shard/parcel.ts'
-import { createRoom } from '../../../src/fleet/shard/room.ts'
+import { createBufferPool } from '../../../src/fleet/shard/room.ts'
 import { packWork, unpackWork } from '../../../src/fleet/shard/work-order.ts'
 import { CASES } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test('reports round-trip through a reused buffer', () => {
-  const room = createRoom<Uint32Array>(Uint32Array)
+  const room = createBufferPool<Uint32Array>(Uint32Array)
   const words = fc.array(fc.nat(), { maxLength: 6 }).map((list) => Uint32Array.from(list))
   const [tick, node] = [fc.nat(), fc.nat()]
   const ticks = { wakeTick: tick, sendTick: tick, quitTick: tick }
@@ -41,7 +41,7 @@ test('a plain work order is packed as numbers and round-trips', () => {
 })
 
 test('messages round-trip through a block, whatever their bodies', () => {
-  const room = createRoom<Float64Array>(Float64Array)
+  const room = createBufferPool<Float64Array>(Float64Array)
   const body = fc.oneof(
     fc.array(fc.double()).map((list) => Float64Array.from(list)),
     fc.constantFrom(null, { news: [1, 2] }, 'text'),
@@ -61,7 +61,7 @@ test('messages round-trip through a block, whatever their bodies', () => {
   fc.assert(
     fc.property(fc.nat(), fc.array(message), (window, messages) => {
       const block = packBlock(window, messages, room)
-      expect([windowOf(block), unpackBlock(block)]).toEqual([window, messages])
+      expect([blockWindow(block), unpackBlock(block)]).toEqual([window, messages])
     }),
     { numRuns: CASES.plain },
   )
@@ -69,27 +69,31 @@ test('messages round-trip through a block, whatever their bodies', () => {
 
 test('a corrupted body is a copy with one bit of one stamp flipped', () => {
   const body = Float64Array.of(Number.NEGATIVE_INFINITY, 8, 16)
-  expect(garbleStamp({}, body, 1, 3)).toEqual(Float64Array.of(Number.NEGATIVE_INFINITY, 0, 16))
-  expect(garbleStamp({}, body, 0, 3), 'nothing is said of that member').toBe(body)
-  expect(garbleStamp({}, 'text', 0, 3)).toBe('text')
-  expect(garbleStamp({ garble: (one, subject, bit) => [one, subject, bit] }, 'text', 1, 2)).toEqual([
+  expect(corruptStamp({}, body, 1, 3)).toEqual(Float64Array.of(Number.NEGATIVE_INFINITY, 0, 16))
+  expect(corruptStamp({}, body, 0, 3), 'nothing is said of that member').toBe(body)
+  expect(corruptStamp({}, 'text', 0, 3)).toBe('text')
+  expect(corruptStamp({ garble: (one, subject, bit) => [one, subject, bit] }, 'text', 1, 2)).toEqual([
     'text',
     1,
     2,
   ])
   const turned = Array.from({ length: 60 }, (_, tick) => {
-    const garbled = garbleAny({}, body, 3, openDice(1, 0, tick, 'garble')) as Float64Array
+    const garbled = corruptRandomStamp({}, body, 3, createRng(1, 0, tick, 'garble')) as Float64Array
     return [1, 2].filter((member) => garbled[member] !== body[member])
   })
   expect(new Set(turned.flat())).toEqual(new Set([1, 2]))
   expect(turned.every((members) => members.length === 1)).toBe(true)
-  expect(garbleAny({}, body.slice(0, 1), 3, openDice(1, 0, 0, 'garble'))).toEqual(body.slice(0, 1))
+  expect(corruptRandomStamp({}, body.slice(0, 1), 3, createRng(1, 0, 0, 'garble'))).toEqual(body.slice(0, 1))
 })
 
 test('a node begins its rounds at its own phase, and not before the given tick', () => {
   const roundsOf = (stagger: boolean, node: number) => {
     const scenario = scenarioOf({ nodes: 8, params: { stagger } })
-    const { env, setTick } = createWorld(scenario, node, nodePlanOf(planOf(scenario, []), node))
+    const { env, setTick } = createNodeEnvironment(
+      scenario,
+      node,
+      nodeScheduleOf(scheduleOf(scenario, []), node),
+    )
     const first = env.nextRoundTick
     const next = (tick: number): number => {
       setTick(tick, tick)
@@ -116,7 +120,7 @@ test('lists travel in one row and are copied out unless there is only one', () =
     dueTick: 4,
   }
   const heldBy = (count: number) => {
-    const block = packBlock(1, Array(count).fill(message), createRoom<Float64Array>(Float64Array))
+    const block = packBlock(1, Array(count).fill(message), createBufferPool<Float64Array>(Float64Array))
     expect(block).toHaveLength(1 + 11 * count)
     return unpackBlock(block).map(({ body }) => (body as Float64Array).buffer.byteLength / 8)
   }
@@ -124,7 +128,7 @@ test('lists travel in one row and are copied out unless there is only one', () =
 })
 
 test('reports of similar length reuse the same buffer', () => {
-  const room = createRoom<Uint32Array>(Uint32Array)
+  const room = createBufferPool<Uint32Array>(Uint32Array)
   const [one, other, long] = [0, 247, 248].map((length) =>
     packReports(
       [{ node: 0, posted: [], wakeTick: 0, sendTick: 0, quitTick: 0, words: new Uint32Array(length) }],
@@ -137,8 +141,8 @@ test('reports of similar length reuse the same buffer', () => {
 
 test('random corruption hits the drawn stamp, up to bit 41, and only in a list', () => {
   const highest = { next: () => 0, below: (sides: number) => sides - 1 }
-  expect(garbleAny({}, [0, 0, 0], 3, highest)).toEqual([0, 0, 2 ** 41])
-  expect(garbleAny({}, null, 3, highest)).toBeNull()
+  expect(corruptRandomStamp({}, [0, 0, 0], 3, highest)).toEqual([0, 0, 2 ** 41])
+  expect(corruptRandomStamp({}, null, 3, highest)).toBeNull()
 })
 
 test('a work order stays an object if any opening has extra fields', () => {

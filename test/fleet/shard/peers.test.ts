@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { ALL_CAME } from '../../../src/fleet/shard/last-words.ts'
+import { DRAIN_MESSAGES } from '../../../src/fleet/shard/last-words.ts'
 import { createPeers } from '../../../src/fleet/shard/peers.ts'
 import { DummyWorker } from '../../support/dummy-worker.ts'
 
@@ -55,9 +55,9 @@ test('a shard is drained when every connected peer has replied or ended', () => 
   const goOn = vi.fn()
   peers.post(2, block)
   peers.whenDrained([1, 2, 3], goOn)
-  theirs.says(ALL_CAME.question)
-  theirs.says(ALL_CAME.answer)
-  expect([theirs.told, goOn.mock.calls]).toEqual([[ALL_CAME.question, ALL_CAME.answer], []])
+  theirs.says(DRAIN_MESSAGES.question)
+  theirs.says(DRAIN_MESSAGES.answer)
+  expect([theirs.told, goOn.mock.calls]).toEqual([[DRAIN_MESSAGES.question, DRAIN_MESSAGES.answer], []])
   peers.hangUp(2)
   expect([goOn.mock.calls, arrived.mock.calls]).toEqual([[[]], []])
 })

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { type Block, packBlock, unpackBlock } from '../../../src/fleet/shard/block.ts'
-import { ALL_CAME } from '../../../src/fleet/shard/last-words.ts'
+import { type MessageBlock, packBlock, unpackBlock } from '../../../src/fleet/shard/block.ts'
+import { DRAIN_MESSAGES } from '../../../src/fleet/shard/last-words.ts'
 import { unpackReports } from '../../../src/fleet/shard/parcel.ts'
 import type { ShardRegistry } from '../../../src/fleet/shard/shard.ts'
 import { runShard } from '../../../src/fleet/shard/shard-thread.ts'
@@ -74,7 +74,9 @@ describe('a shard', () => {
     )
     const posted = vi.spyOn(thread, 'postMessage')
     thread.says([2, 0, 1, 5, 1, 0])
-    expect(peer.told.map((block) => unpackBlock(block as Block))).toMatchObject([[{ seq: 0 }, { seq: 1 }]])
+    expect(peer.told.map((block) => unpackBlock(block as MessageBlock))).toMatchObject([
+      [{ seq: 0 }, { seq: 1 }],
+    ])
     expect(report().calls).toEqual([{ shard: 1, isFirst: true }])
     thread.says([3, 0, 5, 9, 1, 0])
     expect(report().calls).toEqual([{ shard: 1, isFirst: false }])
@@ -85,7 +87,7 @@ describe('a shard', () => {
     const { thread, peer } = open({ wakes: [0] })
     thread.says({ type: 'dialled', callers: [1] }, [peer])
     thread.says({ type: 'end', nodes: [0, 2], peers: [1] })
-    expect([peer.told, thread.told.length]).toEqual([[ALL_CAME.question], 1])
+    expect([peer.told, thread.told.length]).toEqual([[DRAIN_MESSAGES.question], 1])
     thread.says({ type: 'hangup', peer: 1 })
     const memories = new Map([
       [0, expect.objectContaining({ woke: 1 })],

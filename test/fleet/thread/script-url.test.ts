@@ -1,9 +1,9 @@
 /** The page's auxiliary workers: where their scripts come from, and what callers see when one is lost. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { startCrowdWorkers } from '../../../src/fleet/crowd/crowd.ts'
-import type { CrowdOrder } from '../../../src/fleet/crowd/crowd-thread.ts'
+import type { CrowdRequest } from '../../../src/fleet/crowd/crowd-thread.ts'
 import { type Follower, startFollower } from '../../../src/fleet/follow/follower.ts'
-import { portable, startWorker, trustedUrl } from '../../../src/fleet/thread/script-url.ts'
+import { absoluteScript, startWorker, trustedUrl } from '../../../src/fleet/thread/script-url.ts'
 import { startTrials } from '../../../src/fleet/trials.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -55,7 +55,7 @@ describe('a worker', () => {
 
   test('can be given its script as a blob, usable from any thread', () => {
     const script = new Blob(['1'])
-    expect([portable(script), portable('a.js')]).toEqual([script, 'https://here.test/page/a.js'])
+    expect([absoluteScript(script), absoluteScript('a.js')]).toEqual([script, 'https://here.test/page/a.js'])
   })
 })
 
@@ -129,7 +129,7 @@ test('a trial resolves to no rounds when its worker is lost', async () => {
 
 test('a large cluster reports its lost worker without raising a page error', async () => {
   const crowd = startCrowdWorkers()
-  const order: CrowdOrder = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
+  const order: CrowdRequest = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
   const told = crowd.run(order)
   started().onmessage({ data: { round: 3 } })
   expect([await told, started().heard]).toEqual([{ round: 3 }, [order]])
@@ -148,6 +148,6 @@ test('a shard lost between two requests ends the others and is reported on the n
   const crowd = startCrowdWorkers(3)
   for (const lost of [1, 2]) Silent.all[lost]?.onerror({ preventDefault: () => undefined })
   expect(Silent.all.map(({ isEnded }) => isEnded)).toEqual([true, true, true])
-  const order: CrowdOrder = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
+  const order: CrowdRequest = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
   expect(await crowd.run(order)).toEqual({ shard: 1, shards: 3 })
 })

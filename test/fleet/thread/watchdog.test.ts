@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { createErrands } from '../../../src/fleet/mesh/errands.ts'
-import { createWatchdog, keepBeating } from '../../../src/fleet/thread/watchdog.ts'
+import { createPendingRequests } from '../../../src/fleet/mesh/errands.ts'
+import { createWatchdog, startHeartbeat } from '../../../src/fleet/thread/watchdog.ts'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -51,7 +51,7 @@ describe('the watchdog', () => {
 describe('pending requests', () => {
   const open = (gone: readonly number[] = []) => {
     const told: string[] = []
-    const errands = createErrands({
+    const errands = createPendingRequests({
       timeoutMs: 1000,
       isThere: (shard) => !gone.includes(shard),
       onTimeout(shards) {
@@ -114,7 +114,7 @@ describe('pending requests', () => {
 
 test('a heartbeat is sent at once and then every five seconds', () => {
   const say = vi.fn()
-  keepBeating(say)
+  startHeartbeat(say)
   expect(say).toHaveBeenCalledTimes(1)
   vi.advanceTimersByTime(4999)
   expect(say).toHaveBeenCalledTimes(1)

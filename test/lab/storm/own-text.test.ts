@@ -4,10 +4,14 @@ import { TIMESTAMPS } from '../../../src/code/texts/timestamps.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
 import { readScenario, type Scenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { TEXT_LAWS, type TextVerdict, tryText } from '../../../src/lab/storm/own-text.ts'
-import { TASKS, TASKS_OF, withMistake } from '../../../src/lessons/tasks.ts'
+import {
+  checkScriptInvariants,
+  SCRIPT_INVARIANTS,
+  type ScriptCheckResult,
+} from '../../../src/lab/storm/own-text.ts'
+import { plantBug, TASK_PROTOCOL, TASKS } from '../../../src/lessons/tasks.ts'
 import { enTasks } from '../../../src/locales/en/code-tasks.ts'
-import { enLater } from '../../../src/locales/en-later.ts'
+import { enLazy } from '../../../src/locales/en-later.ts'
 import { IS_FULL, PATIENCE_MS, share } from '../../support/cases.ts'
 
 function living(text: string): Scenario {
@@ -17,8 +21,8 @@ function living(text: string): Scenario {
 }
 
 /** What is known of a text in the end. */
-function verdictOn(text: string, runs: number): TextVerdict {
-  const verdict = [...tryText({ scenario: living(text), runs, hasTrueClocks: false })].at(-1)
+function verdictOn(text: string, runs: number): ScriptCheckResult {
+  const verdict = [...checkScriptInvariants({ scenario: living(text), runs, hasTrueClocks: false })].at(-1)
   if (!verdict) throw new Error('nothing is known')
   return verdict
 }
@@ -26,7 +30,7 @@ function verdictOn(text: string, runs: number): TextVerdict {
 /** The first run of those that judge a task in which a law falls. */
 function firstBreach(text: string, most = 100): number | null {
   const order = { scenario: living(text), runs: most, hasTrueClocks: true }
-  for (const { runs, broken } of tryText(order)) if (broken.length > 0) return runs
+  for (const { runs, broken } of checkScriptInvariants(order)) if (broken.length > 0) return runs
   return null
 }
 
@@ -85,9 +89,9 @@ describe('checking a script against the invariants', () => {
 
   test.each(mistakes)(
     '%s: violates the expected invariant, and the reported run reproduces it',
-    (_, from, to, law) => {
+    (_, from, to, invariant) => {
       const text = changed(from, to)
-      const found = verdictOn(text, IS_FULL ? 30 : 8).broken.find((one) => one.law === law)
+      const found = verdictOn(text, IS_FULL ? 30 : 8).broken.find((one) => one.law === invariant)
       expect(found?.runs).toBeGreaterThan(0)
       expect(found?.scenario.code?.text).toBe(text)
       expect(found?.scenario.actions.length).toBeLessThan(4)
@@ -96,15 +100,15 @@ describe('checking a script against the invariants', () => {
   )
 
   test('every invariant has a message on the page', () => {
-    expect(Object.keys(enLater.ownText.laws).sort()).toEqual(TEXT_LAWS.map(({ name }) => name).sort())
+    expect(Object.keys(enLazy.ownText.laws).sort()).toEqual(SCRIPT_INVARIANTS.map(({ name }) => name).sort())
   })
 
   test.each(TASKS.map((task) => [task.name, task] as const))(
     'the bug in exercise “%s” is found, and the exercise has its messages',
     (name, task) => {
       expect(TIMESTAMPS.split(task.right), 'what is replaced stands there once').toHaveLength(2)
-      const text = withMistake(TIMESTAMPS, task)
-      expect(compile(text, findProtocol({ protocol: TASKS_OF }, LOCAL_REGISTRY)).ok).toBe(true)
+      const text = plantBug(TIMESTAMPS, task)
+      expect(compile(text, findProtocol({ protocol: TASK_PROTOCOL }, LOCAL_REGISTRY)).ok).toBe(true)
       expect(firstBreach(text)).not.toBeNull()
       expect(enTasks).toHaveProperty(name)
       expect(text, 'no gap says where something is missing').not.toMatch(/\{\n\s*\n|\n\s*\n\s+\S/)
@@ -120,7 +124,7 @@ describe('checking a script against the invariants', () => {
     'the simple fix for exercise “%s” is accepted: “%s” replaced by “%s”',
     (name, from, to) => {
       const task = TASKS.find((one) => one.name === name)
-      const text = task ? withMistake(TIMESTAMPS, task) : ''
+      const text = task ? plantBug(TIMESTAMPS, task) : ''
       expect(text).toContain(from)
       expect(firstBreach(text.replace(from, to), IS_FULL ? 100 : 10)).toBeNull()
     },

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Fault } from '../../../src/core/fault.ts'
-import { drawStorm } from '../../../src/core/storm.ts'
+import { randomFaults } from '../../../src/core/storm.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { BrokenLaw, type Law } from '../../../src/lab/laws/law.ts'
-import { LAWS } from '../../../src/lab/laws/registry.ts'
-import { drawSchedule } from '../../../src/lab/storm/draw.ts'
-import { blow, holds, linkTo } from '../../../src/lab/storm/storm.ts'
-import { tryOut } from '../../../src/lab/storm/trial.ts'
+import { type Invariant, InvariantViolation } from '../../../src/lab/laws/law.ts'
+import { INVARIANTS } from '../../../src/lab/laws/registry.ts'
+import { generateFuzzCase } from '../../../src/lab/storm/draw.ts'
+import { fuzzCaseLink, fuzzPassed, runFuzzer } from '../../../src/lab/storm/storm.ts'
+import { checkFuzzCase } from '../../../src/lab/storm/trial.ts'
 import { readFragment, writeFragment } from '../../../src/run/share/link.ts'
 import { IS_FULL, share } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
@@ -27,7 +27,7 @@ describe('the fuzzer', () => {
   const exceptions = spared.length > 0 ? `, but for ${spared.join(', ')}` : ''
   const shown = SHOWS_KINDS ? `, and each kind of fault takes hold${exceptions}` : ''
   test(`finds no violation in ${SCHEDULES} cases${shown}`, () => {
-    const report = blow(1, SCHEDULES)
+    const report = runFuzzer(1, SCHEDULES)
     expect(report.broken).toEqual([])
     if (!SHOWS_KINDS) return
     expect(report.missing.filter((what) => !spared.includes(what)).slice(MISSABLE)).toEqual([])
@@ -53,26 +53,26 @@ describe('the fuzzer', () => {
       { at: 51, kind: 'conflict', node: 1, other: 2 },
     ]
     const scenario = scenarioOf({ protocol: 'swim', nodes: 5, seed: 2_425_354_662, params, actions })
-    expect(tryOut({ scenario, rounds: 30 }, LOCAL_REGISTRY, LAWS).breach).toBeNull()
+    expect(checkFuzzCase({ scenario, rounds: 30 }, LOCAL_REGISTRY, INVARIANTS).breach).toBeNull()
   })
 
   test('is deterministic', () => {
-    const { digest } = blow(9, FEW)
-    expect(blow(9, FEW).digest).toBe(digest)
-    expect(blow(10, FEW).digest).not.toBe(digest)
+    const { digest } = runFuzzer(9, FEW)
+    expect(runFuzzer(9, FEW).digest).toBe(digest)
+    expect(runFuzzer(10, FEW).digest).not.toBe(digest)
   })
 
   test('fails on a violation, with a link to the round and a minimal set of faults', () => {
-    const noCrash: Law = {
+    const noCrash: Invariant = {
       name: 'no crash',
       sentence: 'nobody crashes',
       check({ scenario }) {
         const crash = scenario.actions.find(({ kind }) => kind === 'crash')
-        if (crash) throw new BrokenLaw('somebody crashed', crash.at)
+        if (crash) throw new InvariantViolation('somebody crashed', crash.at)
       },
     }
-    const report = blow(1, 20, LOCAL_REGISTRY, [noCrash])
-    expect(holds(report)).toBe(false)
+    const report = runFuzzer(1, 20, LOCAL_REGISTRY, [noCrash])
+    expect(fuzzPassed(report)).toBe(false)
     const [first] = report.broken
     expect(first).toMatchObject({ law: 'no crash', message: 'somebody crashed', faults: 1 })
     const opened = readFragment(first?.link ?? '', LOCAL_REGISTRY)
@@ -93,23 +93,23 @@ describe('the fuzzer', () => {
       fault.question === 'passage' ? lasting({ ...fault, passes }) : fault,
     )
     const registry = { ...LOCAL_REGISTRY, faults }
-    const report = blow(1, 60, registry)
+    const report = runFuzzer(1, 60, registry)
     expect(report.broken[0]).toMatchObject({ law: 'exception', message: 'boom' })
     expect(report.broken[0]?.faults).toBeLessThanOrEqual(5)
   })
 
   test('fails when coverage is incomplete', async () => {
-    expect(holds(blow(1, 1))).toBe(false)
+    expect(fuzzPassed(runFuzzer(1, 1))).toBe(false)
     const { stdout, code } = await cli(['storm', '--schedules', '1'])
     expect(code).toBe(1)
     expect(JSON.parse(stdout).missing.length).toBeGreaterThan(5)
   })
 
   test('writes the same links as the page', () => {
-    const schedule = drawSchedule(1, 3, LOCAL_REGISTRY)
+    const schedule = generateFuzzCase(1, 3, LOCAL_REGISTRY)
     const { scenario } = schedule
     const tick = 2 * scenario.params.ticksPerRound
-    const opened = readFragment(linkTo(schedule, tick + 1), LOCAL_REGISTRY)
+    const opened = readFragment(fuzzCaseLink(schedule, tick + 1), LOCAL_REGISTRY)
     expect(opened).toMatchObject({ ok: true, value: { scenario, tick } })
     const own = { scenario, tick, looks: { view: 'graph' }, digest: null }
     expect(readFragment(writeFragment(own, LOCAL_REGISTRY), LOCAL_REGISTRY)).toEqual(opened)
@@ -120,7 +120,7 @@ describe('a random fault schedule', () => {
   const plan = { faults: LOCAL_REGISTRY.faults, nodes: 12, seed: 7, from: 100, until: 500, count: 40 }
 
   test('has about the requested number of faults, sorted and within the time range', () => {
-    const actions = drawStorm(plan)
+    const actions = randomFaults(plan)
     expect(actions.length).toBeGreaterThan(30)
     expect([...actions].sort((a, b) => a.at - b.at)).toEqual(actions)
     for (const { at } of actions) expect(at >= 100 && at < 500).toBe(true)
@@ -128,8 +128,8 @@ describe('a random fault schedule', () => {
   })
 
   test('is the same for the same seed', () => {
-    expect(drawStorm(plan)).toEqual(drawStorm(plan))
-    expect(drawStorm({ ...plan, seed: 8 })).not.toEqual(drawStorm(plan))
+    expect(randomFaults(plan)).toEqual(randomFaults(plan))
+    expect(randomFaults({ ...plan, seed: 8 })).not.toEqual(randomFaults(plan))
   })
 })
 

@@ -3,8 +3,8 @@ import { TIMESTAMPS } from '../../../src/code/texts/timestamps.ts'
 import { readScenario } from '../../../src/core/scenario.ts'
 import { followRun } from '../../../src/fleet/follow/follow-calls.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { tryText } from '../../../src/lab/storm/own-text.ts'
-import { TASKS, withMistake } from '../../../src/lessons/tasks.ts'
+import { checkScriptInvariants } from '../../../src/lab/storm/own-text.ts'
+import { plantBug, TASKS } from '../../../src/lessons/tasks.ts'
 import { lastCall } from '../../../src/trace/questions/calls.ts'
 import { PATIENCE_MS } from '../../support/cases.ts'
 import { play, traceOf } from '../../support/play.ts'
@@ -25,11 +25,11 @@ const TELLING = [
 test.each(TELLING)(
   'the failing run of exercise “%s” points to the line “%s”',
   (name, expected) => {
-    const text = withMistake(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])
+    const text = plantBug(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])
     const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
     if (!read.ok) throw new Error(JSON.stringify(read.problem))
     const foundIn = (runs: number) =>
-      [...tryText({ scenario: read.value, runs, hasTrueClocks: true })]
+      [...checkScriptInvariants({ scenario: read.value, runs, hasTrueClocks: true })]
         .at(-1)
         ?.broken.find(({ law }) => law === 'same')
     // Which run shows it depends on what faults there are to draw from; a task is judged by a hundred.

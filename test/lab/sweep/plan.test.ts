@@ -5,9 +5,9 @@ import { roundOf } from '../../../src/core/clock.ts'
 import { readScenario } from '../../../src/core/scenario.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { runScenario } from '../../../src/lab/run.ts'
-import { blocksOf, trialOf } from '../../../src/lab/sweep/block.ts'
+import { blocksOf, prepareTrial } from '../../../src/lab/sweep/block.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
-import { tryBlock } from '../../../src/lab/sweep/task.ts'
+import { runSweepBlock } from '../../../src/lab/sweep/task.ts'
 
 const PLAN = { measure: 'noticing', across: { name: 'nodes', values: [3, 4] }, trials: 12 }
 const planOf = (raw: object) => {
@@ -101,7 +101,7 @@ test('blocks are independent, and adding trials does not change earlier ones', (
   if (first === undefined) throw new Error('there is no block')
   const more = { ...planOf({ trials: 100 }), key: planOf({}).key }
   expect(others).toHaveLength(3)
-  expect(tryBlock(more, first)).toEqual(tryBlock(planOf({}), first))
+  expect(runSweepBlock(more, first)).toEqual(runSweepBlock(planOf({}), first))
 })
 
 test('every shard gets its share of the cells, even if each cell is a single block', () => {
@@ -118,9 +118,9 @@ test('every shard gets its share of the cells, even if each cell is a single blo
 test('a trial is a scenario that can be opened and reproduces its result', () => {
   const plan = planOf({ across: { name: 'nodes', values: [5] } })
   const [block] = blocksOf(plan)
-  const { values } = tryBlock(plan, block ?? { cell: 0, block: 0 })
+  const { values } = runSweepBlock(plan, block ?? { cell: 0, block: 0 })
   for (const number of [0, 7]) {
-    const { scenario, tick, node } = trialOf(plan, 0, number)
+    const { scenario, tick, node } = prepareTrial(plan, 0, number)
     const read = readScenario(structuredClone(scenario), LOCAL_REGISTRY)
     expect(read).toEqual({ ok: true, value: scenario })
     const round = (after: number | null | undefined) => roundOf(tick + (after ?? Number.NaN), scenario.params)

@@ -5,11 +5,11 @@
 
 /** A probe waits for half a second; who stood still for less is not missed. */
 const STALL_MS = 250
-const MOST_TRIALS = 5
+const MAX_TRIALS = 5
 
 /** Does something, and once more whenever the machine stood still meanwhile; what the last time found is the answer. */
 export async function inCalm<Found>(trial: () => Promise<Found>): Promise<Found> {
-  for (let left = MOST_TRIALS - 1; ; left--) {
+  for (let left = MAX_TRIALS - 1; ; left--) {
     const { found, stalledMs } = await timed(trial)
     if (stalledMs < STALL_MS || left === 0) return found
     console.log(`The machine stood still for ${Math.round(stalledMs)} ms, so this is tried again.`)

@@ -4,7 +4,7 @@ import { createServer } from 'node:net'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { vi } from 'vitest'
-import type { AgentNews } from '../../../src/wire/news.ts'
+import type { AgentEvent } from '../../../src/wire/news.ts'
 
 /** A line that a process has said, and when it was heard. */
 export interface Line {
@@ -73,7 +73,7 @@ export function soon(claim: () => void | Promise<void>, seconds = 30): Promise<v
 
 /** One of our nodes, in a process of its own. */
 export interface Ours extends Talker {
-  readonly news: readonly (AgentNews & { readonly heardMs: number })[]
+  readonly news: readonly (AgentEvent & { readonly heardMs: number })[]
   /** What it believes at last of each member that it has heard of. */
   readonly beliefs: Readonly<Record<string, string>>
 }
@@ -94,7 +94,7 @@ export function joinThrough(port: number, name: string, at: number): Ours {
     get news() {
       return talker.lines
         .filter(({ text }) => text.startsWith('{'))
-        .map(({ atMs, text }) => ({ heardMs: atMs, ...(JSON.parse(text) as AgentNews) }))
+        .map(({ atMs, text }) => ({ heardMs: atMs, ...(JSON.parse(text) as AgentEvent) }))
     },
     get beliefs() {
       return Object.fromEntries(
@@ -114,7 +114,7 @@ export function whenBelieved({ news }: Ours, member: string, belief: string, fro
 }
 
 /** Whatever says that somebody was doubted, from a moment on. */
-export function doubts({ news }: Ours, fromMs: number): readonly AgentNews[] {
+export function doubts({ news }: Ours, fromMs: number): readonly AgentEvent[] {
   return news.filter(
     (item) =>
       item.heardMs >= fromMs &&

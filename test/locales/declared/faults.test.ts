@@ -1,19 +1,19 @@
 /** The label of an action matches what the action does. */
 import { expect, test } from 'vitest'
-import { enLater } from '../../../src/locales/en-later.ts'
-import { actionInWords } from '../../../src/locales/label.ts'
-import { zhLater } from '../../../src/locales/zh-later.ts'
+import { enLazy } from '../../../src/locales/en-later.ts'
+import { actionLabel } from '../../../src/locales/label.ts'
+import { zhLazy } from '../../../src/locales/zh-later.ts'
 
 const PACE = { roundMs: 250, ticksPerRound: 250 }
 
 test('the label of a cut names the transport if only one is cut', () => {
   const cut = (transport: string) => ({ at: 0, kind: 'cut', from: 0, to: 1, transport })
-  const said = (words: typeof enLater, transport: string) =>
-    actionInWords(words.faultWords, cut(transport), PACE)
-  expect(['both', 'datagrams', 'streams'].map((one) => said(enLater, one))).toEqual([
+  const said = (words: typeof enLazy, transport: string) =>
+    actionLabel(words.faultWords, cut(transport), PACE)
+  expect(['both', 'datagrams', 'streams'].map((one) => said(enLazy, one))).toEqual([
     'Cut n0 – n1',
     'Cut n0 – n1 (UDP only)',
     'Cut n0 – n1 (TCP only)',
   ])
-  expect(said(zhLater, 'datagrams')).toBe('切断 n0 – n1（仅 UDP）')
+  expect(said(zhLazy, 'datagrams')).toBe('切断 n0 – n1（仅 UDP）')
 })

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { createListMemory } from '../../../src/fleet/crowd/assembly.ts'
 import { createBounds } from '../../../src/protocols/compact/bounds.ts'
-import { createLists, createPlainWork, PAGE, pagesFor } from '../../../src/protocols/compact/lists.ts'
-import { createNumbering, usualTimes } from '../../../src/protocols/compact/numbering.ts'
+import { createLists, createPlainListOps, PAGE, pagesFor } from '../../../src/protocols/compact/lists.ts'
+import { createNumbering, regularTimes } from '../../../src/protocols/compact/numbering.ts'
 
 function listsOf(nodes: number, ...contents: number[][]) {
   const memory = createListMemory(pagesFor(nodes))
   const used = new Set<number>()
-  const lists = createLists(nodes, memory, createPlainWork(memory), () => used)
+  const lists = createLists(nodes, memory, createPlainListOps(memory), () => used)
   for (const [list, numbers] of contents.entries()) lists.at(list).set(numbers)
   return { lists, used, pages: () => memory.buffer.byteLength / PAGE }
 }
@@ -75,7 +75,7 @@ test('memory grows before the last two hundred lists are used', () => {
 
 test('the bounds of the last 32 times are cached in held lists until the ranks change', () => {
   const { lists, used } = listsOf(1)
-  const numbering = createNumbering(1, () => usualTimes((place) => 10 * place), lists.shift)
+  const numbering = createNumbering(1, () => regularTimes((place) => 10 * place), lists.shift)
   const oldestFor = createBounds(lists, numbering, used)
   const times = Array.from({ length: 32 }, (_, nth) => 10 * nth)
   const found = times.map(oldestFor)
@@ -100,7 +100,7 @@ test('no list stays unused when memory grows', () => {
 
 test('a timestamp announced late is still too old for a previously computed bound', () => {
   const { lists, used } = listsOf(1)
-  const numbering = createNumbering(1, () => usualTimes((place) => 10 * place), lists.shift)
+  const numbering = createNumbering(1, () => regularTimes((place) => 10 * place), lists.shift)
   const oldestFor = createBounds(lists, numbering, used)
   numbering.numberOf(0, 5)
   oldestFor(20)

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { openDice } from '../../../src/core/dice.ts'
-import { createNumbering, FORGOTTEN, usualTimes } from '../../../src/protocols/compact/numbering.ts'
+import { createRng } from '../../../src/core/dice.ts'
+import { createNumbering, FORGOTTEN, regularTimes } from '../../../src/protocols/compact/numbering.ts'
 
 /** Three members that usually stamp themselves every 10 ms. */
 function numberingOf(shift: (member: number, from: number) => void = () => undefined) {
-  const usual = usualTimes((place) => 10 * place)
+  const usual = regularTimes((place) => 10 * place)
   return createNumbering(3, () => usual, shift)
 }
 
 test.each([1, 2, 3, 4, 5, 6])('numbers keep their meaning, and compare as times do (seed %i)', (seed) => {
-  const { below } = openDice(seed, 0, 0, 'numbering')
+  const { below } = createRng(seed, 0, 0, 'numbering')
   const given: { member: number; ms: number; number: number }[] = []
   const numbering = numberingOf((member, from) => {
     for (const one of given) if (one.member === member && one.number >= from) one.number++
@@ -49,7 +49,7 @@ test('bounds stay valid until a timestamp is inserted out of order or before the
 })
 
 test('the regular times are computed on demand', () => {
-  const { table, reach } = usualTimes((place) => 10 * place)
+  const { table, reach } = regularTimes((place) => 10 * place)
   reach(20)
   expect(table).toEqual([0, 10, 20])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { openDice } from '../../../src/core/dice.ts'
+import { createRng } from '../../../src/core/dice.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
 import type { ProbeOrder } from '../../../src/protocols/swim/by-member.ts'
 
@@ -29,7 +29,7 @@ test.each([13, 1, 2, 3, 8, 21, 34])('an order of %i goes round by any stride tha
 
 test.each(upTo(8))('the orders of neighbours are arrays of their own (seed %i)', (seed) => {
   const nodes = 7
-  const { below } = openDice(seed, 0, 0, 'orders')
+  const { below } = createRng(seed, 0, 0, 'orders')
   const turn = { row: 0 }
   const order = createOrders(nodes, turn)
   const arrays = upTo(nodes).map((): number[] => [])

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { openDice } from '../../../src/core/dice.ts'
-import { createCombinations } from '../../../src/protocols/compact/combinations.ts'
+import { createRng } from '../../../src/core/dice.ts'
+import { createTupleTable } from '../../../src/protocols/compact/combinations.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
 import { createRows } from '../../../src/protocols/compact/rows.ts'
 import { share } from '../../support/cases.ts'
@@ -11,20 +11,20 @@ const STEPS = Math.max(400, share(2000))
 const FIRST = [0, Number.NEGATIVE_INFINITY, 1]
 
 test('rows hold the same values as arrays', () => {
-  const dice = openDice(1, 0, 0, 'rows')
+  const rng = createRng(1, 0, 0, 'rows')
   const rows = createRows(MEMBERS, FIRST)
   const arrays = Array.from({ length: MEMBERS }, () =>
     FIRST.map((value) => new Float64Array(MEMBERS).fill(value)),
   )
   for (let step = 0; step < STEPS; step++) {
-    const [row, field, member, value] = [MEMBERS, FIRST.length, MEMBERS, 4].map(dice.below) as [
+    const [row, field, member, value] = [MEMBERS, FIRST.length, MEMBERS, 4].map(rng.below) as [
       number,
       number,
       number,
       number,
     ]
     const numbers = arrays[row]?.[field] as Float64Array
-    const what = dice.below(20)
+    const what = rng.below(20)
     if (what === 0) {
       rows.clear(row)
       for (const [i, first] of FIRST.entries()) arrays[row]?.[i]?.fill(first)
@@ -51,7 +51,7 @@ test('a cleared row releases all its ids', () => {
 
 describe('interned tuples', () => {
   test('lose their ids when unused, so that ids do not run out', () => {
-    const { withField, use, numberOf } = createCombinations([0, 0])
+    const { withField, use, numberOf } = createTupleTable([0, 0])
     const kept = withField(0, 1, 7)
     use(kept, 1)
     const isLost = (_: unknown, value: number): boolean => numberOf(withField(0, 0, value), 0) !== value
@@ -61,7 +61,7 @@ describe('interned tuples', () => {
   })
 
   test('are not found under an id that they have lost', () => {
-    const { withField, use, numberOf } = createCombinations([0, 0])
+    const { withField, use, numberOf } = createTupleTable([0, 0])
     for (let value = 1; value < 65_534; value++) withField(0, 0, value)
     withField(0, 1, 7)
     withField(0, 0, 65_534)
@@ -74,7 +74,7 @@ describe('interned tuples', () => {
   })
 
   test('are rejected when all ids are in use', () => {
-    const { withField, use } = createCombinations([0])
+    const { withField, use } = createTupleTable([0])
     use(0, 1)
     expect(() => {
       for (let value = 1; value < 70_000; value++) use(withField(0, 0, value), 1)
@@ -83,19 +83,19 @@ describe('interned tuples', () => {
 })
 
 test('a compact order behaves like an array', () => {
-  const dice = openDice(2, 0, 0, 'order')
+  const rng = createRng(2, 0, 0, 'order')
   const order = createOrders(MEMBERS, { row: 4 })
   order.setStrided(3, 5)
   const array = Array.from({ length: MEMBERS }, (_, place) => (3 + 5 * place) % MEMBERS)
   expect([[...order], order.indexOf(8), order.at(MEMBERS)]).toEqual([array, 1, undefined])
   for (let step = 0; step < STEPS; step++) {
-    const member = dice.below(MEMBERS)
+    const member = rng.below(MEMBERS)
     const place = array.indexOf(member)
     if (order.indexOf(member) !== place) throw new Error(`${member} is not at ${place}`)
     if (place >= 0) for (const one of [order, array]) one.splice(place, 1)
-    else if (dice.below(2) === 0) for (const one of [order, array]) one.push(member)
+    else if (rng.below(2) === 0) for (const one of [order, array]) one.push(member)
     else {
-      const put = dice.below(array.length + 1)
+      const put = rng.below(array.length + 1)
       for (const one of [order, array]) one.splice(put, 0, member)
     }
     const { length } = array
@@ -109,9 +109,9 @@ test('a strided order skips removed members', () => {
   const order = createOrders(64, { row: 7 })
   order.setStrided(5, 27)
   const array = Array.from({ length: 64 }, (_, place) => (5 + 27 * place) % 64)
-  const dice = openDice(3, 0, 0, 'order')
+  const rng = createRng(3, 0, 0, 'order')
   while (array.length > 0) {
-    const place = dice.below(array.length)
+    const place = rng.below(array.length)
     const [member] = array.splice(place, 1)
     order.splice(place, 1)
     expect([...order]).toEqual(array)
@@ -123,7 +123,7 @@ test('a strided order skips removed members', () => {
 test.each([1, 2, 3, 4])(
   'rows in which more and more members differ leave each other alone (seed %i)',
   (seed) => {
-    const { below } = openDice(seed, 0, 0, 'rows')
+    const { below } = createRng(seed, 0, 0, 'rows')
     const rows = createRows(MEMBERS, [0, 0])
     const arrays = new Map([0, 1, 2, MEMBERS - 1].map((row) => [row, new Array<number>(MEMBERS).fill(0)]))
     for (let step = 0; step < 90; step++) {

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import {
   accusersAt,
-  type Columns,
-  movedTogether,
+  compactColumns,
   NOBODY,
-  placeOf,
-  strikeOut,
+  removeSuspicionAt,
+  type SuspicionColumns,
+  suspicionIndex,
 } from '../../../src/protocols/compact/suspicion-columns.ts'
 
-function columnsOf(...members: number[]): Columns {
-  const columns = movedTogether(undefined, 2)
+function columnsOf(...members: number[]): SuspicionColumns {
+  const columns = compactColumns(undefined, 2)
   columns.members.set(members)
   columns.numbers.set(members.flatMap((member) => [member, member, member]))
   columns.accusers.set(members.flatMap((member) => [member, member]))
@@ -18,14 +18,14 @@ function columnsOf(...members: number[]): Columns {
 
 test('an unsuspected member has no index, not even in the spare capacity', () => {
   const columns = columnsOf(5, 7)
-  expect([7, 7, 5, 6, 0].map((member) => placeOf(columns, member))).toEqual([1, 1, 0, -1, -1])
-  expect(placeOf(undefined, 5)).toBe(-1)
+  expect([7, 7, 5, 6, 0].map((member) => suspicionIndex(columns, member))).toEqual([1, 1, 0, -1, -1])
+  expect(suspicionIndex(undefined, 5)).toBe(-1)
 })
 
 test('the used range starts at the first remaining suspicion', () => {
   const columns = columnsOf(5, 6, 7, 8)
   const begins = [1, 0, 3, 2].map((place) => {
-    strikeOut(columns, place)
+    removeSuspicionAt(columns, place)
     return columns.begin
   })
   expect(begins).toEqual([0, 2, 2, 4])
@@ -33,8 +33,8 @@ test('the used range starts at the first remaining suspicion', () => {
 
 test('compacting removes the gaps and leaves half as many again plus four spare', () => {
   const columns = columnsOf(5, 6, 7, 8)
-  for (const place of [1, 3]) strikeOut(columns, place)
-  const { members, numbers, accusers, begin, end, count } = movedTogether(columns, 2)
+  for (const place of [1, 3]) removeSuspicionAt(columns, place)
+  const { members, numbers, accusers, begin, end, count } = compactColumns(columns, 2)
   expect([begin, end, count]).toEqual([0, 2, 2])
   expect([members, accusers, numbers].map((column) => column.join(''))).toEqual([
     '5700000',

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
-import { openDice } from '../../../src/core/dice.ts'
+import { createRng } from '../../../src/core/dice.ts'
 import { createSuspicions } from '../../../src/protocols/compact/suspicions.ts'
 import {
   dueAt,
   firstDeadline,
-  isNews,
+  isNewConfirmation,
   type Suspicion,
   type Suspicions,
 } from '../../../src/protocols/swim/suspicion.ts'
@@ -50,7 +50,7 @@ const answersOf = (suspicions: Suspicions, tick: number): string =>
   ])
 
 test.each([...Array(12).keys()])('suspicions in columns answer as a map does (seed %i)', (seed) => {
-  const { below } = openDice(seed, 0, 0, 'suspicions')
+  const { below } = createRng(seed, 0, 0, 'suspicions')
   const most = 3 - (seed % 3)
   const kinds = [most - 1, most >> 1, 0].map((confirmations) => ({ ...PATIENCE, confirmations }))
   const packed = createSuspicions(2, { row: 1 }, new Uint8Array(MEMBERS.length))
@@ -59,10 +59,10 @@ test.each([...Array(12).keys()])('suspicions in columns answer as a map does (se
   for (let step = 0; step < 200; step++) {
     const [member, accuser, deadlineTick] = [below(MEMBERS.length), below(4), below(12)]
     const old = map.get(member)
-    if (old) expect(packed.acceptsAccuser(member, accuser)).toBe(isNews(old, accuser))
+    if (old) expect(packed.acceptsAccuser(member, accuser)).toBe(isNewConfirmation(old, accuser))
     // They come and go in waves, so that at times nobody is suspected.
     if (below(8) < (step % 70 < 45 ? 2 : 8)) expect(packed.delete(member)).toBe(map.delete(member))
-    else if (old === undefined || isNews(old, accuser)) {
+    else if (old === undefined || isNewConfirmation(old, accuser)) {
       const { bounds = kinds[below(3)] ?? PATIENCE, startTick = step, accusers = [] } = old ?? {}
       const next = { member, bounds, startTick, deadlineTick, accusers: [...accusers, accuser] }
       for (const one of [packed, map]) one.set(member, next)

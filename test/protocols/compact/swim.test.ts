@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { glanceIn, type NodeState, type Protocol } from '../../../src/core/protocol.ts'
-import { createCrowdFleet } from '../../../src/fleet/crowd/crowd-fleet.ts'
-import { createLocalFleet } from '../../../src/fleet/local.ts'
+import { type NodeState, type Protocol, summarizeMember } from '../../../src/core/protocol.ts'
+import { createCrowdEngine } from '../../../src/fleet/crowd/crowd-fleet.ts'
+import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/fleet/registry.ts'
 import { createCompactSwim } from '../../../src/protocols/compact/swim.ts'
 import type { SWIM_PARAMETERS } from '../../../src/protocols/swim/settings.ts'
-import { aliveOf, type Update } from '../../../src/protocols/swim/update.ts'
-import { GOSSIP, letterTo, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
+import { aliveUpdate, type Update } from '../../../src/protocols/swim/update.ts'
+import { GOSSIP, messageTo, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
 import { swim } from '../../../src/protocols/swim.ts'
 import { expectAlike } from '../../support/alike.ts'
 import { memberOf } from '../../support/member.ts'
@@ -20,12 +20,12 @@ test.each([false, true])(
     const params = { dialect: 'memberlist', freshAddress: true }
     const actions = [{ at: 200, kind: 'restart', node: 3, memory }]
     const scenario = scenarioOf({ protocol: 'swim', nodes: 8, params, actions })
-    const whole = createLocalFleet({ scenario, registry, records: false })
-    const crowd = createCrowdFleet(scenario, registry)
+    const whole = createLocalEngine({ scenario, registry, records: false })
+    const crowd = createCrowdEngine(scenario, registry)
     for (let tick = 200; tick < 260; tick++) {
-      const [expected, found] = [whole, crowd].map((fleet) => {
-        fleet.run(tick)
-        return fleet.hosts.map((host) => host?.members().beliefs.join())
+      const [expected, found] = [whole, crowd].map((engine) => {
+        engine.run(tick)
+        return engine.hosts.map((host) => host?.members().beliefs.join())
       })
       expect(found, `tick ${tick}`).toEqual(expected)
     }
@@ -36,12 +36,12 @@ test('a node restarted twice in one tick remembers the process before both', () 
   const restarts = [false, true].map((memory) => ({ at: 30, kind: 'restart', node: 0, memory }))
   const scenario = scenarioOf({ protocol: 'swim', nodes: 4, params: { acquainted: true }, actions: restarts })
   const [whole, crowd] = [
-    createLocalFleet({ scenario, registry, records: false }),
-    createCrowdFleet(scenario, registry),
+    createLocalEngine({ scenario, registry, records: false }),
+    createCrowdEngine(scenario, registry),
   ]
-  const [expected, found] = [whole, crowd].map((fleet) => {
-    fleet.run(31)
-    return fleet.hosts.map((host) => host?.members().beliefs.join())
+  const [expected, found] = [whole, crowd].map((engine) => {
+    engine.run(31)
+    return engine.hosts.map((host) => host?.members().beliefs.join())
   })
   expect(expected?.[0]).toBe('1,1,1,1')
   expect(found).toEqual(expected)
@@ -61,16 +61,16 @@ function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_P
   const seen: unknown[] = []
   const look = (sent: unknown): void => {
     protocol.start({ ...env, self: 4, nodeIndex: 4, advertisedNode: 4 })
-    const glance = protocol.glance?.(state, 3, env) ?? glanceIn(protocol.members(state, env), 3)
+    const glance = protocol.glance?.(state, 3, env) ?? summarizeMember(protocol.members(state, env), 3)
     seen.push([sent, glance, state.wakeTick, state.sendTick, state.quitTick])
   }
   const hear = (kind: number, ...updates: Update[]): void => {
     const flight = { from: 1, seq: 0, sentTick: 0, dueTick: 0 }
-    look(protocol.onMessage(state, { ...letterTo(writer, 0, kind, {}, updates, settings), ...flight }, env))
+    look(protocol.onMessage(state, { ...messageTo(writer, 0, kind, {}, updates, settings), ...flight }, env))
   }
-  hear(GOSSIP, aliveOf(1, 2, 7, 8), aliveOf(2, 3, 5, 6, 3))
+  hear(GOSSIP, aliveUpdate(1, 2, 7, 8), aliveUpdate(2, 3, 5, 6, 3))
   state = protocol.resume?.(state, env) ?? state
-  hear(PUSH_PULL, aliveOf(0, 1, 0, 0, 4))
+  hear(PUSH_PULL, aliveUpdate(0, 1, 0, 0, 4))
   look(protocol.onTick(state, { ...env, tick: 160 }))
   expect(state.quitTick).toBe(161)
   return seen

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { LIVE, REMOVED, UNKNOWN } from '../../../src/core/belief.ts'
 import { createListMemory } from '../../../src/fleet/crowd/assembly.ts'
-import { createLists, createPlainWork, pagesFor } from '../../../src/protocols/compact/lists.ts'
-import { createNumbering, usualTimes } from '../../../src/protocols/compact/numbering.ts'
+import { createLists, createPlainListOps, pagesFor } from '../../../src/protocols/compact/lists.ts'
+import { createNumbering, regularTimes } from '../../../src/protocols/compact/numbering.ts'
 import { createCompactTimestamps } from '../../../src/protocols/compact/timestamps.ts'
 import { REQUEST } from '../../../src/protocols/timestamps.ts'
 import { expectAlike } from '../../support/alike.ts'
@@ -15,8 +15,8 @@ for (const { name, scenario } of ordealsOf('timestamps'))
 function nodeOf(params: Record<string, unknown>) {
   const memory = createListMemory(pagesFor(3))
   const held = new Set<number>()
-  const lists = createLists(3, memory, createPlainWork(memory), () => held)
-  const numbering = createNumbering(3, () => usualTimes((place) => 10 * place), lists.shift)
+  const lists = createLists(3, memory, createPlainListOps(memory), () => held)
+  const numbering = createNumbering(3, () => regularTimes((place) => 10 * place), lists.shift)
   const protocol = createCompactTimestamps(lists, numbering, held)
   const node = alone(protocol, { nodes: 3, params: { exchange: 'pull', ...params } })
   const meet = (member: number, stampMs: number) => node.hear(member, REQUEST, { member, stampMs })

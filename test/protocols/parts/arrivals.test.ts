@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import {
   addInterval,
-  arrive,
-  forgetIntervals,
+  clearIntervals,
+  emptyArrivals,
   meanMs,
-  noArrivals,
   phiAt,
+  recordArrival,
   variance,
 } from '../../../src/protocols/parts/arrivals.ts'
 import { phi } from '../../../src/protocols/phi.ts'
@@ -15,20 +15,20 @@ const rulesOf = (form: string) => alone(phi, { nodes: 1, params: { form, estimat
 
 test('without any heartbeat, φ is 0 in Pekko and null in the other forms', () => {
   const forms = ['pekko', 'cassandra', 'chitchat']
-  expect(forms.map((form) => phiAt(noArrivals(), 9000, rulesOf(form)))).toEqual([0, null, null])
-  expect(variance(noArrivals())).toBe(0)
+  expect(forms.map((form) => phiAt(emptyArrivals(), 9000, rulesOf(form)))).toEqual([0, null, null])
+  expect(variance(emptyArrivals())).toBe(0)
 })
 
 test('Pekko starts with two intervals, a quarter below and above the estimate', () => {
-  const arrivals = noArrivals()
-  arrive(arrivals, 5, rulesOf('pekko'))
+  const arrivals = emptyArrivals()
+  recordArrival(arrivals, 5, rulesOf('pekko'))
   expect(arrivals.intervals).toEqual([751, 1251])
 })
 
 test('clearing the window resets it fully, and the mean is at least a microsecond', () => {
-  const [arrivals, rules] = [noArrivals(), rulesOf('cassandra')]
+  const [arrivals, rules] = [emptyArrivals(), rulesOf('cassandra')]
   addInterval(arrivals, 700, rules)
-  forgetIntervals(arrivals)
+  clearIntervals(arrivals)
   addInterval(arrivals, 0, rules)
   expect([meanMs(arrivals, rules), variance(arrivals)]).toEqual([0.001, 0])
 })

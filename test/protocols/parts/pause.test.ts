@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { mayAccuse } from '../../../src/protocols/parts/pause.ts'
+import { mayConvict } from '../../../src/protocols/parts/pause.ts'
 
 test('a node may convict after the maximum local pause, but not after a longer one', () => {
-  const after = (ms: number) => mayAccuse({ checkedMs: 0, pausedMs: Number.NEGATIVE_INFINITY }, ms, 50)
+  const after = (ms: number) => mayConvict({ checkedMs: 0, pausedMs: Number.NEGATIVE_INFINITY }, ms, 50)
   expect([50, 51].map(after)).toEqual([true, false])
 })

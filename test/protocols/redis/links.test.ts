@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT } from '../../../src/core/belief.ts'
 import { NEVER } from '../../../src/core/clock.ts'
 import type { Outgoing } from '../../../src/core/protocol.ts'
-import { lookTicks } from '../../../src/protocols/redis/links.ts'
+import { cronTicks } from '../../../src/protocols/redis/links.ts'
 import { MEET, PING } from '../../../src/protocols/redis/wire.ts'
 import { redis } from '../../../src/protocols/redis.ts'
 import { alone } from '../../support/alone.ts'
@@ -22,7 +22,7 @@ test.each([
   [110, 11],
 ])('in a round of %i ticks a node looks after its links every %i', (ticksPerRound, every) => {
   const { env } = masterOf(2, TIMEOUT_MS)
-  expect(lookTicks({ ...env, params: { ...env.params, ticksPerRound } })).toBe(every)
+  expect(cronTicks({ ...env, params: { ...env.params, ticksPerRound } })).toBe(every)
 })
 
 describe('a listed member', () => {

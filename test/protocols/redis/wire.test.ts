@@ -3,18 +3,18 @@ import { describe, expect, test } from 'vitest'
 import { DEAD, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import {
   FAIL,
-  heartbeat,
+  failBroadcast,
+  heartbeatMessage,
   MEET,
   PING,
   PONG,
   type RedisBody,
-  verdict,
 } from '../../../src/protocols/redis/wire.ts'
 import { redis } from '../../../src/protocols/redis.ts'
 import { alone } from '../../support/alone.ts'
 import { answer, lookAt, type Master, masterOf, saying } from '../../support/master.ts'
 
-const entriesOf = (one: Master) => (heartbeat(one.state, 1, PING, one.env).body as RedisBody).entries
+const entriesOf = (one: Master) => (heartbeatMessage(one.state, 1, PING, one.env).body as RedisBody).entries
 
 describe('a heartbeat', () => {
   test.each([
@@ -29,7 +29,7 @@ describe('a heartbeat', () => {
     'among %i nodes speaks of %i: one in ten, three at least, and never all but the two',
     (nodes, spokenOf) => {
       const one = masterOf(nodes, 2000)
-      const { bytes } = heartbeat(one.state, 1, PING, one.env)
+      const { bytes } = heartbeatMessage(one.state, 1, PING, one.env)
       expect(new Set(entriesOf(one).map(({ member }) => member)).size).toBe(spokenOf)
       expect(bytes).toBe(2256 + 104 * spokenOf)
     },
@@ -55,7 +55,7 @@ describe('a heartbeat', () => {
 
 test('a FAIL message goes to every listed member and names only the failed one', () => {
   const one = masterOf(4, 2000)
-  const outgoing = verdict(one.state, 2, one.env)
+  const outgoing = failBroadcast(one.state, 2, one.env)
   expect(outgoing.map(({ to, kind, bytes }) => [to, kind, bytes])).toEqual(
     [1, 2, 3].map((to) => [to, FAIL, 2296]),
   )

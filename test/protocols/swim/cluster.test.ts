@@ -1,13 +1,13 @@
 /** Whole SWIM clusters: dissemination, slow members and partitions. */
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../src/core/belief.ts'
-import { openDice } from '../../../src/core/dice.ts'
-import { createLocalFleet } from '../../../src/fleet/local.ts'
+import { createRng } from '../../../src/core/dice.ts'
+import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { warmUp } from '../../../src/lab/detection.ts'
 import { enqueue } from '../../../src/protocols/swim/queue.ts'
 import { CONFLICTS, type PlainState } from '../../../src/protocols/swim/state.ts'
-import { aliveOf } from '../../../src/protocols/swim/update.ts'
+import { aliveUpdate } from '../../../src/protocols/swim/update.ts'
 import { IS_FULL, measured, PATIENCE_MS, share } from '../../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../../support/play.ts'
 
@@ -20,15 +20,15 @@ function infectedAfter(nodes: number, periods: number, trials: number): number {
   const warm = warmUp(scenario)
   let known = 0
   for (let trial = 0; trial < trials; trial++) {
-    const seed = openDice(1, trial, 0, 'dissemination').next()
+    const seed = createRng(1, trial, 0, 'dissemination').next()
     const options = { scenario: { ...scenario, seed }, registry: LOCAL_REGISTRY, records: false, from: warm }
-    const fleet = createLocalFleet(options)
-    const state = fleet.hosts[0]?.memory() as PlainState
+    const engine = createLocalEngine(options)
+    const state = engine.hosts[0]?.memory() as PlainState
     state.incarnations[0] = 9
     state.stamps[0] = 9
-    enqueue(state.queue, 0, aliveOf(0, 9, 0, 0), 20)
-    fleet.run(warm.conductor.now + periods * 10)
-    known += fleet.hosts.filter((host) => (host?.members().stamps[0] as number) >= 9).length
+    enqueue(state.queue, 0, aliveUpdate(0, 9, 0, 0), 20)
+    engine.run(warm.coordinator.now + periods * 10)
+    known += engine.hosts.filter((host) => (host?.members().stamps[0] as number) >= 9).length
   }
   return known / trials
 }
@@ -107,9 +107,9 @@ for (const dialect of ['memberlist', 'paper'])
     test('a partition that lasted too long does not heal', () => {
       const actions = [{ at: 400, kind: 'partition', members: '0-3', forTicks: 2000 }]
       const scenario = scenarioOf({ protocol: 'swim', nodes: 8, params: { dialect }, actions })
-      const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
-      fleet.run(endTick(scenario, 260))
-      const trusts = fleet.hosts.map((host) =>
+      const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
+      engine.run(endTick(scenario, 260))
+      const trusts = engine.hosts.map((host) =>
         Array.from(host?.members().beliefs ?? [], (belief) => belief === LIVE),
       )
       const all = Array.from({ length: 8 }, (_, node) => node)
@@ -123,11 +123,11 @@ test('Serf spreads a leave to the partitioned members after reconnecting', () =>
     { at: 500, kind: 'leave', node: 5 },
   ]
   const scenario = scenarioOf({ protocol: 'swim', nodes: 6, seed: 1, params: { dialect: 'serf' }, actions })
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
-  const opinions = () => [0, 1, 2, 3, 4].map((node) => fleet.hosts[node]?.members().beliefs[5])
-  fleet.run(endTick(scenario, 60))
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
+  const opinions = () => [0, 1, 2, 3, 4].map((node) => engine.hosts[node]?.members().beliefs[5])
+  engine.run(endTick(scenario, 60))
   expect(opinions()).toEqual([DEAD, DEAD, DEAD, REMOVED, REMOVED])
-  fleet.run(endTick(scenario, 150))
+  engine.run(endTick(scenario, 150))
   expect(opinions(), 'as in five of five real clusters').toEqual(Array(5).fill(REMOVED))
 })
 
@@ -180,8 +180,8 @@ test('a process that starts under another’s name is detected, even in a conver
   const actions = [{ at: 0, kind: 'conflict', node: 3, other: 2, running: true }]
   const params = { ...MEMBERLIST, acquainted: true }
   const scenario = scenarioOf({ protocol: 'swim', nodes: 6, params, actions })
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
-  fleet.run(200)
-  const conflicts = fleet.hosts.map((host) => host?.members().notes?.[CONFLICTS] ?? [])
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
+  engine.run(200)
+  const conflicts = engine.hosts.map((host) => host?.members().notes?.[CONFLICTS] ?? [])
   expect(conflicts.flatMap((of) => [...of]).some((count) => count > 0)).toBe(true)
 })

@@ -1,10 +1,10 @@
 /** Force-leave, as in `serf force-leave`. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../../src/core/belief.ts'
-import { hearLeft } from '../../../src/protocols/swim/force-leave.ts'
-import { hear } from '../../../src/protocols/swim/news.ts'
-import { BURIED } from '../../../src/protocols/swim/state.ts'
-import { accusationOf, aliveOf, leftOf } from '../../../src/protocols/swim/update.ts'
+import { applyLeaveIntent } from '../../../src/protocols/swim/force-leave.ts'
+import { applyUpdate } from '../../../src/protocols/swim/news.ts'
+import { STATUS_DEAD } from '../../../src/protocols/swim/state.ts'
+import { accusationUpdate, aliveUpdate, leaveIntentUpdate } from '../../../src/protocols/swim/update.ts'
 import { ANYWHERE, GOSSIP, type SwimBody } from '../../../src/protocols/swim/wire.ts'
 import { swim } from '../../../src/protocols/swim.ts'
 import { knows, type Member, memberOf } from '../../support/member.ts'
@@ -12,7 +12,7 @@ import { knows, type Member, memberOf } from '../../support/member.ts'
 /** Node 0, to which member 1 has failed in its incarnation 4, and member 2 is alive in its. */
 function member(dialect: 'memberlist' | 'serf' = 'serf'): Member {
   const one = memberOf({ nodes: 5, params: { dialect } })
-  knows(one, 1, 4, BURIED)
+  knows(one, 1, 4, STATUS_DEAD)
   knows(one, 2, 4)
   knows(one, 3, 1)
   return one
@@ -43,7 +43,7 @@ describe('a node that receives a leave intent', () => {
       sender: 0,
       target: 0,
       nack: false,
-      updates: [accusationOf('dead', 2, 4, 3)],
+      updates: [accusationUpdate('dead', 2, 4, 3)],
     }
     one.hear(3, GOSSIP, body)
     expect(one.state.beliefs[2]).toBe(REMOVED)
@@ -52,10 +52,10 @@ describe('a node that receives a leave intent', () => {
   test('ignores it for an older incarnation or an unknown member', () => {
     const one = member()
     const { state, settings, env } = one
-    hearLeft(state, leftOf(1, 3), settings, env)
-    hearLeft(state, leftOf(4, 9), settings, env)
+    applyLeaveIntent(state, leaveIntentUpdate(1, 3), settings, env)
+    applyLeaveIntent(state, leaveIntentUpdate(4, 9), settings, env)
     expect([isDismissed(one, 1), isDismissed(one, 4), state.beliefs[4]]).toEqual([false, false, UNKNOWN])
-    hearLeft(state, leftOf(1, 4), settings, env)
+    applyLeaveIntent(state, leaveIntentUpdate(1, 4), settings, env)
     expect(isDismissed(one, 1)).toBe(true)
   })
 
@@ -63,12 +63,12 @@ describe('a node that receives a leave intent', () => {
     const one = member()
     const { state, settings, env } = one
     const before = state.incarnations[0] as number
-    hearLeft(state, leftOf(0, before - 1), settings, env)
+    applyLeaveIntent(state, leaveIntentUpdate(0, before - 1), settings, env)
     expect(state.incarnations[0], 'of an earlier one').toBe(before)
-    hearLeft(state, leftOf(0, before), settings, env)
+    applyLeaveIntent(state, leaveIntentUpdate(0, before), settings, env)
     expect(said(one)).toEqual([['alive', 0, before + 1]])
     state.isLeaving = true
-    hearLeft(state, leftOf(0, before + 1), settings, env)
+    applyLeaveIntent(state, leaveIntentUpdate(0, before + 1), settings, env)
     expect(state.incarnations[0]).toBe(before + 1)
   })
 })
@@ -77,8 +77,8 @@ test('a member that returns after a force-leave can fail like any other', () => 
   const one = member()
   const { state, settings, env } = one
   dismiss(one, 1)
-  hear(state, aliveOf(1, 5, 0, 0), settings, env)
-  hear(state, accusationOf('dead', 1, 5, 3), settings, env)
+  applyUpdate(state, aliveUpdate(1, 5, 0, 0), settings, env)
+  applyUpdate(state, accusationUpdate('dead', 1, 5, 3), settings, env)
   expect([state.beliefs[1], state.stamps[1]]).toEqual([DEAD, 5])
 })
 

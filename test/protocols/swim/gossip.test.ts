@@ -1,14 +1,14 @@
 /** Dedicated gossip and push-pull: their recipients and contents. */
 import { expect, test } from 'vitest'
 import { pushPull } from '../../../src/protocols/swim/exchange.ts'
-import { gossip, strikeFrom } from '../../../src/protocols/swim/gossip.ts'
+import { gossip, nextTickerTick } from '../../../src/protocols/swim/gossip.ts'
 import { enqueue } from '../../../src/protocols/swim/queue.ts'
-import { ALIVE, BURIED, GONE, SUSPECTED } from '../../../src/protocols/swim/state.ts'
-import { accusationOf, aliveOf } from '../../../src/protocols/swim/update.ts'
-import { GOSSIP, letterTo, PING, PUSH_PULL, type SwimBody } from '../../../src/protocols/swim/wire.ts'
+import { ALIVE, STATUS_DEAD, STATUS_LEFT, SUSPECTED } from '../../../src/protocols/swim/state.ts'
+import { accusationUpdate, aliveUpdate } from '../../../src/protocols/swim/update.ts'
+import { GOSSIP, messageTo, PING, PUSH_PULL, type SwimBody } from '../../../src/protocols/swim/wire.ts'
 import { knows, memberOf } from '../../support/member.ts'
 
-const STATUSES = [ALIVE, SUSPECTED, BURIED, GONE, BURIED]
+const STATUSES = [ALIVE, SUSPECTED, STATUS_DEAD, STATUS_LEFT, STATUS_DEAD]
 
 /** Node 0 at 40 s, which knows one of each kind, and one who has been dead for a millisecond longer than gossip goes to the dead. */
 function member() {
@@ -24,10 +24,10 @@ function member() {
 test('gossip goes to alive, suspect and recently dead members while updates are queued', () => {
   const { state, settings, env } = member()
   expect(gossip(state, 9, settings, env)).toEqual([])
-  enqueue(state.queue, 0, aliveOf(0, 2, 0, 0), 59)
+  enqueue(state.queue, 0, aliveUpdate(0, 2, 0, 0), 59)
   expect(new Set(gossip(state, 9, settings, env).map(({ to }) => to))).toEqual(new Set([1, 2, 3]))
   expect(gossip(state, 9, settings, env), 'it is passed on four times').toHaveLength(1)
-  enqueue(state.queue, 0, aliveOf(0, 3, 0, 0), 59)
+  enqueue(state.queue, 0, aliveUpdate(0, 3, 0, 0), 59)
   expect(gossip(state, 2, settings, env)).toHaveLength(2)
 })
 
@@ -48,17 +48,17 @@ test('push-pull goes to an alive member and carries every member’s state', () 
 })
 
 test('a ticker keeps its phase when it skips ahead', () => {
-  expect([90, 100, 101, 130, 131].map((first) => strikeFrom(100, 30, first))).toEqual([
+  expect([90, 100, 101, 130, 131].map((first) => nextTickerTick(100, 30, first))).toEqual([
     100, 100, 130, 130, 160,
   ])
 })
 
 test('a single part is sent alone, and several form a compound message', () => {
-  const accusation = accusationOf('dead', 2, 1, 3)
+  const accusation = accusationUpdate('dead', 2, 1, 3)
   const bytesIn = (dialect: 'memberlist' | 'paper') => {
     const { state, settings } = memberOf({ nodes: 4, params: { dialect } })
     return [PING, GOSSIP, PUSH_PULL].map((kind) =>
-      [0, 1, 2].map((count) => letterTo(state, 1, kind, {}, Array(count).fill(accusation), settings).bytes),
+      [0, 1, 2].map((count) => messageTo(state, 1, kind, {}, Array(count).fill(accusation), settings).bytes),
     )
   }
   expect(bytesIn('memberlist')).toEqual([

@@ -1,9 +1,9 @@
 /** Checks the formulas against the figures that memberlist and the papers publish. */
 import { describe, expect, test } from 'vitest'
 import { failureDelta, scoreAfter } from '../../../src/protocols/swim/awareness.ts'
-import { patienceAmong, pushPullScale, retransmitLimit } from '../../../src/protocols/swim/limits.ts'
+import { pushPullScale, retransmitLimit, suspicionBounds } from '../../../src/protocols/swim/limits.ts'
 import { timeoutMs } from '../../../src/protocols/swim/suspicion.ts'
-import { callVote } from '../../../src/protocols/swim/vote.ts'
+import { startConflictQuery } from '../../../src/protocols/swim/vote.ts'
 import { memberOf } from '../../support/member.ts'
 
 const lan = memberOf({ nodes: 1, params: { dialect: 'memberlist' } }).settings
@@ -13,7 +13,7 @@ const lifeguard = memberOf({ nodes: 1, params: { dynamicSuspicion: true, awarene
 describe('memberlist on a LAN', () => {
   test('has the suspicion timeouts that its comments give', () => {
     const found = [3, 4, 10, 32, 100, 1000, 10_000].map((n) => {
-      const { confirmations, minMs, maxMs } = patienceAmong(n, lan)
+      const { confirmations, minMs, maxMs } = suspicionBounds(n, lan)
       return [n, confirmations, minMs, maxMs]
     })
     expect(found).toEqual([
@@ -49,7 +49,7 @@ describe('memberlist on a LAN', () => {
       nodes: 3,
       params: { dialect: 'serf', gossipIntervalMs: 200 },
     })
-    callVote(state, settings, env)
+    startConflictQuery(state, settings, env)
     expect(state.vote?.endTick).toBe(16 * 200)
   })
 
@@ -62,10 +62,10 @@ describe('memberlist on a LAN', () => {
 
 describe('the papers', () => {
   test('use 3 ⌈log(n + 1)⌉ for the suspicion timeout and the retransmit limit', () => {
-    const among = [2, 7, 8, 19, 20, 32].map((n) => patienceAmong(n, paper).minMs / 1000)
+    const among = [2, 7, 8, 19, 20, 32].map((n) => suspicionBounds(n, paper).minMs / 1000)
     expect(among).toEqual([6, 9, 9, 9, 12, 12])
     expect([2, 7, 8, 19, 20, 32].map((n) => retransmitLimit(3, n, paper))).toEqual(among)
-    expect(patienceAmong(32, paper).confirmations).toBe(0)
+    expect(suspicionBounds(32, paper).confirmations).toBe(0)
   })
 
   test('shorten a suspicion with each confirmation, from 30 s to 5 s', () => {
@@ -74,8 +74,8 @@ describe('the papers', () => {
       30, 17.5, 10.19, 5, 5,
     ])
     expect(timeoutMs(patience, 2), 'in whole ms, rounded down').toBe(10_187)
-    expect(patienceAmong(32, lifeguard)).toEqual({ confirmations: 3, minMs: 12_000, maxMs: 72_000 })
-    expect(patienceAmong(4, lifeguard).confirmations).toBe(0)
+    expect(suspicionBounds(32, lifeguard)).toEqual({ confirmations: 3, minMs: 12_000, maxMs: 72_000 })
+    expect(suspicionBounds(4, lifeguard).confirmations).toBe(0)
   })
 
   test('count a failed probe and each missed nack, up to the maximum itself', () => {

@@ -1,24 +1,31 @@
 import { expect, test } from 'vitest'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
-import { entriesFor, listOf } from '../../../src/protocols/swim/list.ts'
-import { settle } from '../../../src/protocols/swim/namesakes.ts'
-import { note } from '../../../src/protocols/swim/roll.ts'
-import { BURIED, GONE, SUSPECTED, type SwimState } from '../../../src/protocols/swim/state.ts'
-import { listTo, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
+import { entriesFor, localStateList } from '../../../src/protocols/swim/list.ts'
+import { setNameHolder } from '../../../src/protocols/swim/namesakes.ts'
+import { setStatus } from '../../../src/protocols/swim/roll.ts'
+import { STATUS_DEAD, STATUS_LEFT, SUSPECTED, type SwimState } from '../../../src/protocols/swim/state.ts'
+import { listMessageTo, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
 import { memberOf } from '../../support/member.ts'
 
 /** One of seven, of whom three have changed and one was forgotten, with a state that knows which and one that does not. */
 function changedMember() {
   const { state, env, settings } = memberOf({ nodes: 7, params: { dialect: 'serf', acquainted: true } })
   state.order.splice(0, 7, 5, 4, 3, 2, 1, 0)
-  note(state, 1, SUSPECTED, 2, env)
-  note(state, 2, BURIED, 3, env)
-  note(state, 4, GONE, 4, env)
+  setStatus(state, 1, SUSPECTED, 2, env)
+  setStatus(state, 2, STATUS_DEAD, 3, env)
+  setStatus(state, 4, STATUS_LEFT, 4, env)
   state.leaveIntents[4] = 1
   const order = createOrders(7, { row: 0 })
   order.splice(0, 0, ...state.order)
   const knowing: SwimState = { ...state, order, changed: () => [2, 6, 1, 4] }
-  return { state, knowing, env, settings, whole: listOf(state, 1, env), short: listOf(knowing, 1, env) }
+  return {
+    state,
+    knowing,
+    env,
+    settings,
+    whole: localStateList(state, 1, env),
+    short: localStateList(knowing, 1, env),
+  }
 }
 
 test('only changed entries are written out, in list order, followed by leave intents', () => {
@@ -29,7 +36,7 @@ test('only changed entries are written out, in list order, followed by leave int
 test('such a list has the same content and size as the full one', () => {
   const { state, settings, whole, short } = changedMember()
   expect([entriesFor(short), entriesFor(short, state)]).toEqual([whole.updates, whole.updates])
-  expect([short, whole].map((list) => listTo(state, 3, PUSH_PULL, {}, list, settings).bytes)).toEqual([
+  expect([short, whole].map((list) => listMessageTo(state, 3, PUSH_PULL, {}, list, settings).bytes)).toEqual([
     485, 485,
   ])
 })
@@ -42,7 +49,7 @@ test('a reader needs only what has changed for the writer or for itself', () => 
 
 test('everything is written out if the order is an array or there was a name conflict', () => {
   const { state, knowing, env, whole } = changedMember()
-  expect(listOf({ ...knowing, order: state.order }, 1, env)).toEqual(whole)
-  settle(knowing, 3, 6, env)
-  expect(listOf(knowing, 1, env).updates).toHaveLength(7)
+  expect(localStateList({ ...knowing, order: state.order }, 1, env)).toEqual(whole)
+  setNameHolder(knowing, 3, 6, env)
+  expect(localStateList(knowing, 1, env).updates).toHaveLength(7)
 })

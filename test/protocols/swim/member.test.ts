@@ -4,9 +4,9 @@ import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../src/core/belief.ts'
 import { clockAt } from '../../../src/core/clock.ts'
 import type { Env, Outgoing } from '../../../src/core/protocol.ts'
 import { tickIn } from '../../../src/core/timer.ts'
-import { strikeFrom } from '../../../src/protocols/swim/gossip.ts'
-import { ALIVE, BURIED, GONE, NOT_LISTED, SUSPECTED } from '../../../src/protocols/swim/state.ts'
-import { accusationOf, aliveOf, type Update } from '../../../src/protocols/swim/update.ts'
+import { nextTickerTick } from '../../../src/protocols/swim/gossip.ts'
+import { ALIVE, NOT_LISTED, STATUS_DEAD, STATUS_LEFT, SUSPECTED } from '../../../src/protocols/swim/state.ts'
+import { accusationUpdate, aliveUpdate, type Update } from '../../../src/protocols/swim/update.ts'
 import {
   ACK,
   ANYWHERE,
@@ -59,8 +59,8 @@ describe('a ping', () => {
 
   test('gets updates piggybacked on the ack, but not those that it carried', () => {
     const one = member(2)
-    one.hear(1, GOSSIP, telling(accusationOf('suspect', 2, 1, 1)))
-    const [ack] = one.hear(1, PING, { ...ping, updates: [aliveOf(2, 2, 0, 0)] })
+    one.hear(1, GOSSIP, telling(accusationUpdate('suspect', 2, 1, 1)))
+    const [ack] = one.hear(1, PING, { ...ping, updates: [aliveUpdate(2, 2, 0, 0)] })
     expect(bodyOf(ack).updates.map(({ word }) => word)).toEqual(['suspect'])
   })
 })
@@ -69,10 +69,10 @@ describe('a suspicion', () => {
   test('times out on schedule, and sooner with confirmations', () => {
     const patience = (accusers: readonly number[]): number => {
       const one = member(8, MEMBERLIST)
-      one.hear(1, GOSSIP, telling(...accusers.map((from) => accusationOf('suspect', 2, 1, from))))
+      one.hear(1, GOSSIP, telling(...accusers.map((from) => accusationUpdate('suspect', 2, 1, from))))
       for (let tick = 0; tick <= 24_000; tick += 20) {
         one.advance(tick)
-        if (one.state.statuses[2] === BURIED) return tick
+        if (one.state.statuses[2] === STATUS_DEAD) return tick
       }
       return -1
     }
@@ -83,32 +83,32 @@ describe('a suspicion', () => {
 
   test('is timed from its start, however late it is confirmed', () => {
     const one = member(8, MEMBERLIST)
-    const accuse = (from: number) => one.hear(1, GOSSIP, telling(accusationOf('suspect', 2, 1, from)))
+    const accuse = (from: number) => one.hear(1, GOSSIP, telling(accusationUpdate('suspect', 2, 1, from)))
     accuse(1)
     one.advance(3000)
     for (const from of [3, 4]) accuse(from)
     one.advance(3999)
     expect(one.state.statuses[2]).toBe(SUSPECTED)
     one.advance(4000)
-    expect(one.state.statuses[2]).toBe(BURIED)
+    expect(one.state.statuses[2]).toBe(STATUS_DEAD)
   })
 
   test('is dropped only by a refutation with a newer incarnation', () => {
     const one = member(3)
-    one.hear(1, GOSSIP, telling(accusationOf('suspect', 2, 1, 1)))
+    one.hear(1, GOSSIP, telling(accusationUpdate('suspect', 2, 1, 1)))
     expect(one.state.beliefs[2]).toBe(SUSPECT)
-    one.hear(1, GOSSIP, telling(aliveOf(2, 1, 0, 0)))
+    one.hear(1, GOSSIP, telling(aliveUpdate(2, 1, 0, 0)))
     expect(one.state.beliefs[2]).toBe(SUSPECT)
-    one.hear(1, GOSSIP, telling(aliveOf(2, 2, 0, 0)))
+    one.hear(1, GOSSIP, telling(aliveUpdate(2, 2, 0, 0)))
     one.advance(100_000)
     expect(one.state.beliefs[2]).toBe(LIVE)
   })
 
   test('shows its number of confirmations while it lasts', () => {
     const one = member(8, MEMBERLIST)
-    for (const from of [1, 3, 3, 4, 5]) one.hear(1, GOSSIP, telling(accusationOf('suspect', 2, 1, from)))
+    for (const from of [1, 3, 3, 4, 5]) one.hear(1, GOSSIP, telling(accusationUpdate('suspect', 2, 1, from)))
     expect(one.state.notes[0][2]).toBe(2)
-    one.hear(1, GOSSIP, telling(aliveOf(2, 2, 0, 0)))
+    one.hear(1, GOSSIP, telling(aliveUpdate(2, 2, 0, 0)))
     expect(one.state.notes[0][2]).toBe(0)
   })
 })
@@ -116,7 +116,7 @@ describe('a suspicion', () => {
 describe('push-pull lists', () => {
   test('are answered with the state from before the merge', () => {
     const one = member(2, MEMBERLIST)
-    const [reply] = one.hear(2, PUSH_PULL, telling(aliveOf(3, 1, 0, 0)))
+    const [reply] = one.hear(2, PUSH_PULL, telling(aliveUpdate(3, 1, 0, 0)))
     expect([reply?.to, reply?.kind]).toEqual([2, PUSH_PULL_REPLY])
     expect(
       bodyOf(reply)
@@ -128,7 +128,11 @@ describe('push-pull lists', () => {
 
   test('turn a remote dead into a suspicion, and accept a leave', () => {
     const one = member(3, MEMBERLIST)
-    one.hear(1, PUSH_PULL_REPLY, telling(accusationOf('dead', 2, 1, 1), accusationOf('dead', 3, 1, 3)))
+    one.hear(
+      1,
+      PUSH_PULL_REPLY,
+      telling(accusationUpdate('dead', 2, 1, 1), accusationUpdate('dead', 3, 1, 3)),
+    )
     expect(beliefs(one)).toEqual([LIVE, LIVE, SUSPECT, REMOVED, 0])
   })
 })
@@ -136,10 +140,10 @@ describe('push-pull lists', () => {
 describe('a suspicion', () => {
   test('at a newer incarnation replaces the old one, with its own timer', () => {
     const one = member(3)
-    one.hear(3, GOSSIP, telling(accusationOf('suspect', 1, 1, 3)))
+    one.hear(3, GOSSIP, telling(accusationUpdate('suspect', 1, 1, 3)))
     const first = one.state.suspicions.get(1)
     one.advance(400)
-    one.hear(3, GOSSIP, telling(accusationOf('suspect', 1, 2, 3)))
+    one.hear(3, GOSSIP, telling(accusationUpdate('suspect', 1, 2, 3)))
     expect(one.state.suspicions.size).toBe(1)
     expect(one.state.suspicions.get(1)?.deadlineTick).toBe((first?.deadlineTick ?? 0) + 400)
   })
@@ -147,7 +151,7 @@ describe('a suspicion', () => {
   test('that times out removes the member from the probe order in the paper, while memberlist keeps it for a while', () => {
     const isInOrder = (params: object) => {
       const one = member(2, { ...params })
-      one.hear(1, GOSSIP, telling(accusationOf('dead', 2, 1, 1)))
+      one.hear(1, GOSSIP, telling(accusationUpdate('dead', 2, 1, 1)))
       return one.state.order.includes(2)
     }
     expect([isInOrder({}), isInOrder(MEMBERLIST)]).toEqual([false, true])
@@ -156,20 +160,20 @@ describe('a suspicion', () => {
 
 test('memberlist lists an unknown member at incarnation 0 as dead', () => {
   const one = member(1, MEMBERLIST)
-  one.hear(1, GOSSIP, telling(aliveOf(2, 0, 0, 0)))
-  expect([one.state.statuses[2], one.state.changedTicks[2]]).toEqual([BURIED, Number.NEGATIVE_INFINITY])
+  one.hear(1, GOSSIP, telling(aliveUpdate(2, 0, 0, 0)))
+  expect([one.state.statuses[2], one.state.changedTicks[2]]).toEqual([STATUS_DEAD, Number.NEGATIVE_INFINITY])
   const paper = member(1)
-  paper.hear(1, GOSSIP, telling(aliveOf(2, 0, 0, 0)))
+  paper.hear(1, GOSSIP, telling(aliveUpdate(2, 0, 0, 0)))
   expect(paper.state.beliefs[2]).toBe(LIVE)
 })
 
 test('a process restarted with memory keeps its members and suspects no one', () => {
   const { state: memory, env } = member(4, MEMBERLIST)
-  memory.statuses.set([ALIVE, SUSPECTED, BURIED, GONE], 1)
+  memory.statuses.set([ALIVE, SUSPECTED, STATUS_DEAD, STATUS_LEFT], 1)
   memory.incarnations.set([5, 6, 7, 8], 0)
   memory.addresses[1] = 99
   const state = swim.resume?.(memory, env)
-  expect([...(state?.statuses ?? [])]).toEqual([ALIVE, ALIVE, ALIVE, BURIED, GONE, NOT_LISTED])
+  expect([...(state?.statuses ?? [])]).toEqual([ALIVE, ALIVE, ALIVE, STATUS_DEAD, STATUS_LEFT, NOT_LISTED])
   expect([...(state?.incarnations ?? [])].slice(0, 4)).toEqual([6, 6, 7, 8])
   expect([state?.addresses[1], state?.order]).toEqual([99, [0, 1, 2, 3, 4]])
 })
@@ -206,12 +210,12 @@ describe('a process at another address', () => {
 
   test('reclaims a dead member’s name only after the reclaim time', () => {
     const one = member(2, params)
-    one.hear(1, GOSSIP, telling(accusationOf('dead', 2, 1, 1)))
+    one.hear(1, GOSSIP, telling(accusationUpdate('dead', 2, 1, 1)))
     one.advance(4000)
-    one.hear(1, GOSSIP, telling(aliveOf(2, 1, 99, 0)))
+    one.hear(1, GOSSIP, telling(aliveUpdate(2, 1, 99, 0)))
     expect(one.state.beliefs[2]).toBe(DEAD)
     one.advance(6000)
-    one.hear(1, GOSSIP, telling(aliveOf(2, 1, 99, 0)))
+    one.hear(1, GOSSIP, telling(aliveUpdate(2, 1, 99, 0)))
     expect([one.state.beliefs[2], one.state.addresses[2]]).toEqual([LIVE, 99])
   })
 
@@ -250,14 +254,14 @@ describe('a timer', () => {
   })
 
   test('keeps its phase after being idle', () => {
-    expect([5, 6, 9, 10, 11].map((first) => strikeFrom(5, 5, first))).toEqual([5, 10, 10, 10, 15])
-    expect(strikeFrom(50, 5, 3)).toBe(50)
+    expect([5, 6, 9, 10, 11].map((first) => nextTickerTick(5, 5, first))).toEqual([5, 10, 10, 10, 15])
+    expect(nextTickerTick(50, 5, 3)).toBe(50)
   })
 })
 
 describe('a flipped bit', () => {
   test('changes the incarnation of one member in a copy, or nothing', () => {
-    const body = telling(aliveOf(1, 4, 0, 0), accusationOf('suspect', 2, 6, 1))
+    const body = telling(aliveUpdate(1, 4, 0, 0), accusationUpdate('suspect', 2, 6, 1))
     expect(garble(body, 2, 0).updates.map(({ incarnation }) => incarnation)).toEqual([4, 7])
     expect(garble(body, 1, 2).updates.map(({ incarnation }) => incarnation)).toEqual([0, 6])
     expect(body.updates.map(({ incarnation }) => incarnation)).toEqual([4, 6])

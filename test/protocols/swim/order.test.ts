@@ -1,13 +1,18 @@
 /** Checks the precedence tables against the written rules, cell by cell. */
 import { describe, expect, test } from 'vitest'
-import { verdictOn } from '../../../src/protocols/swim/order.ts'
-import type { Age, Held, UpdateVerdict, Word } from '../../../src/protocols/swim/verdict.ts'
+import { updateVerdict } from '../../../src/protocols/swim/order.ts'
+import type {
+  HeldState,
+  IncarnationAge,
+  UpdateType,
+  UpdateVerdict,
+} from '../../../src/protocols/swim/verdict.ts'
 
-const WORDS: readonly Word[] = ['alive', 'suspect', 'dead']
-const OTHERS: readonly Held[] = ['alive', 'suspect', 'dead', 'left']
+const WORDS: readonly UpdateType[] = ['alive', 'suspect', 'dead']
+const OTHERS: readonly HeldState[] = ['alive', 'suspect', 'dead', 'left']
 const AGES = { older: -1, same: 0, newer: 1 } as const
 
-type Rule = (word: Word, held: Held, age: number) => UpdateVerdict
+type Rule = (word: UpdateType, held: HeldState, age: number) => UpdateVerdict
 
 /** Das, Gupta and Motivala 2002, section 4.2. */
 const paper: Rule = (word, held, age) => {
@@ -36,12 +41,12 @@ for (const [dialect, rule] of [
       for (const held of OTHERS)
         for (const [age, sign] of Object.entries(AGES))
           test(`${word}, ${age}, about a member held ${held}: ${rule(word, held, sign)}`, () => {
-            expect(verdictOn({ dialect }, word, held, age as Age)).toBe(rule(word, held, sign))
+            expect(updateVerdict({ dialect }, word, held, age as IncarnationAge)).toBe(rule(word, held, sign))
           })
 
     test('adds an unknown member only on an alive', () => {
       for (const age of ['older', 'same', 'newer'] as const)
-        expect(WORDS.map((word) => verdictOn({ dialect }, word, 'unknown', age))).toEqual([
+        expect(WORDS.map((word) => updateVerdict({ dialect }, word, 'unknown', age))).toEqual([
           'enter',
           'ignore',
           'ignore',
@@ -51,19 +56,20 @@ for (const [dialect, rule] of [
     test('refutes any accusation that is not out of date', () => {
       for (const word of ['suspect', 'dead'] as const)
         expect(
-          (['older', 'same', 'newer'] as const).map((age) => verdictOn({ dialect }, word, 'self', age)),
+          (['older', 'same', 'newer'] as const).map((age) => updateVerdict({ dialect }, word, 'self', age)),
         ).toEqual(['ignore', 'refute', 'refute'])
     })
 
     test('never lets an update bring back a member that has itself left', () => {
       for (const word of WORDS)
         for (const age of ['older', 'same', 'newer'] as const)
-          expect(verdictOn({ dialect }, word, 'gone', age)).toBe('ignore')
+          expect(updateVerdict({ dialect }, word, 'gone', age)).toBe('ignore')
     })
   })
 
 describe('memberlist', () => {
-  const from = (held: Held): UpdateVerdict => verdictOn({ dialect: 'memberlist' }, 'alive', held, 'elsewhere')
+  const from = (held: HeldState): UpdateVerdict =>
+    updateVerdict({ dialect: 'memberlist' }, 'alive', held, 'elsewhere')
 
   test('treats another address as a conflict, unless the name is free', () => {
     expect([from('alive'), from('suspect'), from('self')]).toEqual(['conflict', 'conflict', 'conflict'])
@@ -71,7 +77,8 @@ describe('memberlist', () => {
   })
 
   test('disputes an alive about itself at its own incarnation', () => {
-    const about = (age: Age): UpdateVerdict => verdictOn({ dialect: 'memberlist' }, 'alive', 'self', age)
+    const about = (age: IncarnationAge): UpdateVerdict =>
+      updateVerdict({ dialect: 'memberlist' }, 'alive', 'self', age)
     expect([about('older'), about('same'), about('newer')]).toEqual(['ignore', 'dispute', 'refute'])
   })
 })
@@ -86,12 +93,14 @@ test.each([
 ] as const)(
   'in the %s dialect a member that is leaving makes of %s about itself: %s',
   (dialect, word, verdicts) => {
-    const found = Object.keys(AGES).map((age) => verdictOn({ dialect }, word, 'leaving', age as Age))
+    const found = Object.keys(AGES).map((age) =>
+      updateVerdict({ dialect }, word, 'leaving', age as IncarnationAge),
+    )
     expect(found.join(' ')).toBe(verdicts)
   },
 )
 
 test('in the paper a member ignores an alive about itself', () => {
   for (const age of ['older', 'same', 'newer', 'elsewhere'] as const)
-    expect(verdictOn({ dialect: 'paper' }, 'alive', 'self', age)).toBe('ignore')
+    expect(updateVerdict({ dialect: 'paper' }, 'alive', 'self', age)).toBe('ignore')
 })

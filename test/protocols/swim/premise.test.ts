@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { bad } from '../../../src/core/problem.ts'
-import { nackMs, probePremise } from '../../../src/protocols/swim/premise.ts'
+import { err } from '../../../src/core/problem.ts'
+import { checkProbeTiming, nackMs } from '../../../src/protocols/swim/premise.ts'
 import type { SwimSettings } from '../../../src/protocols/swim/settings.ts'
 import { memberOf } from '../../support/member.ts'
 
@@ -9,9 +9,9 @@ const settingsOf = (params: Partial<SwimSettings>) =>
   memberOf({ nodes: 1, params: { latencyMaxTicks: 10, ...params } }).settings
 
 test('the probe timeout must cover a round trip', () => {
-  expect(probePremise(settingsOf({ probeTimeoutMs: 20 }))).toBeNull()
-  expect(probePremise(settingsOf({ probeTimeoutMs: 19 }))).toEqual(
-    bad('answer-too-late', { name: 'probeTimeoutMs', neededMs: 20 }).problem,
+  expect(checkProbeTiming(settingsOf({ probeTimeoutMs: 20 }))).toBeNull()
+  expect(checkProbeTiming(settingsOf({ probeTimeoutMs: 19 }))).toEqual(
+    err('answer-too-late', { name: 'probeTimeoutMs', neededMs: 20 }).problem,
   )
 })
 
@@ -21,9 +21,9 @@ test.each([
   [{ indirectChecks: 1, awareness: true }, 200],
   [{ dialect: 'memberlist' }, 220],
 ] as const)('with a time-out of 100 ms and %j a period needs %i ms', (params, neededMs) => {
-  const under = (roundMs: number) => probePremise(settingsOf({ ...params, probeTimeoutMs: 100, roundMs }))
+  const under = (roundMs: number) => checkProbeTiming(settingsOf({ ...params, probeTimeoutMs: 100, roundMs }))
   expect(under(neededMs)).toBeNull()
-  expect(under(neededMs - 1)).toEqual(bad('help-too-late', { name: 'roundMs', neededMs }).problem)
+  expect(under(neededMs - 1)).toEqual(err('help-too-late', { name: 'roundMs', neededMs }).problem)
 })
 
 test('the nack delay is rounded down', () => {

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Outgoing } from '../../../src/core/protocol.ts'
 import { sendNacks } from '../../../src/protocols/swim/relay.ts'
-import { ALIVE, BURIED, HEALTH, SUSPECTED } from '../../../src/protocols/swim/state.ts'
-import { accusationOf, aliveOf } from '../../../src/protocols/swim/update.ts'
+import { ALIVE, HEALTH, STATUS_DEAD, SUSPECTED } from '../../../src/protocols/swim/state.ts'
+import { accusationUpdate, aliveUpdate } from '../../../src/protocols/swim/update.ts'
 import {
   ACK,
   ANYWHERE,
@@ -78,7 +78,7 @@ describe('a probe', () => {
   test('does not accuse an incarnation newer than the one it started with', () => {
     const one = member(5, MEMBERLIST)
     one.beginPeriod()
-    one.hear(2, GOSSIP, { ...EMPTY, updates: [aliveOf(1, 2, 0, 0)] })
+    one.hear(2, GOSSIP, { ...EMPTY, updates: [aliveUpdate(1, 2, 0, 0)] })
     one.advance(1000)
     expect([one.state.probe, one.state.statuses[1]]).toEqual([null, ALIVE])
   })
@@ -98,7 +98,7 @@ describe('a probe', () => {
     const one = member(5, { suspicion: false })
     one.beginPeriod()
     one.advance(1000)
-    expect(one.state.statuses[1]).toBe(BURIED)
+    expect(one.state.statuses[1]).toBe(STATUS_DEAD)
     expect(one.state.queue.updates.map(({ word }) => word)).toEqual(['dead'])
   })
 
@@ -162,7 +162,7 @@ describe('a member with a raised health score', () => {
 
   test('is slower after a refutation', () => {
     const one = member(2, MEMBERLIST)
-    one.hear(1, GOSSIP, { ...EMPTY, updates: [accusationOf('suspect', 0, 7, 2)] })
+    one.hear(1, GOSSIP, { ...EMPTY, updates: [accusationUpdate('suspect', 0, 7, 2)] })
     expect(one.state.score).toBe(1)
     expect(one.state.incarnations[0]).toBe(8)
     expect([...one.state.notes[1]]).toEqual([1, 0, 0])

@@ -1,10 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { openDice } from '../../../src/core/dice.ts'
-import { emptyQueue, enqueue, type Queue, take } from '../../../src/protocols/swim/queue.ts'
+import { createRng } from '../../../src/core/dice.ts'
+import {
+  type BroadcastQueue,
+  emptyQueue,
+  enqueue,
+  takeBroadcasts,
+} from '../../../src/protocols/swim/queue.ts'
 
 const roomy = { transmits: 3, count: Number.POSITIVE_INFINITY, bytes: 1400, overhead: 2 }
 
-function queueOf(...news: readonly (readonly [subject: number, bytes: number])[]): Queue<string> {
+function queueOf(...news: readonly (readonly [subject: number, bytes: number])[]): BroadcastQueue<string> {
   const queue = emptyQueue<string>()
   for (const [subject, bytes] of news) enqueue(queue, subject, `${subject}/${bytes}`, bytes)
   return queue
@@ -13,57 +18,57 @@ function queueOf(...news: readonly (readonly [subject: number, bytes: number])[]
 describe('the broadcast queue', () => {
   test('sends the least transmitted first, then the largest, then the newest', () => {
     const queue = queueOf([1, 10], [2, 30], [3, 10])
-    expect(take(queue, { ...roomy, count: 1 })).toEqual(['2/30'])
-    expect(take(queue, { ...roomy, count: 2 })).toEqual(['3/10', '1/10'])
+    expect(takeBroadcasts(queue, { ...roomy, count: 1 })).toEqual(['2/30'])
+    expect(takeBroadcasts(queue, { ...roomy, count: 2 })).toEqual(['3/10', '1/10'])
     enqueue(queue, 4, 'new', 5)
-    expect(take(queue, { ...roomy, count: 1 })).toEqual(['new'])
+    expect(takeBroadcasts(queue, { ...roomy, count: 1 })).toEqual(['new'])
   })
 
   test('sends an update up to the retransmit limit, and at least once', () => {
     const queue = queueOf([1, 10])
-    for (let i = 0; i < 3; i++) expect(take(queue, roomy)).toEqual(['1/10'])
-    expect(take(queue, roomy)).toEqual([])
+    for (let i = 0; i < 3; i++) expect(takeBroadcasts(queue, roomy)).toEqual(['1/10'])
+    expect(takeBroadcasts(queue, roomy)).toEqual([])
     const once = queueOf([1, 10])
-    expect(take(once, { ...roomy, transmits: 0 })).toEqual(['1/10'])
+    expect(takeBroadcasts(once, { ...roomy, transmits: 0 })).toEqual(['1/10'])
     expect(once.updates).toEqual([])
   })
 
   test('fills a message up to its byte and count limits, and keeps the rest', () => {
     const queue = queueOf([1, 50], [2, 40], [3, 9])
-    expect(take(queue, { ...roomy, bytes: 65 })).toEqual(['1/50', '3/9'])
+    expect(takeBroadcasts(queue, { ...roomy, bytes: 65 })).toEqual(['1/50', '3/9'])
     // What has just gone comes behind what has waited.
-    expect(take(queue, { ...roomy, bytes: 65, count: 6 })).toEqual(['2/40', '3/9'])
+    expect(takeBroadcasts(queue, { ...roomy, bytes: 65, count: 6 })).toEqual(['2/40', '3/9'])
     const many = queueOf(...Array.from({ length: 9 }, (_, i) => [i, 20] as const))
-    expect(take(many, { ...roomy, count: 6 })).toHaveLength(6)
+    expect(takeBroadcasts(many, { ...roomy, count: 6 })).toHaveLength(6)
   })
 
   test('sends everything at once only if the per-update overhead fits too', () => {
     const queue = queueOf([1, 50], [2, 40])
-    expect(take(queue, { ...roomy, bytes: 93 })).toEqual(['1/50'])
-    expect(take(queueOf([1, 50], [2, 40]), { ...roomy, bytes: 94 })).toEqual(['1/50', '2/40'])
+    expect(takeBroadcasts(queue, { ...roomy, bytes: 93 })).toEqual(['1/50'])
+    expect(takeBroadcasts(queueOf([1, 50], [2, 40]), { ...roomy, bytes: 94 })).toEqual(['1/50', '2/40'])
   })
 
   test('drops the lowest-priority updates when it overflows', () => {
     const much = queueOf(...Array.from({ length: 1025 }, (_, subject) => [subject, 10] as const))
     expect(much.updates.length).toBe(768)
-    expect(take(much, { ...roomy, count: 1 })).toEqual(['1024/10'])
+    expect(takeBroadcasts(much, { ...roomy, count: 1 })).toEqual(['1024/10'])
     expect(much.subjects.includes(0)).toBe(false)
   })
 
   test('replaces an update with a newer one about the same member, resetting its count', () => {
     const queue = queueOf([1, 10], [2, 10])
-    take(queue, roomy)
-    take(queue, roomy)
+    takeBroadcasts(queue, roomy)
+    takeBroadcasts(queue, roomy)
     enqueue(queue, 1, 'newer', 10)
-    expect(take(queue, roomy)).toEqual(['newer', '2/10'])
-    expect(take(queue, roomy)).toEqual(['newer'])
+    expect(takeBroadcasts(queue, roomy)).toEqual(['newer', '2/10'])
+    expect(takeBroadcasts(queue, roomy)).toEqual(['newer'])
   })
 })
 
 test.each([...Array(12).keys()])(
   'a queue gives what a list would that is sorted each time (seed %i)',
   (seed) => {
-    const { below } = openDice(seed, 0, 0, 'queue')
+    const { below } = createRng(seed, 0, 0, 'queue')
     const queue = emptyQueue<number>()
     let list: { id: number; subject: number; bytes: number; gone: number }[] = []
     for (let id = 0; id < 250; id++) {
@@ -81,7 +86,7 @@ test.each([...Array(12).keys()])(
         expected.push(one.id)
       }
       list = list.filter(({ gone }) => gone < allowance.transmits)
-      expect(take(queue, allowance).join()).toBe(expected.join())
+      expect(takeBroadcasts(queue, allowance).join()).toBe(expected.join())
     }
   },
 )

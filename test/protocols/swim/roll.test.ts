@@ -1,23 +1,29 @@
 import { expect, test } from 'vitest'
 import { pickSome } from '../../../src/core/dice.ts'
-import { dropFromOrder, isThere, note, pickOthers, strike } from '../../../src/protocols/swim/roll.ts'
-import { ALIVE, BURIED, GONE, SUSPECTED } from '../../../src/protocols/swim/state.ts'
+import {
+  dropFromOrder,
+  isAliveOrSuspect,
+  pickRandomMembers,
+  removeMember,
+  setStatus,
+} from '../../../src/protocols/swim/roll.ts'
+import { ALIVE, STATUS_DEAD, STATUS_LEFT, SUSPECTED } from '../../../src/protocols/swim/state.ts'
 import { knows, memberOf } from '../../support/member.ts'
 
 const oneOf = (nodes: number) => memberOf({ nodes, params: { dialect: 'memberlist', acquainted: true } })
 
 test('departed holds each dead or left member of the order once', () => {
   const { state, env } = oneOf(6)
-  for (const member of [1, 2, 3, 4]) note(state, member, BURIED, 1, env)
-  note(state, 1, ALIVE, 2, env)
-  note(state, 2, GONE, 1, env)
+  for (const member of [1, 2, 3, 4]) setStatus(state, member, STATUS_DEAD, 1, env)
+  setStatus(state, 1, ALIVE, 2, env)
+  setStatus(state, 2, STATUS_LEFT, 1, env)
   for (const member of [3, 5]) dropFromOrder(state, member)
   expect(state.departed).toEqual([4, 2])
 })
 
 test('a new incarnation alone is not a status change', () => {
   const { state, env } = oneOf(2)
-  note(state, 1, ALIVE, 2, { ...env, tick: 9 })
+  setStatus(state, 1, ALIVE, 2, { ...env, tick: 9 })
   expect([state.changedTicks[1], state.incarnations[1]]).toEqual([0, 2])
 })
 
@@ -30,8 +36,8 @@ test.each([
   const { state, env } = oneOf(4)
   state.order.sort()
   state.next = 2
-  strike(state, member, env)
-  strike(state, member, env)
+  removeMember(state, member, env)
+  removeMember(state, member, env)
   expect([state.order.length, state.order[state.next], state.incarnations[member]]).toEqual([3, next, 0])
 })
 
@@ -39,16 +45,16 @@ test.each([250, 9, 100])('of %i, others are picked as from a list of all that fi
   const member = oneOf(nodes)
   const { state, env } = member
   const [first = 0, suspect = 0, struck = 0, healthy = 0] = state.order.filter((other) => other !== 0)
-  knows(member, first, 1, BURIED)
+  knows(member, first, 1, STATUS_DEAD)
   knows(member, suspect, 1, SUSPECTED)
-  strike(state, struck, env)
-  for (const fits of [isThere, (status: number) => status === ALIVE])
+  removeMember(state, struck, env)
+  for (const fits of [isAliveOrSuspect, (status: number) => status === ALIVE])
     for (const except of [0, suspect, struck, healthy]) {
       const all = state.order.filter(
         (other) => other !== 0 && other !== except && fits(state.statuses[other] ?? 0),
       )
-      expect(pickOthers(state, nodes, 'some', fits, env, except).join()).toBe(
-        pickSome(all, nodes, env.dice('some')).join(),
+      expect(pickRandomMembers(state, nodes, 'some', fits, env, except).join()).toBe(
+        pickSome(all, nodes, env.rng('some')).join(),
       )
     }
 })

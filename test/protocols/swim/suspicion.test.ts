@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
 import { createSuspicions } from '../../../src/protocols/compact/suspicions.ts'
-import { hearAccuser, type Suspicion, suspicionOf, timeoutMs } from '../../../src/protocols/swim/suspicion.ts'
+import {
+  confirmSuspicion,
+  createSuspicion,
+  type Suspicion,
+  timeoutMs,
+} from '../../../src/protocols/swim/suspicion.ts'
 import { memberOf } from '../../support/member.ts'
 
 const PATIENCE = { confirmations: 1, minMs: 100, maxMs: 600 }
@@ -14,8 +19,8 @@ test('only new accusers count, up to the expected number, in either storage', ()
   const packed = createSuspicions(1, { row: 0 }, new Uint8Array(5))
   packed.clear(2)
   for (const suspicions of [new Map<number, Suspicion>(), packed]) {
-    expect(hearAccuser(suspicions, 1, 2, env)).toBeNull()
-    suspicions.set(1, suspicionOf(1, 2, PATIENCE, env))
-    expect([2, 3, 4].map((accuser) => hearAccuser(suspicions, 1, accuser, env))).toEqual([null, 1, null])
+    expect(confirmSuspicion(suspicions, 1, 2, env)).toBeNull()
+    suspicions.set(1, createSuspicion(1, 2, PATIENCE, env))
+    expect([2, 3, 4].map((accuser) => confirmSuspicion(suspicions, 1, accuser, env))).toEqual([null, 1, null])
   }
 })

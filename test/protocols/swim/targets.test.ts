@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { DEAD, REMOVED } from '../../../src/core/belief.ts'
-import { ALIVE, BURIED, GONE, NOT_LISTED, SUSPECTED } from '../../../src/protocols/swim/state.ts'
+import { ALIVE, NOT_LISTED, STATUS_DEAD, STATUS_LEFT, SUSPECTED } from '../../../src/protocols/swim/state.ts'
 import { insertTarget, NOBODY, nextTarget } from '../../../src/protocols/swim/targets.ts'
 import { knows, memberOf } from '../../support/member.ts'
 
@@ -15,14 +15,14 @@ function walker(dialect: 'paper' | 'memberlist', next: number, ...statuses: read
 
 test('the next target is the next alive or suspect member in the order', () => {
   for (const dialect of ['paper', 'memberlist'] as const) {
-    const next = walker(dialect, 0, BURIED, SUSPECTED, ALIVE)
+    const next = walker(dialect, 0, STATUS_DEAD, SUSPECTED, ALIVE)
     expect([next(), next()]).toEqual([2, 3])
   }
 })
 
 test('a single peer is found on the next pass; memberlist allows one check per member', () => {
-  expect(walker('paper', 1, ALIVE, BURIED, BURIED)()).toBe(1)
-  expect(walker('memberlist', 1, ALIVE, BURIED, BURIED)()).toBe(NOBODY)
+  expect(walker('paper', 1, ALIVE, STATUS_DEAD, STATUS_DEAD)()).toBe(1)
+  expect(walker('memberlist', 1, ALIVE, STATUS_DEAD, STATUS_DEAD)()).toBe(NOBODY)
 })
 
 test('inserting a member neither delays another nor probes one twice in a pass', () => {
@@ -50,14 +50,14 @@ test.each([
   (dialect, beliefs) => {
     const member = memberOf({ nodes: 4, tick: 40_000, params: { dialect, gossipToDeadMs: 30_000 } })
     const { state, settings, env } = member
-    knows(member, 1, 7, BURIED)
-    knows(member, 2, 7, GONE)
-    knows(member, 3, 7, BURIED)
+    knows(member, 1, 7, STATUS_DEAD)
+    knows(member, 2, 7, STATUS_LEFT)
+    knows(member, 3, 7, STATUS_DEAD)
     state.changedTicks.set([9999, 9999, 10_000], 1)
     state.next = state.order.length
     expect(nextTarget(state, settings, env)).toBe(NOBODY)
     expect([...state.beliefs].slice(1)).toEqual([...beliefs, DEAD])
-    expect([...state.statuses].slice(1)).toEqual([NOT_LISTED, GONE, BURIED])
+    expect([...state.statuses].slice(1)).toEqual([NOT_LISTED, STATUS_LEFT, STATUS_DEAD])
     expect(state.order).toHaveLength(3)
   },
 )

@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest'
 import { forceLeave } from '../../../src/protocols/swim/force-leave.ts'
-import { hear } from '../../../src/protocols/swim/news.ts'
-import { BURIED } from '../../../src/protocols/swim/state.ts'
-import { aliveOf, questionOf } from '../../../src/protocols/swim/update.ts'
-import { answerVote, callVote, closeVote, countVote } from '../../../src/protocols/swim/vote.ts'
+import { applyUpdate } from '../../../src/protocols/swim/news.ts'
+import { STATUS_DEAD } from '../../../src/protocols/swim/state.ts'
+import { aliveUpdate, conflictQuery } from '../../../src/protocols/swim/update.ts'
+import {
+  answerConflictQuery,
+  closeVote,
+  countVote,
+  startConflictQuery,
+} from '../../../src/protocols/swim/vote.ts'
 import { VOTE } from '../../../src/protocols/swim/wire.ts'
 import { knows, memberOf } from '../../support/member.ts'
 
@@ -16,9 +21,9 @@ test.each([
 ])('among %i of whom one is dead a question is out for %i ms, and is asked once', (nodes, endTick) => {
   const member = voter(nodes)
   const { state, settings, env } = member
-  knows(member, 1, 1, BURIED)
-  for (const tick of [0, 5]) callVote(state, settings, { ...env, tick })
-  expect([state.vote?.endTick, state.queue.updates]).toEqual([endTick, [questionOf(0, 0, 0, 0)]])
+  knows(member, 1, 1, STATUS_DEAD)
+  for (const tick of [0, 5]) startConflictQuery(state, settings, { ...env, tick })
+  expect([state.vote?.endTick, state.queue.updates]).toEqual([endTick, [conflictQuery(0, 0, 0, 0)]])
 })
 
 test.each([
@@ -30,7 +35,7 @@ test.each([
 ])('a process stays only if most answers to its question name it: %j', (answers, quitTick) => {
   const { state, settings, env } = voter()
   countVote(state, 0, 0, env)
-  callVote(state, settings, env)
+  startConflictQuery(state, settings, env)
   countVote(state, 7, 0, env)
   closeVote(state, { ...env, tick: 159 })
   for (const place of answers) countVote(state, 0, place, env)
@@ -43,7 +48,7 @@ test('a name-conflict query is answered once, with the holder of that name and a
   const { state, settings, env } = member
   knows(member, 1, 1)
   const ask = (name: number, tick: number, address: number, by = 3) =>
-    answerVote(state, questionOf(name, tick, by, address), settings, env)
+    answerConflictQuery(state, conflictQuery(name, tick, by, address), settings, env)
   expect(ask(1, 0, 0)).toMatchObject([{ to: 3, kind: VOTE, body: { ping: 0, target: 1 } }])
   expect([ask(1, 0, 0), ask(0, 1, 0), ask(1, 1, 0, 0)]).toEqual([[], [], []])
   for (const answer of [ask(1, 2, 9), ask(2, 3, 0)]) expect(answer).toMatchObject([{ body: { target: -1 } }])
@@ -52,9 +57,9 @@ test('a name-conflict query is answered once, with the holder of that name and a
 test('queries, leave intents and membership updates do not replace each other in the queue', () => {
   const { state, settings, env } = voter()
   for (const other of [1, 2, 3]) {
-    hear(state, aliveOf(other, 2, 0, 0), settings, env)
+    applyUpdate(state, aliveUpdate(other, 2, 0, 0), settings, env)
     forceLeave(state, other, settings, env)
-    answerVote(state, questionOf(1, 0, other, 0), settings, env)
+    answerConflictQuery(state, conflictQuery(1, 0, other, 0), settings, env)
   }
   expect(state.queue.updates).toHaveLength(9)
 })

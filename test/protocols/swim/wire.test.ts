@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest'
-import { settle } from '../../../src/protocols/swim/namesakes.ts'
+import { setNameHolder } from '../../../src/protocols/swim/namesakes.ts'
 import { enqueue } from '../../../src/protocols/swim/queue.ts'
 import type { SwimSettings } from '../../../src/protocols/swim/settings.ts'
 import { foreignAddress } from '../../../src/protocols/swim/state.ts'
-import { aliveOf } from '../../../src/protocols/swim/update.ts'
+import { aliveUpdate } from '../../../src/protocols/swim/update.ts'
 import {
   ACK,
   ANYWHERE,
   GOSSIP,
   garble,
-  laden,
-  letterTo,
+  messageTo,
   NACK,
   PING,
   PING_REQ,
@@ -18,16 +17,17 @@ import {
   PUSH_PULL_REPLY,
   type SwimBody,
   VOTE,
+  withPiggyback,
 } from '../../../src/protocols/swim/wire.ts'
 import { memberOf } from '../../support/member.ts'
 
 const KINDS = [PING, PING_REQ, GOSSIP, PUSH_PULL, ACK, NACK, PUSH_PULL_REPLY, VOTE]
-const NEWS = aliveOf(1, 4, 0, 0)
+const NEWS = aliveUpdate(1, 4, 0, 0)
 
 function writer(params: Partial<SwimSettings> = { dialect: 'memberlist' }) {
   const { state, settings, env } = memberOf({ nodes: 4, self: 3, params })
   const write = (kind: number, fields: Partial<SwimBody> = {}, updates = [NEWS]) => {
-    const letter = letterTo(state, 1, kind, fields, updates, settings)
+    const letter = messageTo(state, 1, kind, fields, updates, settings)
     return { ...letter, body: letter.body as SwimBody }
   }
   return { state, settings, env, write }
@@ -36,7 +36,7 @@ function writer(params: Partial<SwimSettings> = { dialect: 'memberlist' }) {
 test('a response goes to the asking node, and other messages to the name’s holder at its address', () => {
   const { state, env, write } = writer()
   state.addresses[1] = 7
-  settle(state, 1, 2, env)
+  setNameHolder(state, 1, 2, env)
   const ways = KINDS.map((kind) => [write(kind).to, write(kind).body.address])
   expect(ways).toEqual([...Array(4).fill([2, 7]), ...Array(4).fill([1, ANYWHERE])])
 })
@@ -68,7 +68,7 @@ test('only equal messages share a body', () => {
   ]
   for (const fields of others)
     expect([write(PING, fields).body, write(PING).body]).toEqual([{ ...plain, ...fields }, plain])
-  for (const updates of [[aliveOf(2, 1, 0, 0)], [], [NEWS]])
+  for (const updates of [[aliveUpdate(2, 1, 0, 0)], [], [NEWS]])
     expect(write(PING, {}, updates).body.updates).toEqual(updates)
 })
 
@@ -80,16 +80,16 @@ test.each([
   const bodies = [most, most + 1].map((bytes) => {
     const { state, settings } = writer({ dialect })
     enqueue(state.queue, 1, NEWS, bytes)
-    return laden(state, 1, kind, {}, settings).body
+    return withPiggyback(state, 1, kind, {}, settings).body
   })
   expect(bodies).toMatchObject([{ updates: [NEWS] }, { updates: [] }])
 })
 
 test('updates that must go first count towards a message’s limit', () => {
   const { state, settings } = writer({ updatesPerMessage: 2 })
-  const first = aliveOf(2, 1, 0, 0)
+  const first = aliveUpdate(2, 1, 0, 0)
   for (const subject of [0, 1, 2]) enqueue(state.queue, subject, NEWS, 20)
-  expect(laden(state, 1, PING, {}, settings, [first]).body).toMatchObject({ updates: [first, NEWS] })
+  expect(withPiggyback(state, 1, PING, {}, settings, [first]).body).toMatchObject({ updates: [first, NEWS] })
 })
 
 test('only an incarnation’s 32 bits can be flipped, in the member’s first update', () => {

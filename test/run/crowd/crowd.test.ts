@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { spreadTheory } from '../../../src/core/theory.ts'
-import type { Column } from '../../../src/fleet/crowd/column.ts'
-import type { CrowdOrder, MemoryRefusal } from '../../../src/fleet/crowd/crowd-thread.ts'
+import type { RoundSample } from '../../../src/fleet/crowd/column.ts'
+import type { CrowdRequest, OutOfMemory } from '../../../src/fleet/crowd/crowd-thread.ts'
 import type { LostShard } from '../../../src/fleet/crowd/crowd-workers.ts'
 import { createCrowd } from '../../../src/run/crowd/crowd.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -10,11 +10,11 @@ const THEORY = spreadTheory(8, 'push', 1)
 
 /** A worker that answers when the test says so; `live` is the share that it says are right about the member. */
 function open(live = 1) {
-  const orders: CrowdOrder[] = []
+  const orders: CrowdRequest[] = []
   const reckoned: unknown[] = []
   let workers = 0
   let disposed = 0
-  let answer: (answer: Column | MemoryRefusal | LostShard) => void = () => undefined
+  let answer: (answer: RoundSample | OutOfMemory | LostShard) => void = () => undefined
   const crowd = createCrowd(() => {
     workers++
     return {
@@ -31,7 +31,7 @@ function open(live = 1) {
       dispose: () => void disposed++,
     }
   })
-  const columnOf = ({ rounds: round, member }: CrowdOrder): Column => ({
+  const columnOf = ({ rounds: round, member }: CrowdRequest): RoundSample => ({
     round,
     member,
     up: new Uint8Array(8).fill(1),
@@ -44,7 +44,7 @@ function open(live = 1) {
     close: null,
     list: null,
   })
-  const tell = async (told: Column | MemoryRefusal | LostShard): Promise<void> => {
+  const tell = async (told: RoundSample | OutOfMemory | LostShard): Promise<void> => {
     answer(told)
     for (let turn = 0; turn < 9; turn++) await Promise.resolve()
   }
@@ -56,7 +56,7 @@ function open(live = 1) {
     countWorkers: () => workers,
     countDisposed: () => disposed,
     state: () => crowd.get().state,
-    answers: () => tell(columnOf(orders.at(-1) as CrowdOrder)),
+    answers: () => tell(columnOf(orders.at(-1) as CrowdRequest)),
   }
 }
 
@@ -464,7 +464,7 @@ test.each([{ shard: 0, shards: 2 }, { fits: 4 }])(
 
 test('a new sample of the last round replaces it, unless it is of another member', async () => {
   const { crowd, tell, state } = await openStill()
-  const seen = state()?.samples[0] as Column
+  const seen = state()?.samples[0] as RoundSample
   for (const [close, member] of [
     [2, seen.member],
     [3, seen.member + 1],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createCrowd } from '../../../src/run/crowd/crowd.ts'
-import { MOST_LEFT } from '../../../src/run/crowd/history.ts'
+import { MAX_CROWD_HISTORY } from '../../../src/run/crowd/history.ts'
 import { openCrowdHere } from '../../support/crowd.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -87,6 +87,6 @@ test('an action right after undo applies in the shown round and is visible in th
 
 test('the history is bounded', async () => {
   const { crowd, state } = await open()
-  for (let i = 0; i <= MOST_LEFT; i++) crowd.inject({ kind: 'restart', node: 1 })
-  expect(state()?.history).toHaveLength(MOST_LEFT)
+  for (let i = 0; i <= MAX_CROWD_HISTORY; i++) crowd.inject({ kind: 'restart', node: 1 })
+  expect(state()?.history).toHaveLength(MAX_CROWD_HISTORY)
 })

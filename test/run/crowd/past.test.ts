@@ -2,10 +2,10 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Scenario } from '../../../src/core/scenario.ts'
-import type { Column } from '../../../src/fleet/crowd/column.ts'
-import type { CrowdOrder } from '../../../src/fleet/crowd/crowd-thread.ts'
+import type { RoundSample } from '../../../src/fleet/crowd/column.ts'
+import type { CrowdRequest } from '../../../src/fleet/crowd/crowd-thread.ts'
 import { type Crowd, createCrowd } from '../../../src/run/crowd/crowd.ts'
-import { recall } from '../../../src/run/crowd/past.ts'
+import { replayRoundSamples } from '../../../src/run/crowd/past.ts'
 import { PATIENCE_MS, share } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -24,16 +24,16 @@ function openWorkers() {
     alive++
     let isBusy = false
     let isOver = false
-    let last: CrowdOrder | null = null
+    let last: CrowdRequest | null = null
     return {
-      run(order: CrowdOrder): Promise<Column> {
+      run(order: CrowdRequest): Promise<RoundSample> {
         const { scenario, rounds, member } = order
         expect([isBusy, isOver], 'asked while it is free and there').toEqual([false, false])
         expect(rounds, 'never sent back').toBeGreaterThanOrEqual(last?.rounds ?? 0)
         if (last) expect(pastOf(scenario, last.rounds)).toEqual(pastOf(last.scenario, last.rounds))
         last = order
         isBusy = true
-        const column: Column = {
+        const column: RoundSample = {
           round: rounds,
           member,
           up: new Uint8Array(NODES),
@@ -165,7 +165,7 @@ test('a backfill returns every round and reports progress', async () => {
   const { start, waiting } = openWorkers()
   const view = { scenario: scenarioOf({ nodes: NODES }), member: 2, close: null, marks: [] }
   const signs: object[] = []
-  const found = recall(start(), view, { first: 3, until: 25 }, (sign) => signs.push(sign))
+  const found = replayRoundSamples(start(), view, { first: 3, until: 25 }, (sign) => signs.push(sign))
   while (waiting.length > 0) {
     waiting.shift()?.()
     for (let turn = 0; turn < 9; turn++) await Promise.resolve()
@@ -182,6 +182,6 @@ test.each([[{ shard: 0, shards: 1 }], [{ fits: 4 }]])(
   async (refusal) => {
     const view = { scenario: scenarioOf({ nodes: NODES }), member: 2, close: null, marks: [] }
     const worker = { run: async () => refusal, computeTheory: async () => null, dispose: () => undefined }
-    expect(await recall(worker, view, { first: 0, until: 3 }, () => undefined)).toEqual([])
+    expect(await replayRoundSamples(worker, view, { first: 0, until: 3 }, () => undefined)).toEqual([])
   },
 )

@@ -1,11 +1,11 @@
 /** The exact output of the exports for single events, since other programs parse it. */
 import { expect, test } from 'vitest'
 import { DEAD, LIVE, UNKNOWN } from '../../../src/core/belief.ts'
-import { HAND_COPY, KILLED, reasonOf } from '../../../src/core/event.ts'
-import { planOf } from '../../../src/core/plan.ts'
+import { faultReasonCode, KILLED, MANUAL_COPY } from '../../../src/core/event.ts'
+import { scheduleOf } from '../../../src/core/plan.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import type { Export } from '../../../src/run/exports/export.ts'
+import type { ExportFormat } from '../../../src/run/exports/export.ts'
 import { jsonLines } from '../../../src/run/exports/json-lines.ts'
 import { shiviz } from '../../../src/run/exports/shiviz.ts'
 import { emptyFrame } from '../../../src/trace/frame.ts'
@@ -17,10 +17,10 @@ const { faults } = LOCAL_REGISTRY
 const exported = {
   scenario,
   faults,
-  plan: planOf(scenario, faults),
+  plan: scheduleOf(scenario, faults),
   protocol: findProtocol(scenario, LOCAL_REGISTRY),
 }
-const linesOf = (to: Export, write: (pen: Pen) => unknown): string[] =>
+const linesOf = (to: ExportFormat, write: (pen: Pen) => unknown): string[] =>
   to.open(exported).round(wordsBy(write), emptyFrame(3)).trimEnd().split('\n')
 
 test('a JSON line holds all fields of its event', () => {
@@ -28,7 +28,7 @@ test('a JSON line holds all fields of its event', () => {
     pen.tick(5).up(0).learn(0, 9).froze(1).goesOn(1)
     pen.moved(0, 3, 1, 8).copied(0, 4, 1, 9).garbled(0, 3, 1)
     pen.tick(7).deliver(1, 2, 0).learn(1, 8).judge(1, UNKNOWN, LIVE).note(1, 0, 7).send(1, 3, 9, 2)
-    pen.drop(1, 5, 2, reasonOf('loss')).down(2, KILLED).wake(1)
+    pen.drop(1, 5, 2, faultReasonCode('loss')).down(2, KILLED).wake(1)
   })
   expect(lines.map((line) => JSON.parse(line))).toEqual([
     { tick: 5, event: 'up', node: 0 },
@@ -51,9 +51,9 @@ test('a JSON line holds all fields of its event', () => {
 
 test('the ShiViz log has a clock and a description per event, and a duplicate carries its original’s clock', () => {
   const lines = linesOf(shiviz, (pen) => {
-    pen.tick(1).up(0).send(1, 0, 4).up(1).send(2, 0, 9).froze(2).copied(0, HAND_COPY, 1, 6)
+    pen.tick(1).up(0).send(1, 0, 4).up(1).send(2, 0, 9).froze(2).copied(0, MANUAL_COPY, 1, 6)
     pen.tick(4).deliver(0, 0, 1).judge(0, UNKNOWN, DEAD).judge(1, UNKNOWN, LIVE).goesOn(2).down(0, KILLED)
-    pen.tick(6).deliver(0, HAND_COPY, 2).drop(1, 0, 2)
+    pen.tick(6).deliver(0, MANUAL_COPY, 2).drop(1, 0, 2)
   })
   expect(lines).toEqual([
     'n0 {"n0":1}',
@@ -75,6 +75,6 @@ test('the ShiViz log has a clock and a description per event, and a duplicate ca
     'n0 {"n0":3}',
     'tick 4: killed',
     'n2 {"n0":2,"n2":3}',
-    `tick 6: receives message ${HAND_COPY} of n0`,
+    `tick 6: receives message ${MANUAL_COPY} of n0`,
   ])
 })

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { planOf } from '../../../src/core/plan.ts'
+import { scheduleOf } from '../../../src/core/plan.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import type { Export } from '../../../src/run/exports/export.ts'
+import type { ExportFormat } from '../../../src/run/exports/export.ts'
 import { jsonLines } from '../../../src/run/exports/json-lines.ts'
 import { memberLists } from '../../../src/run/exports/member-lists.ts'
 import { SHIVIZ_PARSER, shiviz } from '../../../src/run/exports/shiviz.ts'
@@ -21,7 +21,7 @@ const scenario = scenarioOf({
   ],
 })
 
-function written(to: Export, one = scenario): string {
+function written(to: ExportFormat, one = scenario): string {
   const chunks = play(one, ROUNDS)
   const trace = traceOf(one, chunks)
   const frame = trace.firstFrame()
@@ -30,7 +30,7 @@ function written(to: Export, one = scenario): string {
     scenario: one,
     protocol: findProtocol(one, LOCAL_REGISTRY),
     faults,
-    plan: planOf(one, faults),
+    plan: scheduleOf(one, faults),
   })
   const rounds = chunks.map(({ words, round }) => {
     trace.seek(frame, endTick(one, round + 1))

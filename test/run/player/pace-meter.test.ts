@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createPaceMeter } from '../../../src/run/player/pace-meter.ts'
+import { createSpeedMeter } from '../../../src/run/player/pace-meter.ts'
 
 function playedAt(perSecond: number, asked: number) {
-  const meter = createPaceMeter()
+  const meter = createSpeedMeter()
   for (let frame = 0; frame < 200; frame++) meter.note(16, (16 / 1000) * perSecond, asked)
   return meter
 }
@@ -22,7 +22,7 @@ test('slower playback reports its speed until reset', () => {
 
 test('a small shortfall is not reported, and a one-second gap still counts', () => {
   const reached = (elapsedMs: number, rounds: number) => {
-    const meter = createPaceMeter()
+    const meter = createSpeedMeter()
     for (let elapsed = 0; elapsed < 2000; elapsed += elapsedMs) meter.note(elapsedMs, rounds, 4)
     return meter.reachedPerSecond
   }
@@ -37,13 +37,13 @@ test('a new requested speed restarts the measurement', () => {
 })
 
 test('a frame delayed in a hidden tab does not lower the speed', () => {
-  const meter = createPaceMeter()
+  const meter = createSpeedMeter()
   for (let i = 0; i < 9; i++) meter.note(60_000, 0.2, 2)
   expect(meter.reachedPerSecond).toBeNull()
 })
 
 test('the speed is averaged over two seconds since the last reset', () => {
-  const meter = createPaceMeter()
+  const meter = createSpeedMeter()
   const note = () => meter.note(500, 0.4, 2)
   for (const _ of [0, 1, 2]) note()
   expect(meter.reachedPerSecond).toBeNull()

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { createPatience } from '../../../src/run/player/patience.ts'
+import { createBusyTracker } from '../../../src/run/player/patience.ts'
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] })
@@ -11,7 +11,7 @@ afterEach(() => {
 const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
 
 test('work counts as slow after 200 ms, and not before', async () => {
-  const patience = createPatience(() => undefined)
+  const patience = createBusyTracker(() => undefined)
   expect(patience.isSlow).toBe(false)
   const work = patience.during(() => pause(300))
   vi.advanceTimersByTime(200)
@@ -25,7 +25,7 @@ test('work counts as slow after 200 ms, and not before', async () => {
 
 test('the tracker goes idle once, when the outermost work ends or fails', async () => {
   let ends = 0
-  const patience = createPatience(() => ends++)
+  const patience = createBusyTracker(() => ends++)
   const failing = patience.during(async () => {
     await patience.during(async () => undefined)
     expect(ends).toBe(0)

@@ -106,13 +106,13 @@ test('pressing Play during a link’s long seek plays from the target', async ()
   })
   const run = openLocalRun(scenario, {
     shared: { scenario, tick: 2150, looks: {}, digest: null },
-    startFleet(next) {
-      const fleet = createLocalRun(next, WORKER_REGISTRY)
+    startEngine(next) {
+      const engine = createLocalRun(next, WORKER_REGISTRY)
       return {
-        ...fleet,
+        ...engine,
         async advance(round) {
           if (round > 1) await slowly
-          return fleet.advance(round)
+          return engine.advance(round)
         },
       }
     },
@@ -147,7 +147,7 @@ describe('playing', () => {
     await run.player.seek(0)
     let told = 0
     run.store.watch(() => told++)
-    run.looks.watch(() => told++)
+    run.viewState.watch(() => told++)
     run.player.play()
     for (let i = 0; i < 20; i++) run.player.draw(16, true)
     expect(run.player.store.get().cursorTick).toBeGreaterThan(0)

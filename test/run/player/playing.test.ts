@@ -203,17 +203,17 @@ async function openWatched(round: number) {
   const recalled: number[] = []
   const run = openLocalRun(scenarioOf({ nodes: 3 }), {
     budgetBytes: 60_000,
-    startFleet(scenario) {
-      const fleet = createLocalRun(scenario, WORKER_REGISTRY)
+    startEngine(scenario) {
+      const engine = createLocalRun(scenario, WORKER_REGISTRY)
       return {
-        ...fleet,
+        ...engine,
         advance(rounds, calmly) {
           asked.push([rounds, calmly])
-          return fleet.advance(rounds, calmly)
+          return engine.advance(rounds, calmly)
         },
         recall(from, to) {
           recalled.push(from)
-          return fleet.recall(from, to)
+          return engine.recall(from, to)
         },
       }
     },

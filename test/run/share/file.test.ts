@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { rootBranch } from '../../../src/run/branches.ts'
-import { readFile, type Saved, writeFile } from '../../../src/run/share/file.ts'
+import { parseRunFile, type SavedRun, serializeRunFile } from '../../../src/run/share/file.ts'
 import { CASES } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { savedText } from '../../support/saved.ts'
@@ -27,7 +27,7 @@ describe('a saved file', () => {
           branches,
           branch: 1,
         }
-        expect(readFile(savedText(saved), LOCAL_REGISTRY)).toEqual({ ok: true, value: saved })
+        expect(parseRunFile(savedText(saved), LOCAL_REGISTRY)).toEqual({ ok: true, value: saved })
       }),
       { numRuns: CASES.plain },
     )
@@ -38,7 +38,7 @@ describe('a saved file', () => {
     const left = (cursorTick: number, seenTick: number) => {
       const branches = [{ ...rootBranch(0, scenario), cursorTick, seenTick }]
       const saved = { scenario, tick: cursorTick, looks: {}, digest: null, branches, branch: 0 }
-      return readFile(savedText(saved), LOCAL_REGISTRY)
+      return parseRunFile(savedText(saved), LOCAL_REGISTRY)
     }
     expect(left(1_000_000, 2_000_000)).toMatchObject({
       value: { tick: 1_000_000, branches: [{ cursorTick: 1_000_000, seenTick: 2_000_000 }] },
@@ -51,7 +51,7 @@ describe('a saved file', () => {
   test('is rejected before writing if it would be too long to open, for any number of branches', () => {
     const actions = Array.from({ length: 1000 }, (_, at) => ({ at, kind: 'kill', node: 1 }))
     const scenario = scenarioOf({ actions })
-    const withBranches = (count: number): Saved => ({
+    const withBranches = (count: number): SavedRun => ({
       scenario,
       tick: 0,
       looks: {},
@@ -65,18 +65,18 @@ describe('a saved file', () => {
     const fit = Math.floor((20_000_000 - one) / (two - one + 2))
     const longest = savedText(withBranches(fit))
     expect(longest.length).toBeGreaterThan(19_800_000)
-    expect(writeFile(withBranches(fit + 2))).toMatchObject({ problem: { code: 'too-long-for-file' } })
+    expect(serializeRunFile(withBranches(fit + 2))).toMatchObject({ problem: { code: 'too-long-for-file' } })
     // What is as long as that is opened again; beyond it, nothing is.
     const short = savedText(withBranches(1))
-    expect(readFile(short.padEnd(longest.length), LOCAL_REGISTRY).ok).toBe(true)
-    expect(readFile(short.padEnd(20_000_001), LOCAL_REGISTRY)).toMatchObject({
+    expect(parseRunFile(short.padEnd(longest.length), LOCAL_REGISTRY).ok).toBe(true)
+    expect(parseRunFile(short.padEnd(20_000_001), LOCAL_REGISTRY)).toMatchObject({
       problem: { code: 'too-long' },
     })
   })
 
   test('may have at most twenty million characters', () => {
     const scenario = scenarioOf({})
-    const named = (length: number): Saved => ({
+    const named = (length: number): SavedRun => ({
       scenario,
       tick: 0,
       looks: {},
@@ -86,13 +86,13 @@ describe('a saved file', () => {
     })
     const longest = 20_000_000 - savedText(named(0)).length
     expect(savedText(named(longest))).toHaveLength(20_000_000)
-    expect(writeFile(named(longest + 1))).toMatchObject({ problem: { code: 'too-long-for-file' } })
+    expect(serializeRunFile(named(longest + 1))).toMatchObject({ problem: { code: 'too-long-for-file' } })
   })
 
   test('keeps eighty characters of a name', () => {
     const scenario = scenarioOf({})
     const branches = [{ ...rootBranch(0, scenario), name: 'n'.repeat(81) }]
-    const read = readFile(
+    const read = parseRunFile(
       savedText({ scenario, tick: 0, looks: {}, digest: null, branches, branch: 0 }),
       LOCAL_REGISTRY,
     )
@@ -100,13 +100,13 @@ describe('a saved file', () => {
   })
 
   test('may be a bare scenario', () => {
-    const read = readFile('{ "version": 1, "nodes": 5 }', LOCAL_REGISTRY)
+    const read = parseRunFile('{ "version": 1, "nodes": 5 }', LOCAL_REGISTRY)
     expect(read.ok && read.value.scenario.nodes).toBe(5)
   })
 
   test('that is invalid is rejected with the reason', () => {
     const codeOf = (text: string): string => {
-      const read = readFile(text, LOCAL_REGISTRY)
+      const read = parseRunFile(text, LOCAL_REGISTRY)
       return read.ok ? 'ok' : read.problem.code
     }
     expect(codeOf('no json')).toBe('not-json')
@@ -122,7 +122,7 @@ describe('a saved file', () => {
   const readBack = (change: object) => {
     const root = { id: 0, parent: null, cause: null, scenario: {} }
     const file = { format: 'gossip-playground', version: 1, scenario: {}, take: 0, takes: [root, child] }
-    return readFile(JSON.stringify({ ...file, ...change }), LOCAL_REGISTRY)
+    return parseRunFile(JSON.stringify({ ...file, ...change }), LOCAL_REGISTRY)
   }
 
   test('records each branch’s parent and position', () => {
@@ -157,7 +157,7 @@ describe('a saved file', () => {
   test('never throws, whatever it contains', () => {
     fc.assert(
       fc.property(fc.json(), (text) => {
-        expect(() => readFile(text, LOCAL_REGISTRY)).not.toThrow()
+        expect(() => parseRunFile(text, LOCAL_REGISTRY)).not.toThrow()
       }),
       { numRuns: CASES.plain },
     )

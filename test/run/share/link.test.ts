@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { RULES } from '../../../src/core/digest.ts'
+import { RULES_EDITION } from '../../../src/core/digest.ts'
 import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { isRunFragment, readFragment, writeFragment } from '../../../src/run/share/link.ts'
 import { CASES } from '../../support/cases.ts'
-import { looksFrom } from '../../support/looks.ts'
+import { viewStateFrom } from '../../support/looks.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { cases } from '../../support/scenarios.ts'
 
@@ -17,7 +17,7 @@ const codeOf = (fragment: string) => {
 const looksOf = (fragment: string) => {
   const result = read(fragment)
   if (!result.ok) throw new Error(result.problem.code)
-  return looksFrom(result.value.looks)
+  return viewStateFrom(result.value.looks)
 }
 const encode = (text: string) => `#run=${Buffer.from(text).toString('base64url')}`
 const scenario = scenarioOf({})
@@ -51,14 +51,14 @@ describe('a link', () => {
             },
             digest: hex,
             // Where no edition of the rules is named, the defaults of the first are meant.
-            rules: RULES,
+            rules: RULES_EDITION,
           }
           const fragment = writeFragment(shared, WORKER_REGISTRY)
           expect(isRunFragment(fragment)).toBe(true)
           expect(fragment).toMatch(/^#run=[\w-]+$/)
           const { looks, ...others } = shared
           expect(read(fragment)).toMatchObject({ ok: true, value: others })
-          expect(looksOf(fragment)).toEqual(looksFrom(looks))
+          expect(looksOf(fragment)).toEqual(viewStateFrom(looks))
         },
       ),
       { numRuns: CASES.plain },
@@ -79,12 +79,12 @@ describe('a link', () => {
       value: { tick: 40, looks: { view: 'graph' } },
     })
     expect(looksOf(encode('{"scenario":{},"followed":{"member":3,"stamp":750,"next":1}}'))).toEqual(
-      looksFrom({ followed: { member: 3, stamp: 750 } }),
+      viewStateFrom({ followed: { member: 3, stamp: 750 } }),
     )
   })
 
   test('of the default scenario is short', () => {
-    const shared = { scenario, tick: 0, looks: looksFrom({}), digest: null }
+    const shared = { scenario, tick: 0, looks: viewStateFrom({}), digest: null }
     const fragment = writeFragment(shared, WORKER_REGISTRY)
     expect(fragment.length).toBeLessThan(200)
     expect(Buffer.from(fragment.slice(5), 'base64url').toString()).not.toContain('null')
@@ -151,7 +151,7 @@ describe('a hostile link', () => {
     }
     const oddLink = encode(JSON.stringify(odd))
     expect(read(oddLink)).toMatchObject({ ok: true, value: { scenario, tick: 0, digest: null } })
-    expect(looksOf(oddLink)).toEqual(looksFrom({ muted: ['live'] }))
+    expect(looksOf(oddLink)).toEqual(viewStateFrom({ muted: ['live'] }))
     const far = {
       scenario: {},
       tick: 1e12,
@@ -168,6 +168,6 @@ describe('a hostile link', () => {
     expect(read(encode(`{"scenario":{},"digest":["${'0'.repeat(16)}"]}`))).toMatchObject({
       value: { digest: null },
     })
-    expect(looksOf(farLink)).toEqual(looksFrom({}))
+    expect(looksOf(farLink)).toEqual(viewStateFrom({}))
   })
 })

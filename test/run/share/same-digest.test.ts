@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import type { Shared } from '../../../src/run/share/link.ts'
-import { sameDigest } from '../../../src/run/share/same-digest.ts'
+import type { SharedRun } from '../../../src/run/share/link.ts'
+import { checkSharedDigest } from '../../../src/run/share/same-digest.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const [here, there] = ['0123456789abcdef', 'fedcba9876543210']
-const shared: Shared = { scenario: scenarioOf({}), tick: 40, looks: {}, digest: here }
+const shared: SharedRun = { scenario: scenarioOf({}), tick: 40, looks: {}, digest: here }
 
 test('a digest mismatch is reported only at the shared position of the shared run', () => {
-  expect(sameDigest(shared, { ...shared, digest: there })).toEqual({
+  expect(checkSharedDigest(shared, { ...shared, digest: there })).toEqual({
     ok: false,
     problem: { code: 'other-digest', values: { digest: here, expected: there } },
   })
   const other = { ...shared, digest: there }
   for (const expected of [shared, { ...other, digest: null }, { ...other, tick: 41 }])
-    expect(sameDigest(shared, expected)).toEqual({ ok: true, value: shared })
-  expect(sameDigest(shared, { ...other, scenario: scenarioOf({ seed: 2 }) }).ok).toBe(true)
-  expect(sameDigest({ ...shared, digest: null }, other).ok).toBe(true)
+    expect(checkSharedDigest(shared, expected)).toEqual({ ok: true, value: shared })
+  expect(checkSharedDigest(shared, { ...other, scenario: scenarioOf({ seed: 2 }) }).ok).toBe(true)
+  expect(checkSharedDigest({ ...shared, digest: null }, other).ok).toBe(true)
 })

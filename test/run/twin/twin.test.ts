@@ -31,7 +31,7 @@ async function catchUp(run: Run, twin: Twin): Promise<void> {
 /** The scenario of the twin as the run's looks name it now. */
 function twinNow(run: Run): Scenario {
   const { scenario } = run.store.get()
-  const comparison = readComparison(run.looks.get().twin, scenario, run.registry)
+  const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
   const twin = comparison && twinOf(scenario, comparison, run.registry)
   if (!twin?.ok) throw new Error('there is no twin')
   return twin.value
@@ -110,7 +110,7 @@ test('an action can apply to one run only, and be undone step by step', async ()
   await run.undo()
   expect([run.store.get().scenario.actions, twinNow(run).actions]).toEqual([[], []])
   await run.undo()
-  expect(run.looks.get().twin).toBe(null)
+  expect(run.viewState.get().twin).toBe(null)
   twin.end()
 })
 
@@ -194,16 +194,16 @@ describe('the selection in a run or its twin', () => {
   test('is copied to the other if the node exists there', () => {
     const run = openLocalRun(scenarioOf({ nodes: 6 }))
     const twin = twinOn(run, scenarioOf({ nodes: 4 }))
-    run.looks.set({ selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } })
+    run.viewState.set({ selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } })
     const chosen = { selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } }
-    expect(twin.run.looks.get()).toMatchObject(chosen)
-    run.looks.set({ selected: 4, muted: [], followed: { member: 4, stamp: 500 } })
-    expect(twin.run.looks.get()).toMatchObject({ ...chosen, muted: [] })
-    twin.run.looks.set({ selected: null, followed: null })
-    expect(run.looks.get()).toMatchObject({ selected: null, followed: null })
+    expect(twin.run.viewState.get()).toMatchObject(chosen)
+    run.viewState.set({ selected: 4, muted: [], followed: { member: 4, stamp: 500 } })
+    expect(twin.run.viewState.get()).toMatchObject({ ...chosen, muted: [] })
+    twin.run.viewState.set({ selected: null, followed: null })
+    expect(run.viewState.get()).toMatchObject({ selected: null, followed: null })
     twin.end()
-    run.looks.set({ selected: 1 })
-    expect(twin.run.looks.get().selected).toBe(null)
+    run.viewState.set({ selected: 1 })
+    expect(twin.run.viewState.get().selected).toBe(null)
   })
 })
 

@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest'
 import { LIVE, UNKNOWN } from '../../../src/core/belief.ts'
 import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
 import { type Fault, FOR_TICKS, fault } from '../../../src/core/fault.ts'
-import { planOf } from '../../../src/core/plan.ts'
-import { drawStorm } from '../../../src/core/storm.ts'
+import { scheduleOf } from '../../../src/core/plan.ts'
+import { randomFaults } from '../../../src/core/storm.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'
 import { timestampsDeclaration } from '../../../src/protocols/timestamps.ts'
 import { cutSidesIn } from '../../../src/trace/questions/cut-then.ts'
 import { createCuts } from '../../../src/trace/questions/cuts.ts'
-import { createRunNews } from '../../../src/trace/questions/run-news.ts'
+import { createRunEventReader } from '../../../src/trace/questions/run-news.ts'
 import { NO_SIDE } from '../../../src/trace/questions/sides.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { traceBy, wordsBy } from '../../support/written.ts'
 
-const planUnder = (...actions: readonly object[]) => planOf(scenarioOf({ nodes: 3, actions }), FAULTS)
+const planUnder = (...actions: readonly object[]) => scheduleOf(scenarioOf({ nodes: 3, actions }), FAULTS)
 
 describe('a link is cut', () => {
   test('where every message is dropped regardless of the RNG, and only while the fault is active', () => {
@@ -38,8 +38,8 @@ describe('a link is cut', () => {
 describe('a fault whose cut links change over time', () => {
   /** Whether it does so in any of some actions that are drawn. */
   const changes = (one: Fault): boolean =>
-    drawStorm({ faults: [one], nodes: 3, seed: 1, from: 0, until: 200, count: 12 }).some((action) => {
-      const plan = planOf({ ...scenarioOf({ nodes: 3 }), actions: [action] }, [one])
+    randomFaults({ faults: [one], nodes: 3, seed: 1, from: 0, until: 200, count: 12 }).some((action) => {
+      const plan = scheduleOf({ ...scenarioOf({ nodes: 3 }), actions: [action] }, [one])
       const { isCut } = createCuts(plan)
       const cutAt = (tick: number) =>
         [0, 1, 2].map((from) => [0, 1, 2].map((to) => isCut(from, to, tick))).join()
@@ -89,7 +89,7 @@ test('a partitioned cluster converges when the cut ends, if it still agrees, in 
     (pen) => pen.tick(25).down(1),
   )
   const toldUnder = (forTicks: number) =>
-    createRunNews(
+    createRunEventReader(
       trace,
       timestampsDeclaration,
     )(planUnder({ at: 0, kind: 'partition', members: '0', forTicks })).map(
@@ -127,18 +127,18 @@ describe('convergence at tick 5', () => {
     ['when the last cut ends', [loss, cut(0, 9)], [9]],
     ['not before the end of the cut is settled', [cut(0, 10)], []],
   ])('is reported %s', (_, actions, ticks) => {
-    const news = createRunNews(agreeing(), timestampsDeclaration)(planUnder(...actions))
+    const news = createRunEventReader(agreeing(), timestampsDeclaration)(planUnder(...actions))
     expect(news.map(({ tick }) => tick)).toEqual(ticks)
   })
 
   test('is recomputed only for a new round or schedule, and never for protocols without failure detection', () => {
     const trace = agreeing()
-    const tell = createRunNews(trace, timestampsDeclaration)
+    const tell = createRunEventReader(trace, timestampsDeclaration)
     const plan = planUnder(cut(0, 10))
     expect(tell(plan)).toBe(tell(plan))
     trace.append({ round: 1, words: wordsBy((pen) => pen.tick(15).down(2)), digest: EMPTY_DIGEST })
     expect([plan, planUnder()].map((one) => tell(one).at(-2)?.tick)).toEqual([10, 5])
-    expect(createRunNews(trace, { beliefs: [LIVE] })(plan)).toMatchObject([{ kind: 'down' }])
+    expect(createRunEventReader(trace, { beliefs: [LIVE] })(plan)).toMatchObject([{ kind: 'down' }])
   })
 })
 
@@ -151,7 +151,7 @@ test('all other events are reported during a cut, and a cut may end at the first
   })
   const cut = { kind: 'partition', members: '0' }
   const plan = planUnder({ ...cut, at: 0, forTicks: 1 }, { ...cut, at: 5 })
-  expect(createRunNews(trace, timestampsDeclaration)(plan)).toMatchObject([
+  expect(createRunEventReader(trace, timestampsDeclaration)(plan)).toMatchObject([
     { kind: 'agreed', tick: 1 },
     { kind: 'down' },
   ])

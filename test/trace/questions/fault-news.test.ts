@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { Action } from '../../../src/core/scenario.ts'
-import { type Span, spansOf } from '../../../src/core/span.ts'
+import { type ActiveFault, activeFaultsOf } from '../../../src/core/span.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'
-import { faultNewsOf, merged, strikes } from '../../../src/trace/questions/fault-news.ts'
+import { faultAffects, faultEventsOf, mergeFaultEvents } from '../../../src/trace/questions/fault-news.ts'
 
 const newsOf = (...actions: Action[]): string[] =>
-  faultNewsOf(spansOf(actions, FAULTS)).map(
+  faultEventsOf(activeFaultsOf(actions, FAULTS)).map(
     ({ kind, tick, span }) => `${tick} ${span.action.kind}${kind === 'fault-begun' ? '' : ' over'}`,
   )
-const spanOf = (action: Action): Span => spansOf([action], FAULTS)[0] as Span
+const spanOf = (action: Action): ActiveFault => activeFaultsOf([action], FAULTS)[0] as ActiveFault
 const everyone = { from: '', to: '' }
 
 describe('fault events', () => {
@@ -51,9 +51,11 @@ describe('fault events', () => {
   })
 
   test('come before other events of their tick', () => {
-    const faults = faultNewsOf(spansOf([{ at: 5, kind: 'partition', members: '0-2', forTicks: 4 }], FAULTS))
+    const faults = faultEventsOf(
+      activeFaultsOf([{ at: 5, kind: 'partition', members: '0-2', forTicks: 4 }], FAULTS),
+    )
     const news = [1, 5, 7, 12].map((tick) => ({ kind: 'agreed', tick }) as const)
-    expect(merged(faults, news).map(({ kind, tick }) => `${tick} ${kind}`)).toEqual([
+    expect(mergeFaultEvents(faults, news).map(({ kind, tick }) => `${tick} ${kind}`)).toEqual([
       '1 agreed',
       '5 fault-begun',
       '5 agreed',
@@ -61,23 +63,23 @@ describe('fault events', () => {
       '9 fault-over',
       '12 agreed',
     ])
-    expect(merged([], news)).toBe(news)
+    expect(mergeFaultEvents([], news)).toBe(news)
   })
 })
 
 describe('a fault affects', () => {
   test('the node or the ends of the link that it names', () => {
     const slow = spanOf({ at: 1, kind: 'slow', node: 3, every: 10, forTicks: 0 })
-    expect([2, 3].map((node) => strikes(slow, node))).toEqual([false, true])
+    expect([2, 3].map((node) => faultAffects(slow, node))).toEqual([false, true])
     const cut = spanOf({ at: 1, kind: 'cut', from: 1, to: 4, forTicks: 0 })
-    expect([1, 2, 4].map((node) => strikes(cut, node))).toEqual([true, false, true])
+    expect([1, 2, 4].map((node) => faultAffects(cut, node))).toEqual([true, false, true])
     const loss = spanOf({ at: 1, kind: 'loss', percent: 20, from: '1,2', to: '1,2', forTicks: 0 })
-    expect([0, 1, 2].map((node) => strikes(loss, node))).toEqual([false, true, true])
+    expect([0, 1, 2].map((node) => faultAffects(loss, node))).toEqual([false, true, true])
   })
 
   test('every node if it names none or partitions all', () => {
-    expect(strikes(spanOf({ at: 1, kind: 'heal' }), 9)).toBe(true)
-    expect(strikes(spanOf({ at: 1, kind: 'partition', members: '0-2', forTicks: 0 }), 9)).toBe(true)
-    expect(strikes(spanOf({ at: 1, kind: 'loss', percent: 20, ...everyone, forTicks: 0 }), 9)).toBe(true)
+    expect(faultAffects(spanOf({ at: 1, kind: 'heal' }), 9)).toBe(true)
+    expect(faultAffects(spanOf({ at: 1, kind: 'partition', members: '0-2', forTicks: 0 }), 9)).toBe(true)
+    expect(faultAffects(spanOf({ at: 1, kind: 'loss', percent: 20, ...everyone, forTicks: 0 }), 9)).toBe(true)
   })
 })

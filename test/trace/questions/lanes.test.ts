@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, UNKNOWN } from '../../../src/core/belief.ts'
-import { HAND_COPY, LINK_COPY } from '../../../src/core/event.ts'
-import { sendingOf, stepBeside, stepNear, stepOf } from '../../../src/trace/questions/lane-walk.ts'
-import { lanesOf, type PlacedStep } from '../../../src/trace/questions/lanes.ts'
+import { LINK_COPY, MANUAL_COPY } from '../../../src/core/event.ts'
+import { adjacentStep, sendingOf, stepNear, stepOf } from '../../../src/trace/questions/lane-walk.ts'
+import { type LocatedStep, lanesOf } from '../../../src/trace/questions/lanes.ts'
 import { traceBy, WRITTEN_BYTES } from '../../support/written.ts'
 
 const trace = traceBy(
   (pen) => {
     pen.tick(0).up(0).learn(0, 5).learn(1, 3).judge(1, UNKNOWN, LIVE).send(1, 0, 3, 2).up(1).up(2)
-    pen.tick(2).moved(0, 0, 1, 12).copied(0, HAND_COPY, 1, 14)
+    pen.tick(2).moved(0, 0, 1, 12).copied(0, MANUAL_COPY, 1, 14)
     pen.tick(4).wake(1).send(2, 0, 8)
     pen.tick(8).drop(1, 0, 2, 17)
   },
@@ -20,7 +20,7 @@ const trace = traceBy(
   (pen) => pen.tick(34).deliver(0, LINK_COPY, 1).tick(36).wake(0),
 )
 
-const nameOf = (placed: PlacedStep | null) => placed && `${placed.round}.${placed.order} ${placed.step.kind}`
+const nameOf = (placed: LocatedStep | null) => placed && `${placed.round}.${placed.order} ${placed.step.kind}`
 
 describe('the lanes of a round', () => {
   test('list the nodes’ steps with their effects', () => {
@@ -50,7 +50,7 @@ describe('the lanes of a round', () => {
     expect(losses).toEqual([{ tick: 8, from: 1, seq: 0, to: 2, reason: 17 }])
     expect(diversions).toEqual([
       { from: 0, seq: 0, to: 1, dueTick: 12 },
-      { from: 0, seq: HAND_COPY, to: 1, dueTick: 14 },
+      { from: 0, seq: MANUAL_COPY, to: 1, dueTick: 14 },
     ])
   })
 })
@@ -59,16 +59,16 @@ describe('moving along a lane finds', () => {
   test('the previous and the next step, also across empty rounds', () => {
     const read = { round: 1, order: 0 }
     expect(stepOf(trace, read)).toBe(lanesOf(trace, 1).steps[0])
-    expect([-1, 1].map((way) => nameOf(stepBeside(trace, read, way as -1 | 1)))).toEqual([
+    expect([-1, 1].map((way) => nameOf(adjacentStep(trace, read, way as -1 | 1)))).toEqual([
       '0.3 wake',
       '3.0 deliver',
     ])
-    expect(nameOf(stepBeside(trace, { round: 0, order: 3 }, -1))).toBe('0.1 up')
+    expect(nameOf(adjacentStep(trace, { round: 0, order: 3 }, -1))).toBe('0.1 up')
   })
 
   test('no step before the first or after the last', () => {
-    expect(stepBeside(trace, { round: 0, order: 0 }, -1)).toBeNull()
-    expect(stepBeside(trace, { round: 3, order: 1 }, 1)).toBeNull()
+    expect(adjacentStep(trace, { round: 0, order: 0 }, -1)).toBeNull()
+    expect(adjacentStep(trace, { round: 3, order: 1 }, 1)).toBeNull()
     expect(stepOf(trace, { round: 2, order: 0 })).toBeNull()
   })
 

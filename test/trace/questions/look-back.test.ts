@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { LINK_COPY } from '../../../src/core/event.ts'
 import { findLearned, findSent } from '../../../src/trace/questions/look-back.ts'
 import { nodeStepsOf } from '../../../src/trace/questions/node-steps.ts'
-import { isBefore } from '../../../src/trace/word-place.ts'
+import { isOffsetBefore } from '../../../src/trace/word-place.ts'
 import { traceBy } from '../../support/written.ts'
 
 /** Node 0 sends twice; node 1 reads the first, ends, and begins anew. */
@@ -55,7 +55,7 @@ test('offsets are ordered by round and then by word', () => {
     [1, 2],
     [1, 3],
   ].map(([round = 0, at = 0]) => ({ round, at }))
-  const told = places.map((one) => places.map((other) => isBefore(one, other)))
+  const told = places.map((one) => places.map((other) => isOffsetBefore(one, other)))
   expect(told).toEqual([
     [false, true, true],
     [false, false, true],

@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import { emptyFrame, type Frame } from '../../../src/trace/frame.ts'
-import { lastStrangers, metricsOf, oldestTrusted } from '../../../src/trace/questions/metrics.ts'
-import { newsOf } from '../../../src/trace/questions/news-fold.ts'
-import { NO_SIDE, sidesOf, sizesOf } from '../../../src/trace/questions/sides.ts'
+import { lastUnknownPair, metricsOf, oldestTrusted } from '../../../src/trace/questions/metrics.ts'
+import { clusterEventsOf } from '../../../src/trace/questions/news-fold.ts'
+import { believedSidesOf, NO_SIDE, sideSizes } from '../../../src/trace/questions/sides.ts'
 import { CASES } from '../../support/cases.ts'
 import { play, traceOf } from '../../support/play.ts'
 import { cases } from '../../support/scenarios.ts'
@@ -56,15 +56,15 @@ describe('a cluster is', () => {
   })
 
   test('one pair short of converged when a single node does not know another', () => {
-    expect(lastStrangers(frameOf(4, [[0, 1, UNKNOWN]]))).toEqual([0, 1])
-    expect(lastStrangers(frameOf(4))).toBe(null)
+    expect(lastUnknownPair(frameOf(4, [[0, 1, UNKNOWN]]))).toEqual([0, 1])
+    expect(lastUnknownPair(frameOf(4))).toBe(null)
     const two = frameOf(4, [
       [0, 1, UNKNOWN],
       [2, 3, UNKNOWN],
     ])
-    expect(lastStrangers(two)).toBe(null)
+    expect(lastUnknownPair(two)).toBe(null)
     two.up[3] = 0
-    expect(lastStrangers(two), 'of one that is down nobody need know').toEqual([0, 1])
+    expect(lastUnknownPair(two), 'of one that is down nobody need know').toEqual([0, 1])
   })
 
   test('healing when there is a false positive but no partition', () => {
@@ -142,8 +142,8 @@ test('false positives are counted by pair, ignoring the beliefs of dead nodes', 
 test('the sides are those of the nodes that are up, in the order of their first members', () => {
   const frame = frameOf(6, doubtsBetween([0, 4], [1, 2, 5]))
   frame.up[3] = 0
-  expect([...sidesOf(frame)]).toEqual([0, 1, 1, NO_SIDE, 0, 1])
-  expect(sizesOf(sidesOf(frame))).toEqual([2, 3])
+  expect([...believedSidesOf(frame)]).toEqual([0, 1, 1, NO_SIDE, 0, 1])
+  expect(sideSizes(believedSidesOf(frame))).toEqual([2, 3])
 })
 
 test('the oldest trusted stamp comes from a live belief of a node that is up', () => {
@@ -163,7 +163,7 @@ test('the oldest trusted stamp comes from a live belief of a node that is up', (
 })
 
 /** Longer runs only repeat themselves. */
-const MOST_TICKS = 400
+const MAX_TICKS = 400
 /** More than there are steps in a tick. */
 const PARTS = 200
 
@@ -178,8 +178,10 @@ describe('in any scenario', () => {
           trace.seek(frame, tick)
           return metricsOf(frame).condition === 'converged'
         }
-        const told = new Set(newsOf(trace).flatMap(({ kind, tick }) => (kind === 'agreed' ? [tick] : [])))
-        const end = Math.min(trace.rounds * trace.ticksPerRound, MOST_TICKS)
+        const told = new Set(
+          clusterEventsOf(trace).flatMap(({ kind, tick }) => (kind === 'agreed' ? [tick] : [])),
+        )
+        const end = Math.min(trace.rounds * trace.ticksPerRound, MAX_TICKS)
         for (let tick = 0; tick < end; tick++) {
           if (isConverged(tick + 1) && !isConverged(tick)) expect(told.has(tick), `at ${tick}`).toBe(true)
           if (!told.has(tick)) continue

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import { NEVER } from '../../../src/core/clock.ts'
 import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
-import { newsOf } from '../../../src/trace/questions/news-fold.ts'
+import { clusterEventsOf } from '../../../src/trace/questions/news-fold.ts'
 import type { Trace } from '../../../src/trace/trace.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { type Pen, traceBy, wordsBy } from '../../support/written.ts'
@@ -31,7 +31,7 @@ const after = (steps: readonly Step[]) =>
   traceBy(begin, (pen) => steps.map((step, i) => step(pen.tick(10 + i))))
 
 const said = (trace: Trace): string =>
-  newsOf(trace)
+  clusterEventsOf(trace)
     .map((item) => {
       if (item.kind === 'agreed')
         return `${item.tick}–${item.untilTick === NEVER ? '' : item.untilTick} agreed`
@@ -142,9 +142,9 @@ test('convergence is reopened when the event that ended it is cut off, and only 
     (pen) => pen.tick(18).froze(0).tick(19).goesOn(0),
     (pen) => pen.tick(20).down(0),
   )
-  const before = newsOf(trace).slice(0, 3)
+  const before = clusterEventsOf(trace).slice(0, 3)
   trace.cut(2)
-  expect(newsOf(trace)).toEqual([...before, { kind: 'agreed', tick: 19, untilTick: NEVER }])
+  expect(clusterEventsOf(trace)).toEqual([...before, { kind: 'agreed', tick: 19, untilTick: NEVER }])
 })
 
 test('a node that comes up at tick 1 is reported as joining', () => {
@@ -155,7 +155,7 @@ test('beyond twenty thousand events, the false positives of the older half are d
   const flapping = (count: number) => (pen: Pen) => {
     for (let i = 0; i < count; i++) (i % 2 === 0 ? suspects(1) : holds(1, SUSPECT, LIVE))(pen)
   }
-  const kept = [19_999, 20_001].map((count) => newsOf(after([flapping(count)])))
+  const kept = [19_999, 20_001].map((count) => clusterEventsOf(after([flapping(count)])))
   expect(kept.map((news) => [news.length, news[0]?.kind])).toEqual([
     [20_000, 'agreed'],
     [10_001, 'agreed'],
@@ -169,10 +169,10 @@ test('events of a discarded future are reported again in the new one', () => {
   trace.cut(1)
   trace.append({ round: 1, words: wordsBy(doubt), digest: EMPTY_DIGEST })
   expect(said(trace)).toBe(first)
-  expect(newsOf(trace).at(-1)).toMatchObject({ kind: 'declared', stages: 0b10 })
+  expect(clusterEventsOf(trace).at(-1)).toMatchObject({ kind: 'declared', stages: 0b10 })
 })
 
 test('a trace that evicted its first round before any query has no events', () => {
   const scenario = scenarioOf({ nodes: 3, actions: [{ at: 390, kind: 'kill', node: 1 }] })
-  expect(newsOf(traceOf(scenario, play(scenario, 40), 5000))).toEqual([])
+  expect(clusterEventsOf(traceOf(scenario, play(scenario, 40), 5000))).toEqual([])
 })

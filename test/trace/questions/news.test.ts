@@ -5,8 +5,8 @@ import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
 import { createEventWriter, DOWN, headWord, JUDGE, TICK, WAKE } from '../../../src/core/event.ts'
 import { createDeathWatch } from '../../../src/lab/deaths.ts'
 import { emptyFrame } from '../../../src/trace/frame.ts'
-import type { News } from '../../../src/trace/questions/news.ts'
-import { newsOf } from '../../../src/trace/questions/news-fold.ts'
+import type { ClusterEvent } from '../../../src/trace/questions/news.ts'
+import { clusterEventsOf } from '../../../src/trace/questions/news-fold.ts'
 import { isConverged } from '../../../src/trace/questions/notice.ts'
 import { createTrace, type Trace } from '../../../src/trace/trace.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
@@ -22,14 +22,14 @@ const scenario = scenarioOf({
 })
 const chunks = play(scenario, 80)
 
-function newsIn(raw: object, rounds: number): readonly News[] {
+function newsIn(raw: object, rounds: number): readonly ClusterEvent[] {
   const one = scenarioOf(raw)
-  return newsOf(traceOf(one, play(one, rounds)))
+  return clusterEventsOf(traceOf(one, play(one, rounds)))
 }
 
 describe('the events', () => {
   test('of a failure are: down, first and full detection, first and full removal, restart', () => {
-    const news = newsOf(traceOf(scenario, chunks))
+    const news = clusterEventsOf(traceOf(scenario, chunks))
     const lines = news.flatMap((item) => (item.kind === 'agreed' ? [] : [`${item.kind} ${item.node}`]))
     expect(lines).toEqual([
       'down 3',
@@ -70,7 +70,7 @@ describe('the events', () => {
   })
 
   test('report convergence after a failure and after a restart', () => {
-    const kinds = newsOf(traceOf(scenario, chunks)).map(({ kind }) => kind)
+    const kinds = clusterEventsOf(traceOf(scenario, chunks)).map(({ kind }) => kind)
     expect(kinds.filter((kind) => kind === 'agreed')).toHaveLength(3)
     expect(kinds[kinds.indexOf('all-noticed') + 1]).toBe('agreed')
     expect(kinds.at(-1)).toBe('agreed')
@@ -92,13 +92,13 @@ describe('the events', () => {
   })
 
   test('are the same in batches, at once, and after a cut', () => {
-    const whole = newsOf(traceOf(scenario, chunks))
+    const whole = clusterEventsOf(traceOf(scenario, chunks))
     const trace = traceOf(scenario, [])
     for (const chunk of chunks) {
       trace.append(chunk)
-      newsOf(trace)
+      clusterEventsOf(trace)
     }
-    expect(newsOf(trace)).toEqual(whole)
+    expect(clusterEventsOf(trace)).toEqual(whole)
     for (const round of [0, 9, 10, 11, 24, 25, 26, 51]) {
       trace.cut(round)
       // What ended an agreement later has not happened yet.
@@ -107,9 +107,9 @@ describe('the events', () => {
         .map((item) =>
           item.kind === 'agreed' && item.untilTick >= round * 10 ? { ...item, untilTick: NEVER } : item,
         )
-      expect(newsOf(trace)).toEqual(left)
+      expect(clusterEventsOf(trace)).toEqual(left)
       for (const chunk of chunks.slice(round)) trace.append(chunk)
-      expect(newsOf(trace)).toEqual(whole)
+      expect(clusterEventsOf(trace)).toEqual(whole)
     }
   })
 })
@@ -127,13 +127,13 @@ test('events of suspicions, pauses and restarts are the same wherever the trace 
     ],
   })
   const all = play(eventful, 60)
-  const whole = newsOf(traceOf(eventful, all))
+  const whole = clusterEventsOf(traceOf(eventful, all))
   expect(new Set(whole.map(({ kind }) => kind)).size).toBeGreaterThan(5)
   const trace = traceOf(eventful, all)
   for (let round = 0; round < 60; round += 3) {
     trace.cut(round)
     for (const chunk of all.slice(round)) trace.append(chunk)
-    expect(newsOf(trace), `cut at ${round}`).toEqual(whole)
+    expect(clusterEventsOf(trace), `cut at ${round}`).toEqual(whole)
   }
 })
 
@@ -142,7 +142,7 @@ test('excess false positives displace only older false positives', () => {
     pen.tick(0).up(0).up(1).up(2).tick(1).down(1).up(1).wake(0)
     for (let times = 0; times < 10_001; times++) pen.judge(2, LIVE, SUSPECT).judge(2, SUSPECT, LIVE)
   })
-  const news = newsOf(trace)
+  const news = clusterEventsOf(trace)
   expect(news.slice(0, 2).map(({ kind, tick }) => `${tick} ${kind}`)).toEqual(['1 down', '1 up'])
   expect(news.slice(2).every(({ kind }) => kind === 'false-alarm' || kind === 'recovered')).toBe(true)
   expect(Math.abs(news.length - 10_000)).toBeLessThan(5)
@@ -170,7 +170,7 @@ function traceSaying(
 
 describe('the events of a protocol with suspicion', () => {
   const told = (said: Parameters<typeof traceSaying>[1]) => {
-    return newsOf(traceSaying(3, said)).map((item) =>
+    return clusterEventsOf(traceSaying(3, said)).map((item) =>
       'to' in item ? `${item.kind} ${item.to === null ? 'mixed' : BELIEFS[item.to]}` : item.kind,
     )
   }

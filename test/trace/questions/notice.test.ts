@@ -3,11 +3,11 @@ import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/core/
 import { NOT_YET } from '../../../src/core/event.ts'
 import { emptyFrame, type Frame } from '../../../src/trace/frame.ts'
 import {
-  isAwaited,
+  beliefCountsOf,
+  detectionCountsOf,
+  hasNotJoined,
   isConverged,
   isMistaken,
-  noticeOf,
-  opinionsOf,
 } from '../../../src/trace/questions/notice.ts'
 import { outagesAt } from '../../../src/trace/questions/outages.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
@@ -30,8 +30,8 @@ describe('the beliefs about a node', () => {
     frame.up[8] = 0
     frame.up[6] = 0
     frame.frozen[7] = 1
-    expect(opinionsOf(frame, 8)).toEqual([1, 1, 1, 1, 1, 1])
-    expect(noticeOf(frame, 8)).toEqual({
+    expect(beliefCountsOf(frame, 8)).toEqual([1, 1, 1, 1, 1, 1])
+    expect(detectionCountsOf(frame, 8)).toEqual({
       node: 8,
       truth: 'down',
       observers: 6,
@@ -78,9 +78,9 @@ test('a cluster has not converged while a node is paused, even if all believe it
 
 test('a late joiner counts as not joined until it is up', () => {
   const frame = emptyFrame(2, 0, [1])
-  expect([isAwaited(frame, 0), isAwaited(frame, 1), frame.reason[1]]).toEqual([false, true, NOT_YET])
+  expect([hasNotJoined(frame, 0), hasNotJoined(frame, 1), frame.reason[1]]).toEqual([false, true, NOT_YET])
   frame.up[1] = 1
-  expect(isAwaited(frame, 1)).toBe(false)
+  expect(hasNotJoined(frame, 1)).toBe(false)
 })
 
 test('an outage is detected by those that suspect the node at a position, or did when it ended', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import { EMPTY_DIGEST } from '../../../src/core/digest.ts'
 import { frameAt } from '../../../src/trace/derived.ts'
-import { historyOf } from '../../../src/trace/questions/history.ts'
+import { roundStatsBefore } from '../../../src/trace/questions/history.ts'
 import { outagesAt } from '../../../src/trace/questions/outages.ts'
 import type { Trace } from '../../../src/trace/trace.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
@@ -62,7 +62,7 @@ test('a node that fails again has another outage, in the same round or a later o
   ])
 })
 
-const told = (trace: Trace) => [outagesAt(trace, 999), historyOf(trace, 99)]
+const told = (trace: Trace) => [outagesAt(trace, 999), roundStatsBefore(trace, 99)]
 
 test.each([0, 1, 2, 3, 4, 5, 6, 7])(
   'outages and statistics retain nothing from a cut after %i steps',
@@ -91,20 +91,20 @@ test.each([0, 1, 2, 3, 4, 5, 6, 7])(
 test('statistics count the beliefs of running nodes, even one or none, and removal is no false positive', () => {
   const trace = after([holds(2, LIVE, UNKNOWN), death, pause, does('down', 2)])
   expect(
-    historyOf(trace, 5)
+    roundStatsBefore(trace, 5)
       .map((one) => [one.least, one.believed, one.most, one.doubts].join())
       .slice(1),
   ).toEqual([`2,${8 / 3},3,0`, '2,2.5,3,0', '2,2,2,0', '0,0,0,0'])
-  expect(historyOf(trace, 0)).toEqual([])
+  expect(roundStatsBefore(trace, 0)).toEqual([])
 })
 
 test('outages and statistics start with the rounds in memory, and are complete once the rest is replayed', () => {
   const scenario = scenarioOf({ nodes: 3, actions: [{ at: 15, kind: 'kill', node: 1 }] })
   const chunks = play(scenario, 60)
   const [trace, whole] = [traceOf(scenario, chunks, 5000), traceOf(scenario, chunks)]
-  expect([outagesAt(trace, 25), historyOf(trace, 3), outagesAt(trace, 600)]).toEqual([[], [], []])
-  expect(historyOf(trace, 60)).toEqual(historyOf(whole, 60).slice(trace.heldFrom(60)))
-  expect(historyOf(trace, 59).at(-1)?.round).toBe(58)
+  expect([outagesAt(trace, 25), roundStatsBefore(trace, 3), outagesAt(trace, 600)]).toEqual([[], [], []])
+  expect(roundStatsBefore(trace, 60)).toEqual(roundStatsBefore(whole, 60).slice(trace.heldFrom(60)))
+  expect(roundStatsBefore(trace, 59).at(-1)?.round).toBe(58)
   trace.recall(chunks, { from: 0, to: 60 })
   expect(told(trace)).toEqual(told(whole))
 })

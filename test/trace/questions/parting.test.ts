@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { withValue } from '../../../src/core/change.ts'
 import { EMPTY_DIGEST, foldDigest } from '../../../src/core/digest.ts'
-import { leanScenario, type Scenario } from '../../../src/core/scenario.ts'
+import { type Scenario, withoutDefaults } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { partingOf } from '../../../src/trace/questions/parting.ts'
+import { findTraceDivergence } from '../../../src/trace/questions/parting.ts'
 import { share } from '../../support/cases.ts'
 import { drawScenario } from '../../support/drawn.ts'
 import { digestOf, endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
@@ -13,19 +13,19 @@ test('diverging runs are equal exactly up to the reported tick', () => {
   let parted = 0
   for (let number = 0; number < share(60) + 4; number++) {
     const { scenario, rounds } = drawScenario(number)
-    const written = leanScenario(scenario, LOCAL_REGISTRY) as Readonly<Record<string, unknown>>
+    const written = withoutDefaults(scenario, LOCAL_REGISTRY) as Readonly<Record<string, unknown>>
     const changed = scenarioOf(withValue(written, 'seed', scenario.seed + 1))
     const chunks = [play(scenario, rounds), play(changed, rounds)]
     const [one, other] = chunks.map((all) => traceOf(scenario, all))
     if (!one || !other) throw new Error('there are two traces')
     const end = endTick(scenario, rounds)
-    const parting = partingOf(one, other, end)
+    const parting = findTraceDivergence(one, other, end)
     expect(parting === null).toBe(digestOf(chunks[0] ?? []) === digestOf(chunks[1] ?? []))
     if (parting === null) continue
     parted++
     expect(one.digestAt(parting.tick)).toEqual(other.digestAt(parting.tick))
     expect(one.digestAt(parting.tick + 1)).not.toEqual(other.digestAt(parting.tick + 1))
-    expect(partingOf(one, other, parting.tick)).toBe(null)
+    expect(findTraceDivergence(one, other, parting.tick)).toBe(null)
   }
   expect(parted).toBeGreaterThan(2)
 })
@@ -34,7 +34,7 @@ test('a node that picks another peer is named', () => {
   const scenarios = [7, 8].map((seed) => scenarioOf({ nodes: 6, seed }))
   const chunks = scenarios.map((scenario) => play(scenario, 4))
   const [one, other] = chunks.map((all, i) => traceOf(scenarios[i] ?? scenarioOf({}), all))
-  const parting = one && other ? partingOf(one, other, 40) : null
+  const parting = one && other ? findTraceDivergence(one, other, 40) : null
   const sends = chunks.map((all) => {
     const found: string[] = []
     hear(all, { send: (tick, from, _seq, to) => found.push(`${tick}: ${from} → ${to}`) })
@@ -55,16 +55,20 @@ describe('where no event can be named', () => {
 
   test('runs with different round lengths diverge at once', () => {
     const other = scenarioOf({ nodes: 6, seed: 7, params: { ticksPerRound: 20 } })
-    expect(partingOf(traceIn(first, 4), traceIn(other, 4), 40)).toEqual({ tick: 0, alike: 0, ...nobody })
+    expect(findTraceDivergence(traceIn(first, 4), traceIn(other, 4), 40)).toEqual({
+      tick: 0,
+      alike: 0,
+      ...nobody,
+    })
   })
 
   test('runs diverge at the start of the differing round if it was evicted', () => {
     const killed = scenarioOf({ nodes: 6, seed: 7, actions: [{ at: 34, kind: 'kill', node: 2 }] })
-    expect(partingOf(traceIn(first, 40), traceIn(killed, 40), 400)).toMatchObject({ tick: 34 })
+    expect(findTraceDivergence(traceIn(first, 40), traceIn(killed, 40), 400)).toMatchObject({ tick: 34 })
     const tight = traceIn(killed, 40, 5000)
     expect(tight.holds(3)).toBe(false)
-    expect(partingOf(traceIn(first, 40), tight, 400)).toEqual({ tick: 30, alike: null, ...nobody })
-    expect(partingOf(tight, traceIn(first, 40), 400)).toEqual({ tick: 30, alike: null, ...nobody })
+    expect(findTraceDivergence(traceIn(first, 40), tight, 400)).toEqual({ tick: 30, alike: null, ...nobody })
+    expect(findTraceDivergence(tight, traceIn(first, 40), 400)).toEqual({ tick: 30, alike: null, ...nobody })
   })
 })
 
@@ -103,14 +107,14 @@ describe('two runs that began with three events', () => {
   ])('diverge where %s', (_, here, there, tick, node, itsNode, alike) => {
     const [one, other] = [written(...here), written(...there)]
     const [own, its] = [{ node }, itsNode === null ? null : { node: itsNode }]
-    expect(partingOf(one, other, tick + 1)).toMatchObject({ tick, first: own, second: its, alike })
-    expect(partingOf(other, one, 99)).toMatchObject({ tick, first: its, second: own, alike })
-    expect(partingOf(one, other, tick)).toBeNull()
+    expect(findTraceDivergence(one, other, tick + 1)).toMatchObject({ tick, first: own, second: its, alike })
+    expect(findTraceDivergence(other, one, 99)).toMatchObject({ tick, first: its, second: own, alike })
+    expect(findTraceDivergence(one, other, tick)).toBeNull()
   })
 
   test('do not diverge in a round that only one of them has', () => {
     for (const second of [idle, quiet])
-      expect(partingOf(written(second, ends(22, 0)), written(quiet), 99)).toBeNull()
+      expect(findTraceDivergence(written(second, ends(22, 0)), written(quiet), 99)).toBeNull()
   })
 })
 
@@ -121,6 +125,9 @@ test.each([0, 1, 2, 3, 38])(
       const scenario = scenarioOf({ nodes: 3, actions })
       return traceOf(scenario, play(scenario, 40), 5000)
     })
-    expect(one && other && partingOf(one, other, 400)).toMatchObject({ tick: 10 * round, alike: null })
+    expect(one && other && findTraceDivergence(one, other, 400)).toMatchObject({
+      tick: 10 * round,
+      alike: null,
+    })
   },
 )

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { LIVE, REMOVED } from '../../../src/core/belief.ts'
 import { NEVER } from '../../../src/core/clock.ts'
-import type { Begun } from '../../../src/trace/fold.ts'
-import { type Spells, spellRules } from '../../../src/trace/questions/spells.ts'
+import type { FoldStart } from '../../../src/trace/fold.ts'
+import { type InfectionIntervals, infectionFoldRules } from '../../../src/trace/questions/spells.ts'
 import { type Pen, traceBy } from '../../support/written.ts'
 
 /** n1 tells n2 its stamp; n2 removes it, is told again, passes it on and ends. Each has a round, and quiet ones follow. */
@@ -20,9 +20,9 @@ function open(quietBefore = 0) {
       (_, round) => (pen: Pen) => steps[round - quietBefore]?.(pen.tick(10 * round)),
     ),
   )
-  const rules = spellRules(trace, 1, 7)
-  const readTo = (end: number): Spells => {
-    const { state } = rules.start(0, 0) as Begun<Spells>
+  const rules = infectionFoldRules(trace, 1, 7)
+  const readTo = (end: number): InfectionIntervals => {
+    const { state } = rules.start(0, 0) as FoldStart<InfectionIntervals>
     for (let round = 0; round < end; round++) rules.round(state, trace.wordsOf(round), round)
     return state
   }

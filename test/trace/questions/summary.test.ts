@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import { runScenario } from '../../../src/lab/run.ts'
-import { summaryOf } from '../../../src/trace/questions/summary.ts'
+import { summarizeRun } from '../../../src/trace/questions/summary.ts'
 import { endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { traceBy } from '../../support/written.ts'
 
@@ -22,7 +22,7 @@ test('a run’s summary matches its events', () => {
   })
   const nodeRounds = 8 * 10 + 7 * 20
   const { killed, falseAlarms } = runScenario(scenario, rounds)
-  const summary = summaryOf(traceOf(scenario, chunks), endTick(scenario, rounds))
+  const summary = summarizeRun(traceOf(scenario, chunks), endTick(scenario, rounds))
   expect(summary).toMatchObject({
     failures: 1,
     noticed: 1,
@@ -37,7 +37,7 @@ test('a run’s summary matches its events', () => {
 
 test('a run with no node up has zero traffic per node', () => {
   const scenario = scenarioOf({ nodes: 3 })
-  const summary = summaryOf(traceOf(scenario, play(scenario, 2)), 0)
+  const summary = summarizeRun(traceOf(scenario, play(scenario, 2)), 0)
   expect(summary).toEqual({
     failures: 0,
     noticed: 0,
@@ -54,7 +54,7 @@ test('a fresh, undetected failure does not affect the detection times', () => {
   const kill = { at: 100, kind: 'kill', node: 3 }
   const summaries = [[kill], [kill, { at: 298, kind: 'kill', node: 4 }]].map((actions) => {
     const scenario = scenarioOf({ nodes: 8, params: { tFailMs: 1500 }, actions })
-    return summaryOf(traceOf(scenario, play(scenario, 30)), endTick(scenario, 30))
+    return summarizeRun(traceOf(scenario, play(scenario, 30)), endTick(scenario, 30))
   })
   const [one, two] = summaries
   expect([one?.failures, two?.failures, two?.noticed]).toEqual([1, 2, 1])
@@ -81,19 +81,19 @@ test('a failure is detected when all running nodes suspect it, even one, but not
         .judge(1, LIVE, DEAD),
     (pen) => pen.tick(20).down(2),
   )
-  expect(summaryOf(trace, 13)).toMatchObject({
+  expect(summarizeRun(trace, 13)).toMatchObject({
     failures: 2,
     noticed: 1,
     firstTicks: 2,
     declaringTicks: null,
   })
-  expect(summaryOf(trace, 20)).toMatchObject({
+  expect(summarizeRun(trace, 20)).toMatchObject({
     noticed: 2,
     firstTicks: 4,
     noticingTicks: 4,
     declaringTicks: 6,
   })
-  expect(summaryOf(trace, 30)).toMatchObject({ failures: 3, noticed: 0 })
+  expect(summarizeRun(trace, 30)).toMatchObject({ failures: 3, noticed: 0 })
 })
 
 test('a failure is not detected while one node believes it live, and only completed rounds count', () => {
@@ -101,5 +101,5 @@ test('a failure is not detected while one node believes it live, and only comple
     (pen) => pen.tick(0).up(0).up(1).judge(0, UNKNOWN, LIVE).up(2).judge(0, UNKNOWN, LIVE),
     (pen) => pen.tick(10).down(0).tick(12).wake(2).judge(0, LIVE, SUSPECT).send(1, 0, 14),
   )
-  expect(summaryOf(trace, 19)).toMatchObject({ failures: 1, noticed: 0, firstTicks: 2, messages: 0 })
+  expect(summarizeRun(trace, 19)).toMatchObject({ failures: 1, noticed: 0, firstTicks: 2, messages: 0 })
 })

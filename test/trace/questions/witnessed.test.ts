@@ -4,18 +4,18 @@
 import { describe, expect, test } from 'vitest'
 import { absentNodes } from '../../../src/core/absent.ts'
 import { NEVER } from '../../../src/core/clock.ts'
-import { planOf } from '../../../src/core/plan.ts'
+import { scheduleOf } from '../../../src/core/plan.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
-import { drawStorm } from '../../../src/core/storm.ts'
+import { randomFaults } from '../../../src/core/storm.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { lastReadOf } from '../../../src/trace/questions/acks.ts'
-import { historyOf } from '../../../src/trace/questions/history.ts'
+import { lastDeliveryTicks } from '../../../src/trace/questions/acks.ts'
+import { roundStatsBefore } from '../../../src/trace/questions/history.ts'
 import { informedIn, metricsOf } from '../../../src/trace/questions/metrics.ts'
-import type { News } from '../../../src/trace/questions/news.ts'
-import { newsOf } from '../../../src/trace/questions/news-fold.ts'
+import type { ClusterEvent } from '../../../src/trace/questions/news.ts'
+import { clusterEventsOf } from '../../../src/trace/questions/news-fold.ts'
 import { outagesAt } from '../../../src/trace/questions/outages.ts'
-import { createRunNews } from '../../../src/trace/questions/run-news.ts'
+import { createRunEventReader } from '../../../src/trace/questions/run-news.ts'
 import type { Trace } from '../../../src/trace/trace.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { factsOf } from '../../support/said-news.ts'
@@ -38,7 +38,7 @@ const LIVES = [
   { at: 350, kind: 'leave', node: 0 },
 ]
 const stormy = (seed: number) =>
-  drawStorm({ faults: FAULTS, nodes: NODES, seed, from: 0, until: 9 * ROUNDS, count: 14 })
+  randomFaults({ faults: FAULTS, nodes: NODES, seed, from: 0, until: 9 * ROUNDS, count: 14 })
 
 const RUNS = [
   { protocol: 'timestamps', params: { tFailMs: 1000, tCleanupMs: 2000 }, actions: LIVES },
@@ -52,7 +52,7 @@ const RUNS = [
 const lineOf = ({ tick, what, node, observer, to, untilTick }: Fact): string =>
   `${tick} ${what} ${[node, observer, to, untilTick].join(' ')}`
 
-const lineOfNews = (item: News): string => {
+const lineOfNews = (item: ClusterEvent): string => {
   const { kind, ...rest } = item
   const isWrong = 'wrongly' in item && item.wrongly && kind === 'declared'
   const what = isWrong ? 'wrongly-declared' : kind === 'froze' ? 'frozen' : kind
@@ -107,7 +107,7 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
   const chunks = play(scenario, ROUNDS)
   const { ticksPerRound } = scenario.params
   const protocol = findProtocol(scenario, LOCAL_REGISTRY)
-  const plan = planOf(scenario, FAULTS)
+  const plan = scheduleOf(scenario, FAULTS)
   const open = () => ({
     trace: traceOf(scenario, []),
     witness: new Witness(NODES, absentNodes(scenario.actions, FAULTS)),
@@ -122,21 +122,21 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
       witness.read(chunk.words)
       const tick = trace.rounds * ticksPerRound
       trace.seek(frame, tick)
-      expect(newsOf(trace).map(lineOfNews).join('\n')).toBe(witness.facts.map(lineOf).join('\n'))
+      expect(clusterEventsOf(trace).map(lineOfNews).join('\n')).toBe(witness.facts.map(lineOf).join('\n'))
       outages.push(silencesOf(witness))
       expect(outagesIn(trace, tick)).toEqual(outages.at(-1))
-      const { round, doubts, ...figures } = historyOf(trace, trace.rounds).at(-1) ?? { round: -1 }
+      const { round, doubts, ...figures } = roundStatsBefore(trace, trace.rounds).at(-1) ?? { round: -1 }
       expect({ round, ...figures }).toEqual({ round: chunk.round, ...figuresOf(witness) })
     }
     outages.forEach((then, round) => {
       expect(outagesIn(trace, (round + 1) * ticksPerRound)).toEqual(then)
     })
-    expect(historyOf(trace, 7).map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6])
+    expect(roundStatsBefore(trace, 7).map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6])
     // Who is cut off from whom takes the witness a while to find out.
     const told = factsOf(witness, { plan, protocol, frame })
-    expect(createRunNews(trace, protocol)(plan).map(lineOfNews)).toEqual(told.map(lineOf))
+    expect(createRunEventReader(trace, protocol)(plan).map(lineOfNews)).toEqual(told.map(lineOf))
     const alarms = witness.facts.filter(({ what }) => what === 'false-alarm').length
-    expect(historyOf(trace, ROUNDS).reduce((sum, { doubts }) => sum + doubts, 0)).toBe(alarms)
+    expect(roundStatsBefore(trace, ROUNDS).reduce((sum, { doubts }) => sum + doubts, 0)).toBe(alarms)
   })
 
   test('belief counts and last acks match the witness', () => {
@@ -161,7 +161,9 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
         nodes.filter((node) => witness.truth[node] !== 'down' && witness.stamps[node]?.some(isKnown)).length,
       )
       protocol.messageKinds.forEach((_, kind) => {
-        expect(lastReadOf(trace, kind, frame.tick)).toEqual(witness.heard.get(kind) ?? nodes.map(() => null))
+        expect(lastDeliveryTicks(trace, kind, frame.tick)).toEqual(
+          witness.heard.get(kind) ?? nodes.map(() => null),
+        )
       })
     }
   })

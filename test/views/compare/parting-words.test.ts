@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { enLater } from '../../../src/locales/en-later.ts'
-import { partingInWords, partingNow } from '../../../src/views/compare/parting-words.ts'
+import { enLazy } from '../../../src/locales/en-later.ts'
+import { currentDivergence, describeDivergence } from '../../../src/views/compare/parting-words.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -13,8 +13,8 @@ async function runWithTimeout(tFailMs: number) {
 
 test('runs that diverge in a simultaneous timeout single out no node', async () => {
   const [run, twin] = [await runWithTimeout(5000), await runWithTimeout(4000)]
-  const parting = partingNow(run, twin)
-  expect(parting && partingInWords(run, twin, parting, enLater)).toBe(
+  const parting = currentDivergence(run, twin)
+  expect(parting && describeDivergence(run, twin, parting, enLazy)).toBe(
     'The runs diverge in round 35.1 (8.775\u00a0s). Only in the comparison run 11 nodes mark n3 stale at the same moment.',
   )
 })

@@ -54,7 +54,7 @@ describe('the layout', () => {
 
   test.each([0, 5, 6, 11])('makes room for the table of node %i when it is selected', (selected) => {
     const run = open({ nodes: 12 })
-    run.looks.set({ selected })
+    run.viewState.set({ selected })
     const { boxes, open: table } = stageOf(run).settle()
     expect(table.node).toBe(selected)
     expect(boxes.filter((box, node) => node !== selected && overlaps(box, table.box))).toEqual([])

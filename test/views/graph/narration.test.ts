@@ -3,15 +3,15 @@ import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'
 import { en } from '../../../src/locales/en.ts'
 import { openRun } from '../../../src/run/open.ts'
-import { captionOf } from '../../../src/views/graph/narration.ts'
-import { messagesUnderWay } from '../../../src/views/panel/in-flight.ts'
+import { graphCaption } from '../../../src/views/graph/narration.ts'
+import { messagesInFlight } from '../../../src/views/panel/in-flight.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
 import { drawAt } from '../../support/open-run.ts'
 
 async function opening(nodes = 12) {
   const run = openRun('', {
     registry: WORKER_REGISTRY,
-    startFleet: (next) => createLocalRun(next, WORKER_REGISTRY),
+    startEngine: (next) => createLocalRun(next, WORKER_REGISTRY),
   })
   await run.load({ ...run.store.get().scenario, nodes })
   return run
@@ -24,7 +24,7 @@ describe('a round of the opening run', () => {
     await run.player.nextRound()
     const phases = []
     while (run.shownTick < 90) {
-      const { phase } = captionOf(run, en)
+      const { phase } = graphCaption(run, en)
       if (phases.at(-1)?.phase !== phase) phases.push({ phase, ms: 0 })
       phases.at(-1).ms += 20
       run.player.draw(20, true)
@@ -38,9 +38,9 @@ describe('a round of the opening run', () => {
     const run = await opening()
     for (let round = 1; round <= 20; round++) {
       await drawAt(run, 10 * round - 3)
-      expect(messagesUnderWay(run)).toHaveLength(12)
+      expect(messagesInFlight(run)).toHaveLength(12)
       await drawAt(run, 10 * round)
-      expect(messagesUnderWay(run)).toEqual([])
+      expect(messagesInFlight(run)).toEqual([])
     }
   })
 
@@ -60,7 +60,7 @@ describe('a round of the opening run', () => {
     run.player.pause()
     for (let frame = 0; frame < 100; frame++) run.player.draw(20, true)
     expect(run.shownTick).toBe(82)
-    expect(messagesUnderWay(run)).toHaveLength(12)
+    expect(messagesInFlight(run)).toHaveLength(12)
     await run.act({ kind: 'kill', node: 3 })
     expect(run.store.get().scenario.actions).toEqual([{ at: 82, kind: 'kill', node: 3 }])
     expect(run.store.get().branches).toHaveLength(1)
@@ -87,7 +87,7 @@ describe('a step by message', () => {
       const columns = groups
         .filter(({ kind }) => kind.startsWith('merge '))
         .map(({ shapes }) => textsOf(shapes).join(' '))
-      return [...columns, captionOf(run, en).text]
+      return [...columns, graphCaption(run, en).text]
     }
     const first = await step(1)
     expect(first).toEqual([
@@ -109,7 +109,7 @@ describe('a step by message', () => {
     await run.act({ at: 82, kind: 'kill', node: 0 })
     await drawAt(run, 80)
     await run.player.stepMessage(1)
-    expect(captionOf(run, en).text).toBe('The message from n1 to n0 is lost: n0 is down.')
+    expect(graphCaption(run, en).text).toBe('The message from n1 to n0 is lost: n0 is down.')
   })
 })
 
@@ -117,11 +117,11 @@ test('after a kill the caption counts down, and then says who has detected it', 
   const run = await opening()
   await run.act({ at: 80, kind: 'kill', node: 3 })
   await drawAt(run, 130)
-  expect(captionOf(run, en).text).toBe(
+  expect(graphCaption(run, en).text).toBe(
     'n3 is down, but 11 nodes still list it as alive. Next timeout in 0.50\u00a0s.',
   )
   await drawAt(run, 160)
-  expect(captionOf(run, en).text).toBe('n3 is down. 11 of 11 nodes have detected it.')
+  expect(graphCaption(run, en).text).toBe('n3 is down. 11 of 11 nodes have detected it.')
 })
 
 test('a pull request with newer entries is not called a merge', async () => {
@@ -132,7 +132,7 @@ test('a pull request with newer entries is not called a merge', async () => {
   for (let i = 0; i < 10; i++) {
     await run.player.stepMessage(1)
     await drawGraph(run)
-    captions.push(captionOf(run, en).text)
+    captions.push(graphCaption(run, en).text)
   }
   expect(captions).toContainEqual(expect.stringMatching(/request: .* newer, but it ignores (it|them)\.$/))
 })
@@ -143,16 +143,16 @@ test('a counter that starts again after a restart has not spread', async () => {
   await run.act({ at: 200, kind: 'kill', node: 3 })
   await run.act({ at: 210, kind: 'restart', node: 3 })
   await drawAt(run, 220)
-  expect(captionOf(run, en).text).toMatch(/^5 of 5 other nodes hold a higher value than n3’s own/)
+  expect(graphCaption(run, en).text).toMatch(/^5 of 5 other nodes hold a higher value than n3’s own/)
 })
 
 test('a node that has left, or has yet to join, is not called down', async () => {
   const run = await opening(5)
   await run.act({ at: 80, kind: 'leave', node: 3 })
   await drawAt(run, 90)
-  expect(captionOf(run, en).text).toMatch(/^n3 has left/)
+  expect(graphCaption(run, en).text).toMatch(/^n3 has left/)
   await run.load({ nodes: 6, actions: [{ at: 200, kind: 'join', node: 5, through: 0 }] })
-  run.looks.set({ focus: 5 })
+  run.viewState.set({ focus: 5 })
   await drawAt(run, 90)
-  expect(captionOf(run, en).text).toBe('n5 has not joined yet.')
+  expect(graphCaption(run, en).text).toBe('n5 has not joined yet.')
 })

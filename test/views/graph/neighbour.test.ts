@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { neighbourOf } from '../../../src/views/graph/neighbour.ts'
+import { nodeInDirection } from '../../../src/views/graph/neighbour.ts'
 import { stageOf } from '../../support/graph.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -13,12 +13,12 @@ describe('an arrow key', () => {
   ]
 
   test('leads to the nearest node on its side, and nowhere where there is none', () => {
-    expect(neighbourOf(places, 0, 'ArrowRight')).toBe(1)
-    expect(neighbourOf(places, 1, 'ArrowRight')).toBe(2)
-    expect(neighbourOf(places, 0, 'ArrowDown')).toBe(3)
-    expect(neighbourOf(places, 3, 'ArrowUp')).toBe(1)
-    expect(neighbourOf(places, 0, 'ArrowLeft')).toBeNull()
-    expect(neighbourOf(places, 0, 'Enter')).toBeNull()
+    expect(nodeInDirection(places, 0, 'ArrowRight')).toBe(1)
+    expect(nodeInDirection(places, 1, 'ArrowRight')).toBe(2)
+    expect(nodeInDirection(places, 0, 'ArrowDown')).toBe(3)
+    expect(nodeInDirection(places, 3, 'ArrowUp')).toBe(1)
+    expect(nodeInDirection(places, 0, 'ArrowLeft')).toBeNull()
+    expect(nodeInDirection(places, 0, 'Enter')).toBeNull()
   })
 
   test.each([2, 5, 12, 40])('of a cluster of %i leads to every node sooner or later', (nodes) => {
@@ -26,7 +26,7 @@ describe('an arrow key', () => {
     const reached = [0]
     for (const node of reached)
       for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
-        const next = neighbourOf(layout.places, node, key)
+        const next = nodeInDirection(layout.places, node, key)
         if (next !== null && !reached.includes(next)) reached.push(next)
       }
     expect(reached).toHaveLength(nodes)

@@ -2,13 +2,13 @@
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { ABSENT, DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
-import { phiOf, weighed } from '../../../src/core/phi.ts'
+import { phiOf, scaledPhi } from '../../../src/core/phi.ts'
 import { contains } from '../../../src/draw/box.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { en } from '../../../src/locales/en.ts'
 import { share } from '../../support/cases.ts'
 import { drawGraph, labelsOf } from '../../support/graph.ts'
-import { law } from '../../support/law.ts'
+import { invariant } from '../../support/law.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 
 const BELIEF_WORDS = ['unknown', 'alive', 'stale', 'removed', 'suspect', 'dead']
@@ -42,7 +42,7 @@ function expectedRow(run, frame, observer, member) {
     case 'phi': {
       const [mean, sd] = frame.notes.map((values) => values[pair] / 1000)
       const raw = isListed && !isSelf ? phiOf(silentMs, mean, sd, params) : null
-      const phi = raw === null ? null : Math.max(0, weighed(raw, params.form))
+      const phi = raw === null ? null : Math.max(0, scaledPhi(raw, params.form))
       const detail = phi === null ? '' : en.format.tenths(phi)
       return {
         ...row,
@@ -177,17 +177,17 @@ const areasFor = (nodes) => [
 
 describe('every number and bar on the graph is that of the frame, forwards and backwards', () => {
   for (const { name } of LOCAL_REGISTRY.protocols)
-    law(
+    invariant(
       `with ${name}`,
       share(60),
       { protocols: [name], nodes: { min: 4, max: 7 }, rounds: { min: 4, max: 24 } },
-      async ({ scenario, rounds }, dice) => {
+      async ({ scenario, rounds }, rng) => {
         const run = openLocalRun(scenario)
         const { ticksPerRound } = scenario.params
-        const ticks = dice(() =>
+        const ticks = rng(() =>
           fc.array(fc.nat(rounds * ticksPerRound), { minLength: 3, maxLength: 5 }),
         ).sort((a, b) => a - b)
-        run.looks.set({ focus: dice(() => fc.nat(scenario.nodes - 1)) })
+        run.viewState.set({ focus: rng(() => fc.nat(scenario.nodes - 1)) })
         const levels = new Set()
         for (const tick of [...ticks, ...ticks.toReversed()]) {
           await drawAt(run, tick)

@@ -60,7 +60,7 @@ describe.each([4, 5, 8, 12, 24, 64])('with %i nodes', (nodes) => {
         await drawAt(run, Math.round(round * ticksPerRound))
         await check(`round ${round}`)
       }
-      run.looks.set({ selected: 1 })
+      run.viewState.set({ selected: 1 })
       await check('selected')
       await run.player.stepMessage(1)
       run.player.draw(0, false)

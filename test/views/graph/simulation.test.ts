@@ -1,6 +1,6 @@
 import { type Force, forceCollide, forceSimulation, forceX } from 'd3'
 import { describe, expect, test } from 'vitest'
-import { AFTER_FRICTION, createSimulation, type Particle } from '../../../src/views/graph/simulation.ts'
+import { AFTER_FRICTION, createForceSimulation, type Particle } from '../../../src/views/graph/simulation.ts'
 
 const bodiesAt = (...xs: readonly number[]): Particle[] =>
   xs.map((x, index) => ({ index, x, y: 3 * index, vx: 0, vy: 0, fx: null, fy: null }))
@@ -13,7 +13,7 @@ describe('the simulation', () => {
   test('moves bodies exactly as that of d3 does', () => {
     const ours = bodiesAt(0, 30, 44, 90)
     const theirs = bodiesAt(0, 30, 44, 90)
-    const simulation = createSimulation(ours)
+    const simulation = createForceSimulation(ours)
     simulation.apply(forces())
     const [pull, part] = forces()
     const reference = forceSimulation(theirs)
@@ -31,7 +31,7 @@ describe('the simulation', () => {
 
   test('parts two bodies in the very same place', () => {
     const bodies = [...bodiesAt(5), { ...(bodiesAt(5)[0] as Particle), index: 1 }]
-    const simulation = createSimulation(bodies)
+    const simulation = createForceSimulation(bodies)
     simulation.apply([forceCollide<Particle>(9)])
     while (simulation.tick()) {
       // Each step is made by the test itself.
@@ -41,7 +41,7 @@ describe('the simulation', () => {
   })
 
   test('comes to rest, and goes on when it is warmed', () => {
-    const simulation = createSimulation(bodiesAt(0))
+    const simulation = createForceSimulation(bodiesAt(0))
     let steps = 0
     while (simulation.tick()) steps++
     expect(steps).toBeGreaterThan(100)

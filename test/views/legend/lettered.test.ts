@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { kindsInUse } from '../../../src/core/protocol.ts'
 import { DECLARATIONS } from '../../../src/protocols/registry.ts'
-import { isLettered } from '../../../src/views/legend/lettered.ts'
+import { needsKindLetters } from '../../../src/views/legend/lettered.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test.each(DECLARATIONS.map((protocol) => [protocol.name, protocol] as const))(
@@ -9,7 +9,7 @@ test.each(DECLARATIONS.map((protocol) => [protocol.name, protocol] as const))(
   (name, protocol) => {
     const { params } = scenarioOf({ protocol: name })
     const signs = kindsInUse(protocol, params).map(({ shape, letter }) =>
-      isLettered(protocol, params) ? `${shape} ${letter}` : shape,
+      needsKindLetters(protocol, params) ? `${shape} ${letter}` : shape,
     )
     expect(new Set(signs).size).toBe(signs.length)
   },

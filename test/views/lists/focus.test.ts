@@ -2,20 +2,20 @@ import { expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
 import { emptyFrame } from '../../../src/trace/frame.ts'
 import { isNewTo } from '../../../src/views/lists/changes.ts'
-import { focusOf } from '../../../src/views/lists/focus.ts'
+import { focusMember } from '../../../src/views/lists/focus.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test('the focus follows what is selected or killed, and stays when the node is deselected', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 6 }))
-  expect(focusOf(run)).toBe(0)
-  run.looks.set({ selected: 2 })
-  expect(focusOf(run)).toBe(2)
+  expect(focusMember(run)).toBe(0)
+  run.viewState.set({ selected: 2 })
+  expect(focusMember(run)).toBe(2)
   await run.act({ kind: 'kill', node: 5 })
-  expect(focusOf(run)).toBe(5)
-  run.looks.set({ selected: 3 })
-  run.looks.set({ selected: null })
-  expect(focusOf(run)).toBe(3)
+  expect(focusMember(run)).toBe(5)
+  run.viewState.set({ selected: 3 })
+  run.viewState.set({ selected: null })
+  expect(focusMember(run)).toBe(3)
 })
 
 test('without a choice, the focus is the node that failed last', async () => {
@@ -25,9 +25,9 @@ test('without a choice, the focus is the node that failed last', async () => {
   ]
   const run = openLocalRun(scenarioOf({ nodes: 6, actions }))
   await drawAt(run, 20)
-  expect(focusOf(run)).toBe(4)
+  expect(focusMember(run)).toBe(4)
   await drawAt(run, 32)
-  expect(focusOf(run)).toBe(1)
+  expect(focusMember(run)).toBe(1)
 })
 
 test.each([

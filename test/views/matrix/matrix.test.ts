@@ -2,20 +2,27 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { BELIEFS, LIVE, STALE, UNKNOWN } from '../../../src/core/belief.ts'
 import { emptyFrame } from '../../../src/trace/frame.ts'
-import { sidesOf } from '../../../src/trace/questions/sides.ts'
-import { isInked, NOTHING, SELF, SHADES, styleOf, styleShapes } from '../../../src/views/matrix/cell-style.ts'
+import { believedSidesOf } from '../../../src/trace/questions/sides.ts'
 import {
-  geometryOf,
+  cellStyle,
+  EMPTY_CELL,
+  isInked,
+  SELF_CELL,
+  SHADES,
+  styleShapes,
+} from '../../../src/views/matrix/cell-style.ts'
+import {
+  cellAt,
+  cellInLens,
   lensOver,
-  type MatrixRoom,
+  type MatrixViewport,
   marginPx,
-  spotAt,
-  spotInLens,
+  matrixGeometry,
 } from '../../../src/views/matrix/geometry.ts'
-import { bordersOf, orderOf } from '../../../src/views/matrix/order.ts'
+import { sideBorders, sortNodes } from '../../../src/views/matrix/order.ts'
 import { fillStyles } from '../../../src/views/matrix/scene.ts'
 
-const rooms: fc.Arbitrary<MatrixRoom> = fc.record({
+const rooms: fc.Arbitrary<MatrixViewport> = fc.record({
   width: fc.integer({ min: 200, max: 2000 }),
   height: fc.integer({ min: 150, max: 1200 }),
   scale: fc.constantFrom(1, 1.5, 2),
@@ -27,7 +34,7 @@ describe('the geometry of the matrix', () => {
   test('keeps all cells within bounds and aligned to device pixels', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, (nodes, room) => {
-        const { cell, left, top, side } = geometryOf(nodes, room)
+        const { cell, left, top, side } = matrixGeometry(nodes, room)
         expect(Number.isInteger(Math.round(cell * room.scale * 1e6) / 1e6)).toBe(true)
         expect(left).toBeGreaterThanOrEqual(marginPx(nodes, 12 * room.textScale))
         expect(side).toBeCloseTo(cell * nodes)
@@ -44,13 +51,13 @@ describe('the geometry of the matrix', () => {
     let lenses = 0
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, fc.nat(), fc.nat(), (nodes, room, a, b) => {
-        const geometry = geometryOf(nodes, room)
+        const geometry = matrixGeometry(nodes, room)
         const spot = { row: a % nodes, column: b % nodes }
         const { left, top, cell } = geometry
-        expect(spotAt(geometry, left + (spot.column + 0.5) * cell, top + (spot.row + 0.5) * cell)).toEqual(
+        expect(cellAt(geometry, left + (spot.column + 0.5) * cell, top + (spot.row + 0.5) * cell)).toEqual(
           spot,
         )
-        expect(spotAt(geometry, left - 1, top)).toBe(null)
+        expect(cellAt(geometry, left - 1, top)).toBe(null)
         const lens = lensOver(geometry, spot)
         if (lens === null) return
         lenses++
@@ -59,7 +66,7 @@ describe('the geometry of the matrix', () => {
         )
         const x = lens.x + (spot.column - lens.firstColumn + 0.5) * lens.cell
         const y = lens.y + (spot.row - lens.firstRow + 0.5) * lens.cell
-        expect(spotInLens(lens, x, y), 'it shows the cell that is looked at').toEqual(spot)
+        expect(cellInLens(lens, x, y), 'it shows the cell that is looked at').toEqual(spot)
       }),
     )
     expect(lenses).toBeGreaterThan(0)
@@ -67,9 +74,9 @@ describe('the geometry of the matrix', () => {
 
   test('has a lens when cells are too small to read or to tap', () => {
     const room = { width: 1000, height: 560, scale: 1, textScale: 1, coarse: false }
-    expect(geometryOf(12, room).lens).toBe(null)
-    expect(geometryOf(256, room).lens).toMatchObject({ cells: 11, over: false })
-    expect(geometryOf(12, { ...room, width: 390, height: 200, coarse: true }).lens).not.toBe(null)
+    expect(matrixGeometry(12, room).lens).toBe(null)
+    expect(matrixGeometry(256, room).lens).toMatchObject({ cells: 11, over: false })
+    expect(matrixGeometry(12, { ...room, width: 390, height: 200, coarse: true }).lens).not.toBe(null)
   })
 })
 
@@ -78,7 +85,7 @@ describe('no two beliefs look alike without their colours', () => {
 
   test('as shapes', () => {
     const forms = beliefs.map((belief) =>
-      JSON.stringify(styleShapes(styleOf(belief, 0), 0, 0, 24), (key, value) =>
+      JSON.stringify(styleShapes(cellStyle(belief, 0), 0, 0, 24), (key, value) =>
         key === 'ink' || key === 'fill' ? value !== null && (value === 'paper' ? 'paper' : 'inked') : value,
       ),
     )
@@ -111,35 +118,35 @@ describe('a cell', () => {
 
   test('shows belief and age, but nothing on the diagonal or for a failed observer', () => {
     expect(stylesOf({})).toEqual([
-      SELF,
-      styleOf(LIVE, 1 / 9),
-      styleOf(STALE, 0),
-      styleOf(LIVE, 3 / 9),
-      SELF,
-      styleOf(LIVE, 5 / 9),
-      NOTHING,
-      NOTHING,
-      SELF,
+      SELF_CELL,
+      cellStyle(LIVE, 1 / 9),
+      cellStyle(STALE, 0),
+      cellStyle(LIVE, 3 / 9),
+      SELF_CELL,
+      cellStyle(LIVE, 5 / 9),
+      EMPTY_CELL,
+      EMPTY_CELL,
+      SELF_CELL,
     ])
-    expect([styleOf(LIVE, 1), styleOf(LIVE, 7)]).toEqual(Array(2).fill(LIVE * SHADES + SHADES - 1))
+    expect([cellStyle(LIVE, 1), cellStyle(LIVE, 7)]).toEqual(Array(2).fill(LIVE * SHADES + SHADES - 1))
   })
 
   test('is empty when its belief is filtered out', () => {
     expect(stylesOf({ muted: new Set([LIVE]) }).slice(0, 6)).toEqual([
-      SELF,
-      NOTHING,
-      styleOf(STALE, 0),
-      NOTHING,
-      SELF,
-      NOTHING,
+      SELF_CELL,
+      EMPTY_CELL,
+      cellStyle(STALE, 0),
+      EMPTY_CELL,
+      SELF_CELL,
+      EMPTY_CELL,
     ])
   })
 
   test('is placed by the sort order', () => {
     expect(stylesOf({ order: new Int32Array([1, 0, 2]) }).slice(0, 3)).toEqual([
-      SELF,
-      styleOf(LIVE, 3 / 9),
-      styleOf(LIVE, 5 / 9),
+      SELF_CELL,
+      cellStyle(LIVE, 3 / 9),
+      cellStyle(LIVE, 5 / 9),
     ])
   })
 })
@@ -160,16 +167,16 @@ describe('the nodes are sorted', () => {
   }
 
   test('by side, failed nodes last, with a border between sides', () => {
-    const order = orderOf(frame, 'side', sidesOf(frame), () => 0)
+    const order = sortNodes(frame, 'side', believedSidesOf(frame), () => 0)
     expect([...order]).toEqual([0, 3, 2, 4, 1])
-    expect(bordersOf(sidesOf(frame), order)).toEqual([2, 4])
+    expect(sideBorders(believedSidesOf(frame), order)).toEqual([2, 4])
   })
 
   test("by the age of the others' entries for them, in stable bands", () => {
     const ages = [0.3, 0.9, 0.31, 0.32, 0.05]
-    expect([...orderOf(frame, 'age', sidesOf(frame), (pair) => ages[pair % 5] as number)]).toEqual([
+    expect([...sortNodes(frame, 'age', believedSidesOf(frame), (pair) => ages[pair % 5] as number)]).toEqual([
       4, 0, 2, 3, 1,
     ])
-    expect([...orderOf(frame, 'id', sidesOf(frame), () => 0)]).toEqual([0, 1, 2, 3, 4])
+    expect([...sortNodes(frame, 'id', believedSidesOf(frame), () => 0)]).toEqual([0, 1, 2, 3, 4])
   })
 })

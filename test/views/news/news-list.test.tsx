@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { enLater } from '../../../src/locales/en-later.ts'
+import { enLazy } from '../../../src/locales/en-later.ts'
 import type { Messages } from '../../../src/locales/index.ts'
-import { zhLater } from '../../../src/locales/zh-later.ts'
+import { zhLazy } from '../../../src/locales/zh-later.ts'
 import type { Run } from '../../../src/run/run.ts'
 import { withTies } from '../../../src/trace/questions/news-fold.ts'
-import { isWanted, NEWS_GROUPS } from '../../../src/views/news/news-kinds.ts'
-import { NewsSection } from '../../../src/views/news/news-list.tsx'
-import { marksOfNews } from '../../../src/views/timeline/marks.ts'
+import { EVENT_CATEGORIES, matchesFilter } from '../../../src/views/news/news-kinds.ts'
+import { EventLogSection } from '../../../src/views/news/news-list.tsx'
+import { timelineMarks } from '../../../src/views/timeline/marks.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { markupOf, textsOf } from '../../support/saying.tsx'
@@ -19,33 +19,33 @@ async function runWithKill(tick: number, protocol = 'timestamps'): Promise<Run> 
 }
 
 const sentences = (run: Run, words: Messages) =>
-  textsOf(<NewsSection run={run} />, words, /<span class="what">(.*?)<\/span>/g)
+  textsOf(<EventLogSection run={run} />, words, /<span class="what">(.*?)<\/span>/g)
 
 test('there is no section, and no filter, until the cursor has passed an event', async () => {
   const run = await runWithKill(0)
-  expect(markupOf(<NewsSection run={run} />, enLater)).toBe('')
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).toBe('')
   await drawAt(run, 201)
-  expect(markupOf(<NewsSection run={run} />, enLater)).toMatch(/<h2>Events<.*Filter events/)
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).toMatch(/<h2>Events<.*Filter events/)
   await drawAt(run, 0)
-  expect(markupOf(<NewsSection run={run} />, enLater)).toBe('')
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).toBe('')
 })
 
 describe('when all survivors time out in one tick', () => {
   test('the list names no first node', async () => {
     const run = await runWithKill(700)
-    expect(sentences(run, enLater)).toEqual(
+    expect(sentences(run, enLazy)).toEqual(
       expect.arrayContaining([
         '11 nodes mark n3 stale at the same moment',
         '11 nodes remove n3 at the same moment',
       ]),
     )
-    expect(sentences(run, enLater).join()).not.toContain('first')
-    expect(sentences(run, zhLater)).toContain('11 个节点同时将 n3 标记为过期')
+    expect(sentences(run, enLazy).join()).not.toContain('first')
+    expect(sentences(run, zhLazy)).toContain('11 个节点同时将 n3 标记为过期')
   })
 
   test('nor does the timeline', async () => {
     const { trace, events } = await runWithKill(450)
-    const texts = marksOfNews(withTies(trace, events), enLater).map(({ text }) => text)
+    const texts = timelineMarks(withTies(trace, events), enLazy).map(({ text }) => text)
     expect(texts).toContain('11 nodes mark n3 stale')
     expect(texts.join()).not.toContain('notices')
   })
@@ -53,7 +53,9 @@ describe('when all survivors time out in one tick', () => {
   test('the filter finds the event under each of them', async () => {
     const { trace, events } = await runWithKill(450)
     const ties = withTies(trace, events).filter(({ kind }) => kind === 'first-noticed')
-    expect(ties.map((tie) => isWanted(tie, { groups: new Set(NEWS_GROUPS), node: 9 }))).toEqual([true])
+    expect(ties.map((tie) => matchesFilter(tie, { groups: new Set(EVENT_CATEGORIES), node: 9 }))).toEqual([
+      true,
+    ])
   })
 
   test('the events that scripts receive keep their keys', async () => {
@@ -67,11 +69,11 @@ describe('when all survivors time out in one tick', () => {
     const run = await runWithKill(450)
     await drawAt(run, 0)
     await drawAt(run, 450)
-    expect(sentences(run, enLater)).toContain('11 nodes mark n3 stale at the same moment')
+    expect(sentences(run, enLazy)).toContain('11 nodes mark n3 stale at the same moment')
   })
 })
 
 test('a node that is alone in being first is named', async () => {
   const run = await runWithKill(800, 'heartbeats')
-  expect(sentences(run, enLater).join()).toMatch(/n\d+ is the first to mark n3 stale/)
+  expect(sentences(run, enLazy).join()).toMatch(/n\d+ is the first to mark n3 stale/)
 })

@@ -1,11 +1,11 @@
 /** The φ that is drawn equals the φ that the node would compute, at the cursor and along the whole curve. */
 import { describe, expect, test } from 'vitest'
 import { ABSENT } from '../../../src/core/belief.ts'
-import { clockAt, type Pace } from '../../../src/core/clock.ts'
-import { weighed } from '../../../src/core/phi.ts'
+import { clockAt, type TimeBase } from '../../../src/core/clock.ts'
+import { scaledPhi } from '../../../src/core/phi.ts'
 import type { PhiRules } from '../../../src/core/phi-parameters.ts'
 import type { Scenario } from '../../../src/core/scenario.ts'
-import { createLocalFleet } from '../../../src/fleet/local.ts'
+import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { phiAt } from '../../../src/protocols/parts/arrivals.ts'
 import type { PhiState } from '../../../src/protocols/phi/state.ts'
@@ -37,7 +37,7 @@ function truePhi(state: PhiState, subject: number, nowMs: number, rules: PhiRule
   const arrivals = state.arrivals[subject]
   if (arrivals === undefined || state.stamps[subject] === ABSENT) return null
   const value = phiAt(arrivals, nowMs, rules)
-  return value === null ? null : Math.max(0, weighed(value, rules.form))
+  return value === null ? null : Math.max(0, scaledPhi(value, rules.form))
 }
 
 function expectSame(found: number | null, wanted: number | null, where: string): void {
@@ -50,14 +50,14 @@ function expectSame(found: number | null, wanted: number | null, where: string):
 describe.each(['cassandra', 'pekko', 'chitchat'])('as implemented by %s', (form) => {
   const scenario = scenarioIn(form)
   const rules = phiRules(phi, scenario.params) as PhiRules
-  const pace: Pace = scenario.params
+  const pace: TimeBase = scenario.params
   const clock = { at: (tick: number): number => clockAt(tick, pace) }
   /** By tick, observer and subject. */
   const truth = new Map<string, number | null>()
-  const fleet = createLocalFleet({ scenario, registry: LOCAL_REGISTRY, records: false })
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
   for (let tick = 1; tick <= ROUNDS * 10; tick++) {
-    fleet.run(tick)
-    fleet.hosts.forEach((host, observer) => {
+    engine.run(tick)
+    engine.hosts.forEach((host, observer) => {
       const state = host?.snapshot().state as PhiState | undefined
       for (let subject = 0; state && subject < NODES; subject++)
         truth.set(`${tick}/${observer}/${subject}`, truePhi(state, subject, clockAt(tick, pace), rules))

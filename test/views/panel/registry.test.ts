@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { DECLARATIONS } from '../../../src/protocols/registry.ts'
-import { panelOf } from '../../../src/views/panel/registry.ts'
+import { protocolPanel } from '../../../src/views/panel/registry.ts'
 
 test('every panel that a protocol names exists', () => {
   const named = DECLARATIONS.flatMap(({ panel }) => panel ?? [])
   expect(named.length).toBeGreaterThan(0)
-  expect(named.filter((name) => panelOf(name) === null)).toEqual([])
+  expect(named.filter((name) => protocolPanel(name) === null)).toEqual([])
 })
 
 test('an unknown name gives no panel', () => {
-  expect(panelOf(undefined)).toBe(null)
-  expect(panelOf('constructor')).toBe(null)
+  expect(protocolPanel(undefined)).toBe(null)
+  expect(protocolPanel('constructor')).toBe(null)
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { planOf } from '../../../src/core/plan.ts'
+import { scheduleOf } from '../../../src/core/plan.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'
 import { originalSeq } from '../../../src/trace/message-name.ts'
-import { contentOf } from '../../../src/views/space-time/content.ts'
+import { diagramContent } from '../../../src/views/space-time/content.ts'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { some } from '../../support/some.ts'
 
@@ -22,9 +22,9 @@ test('a window of a run shows every message in flight in it, however long a faul
       if (tick >= FROM && sentTick <= TO) expected.push(`${from} ${seq}: ${sentTick} to ${tick}`)
     },
   })
-  const { flightRounds } = planOf(scenario, FAULTS)
+  const { flightRounds } = scheduleOf(scenario, FAULTS)
   const span = { fromTick: FROM, toTick: TO, flightRounds }
-  const { arrows } = contentOf({ trace: traceOf(scenario, chunks), news: [], ...span })
+  const { arrows } = diagramContent({ trace: traceOf(scenario, chunks), news: [], ...span })
   const shown = arrows.map(({ from, seq, sentTick, endTick }) => `${from} ${seq}: ${sentTick} to ${endTick}`)
   expect(shown.sort()).toEqual([...some(expected)].sort())
   expect(arrows.filter(({ end }) => end === 'under-way')).toEqual([])
@@ -46,7 +46,7 @@ test('a delayed message and its duplicate are drawn to their new arrival times',
       ],
     })
     const trace = traceOf(scenario, play(scenario, 3))
-    const { arrows } = contentOf({ trace, news: [], fromTick: 0, toTick: 30, flightRounds: 20 })
+    const { arrows } = diagramContent({ trace, news: [], fromTick: 0, toTick: 30, flightRounds: 20 })
     return arrows.filter((one) => one.from === from && originalSeq(one.seq) === seq)
   }
   const delayed = { end: 'under-way', endTick: dueTick + 100 }

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { enLater } from '../../../src/locales/en-later.ts'
-import { zhLater } from '../../../src/locales/zh-later.ts'
+import { enLazy } from '../../../src/locales/en-later.ts'
+import { zhLazy } from '../../../src/locales/zh-later.ts'
 import type { Outage } from '../../../src/trace/questions/outages.ts'
-import { outageInWords } from '../../../src/views/spread/outages-section.tsx'
+import { describeOutage } from '../../../src/views/spread/outages-section.tsx'
 
 /** The sentence for an outage at tick 100 that some of three observers detect at these ticks. */
-function sentence(ticks: readonly number[], words = enLater): string {
+function sentence(ticks: readonly number[], words = enLazy): string {
   const notice = { observers: 3, detected: ticks.length, unaware: 0 }
   const outage = { node: 3, tick: 100, endTick: null, noticed: new Map(ticks.entries()), notice }
   const pace = { roundMs: 250, ticksPerRound: 10 }
-  return outageInWords(outage as unknown as Outage, 999, pace, words).replaceAll('\u00a0', ' ')
+  return describeOutage(outage as unknown as Outage, 999, pace, words).replaceAll('\u00a0', ' ')
 }
 
 test.each([
@@ -28,7 +28,7 @@ test.each([
 })
 
 test('a tie in Chinese', () => {
-  expect(sentence([300, 300, 300], zhLater)).toBe(
+  expect(sentence([300, 300, 300], zhLazy)).toBe(
     'n3：3 / 3 个节点已检测到，均在同一时刻，用时 20 轮（5 秒）。',
   )
 })

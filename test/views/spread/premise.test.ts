@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { spansOf } from '../../../src/core/span.ts'
+import { activeFaultsOf } from '../../../src/core/span.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { newsOf } from '../../../src/trace/questions/news-fold.ts'
-import { type Premise, premiseOf } from '../../../src/views/spread/premise.ts'
+import { clusterEventsOf } from '../../../src/trace/questions/news-fold.ts'
+import { type TheoryApplicability, theoryForSpread } from '../../../src/views/spread/premise.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
 /** All nodes know each other by then, and a stamp that is made then has spread by the end. */
@@ -18,15 +18,15 @@ interface Wish {
   readonly budgetBytes?: number
 }
 
-function premiseFor({ raw, madeRound = MADE_ROUND, budgetBytes }: Wish): Premise {
+function premiseFor({ raw, madeRound = MADE_ROUND, budgetBytes }: Wish): TheoryApplicability {
   const scenario = scenarioOf({ nodes: 6, seed: 7, ...raw })
   const chunks = play(scenario, ROUNDS)
-  const news = newsOf(traceOf(scenario, chunks))
+  const news = clusterEventsOf(traceOf(scenario, chunks))
   const trace = traceOf(scenario, chunks, budgetBytes)
   const { ticksPerRound } = trace
-  const spans = spansOf(scenario.actions, LOCAL_REGISTRY.faults)
+  const spans = activeFaultsOf(scenario.actions, LOCAL_REGISTRY.faults)
   const [madeTick, tick] = [madeRound * ticksPerRound, ROUNDS * ticksPerRound]
-  return premiseOf({ scenario, spans, trace, news, madeTick, tick })
+  return theoryForSpread({ scenario, spans, trace, news, madeTick, tick })
 }
 
 const lackOf = (params: object, more: object = {}): string | null =>

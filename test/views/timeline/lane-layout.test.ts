@@ -2,13 +2,13 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
 import type { Action } from '../../../src/core/scenario.ts'
-import { type Span, spansOf } from '../../../src/core/span.ts'
+import { type ActiveFault, activeFaultsOf } from '../../../src/core/span.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'
-import { type LaneItem, placeLanes } from '../../../src/views/timeline/lane-layout.ts'
-import { isOpen, lasts, moved } from '../../../src/views/timeline/reschedule.ts'
+import { type LaneItem, layoutLanes } from '../../../src/views/timeline/lane-layout.ts'
+import { isOpenEnded, isResizable, rescheduledAction } from '../../../src/views/timeline/reschedule.ts'
 import { CASES } from '../../support/cases.ts'
 
-const spanOf = (...actions: Action[]): Span => spansOf(actions, FAULTS)[0] as Span
+const spanOf = (...actions: Action[]): ActiveFault => activeFaultsOf(actions, FAULTS)[0] as ActiveFault
 const partition = (at: number, forTicks: number): Action => ({
   at,
   kind: 'partition',
@@ -37,7 +37,7 @@ describe('lanes', () => {
   test('show each fault once, alone or in a group, without overlap', () => {
     fc.assert(
       fc.property(items, rooms, (list, room) => {
-        const { bars, groups, rows } = placeLanes(list, room)
+        const { bars, groups, rows } = layoutLanes(list, room)
         const shown = [...bars.map(({ key }) => key), ...groups.flatMap(({ keys }) => keys)]
         expect(shown.sort((a, b) => a - b)).toEqual(list.map(({ key }) => key))
         expect(rows).toBeLessThanOrEqual(room.rows)
@@ -54,8 +54,8 @@ describe('lanes', () => {
 
   test('number zero when nothing is scheduled, and one for one fault', () => {
     const room = { width: 600, rows: 3, minWidth: 20 }
-    expect(placeLanes([], room).rows).toBe(0)
-    expect(placeLanes([{ key: 0, x: 50, width: 0, label: 60 }], room)).toMatchObject({
+    expect(layoutLanes([], room).rows).toBe(0)
+    expect(layoutLanes([{ key: 0, x: 50, width: 0, label: 60 }], room)).toMatchObject({
       rows: 1,
       bars: [{ key: 0, row: 0, x: 40, width: 20 }],
     })
@@ -64,14 +64,14 @@ describe('lanes', () => {
   test('give a label its own row before truncating it', () => {
     const room = { width: 600, rows: 2, minWidth: 20 }
     const close = [0, 30].map((x, key) => ({ key, x: 50 + x, width: 0, label: 80 }))
-    expect(placeLanes(close, room).bars.map(({ row }) => row)).toEqual([0, 1])
-    expect(placeLanes(close, { ...room, rows: 1 }).bars.map(({ row }) => row)).toEqual([0, 0])
+    expect(layoutLanes(close, room).bars.map(({ row }) => row)).toEqual([0, 1])
+    expect(layoutLanes(close, { ...room, rows: 1 }).bars.map(({ row }) => row)).toEqual([0, 0])
   })
 
   test('count the faults at one position', () => {
     const room = { width: 600, rows: 1, minWidth: 40 }
     const storm = [100, 110, 120, 400].map((x, key) => ({ key, x, width: 0, label: 80 }))
-    const { bars, groups } = placeLanes(storm, room)
+    const { bars, groups } = layoutLanes(storm, room)
     expect(groups.map(({ keys }) => keys)).toEqual([[0, 1, 2]])
     expect(bars.map(({ key }) => key)).toEqual([3])
   })
@@ -80,39 +80,39 @@ describe('lanes', () => {
 describe('a scheduled fault', () => {
   test('that is instantaneous moves by any handle', () => {
     const kill = spanOf({ at: 50, kind: 'kill', node: 1 })
-    expect(lasts(kill)).toBe(false)
+    expect(isResizable(kill)).toBe(false)
     for (const grip of ['whole', 'start', 'end'] as const)
-      expect(moved(kill, grip, 20, LAST)).toEqual({ at: 70, kind: 'kill', node: 1 })
-    expect(moved(kill, 'whole', -80, LAST).at).toBe(0)
+      expect(rescheduledAction(kill, grip, 20, LAST)).toEqual({ at: 70, kind: 'kill', node: 1 })
+    expect(rescheduledAction(kill, 'whole', -80, LAST).at).toBe(0)
   })
 
   test('that has a duration moves as a whole, and is resized at either end', () => {
     const span = spanOf(partition(100, 50))
-    expect(moved(span, 'whole', 30, LAST)).toEqual(partition(130, 50))
-    expect(moved(span, 'start', -30, LAST)).toEqual(partition(70, 80))
-    expect(moved(span, 'start', 90, LAST)).toEqual(partition(149, 1))
-    expect(moved(span, 'end', 30, LAST)).toEqual(partition(100, 80))
-    expect(moved(span, 'end', -90, LAST)).toEqual(partition(100, 1))
+    expect(rescheduledAction(span, 'whole', 30, LAST)).toEqual(partition(130, 50))
+    expect(rescheduledAction(span, 'start', -30, LAST)).toEqual(partition(70, 80))
+    expect(rescheduledAction(span, 'start', 90, LAST)).toEqual(partition(149, 1))
+    expect(rescheduledAction(span, 'end', 30, LAST)).toEqual(partition(100, 80))
+    expect(rescheduledAction(span, 'end', -90, LAST)).toEqual(partition(100, 1))
   })
 
   test('becomes open-ended when its end is dragged past the timeline, and finite when dragged back', () => {
-    expect(moved(spanOf(partition(100, 50)), 'end', LAST, LAST)).toEqual(partition(100, 0))
+    expect(rescheduledAction(spanOf(partition(100, 50)), 'end', LAST, LAST)).toEqual(partition(100, 0))
     const open = spanOf(partition(100, 0))
-    expect(isOpen(open)).toBe(true)
+    expect(isOpenEnded(open)).toBe(true)
     expect(open.until).toBe(NEVER)
-    expect(moved(open, 'end', -300, LAST)).toEqual(partition(100, 600))
-    expect(moved(open, 'start', 50, LAST)).toEqual(partition(150, 0))
+    expect(rescheduledAction(open, 'end', -300, LAST)).toEqual(partition(100, 600))
+    expect(rescheduledAction(open, 'start', 50, LAST)).toEqual(partition(150, 0))
   })
 
   test('that another action ends is resized from there', () => {
     const healed = spanOf(partition(100, 0), { at: 180, kind: 'heal' })
-    expect(isOpen(healed)).toBe(false)
-    expect(moved(healed, 'end', -20, LAST)).toEqual(partition(100, 60))
+    expect(isOpenEnded(healed)).toBe(false)
+    expect(rescheduledAction(healed, 'end', -20, LAST)).toEqual(partition(100, 60))
   })
 
   test('stays within its declared bounds', () => {
     const swizzle = spanOf({ at: 100, kind: 'swizzle', percent: 50, forTicks: 40 })
-    expect(moved(swizzle, 'end', -90, LAST).forTicks).toBe(2)
-    expect(moved(swizzle, 'end', 5000, LAST).forTicks).toBe(5040)
+    expect(rescheduledAction(swizzle, 'end', -90, LAST).forTicks).toBe(2)
+    expect(rescheduledAction(swizzle, 'end', 5000, LAST).forTicks).toBe(5040)
   })
 })

@@ -1,10 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type MarkRoom, type PlacedMark, placeMarks } from '../../../src/views/timeline/mark-places.ts'
+import {
+  layoutMarks,
+  type MarkConstraints,
+  type PlacedMark,
+} from '../../../src/views/timeline/mark-places.ts'
 import type { TimelineMark } from '../../../src/views/timeline/marks.ts'
 import { CASES } from '../../support/cases.ts'
 
-const room: MarkRoom = {
+const room: MarkConstraints = {
   width: 600,
   spanTicks: 600,
   lanes: 2,
@@ -18,7 +22,7 @@ function mark(tick: number, text: string, rank = 0): TimelineMark {
 }
 
 function labels(marks: readonly TimelineMark[]): readonly string[] {
-  return placeMarks(marks, room).map(({ label, lane }) => `${label}@${lane}`)
+  return layoutMarks(marks, room).map(({ label, lane }) => `${label}@${lane}`)
 }
 
 describe('marks on the timeline', () => {
@@ -27,7 +31,7 @@ describe('marks on the timeline', () => {
   })
 
   test('are all placed before any gets a label', () => {
-    const placed = placeMarks([mark(300, 'n7 killed'), mark(335, 'n3 restarted', 1)], room)
+    const placed = layoutMarks([mark(300, 'n7 killed'), mark(335, 'n3 restarted', 1)], room)
     expect(placed.map(({ text, hidden }) => [text, hidden])).toEqual([
       ['n7 killed', 0],
       ['n3 restarted', 0],
@@ -37,7 +41,7 @@ describe('marks on the timeline', () => {
 
   test('show a count of the others where there is no more room', () => {
     const marks = [0, 1, 2, 3, 4, 5].map((at) => mark(300 + at, `n${at} killed`))
-    const placed = placeMarks(marks, room)
+    const placed = layoutMarks(marks, room)
     expect(placed).toHaveLength(1)
     expect(placed[0]).toMatchObject({ hidden: 5, label: 'n0 killed +5' })
   })
@@ -50,7 +54,7 @@ describe('marks on the timeline', () => {
   test('merge false positives at one position', () => {
     const wolves = Array.from({ length: 500 }, (_, i) => mark(300 + (i % 9), 'false alarm', 4))
     // Nine ticks are two places on this line.
-    expect(placeMarks(wolves, room).map(({ label, hidden }) => [label, hidden])).toEqual([
+    expect(layoutMarks(wolves, room).map(({ label, hidden }) => [label, hidden])).toEqual([
       ['false alarm +1', 1],
     ])
   })
@@ -66,7 +70,7 @@ describe('marks on the timeline', () => {
           key: `${i}`,
         }))
         const here = { ...room, lanes }
-        const placed = placeMarks(given, here)
+        const placed = layoutMarks(given, here)
         expect(placed.reduce((sum, { hidden }) => sum + 1 + hidden, 0)).toBe(given.length)
         for (const [i, one] of placed.entries())
           for (const other of placed.slice(i + 1)) expect(areApart(one, other)).toBe(true)

@@ -1,8 +1,8 @@
 import { encode } from '@msgpack/msgpack'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { openDice } from '../../../src/core/dice.ts'
-import { checksum } from '../../../src/wire/codec/checksum.ts'
+import { createRng } from '../../../src/core/dice.ts'
+import { crc32 } from '../../../src/wire/codec/checksum.ts'
 import { readDatagram, writeDatagrams } from '../../../src/wire/codec/datagram.ts'
 import type { Part } from '../../../src/wire/codec/part.ts'
 import { writePart } from '../../../src/wire/codec/write-part.ts'
@@ -81,8 +81,8 @@ const MUTATIONS = share(100_000)
 test(`${MUTATIONS} mutations are decoded or rejected`, {
   timeout: PATIENCE_MS,
 }, () => {
-  const dice = openDice(1, 0, 0, 'mutated datagrams')
-  const mutations = Array.from({ length: MUTATIONS }, () => mutateDatagram(DATAGRAMS, dice))
+  const rng = createRng(1, 0, 0, 'mutated datagrams')
+  const mutations = Array.from({ length: MUTATIONS }, () => mutateDatagram(DATAGRAMS, rng))
   const read = mutations.filter((bytes) => readDatagram(bytes).ok).length
   // Some must pass and most must not, or the test would say nothing of either.
   expect(read).toBeGreaterThan(MUTATIONS / 100)
@@ -104,7 +104,7 @@ describe('encoded parts', () => {
   })
 
   test('use Ethernet’s CRC-32', () => {
-    expect(checksum(new TextEncoder().encode('123456789'))).toBe(0xcbf43926)
+    expect(crc32(new TextEncoder().encode('123456789'))).toBe(0xcbf43926)
     const [bytes = new Uint8Array()] = writeDatagrams([writePart({ kind: 'ack', seq: 7 })], true)
     for (let bit = 8; bit < 8 * bytes.length; bit++) {
       const turned = Uint8Array.from(bytes)

@@ -1,23 +1,23 @@
 import { encode } from '@msgpack/msgpack'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { openDice } from '../../../src/core/dice.ts'
+import { createRng } from '../../../src/core/dice.ts'
 import { compress } from '../../../src/wire/codec/compress.ts'
 import {
   type Member,
   readStream,
-  type Speech,
   STATES,
+  type StreamMessage,
   writePushPull,
 } from '../../../src/wire/codec/stream.ts'
-import { createTape } from '../../../src/wire/codec/tape.ts'
+import { createStreamBuffer } from '../../../src/wire/codec/tape.ts'
 import { writePart } from '../../../src/wire/codec/write-part.ts'
-import { timeIn } from '../../../src/wire/serf.ts'
+import { lamportTimeIn } from '../../../src/wire/serf.ts'
 import { CASES, PATIENCE_MS, share } from '../../support/cases.ts'
 import { STREAMS } from '../support/capture.ts'
 import { addresses, profiles } from '../support/parts.ts'
 
-const speech = (bytes: Uint8Array): Speech => {
+const speech = (bytes: Uint8Array): StreamMessage => {
   const said = readStream(bytes)
   if (!said.ok) throw new Error(said.why)
   return said.value
@@ -51,10 +51,12 @@ describe('the streams of a Serf agent', () => {
 
   test('carry Serf’s Lamport time', () => {
     const said = speech(answer)
-    expect(said.kind === 'push-pull' && timeIn(said.user)).toBeGreaterThan(0)
-    expect([timeIn(new Uint8Array()), timeIn(Uint8Array.of(2)), timeIn(Uint8Array.of(2, 0x91, 1))]).toEqual([
-      0, 0, 0,
-    ])
+    expect(said.kind === 'push-pull' && lamportTimeIn(said.user)).toBeGreaterThan(0)
+    expect([
+      lamportTimeIn(new Uint8Array()),
+      lamportTimeIn(Uint8Array.of(2)),
+      lamportTimeIn(Uint8Array.of(2, 0x91, 1)),
+    ]).toEqual([0, 0, 0])
   })
 
   test('count as truncated until they are complete', () => {
@@ -143,11 +145,11 @@ describe('a stream is rejected', () => {
 const MUTATIONS = share(20_000)
 
 test(`${MUTATIONS} mutated streams are decoded or rejected`, { timeout: PATIENCE_MS }, () => {
-  const dice = openDice(1, 0, 0, 'mutated streams')
+  const rng = createRng(1, 0, 0, 'mutated streams')
   const seen = new Set<string>()
   for (let i = 0; i < MUTATIONS; i++) {
-    const bytes = Uint8Array.from(STREAMS[dice.below(STREAMS.length)] as Uint8Array)
-    for (let turns = 1 + dice.below(3); turns > 0; turns--) bytes[dice.below(bytes.length)] = dice.below(256)
+    const bytes = Uint8Array.from(STREAMS[rng.below(STREAMS.length)] as Uint8Array)
+    for (let turns = 1 + rng.below(3); turns > 0; turns--) bytes[rng.below(bytes.length)] = rng.below(256)
     seen.add(why(bytes))
   }
   expect(seen).toContain('read')
@@ -155,7 +157,7 @@ test(`${MUTATIONS} mutated streams are decoded or rejected`, { timeout: PATIENCE
 })
 
 test('a stream buffer keeps its chunks contiguous and enforces its limit', () => {
-  const tape = createTape(10_000)
+  const tape = createStreamBuffer(10_000)
   for (let i = 0; i < 1000; i++) expect(tape.add(Uint8Array.of(i & 255, 1, 2, 3, 4))).toBe(true)
   expect(tape.bytes).toHaveLength(5000)
   expect(tape.bytes[5 * 999]).toBe(999 & 255)

@@ -1,14 +1,14 @@
-import type { Span } from '../../../core/span.ts'
-import type { Column } from '../../../run/crowd/crowd.ts'
+import type { ActiveFault } from '../../../core/span.ts'
+import type { RoundSample } from '../../../run/crowd/crowd.ts'
 
 /** The focus member's actual state, whatever the others believe. */
 export type MemberCondition = 'up' | 'frozen' | 'down' | 'left'
 
 /** Returns the member's state just before a tick. A round sample only says whether it has a process. */
-export function conditionOf(
-  spans: readonly Span[],
+export function memberConditionOf(
+  spans: readonly ActiveFault[],
   tick: number,
-  { member, up }: Pick<Column, 'member' | 'up'>,
+  { member, up }: Pick<RoundSample, 'member' | 'up'>,
 ): MemberCondition {
   const own = spans.filter(
     ({ fault, action, from }) => from < tick && fault.question === 'life' && action.node === member,

@@ -1,20 +1,20 @@
 /** The sentences that describe a large cluster's current state. */
-import { actionInWords } from '../../../locales/label.ts'
+import { actionLabel } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import type { Column, CrowdState } from '../../../run/crowd/crowd.ts'
-import { useWords } from '../../../ui/words.ts'
-import { patienceOf } from '../patience.ts'
-import { type CrowdSummary, MOST_NAMED } from './account.ts'
+import type { CrowdState, RoundSample } from '../../../run/crowd/crowd.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { timeoutRoundsOf } from '../patience.ts'
+import { type CrowdSummary, MAX_NAMED } from './account.ts'
 
 interface Props {
   readonly state: CrowdState
-  readonly now: Column
+  readonly now: RoundSample
   readonly account: CrowdSummary
 }
 
 /** Describes the focus member's state, the reasons for it, and what happens next. */
-export function CrowdAccount({ state: { scenario }, now, account }: Props) {
-  const { crowd: words, faultWords, format } = useWords()
+export function CrowdStatus({ state: { scenario }, now, account }: Props) {
+  const { crowd: words, faultWords, format } = useMessages()
   const { mode, condition, faults, counts, division, detection } = account
   const { params, nodes } = scenario
   const headline = (): string => {
@@ -37,11 +37,11 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
   const detectionLine = (): string | null => {
     if (detection === null || counts.strangers === counts.others) return null
     const { first, round } = detection
-    const timeout = patienceOf(scenario)
+    const timeout = timeoutRoundsOf(scenario)
     if (first === null) return timeout === null ? null : words.willNotice(timeout, round + timeout)
     if (first.nodes.length === counts.others)
       return (scenario.protocol === 'timestamps' ? words.allByTimestamp : words.allAtOnce)(first.round)
-    return first.nodes.length > MOST_NAMED
+    return first.nodes.length > MAX_NAMED
       ? words.firstMany(first.nodes.length, first.round)
       : words.first(format.list(first.nodes.map(nodeName)), first.round)
   }
@@ -56,7 +56,7 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
     const [span] = division?.spans ?? []
     if (division === null || span === undefined || mode === 'rumour') return null
     if (division.kind === 'cut') return words.parted
-    if (division.kind === 'far') return actionInWords(faultWords, span.action, params)
+    if (division.kind === 'far') return actionLabel(faultWords, span.action, params)
     if (mode === 'beliefs') {
       if (params.dialect === 'serf') return words.apartSeldom
       return params.dialect === 'memberlist'
@@ -72,7 +72,7 @@ export function CrowdAccount({ state: { scenario }, now, account }: Props) {
       ? words.healedUnseen(now.member)
       : null
   const activeFaultsLine = (): string | null => {
-    const named = faults.slice(-MOST_NAMED).map(({ action }) => actionInWords(faultWords, action, params))
+    const named = faults.slice(-MAX_NAMED).map(({ action }) => actionLabel(faultWords, action, params))
     return named.length === 0 ? null : words.inForce(named, faults.length - named.length)
   }
   return (

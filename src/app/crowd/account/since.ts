@@ -1,16 +1,16 @@
-import type { Column, CrowdState } from '../../../run/crowd/crowd.ts'
+import type { CrowdState, RoundSample } from '../../../run/crowd/crowd.ts'
 
 /** The round at which the curve starts, and the round whose newest stamp is followed. */
-export interface Since {
+export interface CurveStart {
   readonly round: number
   readonly newsRound: number
 }
 
 /** Finds the last action before a round, or the last request to follow a new update if that is later. */
-export function sinceOf(
+export function curveStartOf(
   { scenario, marks }: CrowdState,
-  { round: shown, member, up }: Pick<Column, 'round' | 'member' | 'up'>,
-): Since {
+  { round: shown, member, up }: Pick<RoundSample, 'round' | 'member' | 'up'>,
+): CurveStart {
   const { ticksPerRound } = scenario.params
   const mark = marks.findLast((each) => each < shown) ?? 0
   // A heal does not restart the curve: the user wants to see the blocked update get across.

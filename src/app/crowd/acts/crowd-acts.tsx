@@ -1,17 +1,17 @@
 /** The action buttons of a large cluster. */
 import { useState } from 'react'
-import { type Column, type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
+import { type CrowdState, crowd, type RoundSample } from '../../../run/crowd/crowd.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Icon } from '../../../ui/icon.tsx'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import type { MemberCondition } from '../account/condition.ts'
 import { NodeInput } from '../node-input.tsx'
-import { tellingOf } from '../telling.ts'
-import { CrowdBreak } from './crowd-break.tsx'
+import { displayModeOf } from '../telling.ts'
+import { CrowdFaultMenu } from './crowd-break.tsx'
 
 interface Props {
   readonly state: CrowdState
-  readonly now: Column
+  readonly now: RoundSample
   readonly condition: MemberCondition
   /** Whether the network is partitioned. */
   readonly isCut: boolean
@@ -20,12 +20,12 @@ interface Props {
 }
 
 /** The focus member's input, the common actions, and the button that opens all faults. */
-export function CrowdActs({ state, now, condition, isCut, isTroubled }: Props) {
-  const { crowd: words, breaking } = useWords()
+export function CrowdActions({ state, now, condition, isCut, isTroubled }: Props) {
+  const { crowd: words, breaking } = useMessages()
   const [isBreaking, setBreaking] = useState(false)
   const { scenario, member } = state
   const { nodes } = scenario
-  const telling = tellingOf(scenario.protocol)
+  const telling = displayModeOf(scenario.protocol)
   const button = (label: string, act: object) => (
     <button type="button" onClick={() => crowd.inject(act)}>
       {label}
@@ -56,7 +56,7 @@ export function CrowdActs({ state, now, condition, isCut, isTroubled }: Props) {
         </button>
       )}
       <Dialog heading={breaking.anything} open={isBreaking} className="break" close={close}>
-        <CrowdBreak state={state} now={now} close={close} />
+        <CrowdFaultMenu state={state} now={now} close={close} />
       </Dialog>
     </div>
   )

@@ -1,43 +1,48 @@
 import '../../break/break-dialog.css'
 import { useState } from 'react'
 import type { Result } from '../../../core/problem.ts'
-import { type Column, type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
+import { type CrowdState, crowd, type RoundSample } from '../../../run/crowd/crowd.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useWords } from '../../../ui/words.ts'
-import { type Choice, choicesFor, type Struck } from '../../break/choices.ts'
-import { draftFor, type FaultDraft, fieldsOf, remember } from '../../break/fault-draft.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { type FaultChoice, faultChoicesFor, type InjectionTarget } from '../../break/choices.ts'
+import {
+  defaultFaultDraft,
+  type FaultDraft,
+  parseFaultDraft,
+  rememberFaultDraft,
+} from '../../break/fault-draft.ts'
 import { FaultForm } from '../../break/fault-form.tsx'
 import { FaultList } from '../../break/fault-list.tsx'
-import { CrowdTarget } from './crowd-target.tsx'
-import { momentIn } from './moment.ts'
+import { CrowdTargetPicker } from './crowd-target.tsx'
+import { crowdFaultContext } from './moment.ts'
 
 interface Props {
   readonly state: CrowdState
-  readonly now: Column
+  readonly now: RoundSample
   close(): void
 }
 
 /** The fault menu for a large cluster. It offers every fault except those on single messages. */
-export function CrowdBreak({ state, now, close }: Props) {
-  const { acting, crowd: words } = useWords()
-  const [context] = useState(() => momentIn(state, now))
-  const [target, setTarget] = useState<Struck>({ kind: 'node', node: state.close ?? state.member })
-  const [selected, setSelected] = useState<Choice | null>(null)
-  const inject = (choice: Choice, draft: FaultDraft, tick: number | null): Result<unknown> | null => {
-    const done = crowd.inject({ ...fieldsOf(choice.fault, draft), kind: choice.fault.kind }, tick)
-    if (done?.ok) remember(choice, draft)
+export function CrowdFaultMenu({ state, now, close }: Props) {
+  const { acting, crowd: words } = useMessages()
+  const [context] = useState(() => crowdFaultContext(state, now))
+  const [target, setTarget] = useState<InjectionTarget>({ kind: 'node', node: state.close ?? state.member })
+  const [selected, setSelected] = useState<FaultChoice | null>(null)
+  const inject = (choice: FaultChoice, draft: FaultDraft, tick: number | null): Result<unknown> | null => {
+    const done = crowd.inject({ ...parseFaultDraft(choice.fault, draft), kind: choice.fault.kind }, tick)
+    if (done?.ok) rememberFaultDraft(choice, draft)
     if (done?.ok !== false) close()
     return done
   }
   if (selected === null)
     return (
       <div className="break-body">
-        <CrowdTarget nodes={context.nodes} struck={target} choose={setTarget} />
+        <CrowdTargetPicker nodes={context.nodes} struck={target} choose={setTarget} />
         <FaultList
-          choices={choicesFor(target, context)}
+          choices={faultChoicesFor(target, context)}
           moment={context}
           extras={[]}
-          strike={(choice) => inject(choice, draftFor(choice, context), null)}
+          strike={(choice) => inject(choice, defaultFaultDraft(choice, context), null)}
           adjust={setSelected}
         />
       </div>
@@ -48,7 +53,7 @@ export function CrowdBreak({ state, now, close }: Props) {
         moment={context}
         fault={selected.fault}
         fields={selected.fields}
-        first={draftFor(selected, context)}
+        first={defaultFaultDraft(selected, context)}
         firstTick={null}
         whenHint={words.whenHint}
         submitLabel={(what) => what}

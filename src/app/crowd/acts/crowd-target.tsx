@@ -1,20 +1,20 @@
 import '../../break/target-picker.css'
 import { useId } from 'react'
-import { useWords } from '../../../ui/words.ts'
-import type { Struck } from '../../break/choices.ts'
+import { useMessages } from '../../../ui/words.ts'
+import type { InjectionTarget } from '../../break/choices.ts'
 import { NodeInput } from '../node-input.tsx'
 
 interface CrowdTargetPickerProps {
   readonly nodes: number
-  readonly struck: Struck
-  choose(struck: Struck): void
+  readonly struck: InjectionTarget
+  choose(struck: InjectionTarget): void
 }
 
 const KINDS = ['node', 'link', 'cluster'] as const
 
 /** Picks a fault's target by node number, since there are too many nodes to list. */
-export function CrowdTarget({ nodes, struck, choose }: CrowdTargetPickerProps) {
-  const { pick } = useWords().acting
+export function CrowdTargetPicker({ nodes, struck, choose }: CrowdTargetPickerProps) {
+  const { pick } = useMessages().acting
   const id = useId()
   const { kind } = struck
   const node = kind === 'node' ? struck.node : 0

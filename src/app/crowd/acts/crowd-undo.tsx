@@ -1,8 +1,8 @@
-import { actionInWords } from '../../../locales/label.ts'
+import { actionLabel } from '../../../locales/label.ts'
 import { type CrowdState, crowd } from '../../../run/crowd/crowd.ts'
-import { leftOver, sameScenario } from '../../../run/same.ts'
-import { LaterIcon } from '../../../ui/later-icon.tsx'
-import { useWords } from '../../../ui/words.ts'
+import { sameScenario, subtractActions } from '../../../run/same.ts'
+import { LazyIcon } from '../../../ui/later-icon.tsx'
+import { useMessages } from '../../../ui/words.ts'
 
 interface CrowdUndoProps {
   readonly state: CrowdState
@@ -10,7 +10,7 @@ interface CrowdUndoProps {
 
 /** Undo and redo for a large cluster. */
 export function CrowdUndo({ state }: CrowdUndoProps) {
-  const { crowd: words } = useWords()
+  const { crowd: words } = useMessages()
   return (
     <>
       <UndoButton state={state} />
@@ -25,16 +25,16 @@ export function CrowdUndo({ state }: CrowdUndoProps) {
 
 /** Shows a text label when undoing returns to another run. */
 function UndoButton({ state: { scenario, history } }: CrowdUndoProps) {
-  const { acting, crowd: words, faultWords } = useWords()
+  const { acting, crowd: words, faultWords } = useMessages()
   const last = history.at(-1)
   if (last === undefined) return null
   const before = last.view.scenario
   const isSameCrowd = sameScenario({ ...before, actions: [] }, { ...scenario, actions: [] })
-  const [added] = isSameCrowd ? leftOver(scenario.actions, before.actions) : []
+  const [added] = isSameCrowd ? subtractActions(scenario.actions, before.actions) : []
   const isAside = added === undefined || added.at < last.round * scenario.params.ticksPerRound
   const name = isAside
     ? words.backToRun(last.round)
-    : acting.undo(actionInWords(faultWords, added, scenario.params))
+    : acting.undo(actionLabel(faultWords, added, scenario.params))
   return (
     <button
       type="button"
@@ -43,7 +43,7 @@ function UndoButton({ state: { scenario, history } }: CrowdUndoProps) {
       title={name}
       onClick={crowd.undo}
     >
-      <LaterIcon name="undo" /> {isAside && name}
+      <LazyIcon name="undo" /> {isAside && name}
     </button>
   )
 }

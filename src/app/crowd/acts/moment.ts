@@ -1,15 +1,15 @@
-import { planOf } from '../../../core/plan.ts'
+import { scheduleOf } from '../../../core/plan.ts'
 import type { Truth } from '../../../core/truth.ts'
 import { FAULTS } from '../../../faults/registry.ts'
 import { DECLARATIONS } from '../../../protocols/registry.ts'
-import type { Column, CrowdState } from '../../../run/crowd/crowd.ts'
-import type { Moment } from '../../break/moment.ts'
+import type { CrowdState, RoundSample } from '../../../run/crowd/crowd.ts'
+import type { FaultContext } from '../../break/moment.ts'
 
 /** Returns the fault context of a large cluster at the end of the round on screen. */
-export function momentIn({ scenario }: CrowdState, { round, up }: Column): Moment {
+export function crowdFaultContext({ scenario }: CrowdState, { round, up }: RoundSample): FaultContext {
   const { nodes, params, protocol } = scenario
   const tick = round * params.ticksPerRound
-  const inForce = planOf(scenario, FAULTS).activeFaults.filter(
+  const inForce = scheduleOf(scenario, FAULTS).activeFaults.filter(
     ({ from, until }) => from <= tick && tick < until,
   )
   const truths: Truth[] = Array.from(up, (isUp) => (isUp ? 'up' : 'down'))

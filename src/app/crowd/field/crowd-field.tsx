@@ -2,25 +2,25 @@ import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { clearCanvas } from '../../../draw/canvas.ts'
 import { type Palette, readPalette } from '../../../draw/palette.ts'
 import type { Size } from '../../../draw/size.ts'
-import { type StagedPicture, useStage } from '../../../draw/use-stage.ts'
-import { type Column, crowd } from '../../../run/crowd/crowd.ts'
-import { STILL } from '../../../ui/use-media.ts'
-import { nodeAt, placesOf } from './field.ts'
-import { flightsOf, plotFlights, type Watching } from './flights.ts'
-import { fly } from './fly.ts'
-import type { Parts } from './groups.ts'
-import { createFieldPainter } from './paint-field.ts'
+import { type CanvasRenderer, useCanvasHost } from '../../../draw/use-stage.ts'
+import { crowd, type RoundSample } from '../../../run/crowd/crowd.ts'
+import { REDUCED_MOTION } from '../../../ui/use-media.ts'
+import { gridLayoutOf, gridNodeAt } from './field.ts'
+import { flightsToDraw, type MessageFilter, plotFlights } from './flights.ts'
+import { animateFlight } from './fly.ts'
+import type { PartitionGroups } from './groups.ts'
+import { createSquarePainter } from './paint-field.ts'
 import { createFlightPainter } from './paint-flights.ts'
-import { paintStill } from './paint-still.ts'
+import { paintGrid } from './paint-still.ts'
 
-interface Props extends Watching {
-  readonly column: Column
+interface Props extends MessageFilter {
+  readonly column: RoundSample
   /** The previous round, from which the messages are animated; null if this round was not reached by a step. */
-  readonly before: Column | null
+  readonly before: RoundSample | null
   /** The duration of a message's animation. */
   readonly flightMs: number
   /** The network's partitions; null if there are none. */
-  readonly parts: Parts | null
+  readonly parts: PartitionGroups | null
   /** The first nodes to detect the member's failure. */
   readonly first: readonly number[]
   /** The text alternative. */
@@ -34,35 +34,38 @@ interface Props extends Watching {
  * Draws the grid on one canvas and its messages on another. A click opens a node's close-up; the input next to it
  * does the same by keyboard.
  */
-export function CrowdField(props: Props) {
+export function CrowdGrid(props: Props) {
   const { column, before, flightMs, close, stamp, parts, first, label, isFrozen, land } = props
   const stage = useRef<HTMLDivElement>(null)
   const gridCanvas = useRef<HTMLCanvasElement>(null)
   const messageCanvas = useRef<HTMLCanvasElement>(null)
   const [{ size, scale, theme }, setStaged] = useState({ size: NO_SIZE, scale: 1, theme: 0 })
-  const staged = useRef<StagedPicture>({
+  const staged = useRef<CanvasRenderer>({
     resize: ({ width, height }, density) => {
       const size = { width: Math.round(width * density), height: Math.round(height * density) }
       setStaged((old) => ({ ...old, size, scale: density }))
     },
     repaintTheme: () => setStaged((old) => ({ ...old, theme: old.theme + 1 })),
   })
-  useStage(stage, staged)
+  useCanvasHost(stage, staged)
   const nodes = column.up.length
-  const layout = useMemo(() => placesOf(nodes, size), [nodes, size])
-  const [paintField] = useState(createFieldPainter)
+  const layout = useMemo(() => gridLayoutOf(nodes, size), [nodes, size])
+  const [paintField] = useState(createSquarePainter)
   const [paintFlights] = useState(createFlightPainter)
   /** Read once per theme, because reading a colour forces a style recalculation of the whole page. */
   const colours = useRef<{ readonly theme: number; readonly palette: Palette } | null>(null)
   /** The last sample painted, and the last one whose messages were animated. */
-  const seen = useRef<{ painted: Column | null; flown: Column | null }>({ painted: null, flown: null })
+  const seen = useRef<{ painted: RoundSample | null; flown: RoundSample | null }>({
+    painted: null,
+    flown: null,
+  })
   useEffect(() => {
     const [below, above] = [gridCanvas, messageCanvas].map((canvas) => contextOf(canvas.current, size))
     if (!below || !above) return
     if (colours.current?.theme !== theme) colours.current = { theme, palette: readPalette(below.canvas) }
     const { palette } = colours.current
-    const paint = (shown: Column): void => {
-      paintStill(below, {
+    const paint = (shown: RoundSample): void => {
+      paintGrid(below, {
         column: shown,
         isFrozen,
         paintField,
@@ -81,8 +84,8 @@ export function CrowdField(props: Props) {
     seen.current.flown = column
     if (before === null || !isNew || prefersReducedMotion()) return paint(column)
     if (seen.current.painted !== before) paint(before)
-    const flights = flightsOf(column, before, { close, stamp })
-    const cancel = fly({
+    const flights = flightsToDraw(column, before, { close, stamp })
+    const cancel = animateFlight({
       durationMs: flightMs,
       paint: (done) =>
         paintFlights(above, palette, (plot) => plotFlights(flights, done, layout, scale, plot)),
@@ -113,7 +116,7 @@ export function CrowdField(props: Props) {
     theme,
   ])
   const onClick = ({ nativeEvent }: MouseEvent): void => {
-    const node = nodeAt(layout, nodes, nativeEvent.offsetX * scale, nativeEvent.offsetY * scale)
+    const node = gridNodeAt(layout, nodes, nativeEvent.offsetX * scale, nativeEvent.offsetY * scale)
     crowd.selectNode(node === close ? null : node)
   }
   return (
@@ -138,5 +141,5 @@ function contextOf(
 
 /** Whether the user prefers reduced motion. */
 function prefersReducedMotion(): boolean {
-  return matchMedia(STILL).matches
+  return matchMedia(REDUCED_MOTION).matches
 }

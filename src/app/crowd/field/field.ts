@@ -6,13 +6,13 @@
 import { LIVE } from '../../../core/belief.ts'
 import type { Ink, Scene, Shape } from '../../../draw/shape.ts'
 import type { Size } from '../../../draw/size.ts'
-import type { Column } from '../../../run/crowd/crowd.ts'
-import { styleOf, styleShapes } from '../../../views/matrix/cell-style.ts'
-import { callsOf, newsIn } from '../counts.ts'
+import type { RoundSample } from '../../../run/crowd/crowd.ts'
+import { cellStyle, styleShapes } from '../../../views/matrix/cell-style.ts'
+import { contactsOf, stampIndexIn } from '../counts.ts'
 import { lostLine } from '../lost-line.ts'
 
 /** The grid's geometry, in whole device pixels. */
-export interface Places {
+export interface GridLayout {
   readonly columns: number
   readonly rows: number
   readonly cell: number
@@ -24,7 +24,7 @@ export interface Places {
 const MARGIN = 10
 
 /** Fits a grid of `nodes` squares into an area. */
-export function placesOf(nodes: number, size: Size): Places {
+export function gridLayoutOf(nodes: number, size: Size): GridLayout {
   const width = Math.max(1, size.width - 2 * MARGIN)
   const height = Math.max(1, size.height - 2 * MARGIN)
   // Use the column count that gives the largest cells.
@@ -51,8 +51,8 @@ export function placesOf(nodes: number, size: Size): Places {
 }
 
 /** Returns the node at a point, or null. */
-export function nodeAt(
-  { columns, cell, left, top }: Places,
+export function gridNodeAt(
+  { columns, cell, left, top }: GridLayout,
   nodes: number,
   x: number,
   y: number,
@@ -63,19 +63,19 @@ export function nodeAt(
 }
 
 /** Returns the centre of a node's square. */
-export function middleOf(
+export function squareCentre(
   node: number,
-  { columns, cell, left, top }: Places,
+  { columns, cell, left, top }: GridLayout,
 ): { readonly x: number; readonly y: number } {
   return { x: left + ((node % columns) + 0.5) * cell, y: top + (Math.floor(node / columns) + 0.5) * cell }
 }
 
 /** Draws the close-up node's messages: solid lines for those it sent, dashed for those it received. */
-export function callShapes(column: Column, node: number, layout: Places, scale: number): Scene {
-  const from = middleOf(node, layout)
-  const { called, missed, callers } = callsOf(column, node)
+export function contactShapes(column: RoundSample, node: number, layout: GridLayout, scale: number): Scene {
+  const from = squareCentre(node, layout)
+  const { called, missed, callers } = contactsOf(column, node)
   const lineTo = (other: number, dash: readonly number[]): Scene => {
-    const to = middleOf(other, layout)
+    const to = squareCentre(other, layout)
     const line = { shape: 'line', x1: from.x, y1: from.y, x2: to.x, y2: to.y, opacity: 1 } as const
     const end = {
       shape: 'circle',
@@ -92,35 +92,35 @@ export function callShapes(column: Column, node: number, layout: Places, scale: 
   return [
     ...callers.flatMap((other) => lineTo(other, dots)),
     ...called.flatMap((other) =>
-      missed.includes(other) ? lostLine(from, middleOf(other, layout), scale) : lineTo(other, []),
+      missed.includes(other) ? lostLine(from, squareCentre(other, layout), scale) : lineTo(other, []),
     ),
     { shape: 'circle', ...from, r: 7 * scale, fill: 'ink', ink: 'paper', width: 2 * scale, dash: [] },
   ]
 }
 
 /** Square styles in addition to the beliefs: has the update, has an older one, is down. */
-export const NEWS = -1
-export const OLDER = -2
-export const DOWN = -3
+export const SQUARE_INFORMED = -1
+export const SQUARE_OLDER = -2
+export const SQUARE_DOWN = -3
 /** The lowest style number. */
-export const LEAST_LOOK = DOWN
+export const MIN_SQUARE_STYLE = SQUARE_DOWN
 
 /** Returns each node's square style. `stamp` is the followed stamp, or null if the protocol has none to follow. */
-export function looksOf(column: Column, stamp: number | null): Int8Array {
+export function squareStylesOf(column: RoundSample, stamp: number | null): Int8Array {
   const { up, beliefs, has } = column
-  const news = stamp === null ? 0 : newsIn(column, stamp)
+  const news = stamp === null ? 0 : stampIndexIn(column, stamp)
   const styles = new Int8Array(up.length)
   for (let node = 0; node < styles.length; node++) {
     const belief = beliefs[node] as number
-    if (up[node] === 0) styles[node] = DOWN
+    if (up[node] === 0) styles[node] = SQUARE_DOWN
     else if (belief !== LIVE || stamp === null) styles[node] = belief
-    else styles[node] = (has[node] as number) >= news ? NEWS : OLDER
+    else styles[node] = (has[node] as number) >= news ? SQUARE_INFORMED : SQUARE_OLDER
   }
   return styles
 }
 
 /** Draws one square in a style; `side` is in pixels. */
-export function lookShapes(style: number, side: number): Scene {
+export function squareShapes(style: number, side: number): Scene {
   const square = (share: number, fill: Ink): Shape => {
     const width = Math.max(1, Math.round(side * share))
     const edge = Math.floor((side - width) / 2)
@@ -136,15 +136,15 @@ export function lookShapes(style: number, side: number): Scene {
       line: 0,
     }
   }
-  if (style === NEWS) return [square(0.86, 'follow')]
-  if (style === OLDER) return [square(0.5, 'live')]
-  if (style !== DOWN) return styleShapes(styleOf(style, 0), 0, 0, side)
+  if (style === SQUARE_INFORMED) return [square(0.86, 'follow')]
+  if (style === SQUARE_OLDER) return [square(0.5, 'live')]
+  if (style !== SQUARE_DOWN) return styleShapes(cellStyle(style, 0), 0, 0, side)
   const middle = { x: side / 2, y: side / 2, size: side * 0.4 }
   return [{ shape: 'cross', ...middle, ink: 'ink', width: Math.max(1, side * 0.15), opacity: 1 }]
 }
 
 /** Returns the radius of the ring around a node; `scale` is device pixels per CSS pixel. */
-export function ringRadius({ cell }: Places, scale: number): number {
+export function ringRadius({ cell }: GridLayout, scale: number): number {
   return Math.max(cell, 9 * scale)
 }
 
@@ -152,13 +152,13 @@ export function ringRadius({ cell }: Places, scale: number): number {
  * Draws the ring around the focus member, with its actual state inside at a visible size: a cross if it is down,
  * two bars if it is frozen. `scale` is device pixels per CSS pixel.
  */
-export function ringShapes(
-  { member, up }: Pick<Column, 'member' | 'up'>,
+export function focusRingShapes(
+  { member, up }: Pick<RoundSample, 'member' | 'up'>,
   isFrozen: boolean,
-  layout: Places,
+  layout: GridLayout,
   scale: number,
 ): Scene {
-  const { x, y } = middleOf(member, layout)
+  const { x, y } = squareCentre(member, layout)
   const r = ringRadius(layout, scale)
   const ring = { shape: 'circle', x, y, r, fill: null, dash: [] } as const
   const pen = { ink: 'paper', width: r / 4, opacity: 1 } as const

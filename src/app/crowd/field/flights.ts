@@ -1,7 +1,7 @@
 /** Selects, plots and paints the in-flight messages over a large cluster's grid. */
-import type { Column } from '../../../run/crowd/crowd.ts'
-import { newsIn } from '../counts.ts'
-import { middleOf, type Places } from './field.ts'
+import type { RoundSample } from '../../../run/crowd/crowd.ts'
+import { stampIndexIn } from '../counts.ts'
+import { type GridLayout, squareCentre } from './field.ts'
 
 export interface DrawnFlights {
   /** Triples of sender, receiver, and 1 if the message is lost. */
@@ -10,7 +10,7 @@ export interface DrawnFlights {
 }
 
 /** The view state that decides which messages are shown. */
-export interface Watching {
+export interface MessageFilter {
   readonly close: number | null
   /** The followed stamp; null if the protocol has none to follow. */
   readonly stamp: number | null
@@ -20,10 +20,14 @@ export interface Watching {
  * Selects a round's messages to animate. A message carries the update if its sender had it in `before` and its
  * receiver did not, even if another message arrived first.
  */
-export function flightsOf(now: Column, before: Column, { close, stamp }: Watching): DrawnFlights {
+export function flightsToDraw(
+  now: RoundSample,
+  before: RoundSample,
+  { close, stamp }: MessageFilter,
+): DrawnFlights {
   const { calls, lost, member } = now
   const [news, own]: [number[], number[]] = [[], []]
-  const isNews = stamp === null ? Number.POSITIVE_INFINITY : newsIn(before, stamp)
+  const isNews = stamp === null ? Number.POSITIVE_INFINITY : stampIndexIn(before, stamp)
   for (let i = 0; i < lost.length; i++) {
     const [from, to] = [calls[2 * i] as number, calls[2 * i + 1] as number]
     const one = [from, to, lost[i] as number]
@@ -34,11 +38,11 @@ export function flightsOf(now: Column, before: Column, { close, stamp }: Watchin
 }
 
 /** More messages than this cannot be told apart and make a frame too slow. */
-const MOST_FLIGHTS = 400
+const MAX_FLIGHTS = 400
 
 /** Thins the messages evenly to at most `MAX_FLIGHTS`. */
 function thinOut(flights: readonly number[]): readonly number[] {
-  const every = Math.ceil(flights.length / 3 / MOST_FLIGHTS)
+  const every = Math.ceil(flights.length / 3 / MAX_FLIGHTS)
   return every <= 1 ? flights : flights.filter((_, i) => Math.floor(i / 3) % every === 0)
 }
 
@@ -51,15 +55,15 @@ const WIDTH = 2
 const OWN = 1.6
 
 /** Fills a square of `side` pixels around a point. */
-export type Plot = (x: number, y: number, side: number, ink: 'paper' | 'ink' | 'alarm') => void
+export type PlotSquare = (x: number, y: number, side: number, ink: 'paper' | 'ink' | 'alarm') => void
 
 /** Plots the messages at a progress from 0 to 1. */
 export function plotFlights(
   { news, own }: DrawnFlights,
   progress: number,
-  layout: Places,
+  layout: GridLayout,
   scale: number,
-  plot: Plot,
+  plot: PlotSquare,
 ): void {
   // Draw the light outlines first, so that none covers another message.
   for (const edge of [scale, 0]) {
@@ -77,15 +81,15 @@ interface Pen {
 function plotSwarm(
   flights: readonly number[],
   progress: number,
-  layout: Places,
+  layout: GridLayout,
   { width, edge }: Pen,
-  plot: Plot,
+  plot: PlotSquare,
 ): void {
   const side = width + 2 * edge
   const ink = edge > 0 ? 'paper' : 'ink'
   for (let i = 0; i < flights.length; i += 3) {
-    const from = middleOf(flights[i] as number, layout)
-    const to = middleOf(flights[i + 1] as number, layout)
+    const from = squareCentre(flights[i] as number, layout)
+    const to = squareCentre(flights[i + 1] as number, layout)
     const isStopped = flights[i + 2] === 1 && progress > LOST_AT
     const [dx, dy] = [to.x - from.x, to.y - from.y]
     const head = isStopped ? LOST_AT : progress

@@ -6,7 +6,7 @@ interface FlightAnimation {
 }
 
 /** Runs an animation and calls `land` at its end. Returns a function that cancels it. */
-export function fly({ durationMs, paint, land }: FlightAnimation): () => void {
+export function animateFlight({ durationMs, paint, land }: FlightAnimation): () => void {
   let beganMs: number | null = null
   const next = (nowMs: number): void => {
     beganMs ??= nowMs

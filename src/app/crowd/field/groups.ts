@@ -1,11 +1,11 @@
 /** Draws a large cluster's partitions as areas of the grid. */
-import { isAmong } from '../../../core/members.ts'
-import type { Span } from '../../../core/span.ts'
+import { inMemberSet } from '../../../core/members.ts'
+import type { ActiveFault } from '../../../core/span.ts'
 import type { Ink, Scene, Shape } from '../../../draw/shape.ts'
-import { middleOf, type Places } from './field.ts'
+import { type GridLayout, squareCentre } from './field.ts'
 
 /** Returns each node's group, or null if there is no partition. Two partitions at once give up to four groups. */
-export function groupsOf(spans: readonly Span[], nodes: number): Uint8Array | null {
+export function partitionGroupsOf(spans: readonly ActiveFault[], nodes: number): Uint8Array | null {
   const sides = spans.flatMap(({ action, fault }) => {
     const field = fault.fields.find((each) => each.kind === 'members' && each.proper)
     return field ? [String(action[field.name])] : []
@@ -13,7 +13,7 @@ export function groupsOf(spans: readonly Span[], nodes: number): Uint8Array | nu
   if (sides.length === 0) return null
   const names = new Map<string, number>()
   return Uint8Array.from({ length: nodes }, (_, node) => {
-    const name = sides.map((side) => (isAmong(side, node) ? 1 : 0)).join('')
+    const name = sides.map((side) => (inMemberSet(side, node) ? 1 : 0)).join('')
     const group = names.get(name) ?? names.size
     names.set(name, group)
     return group
@@ -29,16 +29,16 @@ export function groupName(group: number): string {
 const DASH = 12
 const INKS: readonly Ink[] = ['sideA', 'sideB']
 /** Groups that interleave like a chessboard have no readable outline. */
-const MOST_EDGES = 3000
+const MAX_EDGES = 3000
 
 /** Each node's group, and whether messages get from one group to another. */
-export interface Parts {
+export interface PartitionGroups {
   readonly groups: Uint8Array
   readonly isOpen: boolean
 }
 
 /** Draws the wall between groups while nothing gets through. Its disappearance is the first visible sign of a heal. */
-export function wallShapes({ groups, isOpen }: Parts, layout: Places, scale: number): Scene {
+export function wallShapes({ groups, isOpen }: PartitionGroups, layout: GridLayout, scale: number): Scene {
   if (isOpen) return []
   const { columns, cell, left, top } = layout
   const points: number[] = []
@@ -47,7 +47,7 @@ export function wallShapes({ groups, isOpen }: Parts, layout: Places, scale: num
     if (node % columns > 0 && groups[node - 1] !== group) points.push(x, y, x, y + cell)
     if (node >= columns && groups[node - columns] !== group) points.push(x, y, x + cell, y)
   })
-  if (points.length > 4 * MOST_EDGES) return []
+  if (points.length > 4 * MAX_EDGES) return []
   const strokes = { shape: 'strokes', points, opacity: 1, dash: [] } as const
   return [
     { ...strokes, ink: 'paper', width: 11 * scale },
@@ -56,7 +56,7 @@ export function wallShapes({ groups, isOpen }: Parts, layout: Places, scale: num
 }
 
 /** Draws each group's outline, dashed if messages get through, and its letter in the centre. */
-export function groupShapes({ groups, isOpen }: Parts, layout: Places, scale: number): Scene {
+export function groupShapes({ groups, isOpen }: PartitionGroups, layout: GridLayout, scale: number): Scene {
   const pen: Pen = { inset: 1.5 * scale, dash: isOpen ? Math.ceil((DASH * scale) / layout.cell) : null }
   const count = Math.max(...groups) + 1
   return Array.from({ length: count }, (_, group) => {
@@ -64,7 +64,7 @@ export function groupShapes({ groups, isOpen }: Parts, layout: Places, scale: nu
     const points = edgesOf(group, groups, layout, pen)
     const strokes = { shape: 'strokes', points, opacity: 1, dash: [] } as const
     const outline: Scene =
-      points.length > 4 * MOST_EDGES
+      points.length > 4 * MAX_EDGES
         ? []
         : [
             { ...strokes, ink: 'paper', width: 6 * scale },
@@ -85,7 +85,7 @@ interface Pen {
 function edgesOf(
   group: number,
   groups: Uint8Array,
-  { columns, cell, left, top }: Places,
+  { columns, cell, left, top }: GridLayout,
   { inset, dash }: Pen,
 ): number[] {
   const points: number[] = []
@@ -113,13 +113,13 @@ function edgesOf(
 function nameShapes(
   group: number,
   groups: Uint8Array,
-  layout: Places,
+  layout: GridLayout,
   { ink, scale }: { readonly ink: Ink; readonly scale: number },
 ): readonly Shape[] {
   const sum = { x: 0, y: 0, nodes: 0 }
   groups.forEach((each, node) => {
     if (each !== group) return
-    const middle = middleOf(node, layout)
+    const middle = squareCentre(node, layout)
     sum.x += middle.x
     sum.y += middle.y
     sum.nodes++

@@ -1,11 +1,11 @@
 import { paintScene } from '../../../draw/canvas.ts'
 import type { Palette } from '../../../draw/palette.ts'
 import { pixelsOf } from '../pixels.ts'
-import { LEAST_LOOK, lookShapes, type Places } from './field.ts'
+import { type GridLayout, MIN_SQUARE_STYLE, squareShapes } from './field.ts'
 
 /** The last painted state. */
 interface Painted {
-  readonly places: Places
+  readonly places: GridLayout
   readonly palette: Palette
   readonly looks: Int8Array
   readonly picture: ImageData
@@ -14,10 +14,10 @@ interface Painted {
   readonly stamps: (Uint32Array | undefined)[]
 }
 
-export type FieldPainter = (
+export type SquarePainter = (
   context: CanvasRenderingContext2D,
   styles: Int8Array,
-  places: Places,
+  places: GridLayout,
   palette: Palette,
 ) => void
 
@@ -25,7 +25,7 @@ export type FieldPainter = (
  * Creates a painter for thousands of nodes. It renders each style once and copies its pixels, and it repaints only
  * the nodes whose style changed.
  */
-export function createFieldPainter(): FieldPainter {
+export function createSquarePainter(): SquarePainter {
   let last: Painted | null = null
   return (context, styles, places, palette) => {
     const isSame = last?.places === places && last.palette === palette && last.looks.length === styles.length
@@ -35,10 +35,10 @@ export function createFieldPainter(): FieldPainter {
       const style = styles[node] as number
       if (style === painted.looks[node]) continue
       painted.looks[node] = style
-      painted.stamps[style - LEAST_LOOK] ??= pixelsOf(places.cell, (one) =>
-        paintScene(one, lookShapes(style, places.cell), palette, 1),
+      painted.stamps[style - MIN_SQUARE_STYLE] ??= pixelsOf(places.cell, (one) =>
+        paintScene(one, squareShapes(style, places.cell), palette, 1),
       )
-      copySprite(painted, node, painted.stamps[style - LEAST_LOOK] as Uint32Array)
+      copySprite(painted, node, painted.stamps[style - MIN_SQUARE_STYLE] as Uint32Array)
     }
     context.putImageData(painted.picture, places.left, places.top)
   }
@@ -48,13 +48,13 @@ export function createFieldPainter(): FieldPainter {
 function startPicture(
   context: CanvasRenderingContext2D,
   nodes: number,
-  places: Places,
+  places: GridLayout,
   palette: Palette,
 ): Painted {
   const { columns, rows, cell } = places
   const picture = context.createImageData(columns * cell, rows * cell)
   const pixels = new Uint32Array(picture.data.buffer)
-  const styles = new Int8Array(nodes).fill(LEAST_LOOK - 1)
+  const styles = new Int8Array(nodes).fill(MIN_SQUARE_STYLE - 1)
   return { places, palette, looks: styles, picture, pixels, stamps: [] }
 }
 

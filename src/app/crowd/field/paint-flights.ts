@@ -1,20 +1,20 @@
 import type { Palette } from '../../../draw/palette.ts'
 import type { Ink } from '../../../draw/shape.ts'
 import { pixelsOf } from '../pixels.ts'
-import type { Plot } from './flights.ts'
+import type { PlotSquare } from './flights.ts'
 
 /** The buffer reused between frames. */
 interface PixelBuffer {
   readonly palette: Palette
   readonly picture: ImageData
   readonly pixels: Uint32Array
-  readonly inks: Readonly<Record<Parameters<Plot>[3], number>>
+  readonly inks: Readonly<Record<Parameters<PlotSquare>[3], number>>
 }
 
 export type FlightPainter = (
   context: CanvasRenderingContext2D,
   palette: Palette,
-  draw: (plot: Plot) => void,
+  draw: (plot: PlotSquare) => void,
 ) => void
 
 /**

@@ -1,34 +1,34 @@
 import { clearCanvas, paintScene } from '../../../draw/canvas.ts'
 import type { Palette } from '../../../draw/palette.ts'
-import type { Column } from '../../../run/crowd/crowd.ts'
-import { callShapes, looksOf, type Places, ringShapes } from './field.ts'
-import type { Watching } from './flights.ts'
-import { groupShapes, type Parts, wallShapes } from './groups.ts'
-import type { FieldPainter } from './paint-field.ts'
-import { firstShapes, tagShapes } from './tags.ts'
+import type { RoundSample } from '../../../run/crowd/crowd.ts'
+import { contactShapes, focusRingShapes, type GridLayout, squareStylesOf } from './field.ts'
+import type { MessageFilter } from './flights.ts'
+import { groupShapes, type PartitionGroups, wallShapes } from './groups.ts'
+import type { SquarePainter } from './paint-field.ts'
+import { firstDetectorShapes, tagShapes } from './tags.ts'
 
 /** What the grid shows at the end of a round. */
-export interface Still extends Watching {
-  readonly column: Column
+export interface GridState extends MessageFilter {
+  readonly column: RoundSample
   /** Whether the member is frozen, which a round sample does not record. */
   readonly isFrozen: boolean
   /** Holds the previous image. */
-  readonly paintField: FieldPainter
+  readonly paintField: SquarePainter
   /** The network's partitions; null if there are none. */
-  readonly parts: Parts | null
+  readonly parts: PartitionGroups | null
   /** The first nodes to detect the member's failure. */
   readonly first: readonly number[]
-  readonly places: Places
+  readonly places: GridLayout
   readonly palette: Palette
   /** Device pixels per CSS pixel. */
   readonly scale: number
 }
 
 /** Paints the nodes, the partitions, and the rings around the highlighted nodes. */
-export function paintStill(context: CanvasRenderingContext2D, still: Still): void {
+export function paintGrid(context: CanvasRenderingContext2D, still: GridState): void {
   const { column, isFrozen, paintField, close, stamp, parts, first, places, palette, scale } = still
   clearCanvas(context)
-  paintField(context, looksOf(column, stamp), places, palette)
+  paintField(context, squareStylesOf(column, stamp), places, palette)
   if (parts)
     paintScene(
       context,
@@ -36,9 +36,9 @@ export function paintStill(context: CanvasRenderingContext2D, still: Still): voi
       palette,
       1,
     )
-  if (close !== null) paintScene(context, callShapes(column, close, places, scale), palette, 1)
+  if (close !== null) paintScene(context, contactShapes(column, close, places, scale), palette, 1)
   const letters = { scale, textScale: palette.textScale }
-  paintScene(context, firstShapes(first, places, letters), palette, 1)
-  paintScene(context, ringShapes(column, isFrozen, places, scale * palette.textScale), palette, 1)
+  paintScene(context, firstDetectorShapes(first, places, letters), palette, 1)
+  paintScene(context, focusRingShapes(column, isFrozen, places, scale * palette.textScale), palette, 1)
   paintScene(context, tagShapes(column.member, column.up[column.member] === 0, places, letters), palette, 1)
 }

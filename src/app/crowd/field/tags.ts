@@ -1,13 +1,13 @@
 /** Draws name tags for the few nodes that the user has to find in the grid. */
 import type { Scene } from '../../../draw/shape.ts'
-import { emsOf } from '../../../draw/text-width.ts'
+import { widthInEms } from '../../../draw/text-width.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import { middleOf, type Places, ringRadius } from './field.ts'
+import { type GridLayout, ringRadius, squareCentre } from './field.ts'
 
 /** The font size in CSS pixels. */
 const FONT_SIZE = 13
 
-export interface Letters {
+export interface TagScale {
   /** Device pixels per CSS pixel. */
   readonly scale: number
   /** The theme's text size factor. */
@@ -22,16 +22,16 @@ interface Box {
 }
 
 /** Draws a node's name next to its ring, on the side with room, after a cross if the node is down. */
-export function tagShapes(node: number, isDown: boolean, layout: Places, tagScale: Letters): Scene {
+export function tagShapes(node: number, isDown: boolean, layout: GridLayout, tagScale: TagScale): Scene {
   return labelShapes(boxOf(node, isDown, layout, tagScale), node, isDown, tagScale)
 }
 
 /** Draws dashed rings around the first detectors. Their names come last, so that no ring covers one. */
-export function firstShapes(nodes: readonly number[], layout: Places, tagScale: Letters): Scene {
+export function firstDetectorShapes(nodes: readonly number[], layout: GridLayout, tagScale: TagScale): Scene {
   const { scale } = tagScale
   const rings = nodes.flatMap((node): Scene => {
     const round = { shape: 'circle', r: ringRadius(layout, scale * tagScale.textScale), fill: null } as const
-    const ring = { ...round, ...middleOf(node, layout) }
+    const ring = { ...round, ...squareCentre(node, layout) }
     return [
       { ...ring, ink: 'paper', width: 6 * scale, dash: [] },
       { ...ring, ink: 'ink', width: 2.5 * scale, dash: [5 * scale, 4 * scale] },
@@ -41,12 +41,12 @@ export function firstShapes(nodes: readonly number[], layout: Places, tagScale: 
   return [...rings, ...boxes.flatMap((box, i) => labelShapes(box, nodes[i] as number, false, tagScale))]
 }
 
-const sizeOf = ({ scale, textScale }: Letters): number => FONT_SIZE * scale * textScale
+const sizeOf = ({ scale, textScale }: TagScale): number => FONT_SIZE * scale * textScale
 
-function boxOf(node: number, isDown: boolean, layout: Places, tagScale: Letters): Box {
-  const { x, y } = middleOf(node, layout)
+function boxOf(node: number, isDown: boolean, layout: GridLayout, tagScale: TagScale): Box {
+  const { x, y } = squareCentre(node, layout)
   const size = sizeOf(tagScale)
-  const width = (emsOf(nodeName(node)) + (isDown ? 2 : 0.8)) * size
+  const width = (widthInEms(nodeName(node)) + (isDown ? 2 : 0.8)) * size
   const height = 1.5 * size
   const away = ringRadius(layout, tagScale.scale * tagScale.textScale) + 3 * tagScale.scale
   const isRight = x > layout.left + (layout.columns * layout.cell) / 2
@@ -65,7 +65,7 @@ function withoutOverlap(boxes: readonly Box[]): readonly Box[] {
   return placed
 }
 
-function labelShapes(box: Box, node: number, isDown: boolean, tagScale: Letters): Scene {
+function labelShapes(box: Box, node: number, isDown: boolean, tagScale: TagScale): Scene {
   const size = sizeOf(tagScale)
   const y = box.y + box.height / 2
   const before = isDown ? 1.2 * size : 0

@@ -1,21 +1,21 @@
 import { type MouseEvent, useEffect, useRef, useState } from 'react'
 import { clearCanvas, paintScene } from '../../../draw/canvas.ts'
 import { readPalette } from '../../../draw/palette.ts'
-import { type StagedPicture, useStage } from '../../../draw/use-stage.ts'
-import type { BlockPlace } from '../../../run/crowd/crowd.ts'
-import { type Ends, MatrixAxes } from './matrix-axes.tsx'
+import { type CanvasRenderer, useCanvasHost } from '../../../draw/use-stage.ts'
+import type { BlockPosition } from '../../../run/crowd/crowd.ts'
+import { type AxisRange, MatrixAxes } from './matrix-axes.tsx'
 import { type Cells, paintCells } from './paint-blocks.ts'
 
 interface Props {
   readonly cells: Cells
   /** The node ranges along the axes. */
-  readonly rows: Ends
-  readonly columns: Ends
+  readonly rows: AxisRange
+  readonly columns: AxisRange
   /** The text alternative. */
   readonly label: string
   /** The highlighted cell. */
-  readonly marked?: BlockPlace
-  choose?(place: BlockPlace): void
+  readonly marked?: BlockPosition
+  choose?(place: BlockPosition): void
 }
 
 /** Draws a belief matrix as a square of cells. The inputs next to it select a cell by keyboard. */
@@ -23,11 +23,11 @@ export function BlockPicture({ cells, rows, columns, label, marked, choose }: Pr
   const stage = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const [{ side, density, theme }, setStaged] = useState({ side: 1, density: 1, theme: 0 })
-  const staged = useRef<StagedPicture>({
+  const staged = useRef<CanvasRenderer>({
     resize: ({ width }, density) => setStaged((old) => ({ ...old, side: width, density })),
     repaintTheme: () => setStaged((old) => ({ ...old, theme: old.theme + 1 })),
   })
-  useStage(stage, staged)
+  useCanvasHost(stage, staged)
   const { across } = cells
   const cell = Math.max(1, Math.floor((side * density) / across))
   // biome-ignore lint/correctness/useExhaustiveDependencies: the colours depend on the theme.

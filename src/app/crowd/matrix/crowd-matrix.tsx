@@ -1,33 +1,33 @@
 import './crowd-matrix.css'
 import { useEffect, useMemo, useState } from 'react'
 import { BELIEFS, LIVE, UNKNOWN } from '../../../core/belief.ts'
-import { type Column, crowd, sideOf } from '../../../run/crowd/crowd.ts'
-import { useWords } from '../../../ui/words.ts'
-import { Signs, useSquareWords } from '../crowd-legend.tsx'
+import { blockSide, crowd, type RoundSample } from '../../../run/crowd/crowd.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { SquareLegend, useSquareLabel } from '../crowd-legend.tsx'
 import { NodeInput } from '../node-input.tsx'
-import { beliefsIn } from '../telling.ts'
+import { beliefsOfProtocol } from '../telling.ts'
 import { BlockPicture } from './block-picture.tsx'
 import { cellsOfPairs, liveShare } from './paint-blocks.ts'
 
 interface Props {
   readonly protocol: string
-  readonly now: Column
+  readonly now: RoundSample
 }
 
 /** Shows all pairs aggregated into blocks, and one block pair by pair. */
 export function CrowdMatrix({ protocol, now }: Props) {
-  const { crowd: words, beliefs, format } = useWords()
-  const inWords = useSquareWords()
+  const { crowd: words, beliefs, format } = useMessages()
+  const inWords = useSquareLabel()
   const [{ observer, member }, setPair] = useState({ observer: 0, member: now.member })
   const nodes = now.up.length
-  const side = sideOf(nodes)
+  const side = blockSide(nodes)
   const [row, column] = [observer, member].map((node) => Math.floor(node / side)) as [number, number]
   useEffect(() => crowd.selectBlock({ row, column }), [row, column])
   useEffect(() => () => crowd.selectBlock(null), [])
   const { blocks } = now
   const pairs = useMemo(() => blocks && cellsOfPairs(blocks), [blocks])
   if (!blocks || !pairs) return <p className="hint">{words.blocks.unknown}</p>
-  const kinds = [...new Set([LIVE, ...beliefsIn(protocol), UNKNOWN])]
+  const kinds = [...new Set([LIVE, ...beliefsOfProtocol(protocol), UNKNOWN])]
   const { place } = blocks
   const everybody = [0, nodes - 1] as const
   const range = (block: number): readonly [number, number] => [
@@ -72,7 +72,7 @@ export function CrowdMatrix({ protocol, now }: Props) {
           choose={(member) => setPair({ observer, member })}
         />
       </div>
-      <Signs signs={kinds.map((belief) => [belief, inWords(belief)])} />
+      <SquareLegend signs={kinds.map((belief) => [belief, inWords(belief)])} />
     </div>
   )
 }

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 
 /** The first and last node along an axis. */
-export type Ends = readonly [number, number]
+export type AxisRange = readonly [number, number]
 
 interface MatrixAxesProps {
-  readonly rows: Ends
-  readonly columns: Ends
+  readonly rows: AxisRange
+  readonly columns: AxisRange
   /** The painted width of the square. Its container may be slightly wider. */
   readonly width: number
   /** The square. */
@@ -16,8 +16,8 @@ interface MatrixAxesProps {
 
 /** Labels the observer and member axes. They are hidden from screen readers, since the picture's label covers them. */
 export function MatrixAxes({ rows, columns, width, children }: MatrixAxesProps) {
-  const { blocks } = useWords().crowd
-  const axis = ([first, last]: Ends, what: string) => (
+  const { blocks } = useMessages().crowd
+  const axis = ([first, last]: AxisRange, what: string) => (
     <>
       <span>{nodeName(first)}</span>
       <b>{what}</b>

@@ -1,8 +1,8 @@
 /** Paints blocks of pairs as matrix cells. Each belief gets a share of a cell's pixels equal to its share of the pairs. */
 import { LIVE } from '../../../core/belief.ts'
 import type { Palette } from '../../../draw/palette.ts'
-import { type Blocks, KINDS, SILENT } from '../../../run/crowd/crowd.ts'
-import { NOTHING, styleOf } from '../../../views/matrix/cell-style.ts'
+import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../../run/crowd/crowd.ts'
+import { cellStyle, EMPTY_CELL } from '../../../views/matrix/cell-style.ts'
 import { createSprites } from '../../../views/matrix/sprites.ts'
 import { pixelsOf } from '../pixels.ts'
 
@@ -14,17 +14,17 @@ export interface Cells {
 }
 
 /** Converts the selected block to one cell per pair. */
-export function cellsOfPairs({ side, pairs }: Pick<Blocks, 'side' | 'pairs'>): Cells {
-  const counts = new Uint8Array(pairs.length * KINDS)
+export function cellsOfPairs({ side, pairs }: Pick<BeliefBlocks, 'side' | 'pairs'>): Cells {
+  const counts = new Uint8Array(pairs.length * BLOCK_KINDS)
   pairs.forEach((kind, pair) => {
-    counts[pair * KINDS + kind] = 1
+    counts[pair * BLOCK_KINDS + kind] = 1
   })
   return { across: side, counts }
 }
 
 /** Returns the belief that a pixel shows; `share` is the pixel's position within the cell, from 0 to 1. */
 export function kindAt({ counts }: Cells, cell: number, share: number): number {
-  const [first, end] = [cell * KINDS, (cell + 1) * KINDS]
+  const [first, end] = [cell * BLOCK_KINDS, (cell + 1) * BLOCK_KINDS]
   let all = 0
   for (let at = first; at < end; at++) all += counts[at] as number
   let left = share * all
@@ -32,7 +32,7 @@ export function kindAt({ counts }: Cells, cell: number, share: number): number {
     left -= counts[at] as number
     if (left < 0) return at - first
   }
-  return SILENT
+  return OBSERVER_DOWN
 }
 
 /** Stepping by the golden ratio scatters the pixels evenly and never repeats. */
@@ -66,18 +66,20 @@ export function paintCells(
 function beliefSprites(cell: number, palette: Palette, scale: number): readonly Uint32Array[] {
   const sprites = createSprites()
   sprites.renew(palette, cell, scale)
-  return Array.from({ length: KINDS }, (_, kind) =>
-    pixelsOf(cell, (context) => sprites.draw(context, kind === SILENT ? NOTHING : styleOf(kind, 0), 0, 0)),
+  return Array.from({ length: BLOCK_KINDS }, (_, kind) =>
+    pixelsOf(cell, (context) =>
+      sprites.draw(context, kind === OBSERVER_DOWN ? EMPTY_CELL : cellStyle(kind, 0), 0, 0),
+    ),
   )
 }
 
 /** Returns the share of sampled pairs in which the member is believed alive, for the text alternative. */
-export function liveShare({ counts }: Pick<Blocks, 'counts'>): number {
+export function liveShare({ counts }: Pick<BeliefBlocks, 'counts'>): number {
   let [live, all] = [0, 0]
   counts.forEach((count, at) => {
-    if (at % KINDS === SILENT) return
+    if (at % BLOCK_KINDS === OBSERVER_DOWN) return
     all += count
-    if (at % KINDS === LIVE) live += count
+    if (at % BLOCK_KINDS === LIVE) live += count
   })
   return all === 0 ? 0 : live / all
 }

@@ -7,7 +7,7 @@ import { NumberGuess } from './number-guess.tsx'
 import { OrderGuess } from './order-guess.tsx'
 
 /** Renders the guess input for the question's form. */
-export function AnyGuess({ form, run, ...rest }: GuessProps & { readonly run: Run }) {
+export function GuessInput({ form, run, ...rest }: GuessProps & { readonly run: Run }) {
   switch (form.kind) {
     case 'curve':
       return <CurveGuess form={form} {...rest} />

@@ -3,14 +3,14 @@ import './guess.css'
 import { useId } from 'react'
 import type { ChoiceForm } from '../../../lessons/lesson.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
-import { Tally } from './tally.tsx'
+import { LiveCount } from './tally.tsx'
 
 /** Each wrong choice is a common misconception, and gets its own feedback. */
 export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
   const { texts, guess, truth, isOver, others, showsOthers, change } = props
-  const { lessons, format } = useWords()
+  const { lessons, format } = useMessages()
   const name = useId()
   const selected = guess?.[0]
   const choices = texts.choices ?? []
@@ -38,7 +38,9 @@ export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
             {selected === i && <em>{lessons.you}</em>}
             {happened !== undefined && showsOthers && (
               <small>
-                <Tally longest={format.percent(1)}>{others.length > 0 && format.percent(shareOf(i))}</Tally>
+                <LiveCount longest={format.percent(1)}>
+                  {others.length > 0 && format.percent(shareOf(i))}
+                </LiveCount>
               </small>
             )}
           </li>

@@ -2,8 +2,8 @@
 import './guess.css'
 import type { Answer, CurveForm } from '../../../lessons/lesson.ts'
 import { useWidth } from '../../../ui/use-width.ts'
-import { useWords } from '../../../ui/words.ts'
-import { Chart, type Field, fieldOf, letterScale } from '../../../views/spread/chart.tsx'
+import { useMessages } from '../../../ui/words.ts'
+import { Chart, type ChartLayout, chartLayout, fontScale } from '../../../views/spread/chart.tsx'
 import { flatCurve } from './draw-curve.ts'
 import type { GuessProps } from './guess.ts'
 import { usePen } from './use-pen.ts'
@@ -13,13 +13,13 @@ const HEIGHT_PX = 250
 const HEIGHT_OVER_PX = 200
 
 export function CurveGuess({ form, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
-  const { lessons, format } = useWords()
+  const { lessons, format } = useMessages()
   const { curve: words } = lessons
   const [ref, width] = useWidth<HTMLDivElement>()
   const { rounds, nodes } = form
   // Presentation mode has larger text, so the chart grows by half as much as the text does.
-  const height = (isOver ? HEIGHT_OVER_PX : HEIGHT_PX) * (0.5 + letterScale() / 2)
-  const field = fieldOf(width, height, 0, rounds, nodes)
+  const height = (isOver ? HEIGHT_OVER_PX : HEIGHT_PX) * (0.5 + fontScale() / 2)
+  const field = chartLayout(width, height, 0, rounds, nodes)
   const curve = guess ?? flatCurve(rounds)
   const { round, known, handlers } = usePen(form, field, curve, change)
 
@@ -79,7 +79,7 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
 }
 
 interface LineLabelProps {
-  readonly field: Field
+  readonly field: ChartLayout
   readonly at: number
   readonly height: number
   readonly text: string

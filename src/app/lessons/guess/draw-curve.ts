@@ -7,7 +7,7 @@ export function flatCurve(rounds: number): Answer {
 }
 
 /** Returns the curve after a stroke between two points. The rest is clamped so that the curve never decreases. */
-export function drawn(
+export function applyStroke(
   curve: Answer,
   from: readonly [round: number, height: number],
   to: readonly [round: number, height: number],

@@ -1,10 +1,10 @@
-import type { Answer, Form } from '../../../lessons/lesson.ts'
-import type { QuestionWords } from '../../../lessons/lesson-text.ts'
+import type { Answer, AnswerForm } from '../../../lessons/lesson.ts'
+import type { QuestionText } from '../../../lessons/lesson-text.ts'
 
 /** The props of every guess input. An input first takes the student's guess, then shows the result beside it. */
-export interface GuessProps<F extends Form = Form> {
+export interface GuessProps<F extends AnswerForm = AnswerForm> {
   readonly form: F
-  readonly texts: QuestionWords
+  readonly texts: QuestionText
   /** The student's guess; null if there is none. */
   readonly guess: Answer | null
   /** The actual answer so far; null before the run plays. */

@@ -4,10 +4,10 @@ import { useEffect } from 'react'
 import type { NodesForm } from '../../../lessons/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../run/run.ts'
-import { useWords } from '../../../ui/words.ts'
-import { useLooks, useRun } from '../../../views/use-run.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { useRun, useViewState } from '../../../views/use-run.ts'
 import type { GuessProps } from './guess.ts'
-import { Tally } from './tally.tsx'
+import { LiveCount } from './tally.tsx'
 
 /**
  * The student picks a node here or in the graph. Afterwards it shows the actual node, and each node's share of the
@@ -24,9 +24,9 @@ export function NodesGuess({
   showsOthers,
   change,
 }: GuessProps<NodesForm> & { readonly run: Run }) {
-  const { lessons, format } = useWords()
+  const { lessons, format } = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
-  const selected = useLooks(run, (looks) => looks.selected)
+  const selected = useViewState(run, (viewState) => viewState.selected)
   const guessed = guess?.[0]
   // Selecting a node in the graph counts as a guess.
   useEffect(() => {
@@ -48,16 +48,16 @@ export function NodesGuess({
             disabled={!change || except.includes(node)}
             aria-pressed={guessed === node}
             className={isOver && truth?.includes(node) ? 'true' : undefined}
-            onClick={() => run.looks.set({ selected: node })}
+            onClick={() => run.viewState.set({ selected: node })}
           >
             {nodeName(node)}
             {marks.length > 0 && <small>{marks.join(' · ')}</small>}
             {showsOthers && (
               <small className="share">
                 <i style={{ width: `${others.length > 0 ? (100 * shareOf(node)) / largest : 0}%` }} />
-                <Tally longest={format.percent(1)}>
+                <LiveCount longest={format.percent(1)}>
                   {others.length > 0 && format.percent(shareOf(node))}
-                </Tally>
+                </LiveCount>
               </small>
             )}
           </button>

@@ -1,7 +1,7 @@
 /** The guess input for a number. */
 import './guess.css'
 import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
 
 /** The maximum heights of a stack of dots and of one dot. */
@@ -10,7 +10,7 @@ const DOT_PX = 5
 
 /** A slider. Afterwards the same scale shows this run's answer and those of the runs with other seeds. */
 export function NumberGuess({ form, guess, truth, others, change }: GuessProps<NumberForm>) {
-  const words = useWords()
+  const words = useMessages()
   const { lessons } = words
   const { minimum, maximum, step, unit } = form
   const [value] = guess ?? []

@@ -1,14 +1,14 @@
 /** The guess input for an ordering question. */
 import './guess.css'
 import type { Answer, OrderForm } from '../../../lessons/lesson.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import type { GuessProps } from './guess.ts'
-import { Tally } from './tally.tsx'
+import { LiveCount } from './tally.tsx'
 
 /** The student clicks the events in the expected order. Afterwards they are listed in the actual order. */
 export function OrderGuess(props: GuessProps<OrderForm>) {
   const { texts, guess, truth, others, showsOthers, change } = props
-  const { lessons, format } = useWords()
+  const { lessons, format } = useMessages()
   const { order: words } = lessons
   const events = texts.events ?? []
   const rankIn = (answer: Answer | null, event: number): number => (answer?.indexOf(event) ?? -1) + 1
@@ -55,9 +55,9 @@ export function OrderGuess(props: GuessProps<OrderForm>) {
             {guessed > 0 && <em>{words.you(guessed)}</em>}
             {showsOthers && (
               <small>
-                <Tally longest={format.percent(1)}>
+                <LiveCount longest={format.percent(1)}>
                   {others.length > 0 && format.percent(shareOf(event))}
-                </Tally>
+                </LiveCount>
               </small>
             )}
           </li>

@@ -9,7 +9,7 @@ interface LiveCountProps {
 }
 
 /** A label that updates as runs finish. It reserves its full size, so that no button moves under a finger. */
-export function Tally({ longest, children }: LiveCountProps) {
+export function LiveCount({ longest, children }: LiveCountProps) {
   return (
     <span className="tally" data-longest={longest}>
       <span>{children}</span>

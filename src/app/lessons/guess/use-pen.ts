@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
 import type { Answer, CurveForm } from '../../../lessons/lesson.ts'
-import type { Field } from '../../../views/spread/chart.tsx'
-import { drawn } from './draw-curve.ts'
+import type { ChartLayout } from '../../../views/spread/chart.tsx'
+import { applyStroke } from './draw-curve.ts'
 import type { GuessProps } from './guess.ts'
 
 /** The number of key presses from the bottom of the chart to the top. */
@@ -24,7 +24,7 @@ interface CurvePen {
 /** Handles drawing a curve by touch, mouse or keyboard. */
 export function usePen(
   { rounds, nodes }: CurveForm,
-  field: Field,
+  field: ChartLayout,
   curve: Answer,
   change: GuessProps<CurveForm>['change'],
 ): CurvePen {
@@ -39,7 +39,7 @@ export function usePen(
     return [clamp(Math.round(share * rounds), 0, rounds), clamp(Math.round(up * nodes), 1, nodes)]
   }
   const draw = (to: Point): void => {
-    change?.(drawn(curve, pen.current ?? to, to))
+    change?.(applyStroke(curve, pen.current ?? to, to))
     pen.current = to
     setRound(to[0])
   }
@@ -56,7 +56,7 @@ export function usePen(
     event.preventDefault()
     const to = [clamp(round + move[0], 0, rounds), clamp(known + move[1], 1, nodes)] as const
     setRound(to[0])
-    if (move[1] !== 0) change?.(drawn(curve, to, to))
+    if (move[1] !== 0) change?.(applyStroke(curve, to, to))
   }
   return {
     round,

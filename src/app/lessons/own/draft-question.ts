@@ -1,7 +1,7 @@
 /** The draft behind the form for a custom question, and its conversion to a lesson file. */
-import { leanScenario } from '../../../core/scenario.ts'
+import { withoutDefaults } from '../../../core/scenario.ts'
 import type { Run } from '../../../run/run.ts'
-import type { WrittenForm, WrittenLesson } from './read-own.ts'
+import type { AnswerFormJson, LessonJson } from './read-own.ts'
 
 /** The answer forms that the editor offers. */
 export const ANSWER_KINDS = ['choice', 'number', 'nodes'] as const
@@ -31,7 +31,7 @@ export const NEW_QUESTION: DraftQuestion = {
 }
 
 /** Builds a one-question lesson about the current run, answered at `tick`. */
-export function lessonOf(draft: DraftQuestion, run: Run, tick: number): WrittenLesson {
+export function draftToLesson(draft: DraftQuestion, run: Run, tick: number): LessonJson {
   const { scenario } = run.store.get()
   const question = draft.question.trim()
   return {
@@ -39,10 +39,10 @@ export function lessonOf(draft: DraftQuestion, run: Run, tick: number): WrittenL
     title: question,
     questions: [
       {
-        scenario: leanScenario(scenario, run.registry),
+        scenario: withoutDefaults(scenario, run.registry),
         asked: Math.max(0, tick - draft.before * scenario.params.ticksPerRound),
         answered: tick,
-        view: run.looks.get().view,
+        view: run.viewState.get().view,
         question,
         form: draftToForm(draft),
         why: draft.why.trim(),
@@ -51,7 +51,7 @@ export function lessonOf(draft: DraftQuestion, run: Run, tick: number): WrittenL
   }
 }
 
-function draftToForm({ kind, answers, right }: DraftQuestion): WrittenForm {
+function draftToForm({ kind, answers, right }: DraftQuestion): AnswerFormJson {
   if (kind === 'nodes') return { kind, right }
   if (kind === 'number') return { kind, minimum: 0, maximum: Math.max(10, right * 3), right }
   const choices = answers.map((answer) => answer.trim()).filter(Boolean)

@@ -2,21 +2,21 @@
 import './question-maker.css'
 import { useId, useState } from 'react'
 import type { Run } from '../../../run/run.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import { download } from '../../share/download.ts'
 import { ShareLink } from '../../share/share-link.tsx'
-import { ANSWER_KINDS, type DraftQuestion, lessonOf, NEW_QUESTION } from './draft-question.ts'
-import { ownLessonLink } from './own-link.ts'
-import { readOwnLesson } from './read-own.ts'
-import { RightAnswer } from './right-answer.tsx'
+import { ANSWER_KINDS, type DraftQuestion, draftToLesson, NEW_QUESTION } from './draft-question.ts'
+import { customLessonLink } from './own-link.ts'
+import { readCustomLesson } from './read-own.ts'
+import { CorrectAnswerFields } from './right-answer.tsx'
 
 interface Props {
   readonly run: Run
 }
 
 /** Edits a question that is answered at the cursor, and produces a link and a file to share. */
-export function QuestionMaker({ run }: Props) {
-  const { make } = useWords().lessons
+export function QuestionEditor({ run }: Props) {
+  const { make } = useMessages().lessons
   const id = useId()
   const [draft, setDraft] = useState(NEW_QUESTION)
   const [link, setLink] = useState<string | null>(null)
@@ -24,14 +24,14 @@ export function QuestionMaker({ run }: Props) {
   if (tick === 0) return <p className="hint">{make.tooEarly}</p>
 
   const change = (part: Partial<DraftQuestion>): void => setDraft({ ...draft, ...part })
-  const lesson = lessonOf(draft, run, tick)
+  const lesson = draftToLesson(draft, run, tick)
   return (
     <>
       <form
         className="question-maker"
         onSubmit={(event) => {
           event.preventDefault()
-          setLink(ownLessonLink(lesson))
+          setLink(customLessonLink(lesson))
         }}
         onChange={() => setLink(null)}
       >
@@ -57,7 +57,7 @@ export function QuestionMaker({ run }: Props) {
             </option>
           ))}
         </select>
-        <RightAnswer id={id} draft={draft} nodes={run.store.get().scenario.nodes} change={change} />
+        <CorrectAnswerFields id={id} draft={draft} nodes={run.store.get().scenario.nodes} change={change} />
         <label htmlFor={`${id}-before`}>{make.before}</label>
         <input
           id={`${id}-before`}
@@ -75,7 +75,7 @@ export function QuestionMaker({ run }: Props) {
           value={draft.why}
           onChange={(event) => change({ why: event.target.value })}
         />
-        <button type="submit" className="prime" disabled={!readOwnLesson(lesson, run.registry).ok}>
+        <button type="submit" className="prime" disabled={!readCustomLesson(lesson, run.registry).ok}>
           {make.finish}
         </button>
       </form>

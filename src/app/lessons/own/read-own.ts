@@ -2,16 +2,16 @@
  * Parses a custom lesson: JSON that a teacher wrote, from a file or a link. It is untrusted input. Its scenarios are
  * validated like any other, its end condition comes from a short fixed list, and its texts are never treated as HTML.
  */
-import { bad, good, inBrief, type Result } from '../../../core/problem.ts'
+import { abbreviateValue, err, ok, type Result } from '../../../core/problem.ts'
 import { isRecord, type Registry, readScenario, type Scenario } from '../../../core/scenario.ts'
-import { atTick, newsAbout } from '../../../lessons/evidence.ts'
-import type { Answer, Form, Lesson, Played, Question } from '../../../lessons/lesson.ts'
-import type { LessonWords, QuestionWords } from '../../../lessons/lesson-text.ts'
+import { endAtTick, tickAfterEvent } from '../../../lessons/evidence.ts'
+import type { Answer, AnswerForm, Lesson, Question, ScenarioTrace } from '../../../lessons/lesson.ts'
+import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
 import { FURTHEST_TICK } from '../../../run/share/link.ts'
-import type { News } from '../../../trace/questions/news.ts'
+import type { ClusterEvent } from '../../../trace/questions/news.ts'
 
 /** A question as it appears in the JSON. */
-export interface WrittenQuestion {
+export interface QuestionJson {
   readonly scenario: object
   /** The tick at which it is asked. */
   readonly asked: number
@@ -20,13 +20,13 @@ export interface WrittenQuestion {
   readonly view?: string
   readonly scene?: string
   readonly question: string
-  readonly form: WrittenForm
+  readonly form: AnswerFormJson
   readonly why?: string
   readonly source?: string
 }
 
 /** The answer form and the correct answer. */
-export type WrittenForm =
+export type AnswerFormJson =
   | { readonly kind: 'choice'; readonly answers: readonly string[]; readonly right: number }
   | { readonly kind: 'number'; readonly minimum: number; readonly maximum: number; readonly right: number }
   | { readonly kind: 'nodes'; readonly right: number }
@@ -39,17 +39,17 @@ interface OrderedForm {
   readonly right: readonly number[]
 }
 
-export interface WrittenLesson {
+export interface LessonJson {
   readonly version: 1
   readonly title: string
-  readonly questions: readonly WrittenQuestion[]
+  readonly questions: readonly QuestionJson[]
 }
 
 /** A validated custom lesson with its texts. */
-export interface OwnLesson {
+export interface CustomLesson {
   readonly title: string
   readonly lesson: Lesson
-  readonly texts: LessonWords
+  readonly texts: LessonText
 }
 
 const MAX_QUESTIONS = 20
@@ -59,7 +59,7 @@ const MAX_TEXT_LENGTH = 1000
 const MAX_ROUNDS = 5000
 /** How many rounds after the question to wait for the event: about two minutes of playback. */
 const MAX_ROUNDS_TO_EVENT = 500
-const EVENT_KINDS: readonly News['kind'][] = [
+const EVENT_KINDS: readonly ClusterEvent['kind'][] = [
   'first-noticed',
   'all-noticed',
   'false-alarm',
@@ -68,51 +68,51 @@ const EVENT_KINDS: readonly News['kind'][] = [
 ]
 
 /** Validates a custom lesson. Never throws. */
-export function readOwnLesson(raw: unknown, registry: Registry): Result<OwnLesson> {
-  if (!isRecord(raw)) return bad('not-a-lesson', { name: 'lesson' })
-  if (raw.version !== 1) return bad('unknown-version', { value: inBrief(raw.version) })
+export function readCustomLesson(raw: unknown, registry: Registry): Result<CustomLesson> {
+  if (!isRecord(raw)) return err('not-a-lesson', { name: 'lesson' })
+  if (raw.version !== 1) return err('unknown-version', { value: abbreviateValue(raw.version) })
   const { title, questions } = raw
-  if (!isText(title) || title.trim() === '') return bad('not-a-lesson', { name: 'title' })
+  if (!isText(title) || title.trim() === '') return err('not-a-lesson', { name: 'title' })
   if (!Array.isArray(questions) || questions.length === 0 || questions.length > MAX_QUESTIONS)
-    return bad('not-a-lesson', { name: 'questions' })
-  const read: (readonly [Question, QuestionWords])[] = []
+    return err('not-a-lesson', { name: 'questions' })
+  const read: (readonly [Question, QuestionText])[] = []
   for (const item of questions) {
     const one = readQuestion(item, registry)
     if (!one.ok) return one
     read.push(one.value)
   }
-  const [last] = read.at(-1) as readonly [Question, QuestionWords]
-  return good({
+  const [last] = read.at(-1) as readonly [Question, QuestionText]
+  return ok({
     title,
     lesson: { questions: read.map(([question]) => question), turn: last },
     texts: { questions: read.map(([, words]) => words), turn: '' },
   })
 }
 
-function readQuestion(raw: unknown, registry: Registry): Result<readonly [Question, QuestionWords]> {
-  if (!isRecord(raw)) return bad('not-a-lesson', { name: 'questions' })
+function readQuestion(raw: unknown, registry: Registry): Result<readonly [Question, QuestionText]> {
+  if (!isRecord(raw)) return err('not-a-lesson', { name: 'questions' })
   const scenario = readScenario(raw.scenario, registry)
   if (!scenario.ok) return scenario
   const { ticksPerRound } = scenario.value.params
   const maxTicks = Math.min(FURTHEST_TICK, MAX_ROUNDS * ticksPerRound)
   const { asked, view = 'graph', scene = '', question, why = '', source = '' } = raw
-  if (!isIntegerIn(asked, 0, maxTicks)) return bad('not-a-lesson', { name: 'asked' })
+  if (!isIntegerIn(asked, 0, maxTicks)) return err('not-a-lesson', { name: 'asked' })
   const end = readEnd(raw.answered, asked, scenario.value, maxTicks)
-  if (end === null) return bad('not-a-lesson', { name: 'answered' })
-  if (!isText(view)) return bad('not-a-lesson', { name: 'view' })
+  if (end === null) return err('not-a-lesson', { name: 'answered' })
+  if (!isText(view)) return err('not-a-lesson', { name: 'view' })
   const texts = { scene, question, why, source }
   for (const [name, text] of Object.entries(texts))
-    if (!isText(text) || (name === 'question' && text.trim() === '')) return bad('not-a-lesson', { name })
+    if (!isText(text) || (name === 'question' && text.trim() === '')) return err('not-a-lesson', { name })
   const form = readForm(raw.form, scenario.value.nodes)
-  if (form === null) return bad('not-a-lesson', { name: 'form' })
+  if (form === null) return err('not-a-lesson', { name: 'form' })
   const lastRound =
     typeof raw.answered === 'number'
       ? Math.ceil(raw.answered / ticksPerRound)
       : Math.ceil(asked / ticksPerRound) + MAX_ROUNDS_TO_EVENT
-  return good([
+  return ok([
     {
       scenario: scenario.value,
-      looks: { view },
+      viewState: { view },
       roundsPerSecond: 4,
       askedTick: asked,
       lastRound,
@@ -123,7 +123,7 @@ function readQuestion(raw: unknown, registry: Registry): Result<readonly [Questi
       claim: { minPercent: 0, holds: () => true },
     },
     // The loop above checked that these are strings.
-    { ...(texts as Omit<QuestionWords, 'happened'>), happened: '', ...form.words },
+    { ...(texts as Omit<QuestionText, 'happened'>), happened: '', ...form.words },
   ])
 }
 
@@ -133,20 +133,20 @@ function readEnd(
   asked: number,
   { nodes }: Scenario,
   maxTicks: number,
-): ((played: Played) => number | null) | null {
-  if (isIntegerIn(raw, asked + 1, maxTicks)) return atTick(raw)
+): ((played: ScenarioTrace) => number | null) | null {
+  if (isIntegerIn(raw, asked + 1, maxTicks)) return endAtTick(raw)
   if (!isRecord(raw)) return null
   const kind = EVENT_KINDS.find((one) => one === raw.news)
   const { node } = raw
   if (kind === undefined || !isIntegerIn(node, 0, nodes - 1)) return null
-  return (played) => newsAbout(played, kind, node)
+  return (played) => tickAfterEvent(played, kind, node)
 }
 
 interface ParsedForm {
-  readonly form: Form
+  readonly form: AnswerForm
   readonly right: Answer
   /** The texts of the choices or events. */
-  readonly words: Pick<QuestionWords, 'choices' | 'events'>
+  readonly words: Pick<QuestionText, 'choices' | 'events'>
 }
 
 function readForm(raw: unknown, nodes: number): ParsedForm | null {

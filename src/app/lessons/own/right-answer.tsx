@@ -1,5 +1,5 @@
 import { nodeName } from '../../../locales/node-name.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import type { DraftQuestion } from './draft-question.ts'
 
 interface CorrectAnswerProps {
@@ -11,8 +11,8 @@ interface CorrectAnswerProps {
 }
 
 /** The fields for the correct answer: a choice, a number or a node. */
-export function RightAnswer({ id, draft, nodes, change }: CorrectAnswerProps) {
-  const { make } = useWords().lessons
+export function CorrectAnswerFields({ id, draft, nodes, change }: CorrectAnswerProps) {
+  const { make } = useMessages().lessons
   const { kind, right } = draft
   if (kind === 'choice') return <Choices id={id} draft={draft} change={change} />
   if (kind === 'number')
@@ -48,7 +48,7 @@ export function RightAnswer({ id, draft, nodes, change }: CorrectAnswerProps) {
 }
 
 function Choices({ id, draft: { answers, right }, change }: Omit<CorrectAnswerProps, 'nodes'>) {
-  const { make } = useWords().lessons
+  const { make } = useMessages().lessons
   return (
     <fieldset>
       <legend>{make.answers}</legend>

@@ -1,11 +1,11 @@
-import type { LessonStage } from './stage.ts'
-import type { Way } from './way.ts'
+import type { LessonContext } from './stage.ts'
+import type { LessonNavigator } from './way.ts'
 
 /**
  * Watches the run and stops playback at the tick that the question is about, however it is being played. Returns a
  * function that unsubscribes.
  */
-export function followRun(context: LessonStage, nav: Way): () => void {
+export function followRun(context: LessonContext, nav: LessonNavigator): () => void {
   const { run, store } = context
   const arrive = (): void => {
     const { question, outcomes, inClass } = store.get()
@@ -14,7 +14,7 @@ export function followRun(context: LessonStage, nav: Way): () => void {
     store.set({ phase: inClass && outcome?.didHappen ? 'stopped' : 'reveal' })
     run.player.hold(null)
     // In classroom mode, the class discusses what it saw before the node is revealed.
-    if (!inClass) run.looks.set({ selected: outcome?.marked ?? null })
+    if (!inClass) run.viewState.set({ selected: outcome?.marked ?? null })
   }
   const follow = (): void => {
     if (nav.isLoading() || context.currentQuestion() === null) return

@@ -1,21 +1,21 @@
 /** The state of a lesson in progress, shared by the session and its navigator. */
 import { readScenario, type Scenario } from '../../../core/scenario.ts'
-import type { Answer, Experiment, Lesson, Question } from '../../../lessons/lesson.ts'
+import type { Answer, Lesson, LessonSetup, Question } from '../../../lessons/lesson.ts'
 import type { Run } from '../../../run/run.ts'
 import { createStore, type Store } from '../../../run/store.ts'
-import { isSame } from '../home.ts'
+import { isSameScenario } from '../home.ts'
 import type { QuestionOutcome } from '../outcome.ts'
 
 /**
  * The phases of a question: ask for a guess, play the run, reveal the answer, explain it. Classroom mode adds
  * `stopped` before the reveal, so that the class can say what it saw.
  */
-export type Beat = 'ask' | 'run' | 'stopped' | 'reveal' | 'why'
+export type QuestionPhase = 'ask' | 'run' | 'stopped' | 'reveal' | 'why'
 
-export interface SessionState {
+export interface LessonState {
   /** The index of the current question. The index after the last question is the closing exercise. */
   readonly question: number
-  readonly phase: Beat
+  readonly phase: QuestionPhase
   /** The student's guess for each question; null if there is none. */
   readonly guesses: readonly (Answer | null)[]
   /** The outcome of each question; null while it is unknown. */
@@ -26,13 +26,13 @@ export interface SessionState {
   readonly inClass: boolean
 }
 
-export interface LessonStage {
+export interface LessonContext {
   readonly run: Run
-  readonly store: Store<SessionState>
+  readonly store: Store<LessonState>
   /** The scenario of each question, followed by that of the closing exercise. */
   readonly scenarios: readonly Scenario[]
   /** Returns the current question, or the closing exercise. */
-  currentSetup(): Experiment
+  currentSetup(): LessonSetup
   /** Returns the current question, or null in the closing exercise. */
   currentQuestion(): Question | null
   /** Returns whether the page shows the current question's run. */
@@ -40,14 +40,14 @@ export interface LessonStage {
 }
 
 /** Creates the lesson's state, starting at position `at`. */
-export function setStage(
+export function createLessonContext(
   run: Run,
   lesson: Lesson,
-  at: Pick<SessionState, 'question' | 'phase'>,
-): LessonStage {
+  at: Pick<LessonState, 'question' | 'phase'>,
+): LessonContext {
   const { questions, turn } = lesson
   const scenarios = [...questions, turn].map((one) => parseScenario(one, run))
-  const store = createStore<SessionState>({
+  const store = createStore<LessonState>({
     ...at,
     guesses: questions.map(() => null),
     outcomes: questions.map(() => null),
@@ -60,11 +60,11 @@ export function setStage(
     scenarios,
     currentSetup: () => questions[store.get().question] ?? turn,
     currentQuestion: () => questions[store.get().question] ?? null,
-    isRunLoaded: () => isSame(run.store.get().scenario, scenarios[store.get().question] as Scenario),
+    isRunLoaded: () => isSameScenario(run.store.get().scenario, scenarios[store.get().question] as Scenario),
   }
 }
 
-function parseScenario({ scenario }: Experiment, run: Run): Scenario {
+function parseScenario({ scenario }: LessonSetup, run: Run): Scenario {
   const read = readScenario(scenario, run.registry)
   if (!read.ok) throw new Error(`invalid lesson scenario: ${read.problem.code}`)
   return read.value

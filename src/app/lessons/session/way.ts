@@ -3,11 +3,11 @@
  */
 import type { Scenario } from '../../../core/scenario.ts'
 import type { Question } from '../../../lessons/lesson.ts'
-import { lookAt, putOn } from '../home.ts'
-import { outcomeOf } from '../outcome.ts'
-import type { LessonStage } from './stage.ts'
+import { applyLessonView, openScenarioBranch } from '../home.ts'
+import { readQuestionOutcome } from '../outcome.ts'
+import type { LessonContext } from './stage.ts'
 
-export interface Way {
+export interface LessonNavigator {
   /** Returns whether a run is still being loaded. */
   isLoading(): boolean
   /** Moves the page to the current question and phase. */
@@ -21,9 +21,12 @@ export interface Way {
 }
 
 /** `nameOf` returns the branch name for a question's run. */
-export function createWay(context: LessonStage, nameOf: (question: number) => string): Way {
+export function createLessonNavigator(
+  context: LessonContext,
+  nameOf: (question: number) => string,
+): LessonNavigator {
   const { run, store, scenarios } = context
-  const { player, looks } = run
+  const { player, viewState } = run
   /** Each navigation takes the next number, and stops once a newer one has started. */
   let latestRequest = 0
   let isLoading = false
@@ -35,23 +38,23 @@ export function createWay(context: LessonStage, nameOf: (question: number) => st
     const { question: at, outcomes } = store.get()
     if (question === null || outcomes[at] || run.trace.rounds === roundsRead) return
     roundsRead = run.trace.rounds
-    const outcome = outcomeOf(question, { scenario: run.store.get().scenario, trace: run.trace })
+    const outcome = readQuestionOutcome(question, { scenario: run.store.get().scenario, trace: run.trace })
     if (outcome) store.set({ outcomes: outcomes.with(at, outcome) })
   }
 
   /** Loads the current question's run, unless a newer navigation supersedes this one. */
   const loadRun = async (request: number): Promise<void> => {
     const { question: at, phase } = store.get()
-    const { looks: lessonView, roundsPerSecond } = context.currentSetup()
+    const { viewState: lessonView, roundsPerSecond } = context.currentSetup()
     isLoading = true
     player.pause()
     const wasLoaded = context.isRunLoaded()
-    if (!wasLoaded) await putOn(run, scenarios[at] as Scenario, nameOf(at))
+    if (!wasLoaded) await openScenarioBranch(run, scenarios[at] as Scenario, nameOf(at))
     if (request !== latestRequest) return
     isLoading = false
     roundsRead = -1
     // Keep a view that the student has switched to for watching the run.
-    if (!wasLoaded || phase !== 'run') lookAt(run, lessonView)
+    if (!wasLoaded || phase !== 'run') applyLessonView(run, lessonView)
     player.setSpeed(roundsPerSecond)
   }
 
@@ -75,7 +78,7 @@ export function createWay(context: LessonStage, nameOf: (question: number) => st
     const outcome = store.get().outcomes[at]
     if (!outcome) return
     await player.seek(outcome.tick)
-    if (request === latestRequest) looks.set({ selected: outcome.marked })
+    if (request === latestRequest) viewState.set({ selected: outcome.marked })
   }
 
   return {

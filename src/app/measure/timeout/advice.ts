@@ -1,18 +1,18 @@
 /** Summarises the results of each timeout setting and recommends one. */
-import type { Weighed } from './weighed.ts'
+import type { SettingResult } from './weighed.ts'
 
-export interface Advice {
+export interface TimeoutRecommendation {
   /** The fastest setting with no false positive so far; null if all had one. */
-  readonly quickest: Weighed | null
+  readonly quickest: SettingResult | null
   /** The setting with the fewest false positives. */
-  readonly calmest: Weighed
+  readonly calmest: SettingResult
   /**
    * The default of the fastest setting's system, if it is slower and also had no false positive. The runs then
    * give no reason to shorten the timeout. Null otherwise.
    */
-  readonly shipped: Weighed | null
+  readonly shipped: SettingResult | null
   /** The recommended setting. */
-  readonly named: Weighed
+  readonly named: SettingResult
   /** The bound on false positives per node and day that `moreRuns` more runs would give the fastest setting. */
   readonly goal: number
   /** 0 if it would take too many. */
@@ -20,18 +20,22 @@ export interface Advice {
 }
 
 /** The most runs per setting worth suggesting. */
-const MOST_RUNS = 1000
+const MAX_RUNS = 1000
 
 /** Fewer runs per setting are too noisy for a recommendation. */
 const MIN_RUNS = 3
 /** The number of runs suggested in that case. */
-export const USUAL_RUNS = 20
+export const DEFAULT_TIMEOUT_RUNS = 20
 
 /** Recommends a setting; null until every setting has enough runs. */
-export function adviceOn(settings: readonly Weighed[], trials: number): Advice | null {
+export function recommendTimeout(
+  settings: readonly SettingResult[],
+  trials: number,
+): TimeoutRecommendation | null {
   const [first] = settings
   if (first === undefined || settings.some(({ runs }) => runs < MIN_RUNS)) return null
-  const quicker = (one: Weighed, other: Weighed): Weighed => (other.noticedMs < one.noticedMs ? other : one)
+  const quicker = (one: SettingResult, other: SettingResult): SettingResult =>
+    other.noticedMs < one.noticedMs ? other : one
   const withoutFalsePositives = settings.filter(({ falseDeaths }) => falseDeaths === 0)
   const quickest = withoutFalsePositives.length > 0 ? withoutFalsePositives.reduce(quicker) : null
   const calmest = settings.reduce((one, other) => (other.falseDeaths < one.falseDeaths ? other : one))
@@ -48,10 +52,10 @@ export function adviceOn(settings: readonly Weighed[], trials: number): Advice |
     shipped,
     named,
     goal,
-    moreRuns: quickest !== null && all <= MOST_RUNS ? all - trials : 0,
+    moreRuns: quickest !== null && all <= MAX_RUNS ? all - trials : 0,
   }
 }
 
-function isSlowerDefault({ system, value, noticedMs }: Weighed, quickest: Weighed): boolean {
+function isSlowerDefault({ system, value, noticedMs }: SettingResult, quickest: SettingResult): boolean {
   return system === quickest.system && value === system.shipped && noticedMs > quickest.noticedMs
 }

@@ -18,7 +18,7 @@ export interface TimeoutQuestion {
 }
 
 /** One system with one value of its parameter: a cell of the plan. */
-export interface Setting {
+export interface TimeoutSetting {
   readonly system: System
   readonly value: number
 }
@@ -27,7 +27,7 @@ export interface Setting {
 const TICKS_PER_ROUND = 100
 
 /** Builds the plan's JSON. */
-export function planOf(question: TimeoutQuestion): object {
+export function timeoutPlanOf(question: TimeoutQuestion): object {
   const settings = SYSTEMS.filter(({ name }) => question.systems.includes(name)).flatMap((system) =>
     system.values.map((value) => ({ system, value })),
   )
@@ -39,17 +39,17 @@ export function planOf(question: TimeoutQuestion): object {
 }
 
 /** Returns the setting that a cell's name stands for; null if the plan was not built here. */
-export function settingOf(name: unknown): Setting | null {
+export function timeoutSettingOf(name: unknown): TimeoutSetting | null {
   for (const system of SYSTEMS)
     for (const value of system.values) if (nameOf({ system, value }) === name) return { system, value }
   return null
 }
 
-function nameOf({ system, value }: Setting): string {
+function nameOf({ system, value }: TimeoutSetting): string {
   return `${system.name}, ${system.knob} ${value}`
 }
 
-function clusterOf({ system, value }: Setting, question: TimeoutQuestion): object {
+function clusterOf({ system, value }: TimeoutSetting, question: TimeoutQuestion): object {
   const { nodes, loss, latencyMs, regionMs, pauseMs } = question
   const tickMs = Number(system.params.roundMs) / TICKS_PER_ROUND
   const ticks = (ms: number): number => Math.max(1, Math.round(ms / tickMs))

@@ -1,11 +1,11 @@
-import { useWords } from '../../../ui/words.ts'
-import { axisInWords } from '../value-words.ts'
-import { type Advice, USUAL_RUNS } from './advice.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { axisLabel } from '../value-words.ts'
+import { DEFAULT_TIMEOUT_RUNS, type TimeoutRecommendation } from './advice.ts'
 import type { TimeoutQuestion } from './question.ts'
 
 interface TimeoutAdviceProps {
   /** Null if there are too few runs. */
-  readonly said: Advice | null
+  readonly said: TimeoutRecommendation | null
   /** The form's values; null if they cannot be recovered from the plan. */
   readonly question: TimeoutQuestion | null
   /** The planned runs per setting. */
@@ -19,7 +19,7 @@ interface TimeoutAdviceProps {
 
 /** States the recommendation and its uncertainty, and offers the runs that would narrow it. */
 export function TimeoutAdvice({ said, question, trials, isDone, show, measureMore }: TimeoutAdviceProps) {
-  const words = useWords()
+  const words = useMessages()
   const { advice } = words.timeout
   const measuredFor = question && <p className="note">{advice.measuredFor(question)}</p>
   if (said === null)
@@ -29,8 +29,8 @@ export function TimeoutAdvice({ said, question, trials, isDone, show, measureMor
         <p>{advice.tooFew}</p>
         {isDone && (
           <div className="measure-files">
-            <button type="button" onClick={() => measureMore(USUAL_RUNS)}>
-              {advice.moreRuns(USUAL_RUNS - trials)}
+            <button type="button" onClick={() => measureMore(DEFAULT_TIMEOUT_RUNS)}>
+              {advice.moreRuns(DEFAULT_TIMEOUT_RUNS - trials)}
             </button>
           </div>
         )}
@@ -38,7 +38,7 @@ export function TimeoutAdvice({ said, question, trials, isDone, show, measureMor
     )
   const { quickest, calmest, shipped, goal, moreRuns } = said
   const { system, value, noticedMs, falseDeaths, high } = quickest ?? calmest
-  const name = `${system.name}, ${axisInWords(system.knob, words)} ${words.format.number(value)}`
+  const name = `${system.name}, ${axisLabel(system.knob, words)} ${words.format.number(value)}`
   const short = (rate: number): string => words.format.number(Number(rate.toPrecision(2)))
   return (
     <section className="timeout-advice" aria-label={advice.heading}>

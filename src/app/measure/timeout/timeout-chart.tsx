@@ -1,13 +1,13 @@
 /** The chart of detection time against false positives. */
-import { useWords } from '../../../ui/words.ts'
-import { fieldOf } from '../../../views/spread/chart.tsx'
-import { logSteps, powerScale } from '../places.ts'
-import { SeriesSign, seriesClass } from '../series.tsx'
+import { useMessages } from '../../../ui/words.ts'
+import { chartLayout } from '../../../views/spread/chart.tsx'
+import { logChartScale, logTicks } from '../places.ts'
+import { SeriesMarker, seriesClass } from '../series.tsx'
 import { SYSTEMS } from './systems.ts'
-import type { Weighed } from './weighed.ts'
+import type { SettingResult } from './weighed.ts'
 
 interface Props {
-  readonly settings: readonly Weighed[]
+  readonly settings: readonly SettingResult[]
   readonly chosen: number
   readonly width: number
   choose(cell: number): void
@@ -19,11 +19,11 @@ const MARGIN_FACTOR = 1.25
 
 /** Plots detection time against false positives. Each setting is a marker, and each system's default is labelled. */
 export function TimeoutChart({ settings, chosen, width, choose }: Props) {
-  const { timeout, format } = useWords()
+  const { timeout, format } = useMessages()
   const seconds = settings.map(({ noticedMs }) => noticedMs / 1000)
   const [from, to] = [Math.min(...seconds) / MARGIN_FACTOR, Math.max(...seconds) * MARGIN_FACTOR]
-  const rates = powerScale([1, ...settings.flatMap(({ falseDeaths, high }) => [falseDeaths, high])])
-  const field = fieldOf(width, HEIGHT_PX, Math.log10(from), Math.log10(to), 1)
+  const rates = logChartScale([1, ...settings.flatMap(({ falseDeaths, high }) => [falseDeaths, high])])
+  const field = chartLayout(width, HEIGHT_PX, Math.log10(from), Math.log10(to), 1)
   const x = (ms: number): number => field.x(Math.log10(ms / 1000))
   const y = (rate: number): number => field.y(rates.at(rate))
   const systems = SYSTEMS.filter((system) => settings.some((one) => one.system === system))
@@ -43,7 +43,7 @@ export function TimeoutChart({ settings, chosen, width, choose }: Props) {
           </text>
         </g>
       ))}
-      {logSteps(from, to).map((value) => (
+      {logTicks(from, to).map((value) => (
         <text key={value} className="tick x" x={x(1000 * value)} y={field.bottom + 20}>
           {format.number(value)}
         </text>
@@ -68,7 +68,7 @@ export function TimeoutChart({ settings, chosen, width, choose }: Props) {
                 >
                   <line className="reach" x1={point.x} x2={point.x} y1={y(one.high)} y2={y(one.low)} />
                   <circle className="target" cx={point.x} cy={point.y} r="14" />
-                  <SeriesSign series={series} {...point} scale={isShipped ? 1.5 : 1} />
+                  <SeriesMarker series={series} {...point} scale={isShipped ? 1.5 : 1} />
                   {isShipped && (
                     <text className="shipped" x={point.x} y={point.y - 20}>
                       {system.name}

@@ -2,10 +2,10 @@
 import { useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../../lab/sweep/plan.ts'
 import { useStore } from '../../../ui/use-store.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import type { PageCluster } from '../draft.ts'
-import { inputs } from '../inputs.ts'
-import { planOf, type TimeoutQuestion } from './question.ts'
+import { formState } from '../inputs.ts'
+import { type TimeoutQuestion, timeoutPlanOf } from './question.ts'
 import { SYSTEMS } from './systems.ts'
 
 interface Props {
@@ -35,12 +35,12 @@ const DEFAULTS: TimeoutQuestion = {
 
 /** Asks for the cluster's size, loss, latency and longest process pause. */
 export function TimeoutForm({ cluster, start }: Props) {
-  const { measure, timeout } = useWords()
-  const question = useStore(inputs, (typed) => typed.question) ?? DEFAULTS
+  const { measure, timeout } = useMessages()
+  const question = useStore(formState, (typed) => typed.question) ?? DEFAULTS
   const [isInvalid, setInvalid] = useState(false)
   const change = (part: Partial<TimeoutQuestion>): void => {
     setInvalid(false)
-    inputs.set({ question: { ...question, ...part } })
+    formState.set({ question: { ...question, ...part } })
   }
   const toggle = (name: string): void => {
     const others = question.systems.filter((one) => one !== name)
@@ -51,7 +51,7 @@ export function TimeoutForm({ cluster, start }: Props) {
       className="measure-form"
       onSubmit={(event) => {
         event.preventDefault()
-        const raw = planOf(question)
+        const raw = timeoutPlanOf(question)
         const plan = readPlan(raw, cluster.registry)
         if (plan.ok) start(JSON.stringify(raw), plan.value)
         else setInvalid(true)

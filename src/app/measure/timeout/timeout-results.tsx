@@ -2,18 +2,18 @@ import './timeout.css'
 import { useMemo, useRef, useState } from 'react'
 import type { Registry } from '../../../core/scenario.ts'
 import { useWidth } from '../../../ui/use-width.ts'
-import { useWords } from '../../../ui/words.ts'
-import { askedBy, questionOf } from '../inputs.ts'
-import { MeasureFiles } from '../measure-files.tsx'
-import { MeasureProgress } from '../measure-progress.tsx'
+import { useMessages } from '../../../ui/words.ts'
+import { planKey, timeoutQuestionOf } from '../inputs.ts'
+import { ResultDownloads } from '../measure-files.tsx'
+import { ExperimentProgress } from '../measure-progress.tsx'
 import { type MeasurementProgress, measurement } from '../measurement.ts'
-import { trialAddress } from '../trial-link.ts'
-import { adviceOn } from './advice.ts'
+import { trialUrl } from '../trial-link.ts'
+import { recommendTimeout } from './advice.ts'
 import { TimeoutAdvice } from './timeout-advice.tsx'
 import { TimeoutChart } from './timeout-chart.tsx'
 import { NumberField } from './timeout-form.tsx'
 import { TimeoutTable } from './timeout-table.tsx'
-import { hasPause, weigh } from './weighed.ts'
+import { hasPause, summariseSettings } from './weighed.ts'
 
 interface Props {
   readonly progress: MeasurementProgress
@@ -22,15 +22,15 @@ interface Props {
 
 /** Shows detection time against false positives, and the configuration for the selected setting. */
 export function TimeoutResults({ progress, registry }: Props) {
-  const { timeout } = useWords()
+  const { timeout } = useMessages()
   const { plan, found, state } = progress
   const [pauses, setPauses] = useState(1)
   const [pick, setPick] = useState<{ readonly cell: number; readonly asked: string } | null>(null)
   const configuration = useRef<HTMLElement>(null)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const settings = useMemo(() => weigh(plan, found, pauses || 0), [plan, found, pauses])
-  const recommendation = adviceOn(settings, plan.trials)
-  const asked = askedBy(plan)
+  const settings = useMemo(() => summariseSettings(plan, found, pauses || 0), [plan, found, pauses])
+  const recommendation = recommendTimeout(settings, plan.trials)
+  const asked = planKey(plan)
   const choose = (cell: number): void => setPick({ cell, asked })
   // Until the user selects a setting, show the recommended one, or else the first system's default.
   const selected =
@@ -39,7 +39,7 @@ export function TimeoutResults({ progress, registry }: Props) {
     settings.find(({ system, value }) => system.shipped === value)
   return (
     <section className="measure-results" ref={ref} aria-label={timeout.heading}>
-      <MeasureProgress progress={progress} />
+      <ExperimentProgress progress={progress} />
       {hasPause(plan, 0) && (
         <div className="measure-choices">
           <NumberField
@@ -54,7 +54,7 @@ export function TimeoutResults({ progress, registry }: Props) {
       {settings.length > 0 && (
         <TimeoutAdvice
           said={recommendation}
-          question={questionOf(plan)}
+          question={timeoutQuestionOf(plan)}
           trials={plan.trials}
           isDone={state === 'done'}
           show={() => {
@@ -77,7 +77,7 @@ export function TimeoutResults({ progress, registry }: Props) {
         <section className="timeout-setting" aria-label={timeout.write} ref={configuration} tabIndex={-1}>
           <h3>{selected.system.name}</h3>
           <pre>{selected.system.write(selected.value)}</pre>
-          <a href={trialAddress(plan, selected.cell, 0, registry)} target="_blank" rel="noreferrer">
+          <a href={trialUrl(plan, selected.cell, 0, registry)} target="_blank" rel="noreferrer">
             {timeout.openRun}
           </a>
         </section>
@@ -85,7 +85,7 @@ export function TimeoutResults({ progress, registry }: Props) {
       {settings.length > 0 && (
         <TimeoutTable settings={settings} chosen={selected?.cell ?? -1} choose={choose} />
       )}
-      {state !== 'running' && found.length > 0 && <MeasureFiles progress={progress} />}
+      {state !== 'running' && found.length > 0 && <ResultDownloads progress={progress} />}
     </section>
   )
 }

@@ -1,22 +1,22 @@
 import '../../../ui/table.css'
-import { useWords } from '../../../ui/words.ts'
-import { axisInWords } from '../value-words.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { axisLabel } from '../value-words.ts'
 import { SYSTEMS } from './systems.ts'
-import type { Weighed } from './weighed.ts'
+import type { SettingResult } from './weighed.ts'
 
 interface TimeoutTableProps {
-  readonly settings: readonly Weighed[]
+  readonly settings: readonly SettingResult[]
   readonly chosen: number
   choose(cell: number): void
 }
 
 /** The chart as a table, in which a setting can also be selected. */
 export function TimeoutTable({ settings, chosen, choose }: TimeoutTableProps) {
-  const words = useWords()
+  const words = useMessages()
   const { timeout, measure, format } = words
   const { table } = timeout
   const short = (value: number): string => format.number(Number(value.toPrecision(2)))
-  const rateOf = ({ falseDeaths, low, high }: Weighed): string =>
+  const rateOf = ({ falseDeaths, low, high }: SettingResult): string =>
     falseDeaths === 0
       ? measure.table.below(short(high))
       : `${short(falseDeaths)} (${short(low)} – ${short(high)})`
@@ -34,7 +34,7 @@ export function TimeoutTable({ settings, chosen, choose }: TimeoutTableProps) {
         <tbody key={system.name}>
           <tr>
             <th scope="rowgroup" colSpan={4}>
-              <strong>{system.name}</strong> {axisInWords(system.knob, words)}
+              <strong>{system.name}</strong> {axisLabel(system.knob, words)}
             </th>
           </tr>
           {settings

@@ -1,10 +1,10 @@
 /** One setting's results so far, in an operator's units. */
-import type { Found } from '../../../lab/sweep/block.ts'
+import type { BlockResult } from '../../../lab/sweep/block.ts'
 import type { SweepPlan } from '../../../lab/sweep/plan.ts'
-import { type Row, rowsOf } from '../../../lab/sweep/table.ts'
-import { type Setting, settingOf } from './question.ts'
+import { type Row, sweepRows } from '../../../lab/sweep/table.ts'
+import { type TimeoutSetting, timeoutSettingOf } from './question.ts'
 
-export interface Weighed extends Setting {
+export interface SettingResult extends TimeoutSetting {
   /** The index of its cell in the plan. */
   readonly cell: number
   /** The number of finished runs. */
@@ -24,13 +24,17 @@ export interface Weighed extends Setting {
 const HOURS_PER_DAY = 24
 
 /** Summarises the settings that have a finished run. Each node is assumed to pause `pausesPerDay` times a day. */
-export function weigh(plan: SweepPlan, found: readonly Found[], pausesPerDay: number): readonly Weighed[] {
-  const rows = rowsOf(plan, found)
+export function summariseSettings(
+  plan: SweepPlan,
+  found: readonly BlockResult[],
+  pausesPerDay: number,
+): readonly SettingResult[] {
+  const rows = sweepRows(plan, found)
   const outcomes = Object.keys(plan.measure.outcomes)
   const rowOf = (cell: number, outcome: string): Row | undefined =>
     rows[cell * outcomes.length + outcomes.indexOf(outcome)]
   return plan.across.values.flatMap((name, cell) => {
-    const setting = settingOf(name)
+    const setting = timeoutSettingOf(name)
     const noticed = rowOf(cell, 'noticed')
     const calm = rowOf(cell, 'falseDeaths')
     const paused = rowOf(cell, 'pausedDeaths')

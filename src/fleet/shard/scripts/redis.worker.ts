@@ -1,7 +1,7 @@
 /** Shard worker entry point with only the Redis Cluster protocol. */
 import { redis } from '../../../protocols/redis.ts'
-import { hostShard, knowing } from '../shard-scope.ts'
+import { hostShard, singleProtocolRegistry } from '../shard-scope.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-hostShard(self, knowing(redis))
+hostShard(self, singleProtocolRegistry(redis))

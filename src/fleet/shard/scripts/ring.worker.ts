@@ -1,7 +1,7 @@
 /** Shard worker entry point with only the ring protocol. */
 import { ring } from '../../../protocols/ring.ts'
-import { hostShard, knowing } from '../shard-scope.ts'
+import { hostShard, singleProtocolRegistry } from '../shard-scope.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-hostShard(self, knowing(ring))
+hostShard(self, singleProtocolRegistry(ring))

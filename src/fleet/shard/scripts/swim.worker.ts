@@ -1,7 +1,7 @@
 /** Shard worker entry point with only the SWIM protocol. */
 import { swim } from '../../../protocols/swim.ts'
-import { hostShard, knowing } from '../shard-scope.ts'
+import { hostShard, singleProtocolRegistry } from '../shard-scope.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-hostShard(self, knowing(swim))
+hostShard(self, singleProtocolRegistry(swim))

@@ -1,7 +1,7 @@
 /** Shard worker entry point with only the timestamps protocol. */
 import { timestamps } from '../../../protocols/timestamps.ts'
-import { hostShard, knowing } from '../shard-scope.ts'
+import { hostShard, singleProtocolRegistry } from '../shard-scope.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-hostShard(self, knowing(timestamps))
+hostShard(self, singleProtocolRegistry(timestamps))

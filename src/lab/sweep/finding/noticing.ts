@@ -1,11 +1,11 @@
-import { openCluster } from '../../cluster.ts'
-import { watchDeath } from '../../detection.ts'
-import { type Find, LONGEST_ROUNDS } from '../measure.ts'
+import { createUntracedEngine } from '../../cluster.ts'
+import { runUntilDetected } from '../../detection.ts'
+import { MAX_TRIAL_ROUNDS, type TrialRunner } from '../measure.ts'
 
-export const noticing: Find = ({ scenario, tick, node }) => {
+export const noticing: TrialRunner = ({ scenario, tick, node }) => {
   if (node === null) throw new Error('the trial has no victim')
-  const fleet = openCluster({ scenario })
-  const found = watchDeath(fleet, scenario, tick, node, LONGEST_ROUNDS)
+  const engine = createUntracedEngine({ scenario })
+  const found = runUntilDetected(engine, scenario, tick, node, MAX_TRIAL_ROUNDS)
   const since = (then: number | null): number | null => (then === null ? null : then - tick)
   return {
     firstSuspicion: since(found.firstDoubt),

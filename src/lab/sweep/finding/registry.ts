@@ -1,4 +1,4 @@
-import type { Find } from '../measure.ts'
+import type { TrialRunner } from '../measure.ts'
 import { calm } from './calm.ts'
 import { growing } from './growing.ts'
 import { noticing } from './noticing.ts'
@@ -7,7 +7,7 @@ import { telling } from './telling.ts'
 import { weighing } from './weighing.ts'
 
 /** The function that runs a trial of each measure, by name. */
-export const FINDING: Readonly<Record<string, Find>> = {
+export const TRIAL_RUNNERS: Readonly<Record<string, TrialRunner>> = {
   noticing,
   spreading,
   telling,

@@ -1,21 +1,21 @@
-import { openCluster } from '../../cluster.ts'
-import { knowsDeath, watchDeath } from '../../detection.ts'
+import { createUntracedEngine } from '../../cluster.ts'
+import { declaresDead, runUntilDetected } from '../../detection.ts'
 import { createCounter } from '../../tally.ts'
-import { CALM_ROUNDS, type Find, LONGEST_ROUNDS, SETTLED_ROUNDS } from '../measure.ts'
+import { MAX_TRIAL_ROUNDS, SETTLED_ROUNDS, STEADY_ROUNDS, type TrialRunner } from '../measure.ts'
 
-export const weighing: Find = ({ scenario, tick, node }) => {
+export const weighing: TrialRunner = ({ scenario, tick, node }) => {
   if (node === null) throw new Error('the trial has no victim')
   const { ticksPerRound } = scenario.params
   const { recordOf, take } = createCounter(scenario.nodes, 0)
-  const fleet = openCluster({ scenario, recordOf })
-  fleet.run(SETTLED_ROUNDS * ticksPerRound)
+  const engine = createUntracedEngine({ scenario, recordOf })
+  engine.run(SETTLED_ROUNDS * ticksPerRound)
   take()
-  fleet.run((SETTLED_ROUNDS + CALM_ROUNDS) * ticksPerRound)
+  engine.run((SETTLED_ROUNDS + STEADY_ROUNDS) * ticksPerRound)
   const steady = take()
-  fleet.run(tick)
+  engine.run(tick)
   const paused = take()
-  const isFinal = knowsDeath(scenario)
-  const { allDead, allDoubt } = watchDeath(fleet, scenario, tick, node, LONGEST_ROUNDS)
+  const isFinal = declaresDead(scenario)
+  const { allDead, allDoubt } = runUntilDetected(engine, scenario, tick, node, MAX_TRIAL_ROUNDS)
   const end = isFinal ? allDead : allDoubt
   return {
     noticed: end === null ? null : end - tick,

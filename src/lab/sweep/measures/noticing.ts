@@ -5,10 +5,10 @@ import { type Measure, SETTLED_ROUNDS } from '../measure.ts'
 export const noticing: Measure = {
   name: 'noticing',
   outcomes: { firstSuspicion: 'ticks', allSuspicion: 'ticks', firstDead: 'ticks', allDead: 'ticks' },
-  prepare(scenario, dice) {
+  prepare(scenario, rng) {
     const { ticksPerRound } = scenario.params
-    const node = dice.below(scenario.nodes)
-    const tick = SETTLED_ROUNDS * ticksPerRound + dice.below(ticksPerRound)
+    const node = rng.below(scenario.nodes)
+    const tick = SETTLED_ROUNDS * ticksPerRound + rng.below(ticksPerRound)
     return { scenario: withAction(scenario, { at: tick, kind: 'kill', node }), tick, node }
   },
 }

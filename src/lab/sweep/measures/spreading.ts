@@ -4,9 +4,9 @@ import { type Measure, SETTLED_ROUNDS } from '../measure.ts'
 export const spreading: Measure = {
   name: 'spreading',
   outcomes: { allKnow: 'rounds', halfKnow: 'rounds' },
-  prepare: (scenario, dice) => ({
+  prepare: (scenario, rng) => ({
     scenario,
     tick: SETTLED_ROUNDS * scenario.params.ticksPerRound,
-    node: dice.below(scenario.nodes),
+    node: rng.below(scenario.nodes),
   }),
 }

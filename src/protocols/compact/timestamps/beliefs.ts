@@ -1,6 +1,6 @@
 /** Derives a node's beliefs from the stamps in its list and its clock. */
 import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../../core/belief.ts'
-import type { Env, Glance, NodeState } from '../../../core/protocol.ts'
+import type { Env, MemberSummary, NodeState } from '../../../core/protocol.ts'
 import type { TimestampsSettings } from '../../timestamps.ts'
 import type { Lists } from '../lists.ts'
 import { FORGOTTEN, NEVER_HEARD, type Numbering } from '../numbering.ts'
@@ -14,17 +14,17 @@ export interface CompactState extends NodeState {
   live: number
 }
 
-export type OwnEnv = Env<TimestampsSettings>
+export type CompactEnv = Env<TimestampsSettings>
 
 export interface Beliefs {
   /** Returns a node's belief about a member at the given clock reading. */
   of(node: number, member: number, clockMs: number, settings: TimestampsSettings): number
   /** Sets the node's own entry to its clock, unless it has already announced a later time. */
-  stampSelf(env: OwnEnv): void
+  stampSelf(env: CompactEnv): void
   /** Records the clock reading. If the clock was set back, removed members stay removed. */
-  observeClock(state: CompactState, env: OwnEnv): void
-  glance(state: CompactState, member: number, env: OwnEnv): Glance
-  members(state: CompactState, env: OwnEnv): Members
+  observeClock(state: CompactState, env: CompactEnv): void
+  glance(state: CompactState, member: number, env: CompactEnv): MemberSummary
+  members(state: CompactState, env: CompactEnv): Members
 }
 
 export function createBeliefs(lists: Lists, numbering: Numbering): Beliefs {

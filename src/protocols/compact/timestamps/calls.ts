@@ -1,11 +1,11 @@
 /** Sending and merging timestamp lists in compact form. */
 import { REMOVED, UNKNOWN } from '../../../core/belief.ts'
-import { pickPlaces, pickSome } from '../../../core/dice.ts'
+import { pickIndexes, pickSome } from '../../../core/dice.ts'
 import type { Outgoing } from '../../../core/protocol.ts'
 import { BYTES_PER_ENTRY, PUSH, REPLY, REQUEST } from '../../timestamps.ts'
 import type { Lists } from '../lists.ts'
 import { FORGOTTEN, type Numbering } from '../numbering.ts'
-import type { Beliefs, CompactState, OwnEnv } from './beliefs.ts'
+import type { Beliefs, CompactEnv, CompactState } from './beliefs.ts'
 
 /** A message body that holds only the sender's own timestamp. */
 export interface Introduction {
@@ -20,9 +20,9 @@ interface SentList<Body = number> {
 
 export interface CompactCalls {
   /** Starts a round: sends the list or, in pull mode, only the node's own timestamp. */
-  begin(state: CompactState, env: OwnEnv): readonly Outgoing[]
+  begin(state: CompactState, env: CompactEnv): readonly Outgoing[]
   /** Returns the reply to a request. */
-  reply(to: number, env: OwnEnv): Outgoing
+  reply(to: number, env: CompactEnv): Outgoing
   /** Discards the snapshot of a restarting node. */
   forget(node: number): void
 }
@@ -53,7 +53,7 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
   }
 
   /** Copies the node's list into `to`, without the entries that are stale by its clock. */
-  const copyLive = ({ nodeIndex, clockMs, params }: OwnEnv, to: number): SentList => {
+  const copyLive = ({ nodeIndex, clockMs, params }: CompactEnv, to: number): SentList => {
     let entries = lists.copy(nodeIndex, to, oldestFor(clockMs - params.tFailMs))
     const sent = lists.at(to)
     if (sent[nodeIndex] === 0) {
@@ -62,13 +62,13 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
     }
     return { body: to, bytes: entries * BYTES_PER_ENTRY }
   }
-  const introduce = ({ nodeIndex }: OwnEnv): SentList<Introduction> => {
+  const introduce = ({ nodeIndex }: CompactEnv): SentList<Introduction> => {
     const stampMs = numbering.stampMsOf(nodeIndex, lists.at(nodeIndex)[nodeIndex] as number)
     return { body: { member: nodeIndex, stampMs }, bytes: BYTES_PER_ENTRY }
   }
 
   /** Picks gossip partners among the live members and the seeds that the node does not list. */
-  const choose = (live: SentList, env: OwnEnv): readonly number[] => {
+  const choose = (live: SentList, env: CompactEnv): readonly number[] => {
     const { nodeIndex, clockMs, params, seeds } = env
     const list = lists.at(live.body)
     const own = list[nodeIndex] as number
@@ -76,13 +76,13 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
       [UNKNOWN, REMOVED].includes(beliefs.of(nodeIndex, seed, clockMs, params)),
     )
     const count = live.bytes / BYTES_PER_ENTRY - 1 + unlistedSeeds.length
-    if (count === 0) return pickSome(seeds, 1, env.dice('seed'))
+    if (count === 0) return pickSome(seeds, 1, env.rng('seed'))
     list[nodeIndex] = 0
     for (const seed of unlistedSeeds) list[seed] = FORGOTTEN
     const indexes =
       params.spread === 'broadcast'
         ? Array.from({ length: count }, (_, before) => before)
-        : pickPlaces(count, params.fanout, env.dice('target'))
+        : pickIndexes(count, params.fanout, env.rng('target'))
     const selected = indexes.map((before) => lists.nth(live.body, before))
     for (const seed of unlistedSeeds) list[seed] = 0
     list[nodeIndex] = own

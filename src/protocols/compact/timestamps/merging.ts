@@ -1,8 +1,8 @@
 /** Merges a received list or single timestamp. */
-import { turnBit } from '../../../core/bit.ts'
+import { flipBit } from '../../../core/bit.ts'
 import type { Lists } from '../lists.ts'
 import type { Numbering } from '../numbering.ts'
-import type { OwnEnv } from './beliefs.ts'
+import type { CompactEnv } from './beliefs.ts'
 import type { Introduction } from './calls.ts'
 
 /** The id of an in-flight list, or the sender's own timestamp. */
@@ -10,7 +10,7 @@ export type CompactBody = number | Introduction
 
 export interface Merging {
   /** Merges by maximum, skipping entries that are stale or too far ahead by the receiver's clock. */
-  merge(body: CompactBody, env: OwnEnv): void
+  merge(body: CompactBody, env: CompactEnv): void
   /** Returns the body with one bit of the subject's timestamp flipped. */
   garble(body: CompactBody, subject: number, bit: number): CompactBody
 }
@@ -49,10 +49,10 @@ export function createMerging(
     },
     garble(body, subject, bit) {
       if (typeof body !== 'number')
-        return body.member === subject ? { ...body, stampMs: turnBit(body.stampMs, bit) } : body
+        return body.member === subject ? { ...body, stampMs: flipBit(body.stampMs, bit) } : body
       const number = lists.at(body)[subject] as number
       if (number === 0) return body
-      const flipped = numbering.numberOf(subject, turnBit(numbering.stampMsOf(subject, number), bit))
+      const flipped = numbering.numberOf(subject, flipBit(numbering.stampMsOf(subject, number), bit))
       const copy = lists.take()
       lists.at(copy).set(lists.at(body))
       lists.at(copy)[subject] = flipped

@@ -1,5 +1,5 @@
 /** The template of a custom protocol: each node knows only itself and sends nothing. */
-export const BLANK = `let memberList = perMember(ABSENT)
+export const BLANK_SCRIPT = `let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)
 
 function start() {

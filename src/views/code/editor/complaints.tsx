@@ -1,15 +1,15 @@
-import type { Complaint } from '../../../core/complaint.ts'
-import { useWords } from '../../../ui/words.ts'
-import { WithCode } from '../with-code.tsx'
+import type { Diagnostic } from '../../../core/complaint.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { InlineCode } from '../with-code.tsx'
 
 interface DiagnosticListProps {
-  readonly complaints: readonly Complaint[]
-  goTo(complaint: Complaint): void
+  readonly complaints: readonly Diagnostic[]
+  goTo(complaint: Diagnostic): void
 }
 
 /** Lists a script's diagnostics. Clicking one jumps to its line. */
-export function Complaints({ complaints, goTo }: DiagnosticListProps) {
-  const { code, codeView } = useWords()
+export function DiagnosticList({ complaints, goTo }: DiagnosticListProps) {
+  const { code, codeView } = useMessages()
   return (
     <div className="code-complaints" aria-live="polite">
       {complaints.length === 0 && <p>{codeView.canRun}</p>}
@@ -17,7 +17,7 @@ export function Complaints({ complaints, goTo }: DiagnosticListProps) {
         {complaints.map((complaint) => (
           <li key={`${complaint.line} ${complaint.column}`}>
             <button type="button" onClick={() => goTo(complaint)}>
-              <WithCode>{code.complaint(complaint)}</WithCode>
+              <InlineCode>{code.complaint(complaint)}</InlineCode>
             </button>
           </li>
         ))}

@@ -1,24 +1,24 @@
 import { useId } from 'react'
-import { MOST_SETTINGS } from '../../../core/own-protocol.ts'
-import type { Problem } from '../../../core/problem.ts'
-import { useWords } from '../../../ui/words.ts'
-import { NEW_SETTING, type Typed, type TypedSetting } from './declaring.ts'
+import { MAX_SETTINGS } from '../../../core/own-protocol.ts'
+import type { InputError } from '../../../core/problem.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { type DeclarationDraft, NEW_SETTING, type SettingDraft } from './declaring.ts'
 
 interface Props {
-  readonly typed: Typed
-  readonly problem: Problem | null
-  change(typed: Typed): void
+  readonly typed: DeclarationDraft
+  readonly problem: InputError | null
+  change(typed: DeclarationDraft): void
 }
 
 const NUMBERS = ['default', 'minimum', 'maximum'] as const
 
 /** Edits a custom protocol's declaration: its stamp kind, message kinds and parameters. */
 export function DeclarationForm({ typed, problem, change }: Props) {
-  const { codeView, problems } = useWords()
+  const { codeView, problems } = useMessages()
   const { declaring } = codeView
   const id = useId()
   const { settings } = typed
-  const set = (at: number, part: Partial<TypedSetting>): void =>
+  const set = (at: number, part: Partial<SettingDraft>): void =>
     change({ ...typed, settings: settings.map((one, i) => (i === at ? { ...one, ...part } : one)) })
   return (
     <details className="code-declaration" open>
@@ -73,7 +73,7 @@ export function DeclarationForm({ typed, problem, change }: Props) {
       ))}
       <button
         type="button"
-        disabled={settings.length >= MOST_SETTINGS}
+        disabled={settings.length >= MAX_SETTINGS}
         onClick={() => change({ ...typed, settings: [...settings, NEW_SETTING] })}
       >
         {declaring.add}

@@ -1,26 +1,30 @@
 /** The unvalidated form state of a custom protocol's declaration. */
-import { type OwnDeclaration, type OwnSetting, readOwn } from '../../../core/own-protocol.ts'
+import {
+  type CustomDeclaration,
+  type CustomSetting,
+  readCustomDeclaration,
+} from '../../../core/own-protocol.ts'
 import type { Result } from '../../../core/problem.ts'
 
-export interface TypedSetting {
+export interface SettingDraft {
   readonly name: string
   readonly default: string
   readonly minimum: string
   readonly maximum: string
 }
 
-export interface Typed {
-  readonly stamp: OwnDeclaration['stamp']
+export interface DeclarationDraft {
+  readonly stamp: CustomDeclaration['stamp']
   /** Comma-separated. */
   readonly messages: string
-  readonly settings: readonly TypedSetting[]
+  readonly settings: readonly SettingDraft[]
 }
 
-export const NEW_SETTING: TypedSetting = { name: '', default: '1', minimum: '0', maximum: '100' }
+export const NEW_SETTING: SettingDraft = { name: '', default: '1', minimum: '0', maximum: '100' }
 
 /** Converts a declaration to form state. */
-export function typedOf({ stamp, messages, settings }: OwnDeclaration): Typed {
-  const typed = ({ name, ...numbers }: OwnSetting): TypedSetting => ({
+export function toDeclarationDraft({ stamp, messages, settings }: CustomDeclaration): DeclarationDraft {
+  const typed = ({ name, ...numbers }: CustomSetting): SettingDraft => ({
     name,
     default: String(numbers.default),
     minimum: String(numbers.minimum),
@@ -30,8 +34,12 @@ export function typedOf({ stamp, messages, settings }: OwnDeclaration): Typed {
 }
 
 /** Parses and validates the form state. */
-export function readTyped({ stamp, messages, settings }: Typed): Result<OwnDeclaration> {
-  return readOwn({
+export function parseDeclarationDraft({
+  stamp,
+  messages,
+  settings,
+}: DeclarationDraft): Result<CustomDeclaration> {
+  return readCustomDeclaration({
     stamp,
     messages: messages.split(/[,，、]/).flatMap((name) => name.trim() || []),
     settings: settings.map(({ name, ...numbers }) => ({

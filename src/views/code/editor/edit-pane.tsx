@@ -1,23 +1,23 @@
 import './editing.css'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { compile } from '../../../code/program.ts'
-import { teachingTextOf } from '../../../code/texts/registry.ts'
-import { OWN } from '../../../core/own-protocol.ts'
-import { keepDraft, readDraft, settleDraft } from '../../../run/drafts.ts'
-import { keepOwnCode } from '../../../run/own-code.ts'
+import { protocolListingOf } from '../../../code/texts/registry.ts'
+import { CUSTOM_PROTOCOL } from '../../../core/own-protocol.ts'
+import { readDraft, saveDraft, settleDraft } from '../../../run/drafts.ts'
+import { saveOwnCode } from '../../../run/own-code.ts'
 import type { Run } from '../../../run/run.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import { useRun } from '../../use-run.ts'
-import { LineWords } from '../line-words.tsx'
+import { LineGlossary } from '../line-words.tsx'
 import { TasksButton } from '../tasks-button.tsx'
-import { BLANK } from './blank.ts'
-import { Complaints } from './complaints.tsx'
+import { BLANK_SCRIPT } from './blank.ts'
+import { DiagnosticList } from './complaints.tsx'
 import { DeclarationForm } from './declaration-form.tsx'
-import { Names } from './names.tsx'
-import { OtherTexts } from './other-texts.tsx'
-import { RunThis } from './run-this.tsx'
-import { goTo, moveInto, TextEditor } from './text-editor.tsx'
-import { useDeclaring } from './use-declaring.ts'
+import { ApiReference } from './names.tsx'
+import { ScriptPresets } from './other-texts.tsx'
+import { RunScriptForm } from './run-this.tsx'
+import { focusAt, moveCaret, TextEditor } from './text-editor.tsx'
+import { useDeclarationEditor } from './use-declaring.ts'
 
 interface Props {
   readonly run: Run
@@ -36,27 +36,27 @@ interface Props {
 
 /** Edits, checks and runs the protocol's script. The draft persists when the user leaves the view. */
 export function EditPane({ run, began, line, moveTo, close }: Props) {
-  const { codeView } = useWords()
+  const { codeView } = useMessages()
   const params = useRun(run, ({ scenario }) => scenario.params)
-  const declaring = useDeclaring(run)
+  const declaring = useDeclarationEditor(run)
   const { protocol, declares } = declaring
   const field = useRef<HTMLTextAreaElement>(null)
   const [kept] = useState(() => readDraft(began))
-  const original = began === protocol.name ? (teachingTextOf(began)?.text ?? BLANK) : began
+  const original = began === protocol.name ? (protocolListingOf(began)?.text ?? BLANK_SCRIPT) : began
   const [text, setText] = useState(kept ?? original)
   const change = (source: string): void => {
     setText(source)
-    keepDraft(began, source === original ? null : source)
+    saveDraft(began, source === original ? null : source)
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: the initial line applies only on mount.
   useEffect(() => {
     if (!field.current) return
     // The button that opened the editor has unmounted and lost the focus. Do not steal focus from elsewhere.
     if (document.activeElement === document.body) field.current.focus({ preventScroll: true })
-    moveInto(field.current, { line, column: 1 })
+    moveCaret(field.current, { line, column: 1 })
   }, [])
   useEffect(() => {
-    if (declares) keepOwnCode({ text, members: '', declares })
+    if (declares) saveOwnCode({ text, members: '', declares })
   }, [text, declares])
   const diagnostics = useMemo(() => {
     const compiled = compile(text, protocol)
@@ -88,11 +88,11 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
         moveCursor={(to) => moveTo(to, field.current?.value ?? text)}
       />
       <div className="code-aside">
-        <Complaints
+        <DiagnosticList
           complaints={diagnostics}
-          goTo={(complaint) => field.current && goTo(field.current, complaint)}
+          goTo={(complaint) => field.current && focusAt(field.current, complaint)}
         />
-        <RunThis
+        <RunScriptForm
           run={run}
           code={{ text, ...(declares && { declares }) }}
           isWrong={diagnostics.length > 0 || declaring.problem !== null}
@@ -101,15 +101,15 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
         {declaring.draft && (
           <DeclarationForm typed={declaring.draft} problem={declaring.problem} change={declaring.change} />
         )}
-        <LineWords line={text.split('\n')[line - 1] ?? ''} params={params} />
-        <Names kinds={protocol.messageKinds.map(({ name }) => name)} />
-        <OtherTexts
+        <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={params} />
+        <ApiReference kinds={protocol.messageKinds.map(({ name }) => name)} />
+        <ScriptPresets
           run={run}
           field={field}
           text={text}
           original={original}
           kept={kept}
-          isOwn={protocol.name === OWN}
+          isOwn={protocol.name === CUSTOM_PROTOCOL}
         />
         <p className="note">{codeView.editorKeys}</p>
       </div>

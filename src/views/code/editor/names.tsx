@@ -1,8 +1,8 @@
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 
 /** The script API reference: the handlers that a script defines and the built-ins that it can call. */
-export function Names({ kinds }: { readonly kinds: readonly string[] }) {
-  const { codeNames, codeView } = useWords()
+export function ApiReference({ kinds }: { readonly kinds: readonly string[] }) {
+  const { codeNames, codeView } = useMessages()
   return (
     <details>
       <summary>{codeView.names}</summary>

@@ -1,10 +1,10 @@
 import type { RefObject } from 'react'
-import { OWN } from '../../../core/own-protocol.ts'
+import { CUSTOM_PROTOCOL } from '../../../core/own-protocol.ts'
 import type { Run } from '../../../run/run.ts'
-import { useWords } from '../../../ui/words.ts'
-import { BLANK } from './blank.ts'
-import { ownCode } from './own-code.ts'
-import { write } from './text-editor.tsx'
+import { useMessages } from '../../../ui/words.ts'
+import { BLANK_SCRIPT } from './blank.ts'
+import { savedOrBlankScript } from './own-code.ts'
+import { applyEdit } from './text-editor.tsx'
 
 interface ScriptPresetsProps {
   readonly run: Run
@@ -21,19 +21,19 @@ interface ScriptPresetsProps {
 /**
  * Buttons that replace the source with the original, the saved draft or a blank script. Each can be undone.
  */
-export function OtherTexts({ run, field, text, original, kept, isOwn }: ScriptPresetsProps) {
-  const { codeView } = useWords()
+export function ScriptPresets({ run, field, text, original, kept, isOwn }: ScriptPresetsProps) {
+  const { codeView } = useMessages()
   const others = [
     { label: codeView.takeBack, other: original },
     { label: codeView.bringBack, other: kept ?? original },
-    { label: codeView.blank, other: BLANK },
+    { label: codeView.blank, other: BLANK_SCRIPT },
   ].filter(({ other }, i, all) => other !== text && all.findIndex((one) => one.other === other) === i)
   const replace = (other: string): void => {
-    if (field.current) write(field.current, { text: other, from: 0, to: text.length, chosen: [0, 0] })
+    if (field.current) applyEdit(field.current, { text: other, from: 0, to: text.length, chosen: [0, 0] })
   }
   const makeOwn = (): void => {
     const { nodes, seed, actions } = run.store.get().scenario
-    void run.load({ protocol: OWN, nodes, seed, actions, code: ownCode() })
+    void run.load({ protocol: CUSTOM_PROTOCOL, nodes, seed, actions, code: savedOrBlankScript() })
   }
   return (
     <p className="code-others">

@@ -2,18 +2,18 @@
 import { useId, useState } from 'react'
 import { parametersOf } from '../../../core/cluster-parameters.ts'
 import type { Code } from '../../../core/code.ts'
-import { declarationOf, type OwnDeclaration } from '../../../core/own-protocol.ts'
+import { type CustomDeclaration, customDeclarationOf } from '../../../core/own-protocol.ts'
 import { type Params, readValue } from '../../../core/parameter.ts'
-import { leanScenario, type Registry, type Scenario } from '../../../core/scenario.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../../../core/scenario.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../run/run.ts'
-import { useWords } from '../../../ui/words.ts'
-import { useLooks } from '../../use-run.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { useViewState } from '../../use-run.ts'
 
 /** Returns the scenario's parameter values that are still valid under the new declaration. */
-function settingsFor(declares: OwnDeclaration, scenario: Scenario, registry: Registry): Params {
-  const { params = {} } = leanScenario(scenario, registry) as { readonly params?: Params }
-  const declared = parametersOf(declarationOf(declares))
+function settingsFor(declares: CustomDeclaration, scenario: Scenario, registry: Registry): Params {
+  const { params = {} } = withoutDefaults(scenario, registry) as { readonly params?: Params }
+  const declared = parametersOf(customDeclarationOf(declares))
   const valid = declared.flatMap((parameter) => {
     const read = readValue(parameter, params[parameter.name])
     return read.ok ? [[parameter.name, read.value] as const] : []
@@ -31,10 +31,10 @@ interface Props {
 }
 
 /** Reruns the scenario with the script on all nodes or on the selected one, as a new branch. */
-export function RunThis({ run, code, isWrong, done }: Props) {
-  const { codeView } = useWords()
+export function RunScriptForm({ run, code, isWrong, done }: Props) {
+  const { codeView } = useMessages()
   const id = useId()
-  const selected = useLooks(run, (looks) => looks.selected)
+  const selected = useViewState(run, (viewState) => viewState.selected)
   const [isForOne, setForOne] = useState(false)
   const start = async (): Promise<void> => {
     const members = isForOne && selected !== null ? String(selected) : ''

@@ -1,11 +1,11 @@
 /** A small code editor: a transparent textarea over highlighted lines. */
 import { type KeyboardEvent, type RefObject, useRef } from 'react'
-import type { Complaint } from '../../../core/complaint.ts'
+import type { Diagnostic } from '../../../core/complaint.ts'
 import type { Params } from '../../../core/parameter.ts'
 import { CodeLine } from '../code-line.tsx'
-import { bringIntoSight } from '../use-in-sight.ts'
-import { useWordTip } from '../use-word-tip.tsx'
-import { type Edit, editBy, keyOf } from './typing.ts'
+import { scrollWithin } from '../use-in-sight.ts'
+import { useTokenTooltip } from '../use-word-tip.tsx'
+import { editForKey, editorKeyName, type TextEdit } from './typing.ts'
 
 interface Props {
   readonly text: string
@@ -13,7 +13,7 @@ interface Props {
   readonly params: Params
   /** The accessible name. */
   readonly label: string
-  readonly complaints: readonly Complaint[]
+  readonly complaints: readonly Diagnostic[]
   readonly field: RefObject<HTMLTextAreaElement | null>
   /** The cursor's line (1-based). */
   readonly cursor: number
@@ -23,20 +23,20 @@ interface Props {
 
 /** The textarea leaves caret movement, undo and screen reader support to the browser. */
 export function TextEditor({ text, params, label, complaints, field, cursor, moveCursor, change }: Props) {
-  const { pointing, tip } = useWordTip(params)
+  const { pointing, tip } = useTokenTooltip(params)
   /** After Escape, Tab moves the focus instead of indenting. */
   const tabLeaves = useRef(false)
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const { currentTarget } = event
-    const key = keyOf(event.nativeEvent)
+    const key = editorKeyName(event.nativeEvent)
     if (key === null || key === 'Shift') return
     const isLeaving = tabLeaves.current && key.endsWith('Tab')
     tabLeaves.current = key === 'Escape'
     const { selectionStart: from, selectionEnd: to } = currentTarget
-    const edit = editBy(key, { text, from, to })
+    const edit = editForKey(key, { text, from, to })
     if (isLeaving || edit === null) return
     event.preventDefault()
-    write(currentTarget, edit)
+    applyEdit(currentTarget, edit)
   }
   return (
     <div className="code-text code-editor" {...pointing}>
@@ -77,7 +77,7 @@ export function TextEditor({ text, params, label, complaints, field, cursor, mov
 }
 
 /** Applies an edit as if it were typed, so that it can be undone. */
-export function write(field: HTMLTextAreaElement, { text, from, to, chosen }: Edit): void {
+export function applyEdit(field: HTMLTextAreaElement, { text, from, to, chosen }: TextEdit): void {
   field.focus()
   field.setSelectionRange(from, to)
   // Only execCommand records a change in the browser's undo stack. Deleting an empty selection would remove
@@ -86,20 +86,20 @@ export function write(field: HTMLTextAreaElement, { text, from, to, chosen }: Ed
   field.setSelectionRange(...chosen)
 }
 
-type LineAndColumn = Pick<Complaint, 'line' | 'column'>
+type LineAndColumn = Pick<Diagnostic, 'line' | 'column'>
 
 /** Focuses the editor at a line and column. */
-export function goTo(field: HTMLTextAreaElement, position: LineAndColumn): void {
+export function focusAt(field: HTMLTextAreaElement, position: LineAndColumn): void {
   field.focus({ preventScroll: true })
-  moveInto(field, position)
+  moveCaret(field, position)
 }
 
 /** Moves the caret and scrolls its line into view. */
-export function moveInto(field: HTMLTextAreaElement, { line, column }: LineAndColumn): void {
+export function moveCaret(field: HTMLTextAreaElement, { line, column }: LineAndColumn): void {
   const before = field.value.split('\n').slice(0, line - 1)
   const at = before.reduce((length, one) => length + one.length + 1, 0) + column - 1
   field.setSelectionRange(at, at)
   const box = field.parentElement
   const row = box?.querySelectorAll('li')[line - 1]
-  if (box && row) bringIntoSight(box, row)
+  if (box && row) scrollWithin(box, row)
 }

@@ -1,14 +1,14 @@
 /** Auto-indentation: the edits made by Tab, Enter and closing brackets. */
 
 /** The text and its selection. Without a selection, `from` and `to` are both the caret. */
-export interface Writing {
+export interface EditorState {
   readonly text: string
   readonly from: number
   readonly to: number
 }
 
 /** Replaces the range with `text`, and gives the selection afterwards. */
-export interface Edit extends Writing {
+export interface TextEdit extends EditorState {
   readonly chosen: readonly [from: number, to: number]
 }
 
@@ -26,14 +26,14 @@ type KeyPress = Pick<
 const COMPOSING = 229
 
 /** Returns the key's name for `editForKey`. Null for shortcuts and during IME composition. */
-export function keyOf(pressed: KeyPress): string | null {
+export function editorKeyName(pressed: KeyPress): string | null {
   const { key, shiftKey, ctrlKey, metaKey, altKey, isComposing, keyCode } = pressed
   if (ctrlKey || metaKey || altKey || isComposing || keyCode === COMPOSING) return null
   return key === 'Tab' && shiftKey ? 'Shift Tab' : key
 }
 
 /** Returns the edit for a key, or null to let the browser handle it. */
-export function editBy(key: string, state: Writing): Edit | null {
+export function editForKey(key: string, state: EditorState): TextEdit | null {
   switch (key) {
     case 'Tab':
       return mapSelectedLines(state, (line) => (line === '' && state.from < state.to ? line : INDENT + line))
@@ -53,7 +53,7 @@ export function editBy(key: string, state: Writing): Edit | null {
 }
 
 /** Keeps the current indentation, plus one level after an opening bracket. */
-function newLine({ text, from, to }: Writing): Edit {
+function newLine({ text, from, to }: EditorState): TextEdit {
   const before = text.slice(lineStart(text, from), from)
   const indent = before.slice(0, before.search(/\S|$/))
   const isInside = OPENS.test(before) && !CLOSES.test(text.slice(to))
@@ -61,14 +61,14 @@ function newLine({ text, from, to }: Writing): Edit {
 }
 
 /** Outdents a closing bracket that starts a line. */
-function closing(bracket: string, { text, from, to }: Writing): Edit | null {
+function closing(bracket: string, { text, from, to }: EditorState): TextEdit | null {
   const start = lineStart(text, from)
   const isFirst = from === to && text.slice(start, from).trim() === ''
   return isFirst && from - start >= INDENT.length ? insert(bracket, from - INDENT.length, to) : null
 }
 
 /** Transforms the selected lines and preserves the selection. */
-function mapSelectedLines({ text, from, to }: Writing, change: (line: string) => string): Edit {
+function mapSelectedLines({ text, from, to }: EditorState, change: (line: string) => string): TextEdit {
   const start = lineStart(text, from)
   const next = text.indexOf('\n', to)
   const end = next < 0 ? text.length : next
@@ -83,7 +83,7 @@ function mapSelectedLines({ text, from, to }: Writing, change: (line: string) =>
   return { text: written, from: start, to: end, chosen }
 }
 
-function insert(text: string, from: number, to: number): Edit {
+function insert(text: string, from: number, to: number): TextEdit {
   return { text, from, to, chosen: [from + text.length, from + text.length] }
 }
 

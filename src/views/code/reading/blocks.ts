@@ -14,7 +14,7 @@ export interface TextLine {
 }
 
 /** A block starts at an unindented line after a blank line. */
-export function blocksOf(text: string): readonly TextBlock[] {
+export function splitIntoBlocks(text: string): readonly TextBlock[] {
   const blocks: { name: string; lines: TextLine[] }[] = []
   let start = 0
   let isAfterBlank = true
@@ -34,6 +34,6 @@ export function blocksOf(text: string): readonly TextBlock[] {
 }
 
 /** Whether a block is a multi-line helper function, as opposed to one of the protocol's main functions. */
-export function isBeside({ name, lines }: TextBlock, rule: readonly string[]): boolean {
+export function isHelperBlock({ name, lines }: TextBlock, rule: readonly string[]): boolean {
   return name !== '' && lines.length > 1 && !rule.includes(name)
 }

@@ -3,14 +3,14 @@ import { clockAt, roundOf } from '../../../core/clock.ts'
 import type { Run } from '../../../run/run.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { useWords } from '../../../ui/words.ts'
-import { paceOf } from '../../moment.ts'
-import { callInWords } from './call-words.ts'
-import type { NearCalls } from './use-call.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { runTimeBase } from '../../moment.ts'
+import { describeCall } from './call-words.ts'
+import type { CallNavigation } from './use-call.ts'
 
 interface Props {
   readonly run: Run
-  readonly calls: NearCalls
+  readonly calls: CallNavigation
   /** The call being shown, or null. */
   readonly shown: Call | null
   /** Moves the focus to the code. */
@@ -20,7 +20,7 @@ interface Props {
 
 /** Shows the current call, with buttons for the previous and next one. */
 export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, toLines, children }: Props) {
-  const words = useWords()
+  const words = useMessages()
   const { codeView, transport } = words
   const call = current && (shown ?? current)
   const begin = (): void => {
@@ -34,9 +34,9 @@ export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, t
       <RoundButton icon="step" label={codeView.nextCall} disabled={isPlaying} onClick={() => void go(1)} />
       {call ? (
         <p>
-          <strong>{callInWords(call, words)}</strong>{' '}
+          <strong>{describeCall(call, words)}</strong>{' '}
           <span className="note">
-            {transport.positionOf(roundOf(call.tick, paceOf(run)), clockAt(call.tick, paceOf(run)))}
+            {transport.positionOf(roundOf(call.tick, runTimeBase(run)), clockAt(call.tick, runTimeBase(run)))}
           </span>
         </p>
       ) : (

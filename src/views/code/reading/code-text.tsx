@@ -1,14 +1,14 @@
 import { type KeyboardEvent, type MouseEvent, type RefObject, useId, useMemo, useState } from 'react'
 import type { LineStep } from '../../../code/recording.ts'
 import type { Params } from '../../../core/parameter.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import { CodeLine } from '../code-line.tsx'
-import { useInSight } from '../use-in-sight.ts'
-import { useWordTip } from '../use-word-tip.tsx'
-import { blocksOf, isBeside, type TextBlock } from './blocks.ts'
+import { useScrollIntoView } from '../use-in-sight.ts'
+import { useTokenTooltip } from '../use-word-tip.tsx'
+import { isHelperBlock, splitIntoBlocks, type TextBlock } from './blocks.ts'
 import type { OriginalPart } from './original.ts'
-import { OriginalText } from './original-text.tsx'
-import type { Walk } from './use-walk.ts'
+import { GoListing } from './original-text.tsx'
+import type { Stepper } from './use-walk.ts'
 
 interface Props {
   readonly text: string
@@ -16,7 +16,7 @@ interface Props {
   readonly params: Params
   /** The steps that the call executed. Empty if no call is shown. */
   readonly steps: readonly LineStep[]
-  readonly walk: Walk
+  readonly walk: Stepper
   /** The protocol's main functions. The others start folded. If undefined, none are folded. */
   readonly rule: readonly string[] | undefined
   /** The Go functions to show alongside. Empty unless requested. */
@@ -26,14 +26,14 @@ interface Props {
 }
 
 /** Renders the script function by function, highlighting the current line. */
-export function CodeText({ text, params, steps, walk, rule, original, place }: Props) {
-  const { codeView } = useWords()
+export function Listing({ text, params, steps, walk, rule, original, place }: Props) {
+  const { codeView } = useMessages()
   const keys = useId()
-  const { pointing, tip } = useWordTip(params)
-  const blocks = useMemo(() => blocksOf(text), [text])
+  const { pointing, tip } = useTokenTooltip(params)
+  const blocks = useMemo(() => splitIntoBlocks(text), [text])
   const ran = useMemo(() => new Set(steps.map(({ line }) => line)), [steps])
   const step = steps[walk.at] ?? null
-  useInSight(place, '[aria-current]', `${step?.line} ${original.length}`)
+  useScrollIntoView(place, '[aria-current]', `${step?.line} ${original.length}`)
   return (
     // biome-ignore lint/a11y/useSemanticElements: a code listing is not a form.
     <div
@@ -57,13 +57,18 @@ export function CodeText({ text, params, steps, walk, rule, original, place }: P
       </p>
       {blocks.map((block, i) => (
         <div className="code-block" key={block.lines[0]?.number}>
-          <Lines block={block} step={step} ran={ran} isFolded={rule !== undefined && isBeside(block, rule)} />
+          <Lines
+            block={block}
+            step={step}
+            ran={ran}
+            isFolded={rule !== undefined && isHelperBlock(block, rule)}
+          />
           {original
             .filter(
               ({ scriptFunction }) => scriptFunction === block.name && (scriptFunction !== '' || i === 0),
             )
             .map((part) => (
-              <OriginalText key={part.scriptFunction} part={part} />
+              <GoListing key={part.scriptFunction} part={part} />
             ))}
         </div>
       ))}
@@ -102,7 +107,7 @@ interface LinesProps {
 }
 
 function Lines({ block: { lines }, isFolded, step, ran }: LinesProps) {
-  const { codeView } = useWords()
+  const { codeView } = useMessages()
   const [isOpen, setOpen] = useState(false)
   const isExpanded = !isFolded || isOpen || lines.some(({ number }) => number === step?.line)
   return (

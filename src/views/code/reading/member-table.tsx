@@ -1,23 +1,23 @@
-import type { Named } from '../../../code/recording.ts'
+import type { NamedValue } from '../../../code/recording.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import { useWords } from '../../../ui/words.ts'
-import { valueInWords } from './value-words.ts'
-import type { Assigned } from './walk.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { formatScriptValue } from './value-words.ts'
+import type { Assignment } from './walk.ts'
 
 interface PerMemberTableProps {
   /** The per-member arrays. */
-  readonly tables: readonly Named[]
-  readonly changes: readonly Assigned[]
+  readonly tables: readonly NamedValue[]
+  readonly changes: readonly Assignment[]
   /** Variables that may hold a member's id. */
-  readonly pointers: readonly Named[]
+  readonly pointers: readonly NamedValue[]
 }
 
 /** Variable names that scripts conventionally use for a member's id. */
 const MEMBER_NAMES = new Set(['id', 'member', 'node', 'from'])
 
 /** Shows a node's per-member arrays side by side, one row per member. */
-export function MemberTable({ tables, changes, pointers }: PerMemberTableProps) {
-  const words = useWords()
+export function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
+  const words = useMessages()
   const members = Math.max(0, ...tables.map(({ value }) => (value as Float64Array).length))
   if (members === 0) return null
   const pointed = pointers.filter(({ name, value }) => MEMBER_NAMES.has(name) && typeof value === 'number')
@@ -46,7 +46,7 @@ export function MemberTable({ tables, changes, pointers }: PerMemberTableProps) 
                 const isChanged = changes.some((one) => one.path === path || one.path === name)
                 return (
                   <td key={name} className={isChanged ? 'figure changed' : 'figure'}>
-                    {valueInWords((value as Float64Array)[member], path, words)}
+                    {formatScriptValue((value as Float64Array)[member], path, words)}
                   </td>
                 )
               })}

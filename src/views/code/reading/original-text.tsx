@@ -1,11 +1,11 @@
 import './original.css'
-import { useWords } from '../../../ui/words.ts'
-import { Tokens } from '../token-spans.tsx'
+import { useMessages } from '../../../ui/words.ts'
+import { HighlightedCode } from '../token-spans.tsx'
 import type { OriginalPart } from './original.ts'
 
 /** A function of the original Go program, with each bug explained below its line. */
-export function OriginalText({ part: { scriptFunction, lines, mistakes } }: { readonly part: OriginalPart }) {
-  const { codeView } = useWords()
+export function GoListing({ part: { scriptFunction, lines, mistakes } }: { readonly part: OriginalPart }) {
+  const { codeView } = useMessages()
   return (
     <ol className="code-original">
       {scriptFunction === '' && <li className="note">{codeView.originalNote}</li>}
@@ -15,7 +15,7 @@ export function OriginalText({ part: { scriptFunction, lines, mistakes } }: { re
           // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change.
           <li key={line} className={mistake ? 'mistaken' : undefined}>
             <code>
-              <Tokens text={text} />
+              <HighlightedCode text={text} />
             </code>
             {mistake && <p>{codeView.mistakes[mistake.what]}</p>}
           </li>

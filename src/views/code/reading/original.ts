@@ -9,11 +9,11 @@ export interface OriginalPart {
   readonly scriptFunction: string
   readonly lines: readonly string[]
   /** Its bugs, by 0-based line. */
-  readonly mistakes: readonly { readonly line: number; readonly what: Mistake }[]
+  readonly mistakes: readonly { readonly line: number; readonly what: OriginalBug }[]
 }
 
 /** The original's bugs. Their descriptions are in `locales`. */
-export type Mistake = 'neverStamped' | 'wrongKey' | 'nobodyAlive'
+export type OriginalBug = 'neverStamped' | 'wrongKey' | 'nobodyAlive'
 
 const TYPES = `type MemberList struct {
 	Members map[string]int64

@@ -1,20 +1,20 @@
 import { useRef, useState } from 'react'
-import { teachingTextOf } from '../../../code/texts/registry.ts'
+import { protocolListingOf } from '../../../code/texts/registry.ts'
 import type { Run } from '../../../run/run.ts'
-import { useWords } from '../../../ui/words.ts'
+import { useMessages } from '../../../ui/words.ts'
 import { useRun } from '../../use-run.ts'
-import { LineWords } from '../line-words.tsx'
+import { LineGlossary } from '../line-words.tsx'
 import { TasksButton } from '../tasks-button.tsx'
-import { useInSight } from '../use-in-sight.ts'
+import { useScrollIntoView } from '../use-in-sight.ts'
 import { CallBar } from './call-bar.tsx'
-import { CodeText } from './code-text.tsx'
+import { Listing } from './code-text.tsx'
 import { ORIGINAL, ORIGINAL_OF } from './original.ts'
 import { StepBar } from './step-bar.tsx'
-import { ThisLine } from './this-line.tsx'
+import { StepSummary } from './this-line.tsx'
 import { useCall } from './use-call.ts'
-import { useFollowed } from './use-followed.ts'
-import { useWalk } from './use-walk.ts'
-import { Values } from './values.tsx'
+import { useCallReplay } from './use-followed.ts'
+import { useStepper } from './use-walk.ts'
+import { Variables } from './values.tsx'
 
 interface Props {
   readonly run: Run
@@ -26,12 +26,12 @@ interface Props {
 }
 
 /** Steps through the nodes' handler calls line by line. */
-export function Reading({ run, text, hasDraft, edit }: Props) {
-  const { codeView } = useWords()
+export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
+  const { codeView } = useMessages()
   const calls = useCall(run)
-  const following = useFollowed(run, text, calls.call)
+  const following = useCallReplay(run, text, calls.call)
   const { shown } = following
-  const walk = useWalk(run, following, calls)
+  const walk = useStepper(run, following, calls)
   const scenario = useRun(run, (state) => state.scenario)
   // Next to an edited script, the Go would look like a target to reach.
   const hasOriginal = scenario.protocol === ORIGINAL_OF && !scenario.code
@@ -42,7 +42,7 @@ export function Reading({ run, text, hasDraft, edit }: Props) {
   const withOriginal = hasOriginal && showsOriginal
   const lines = useRef<HTMLDivElement>(null)
   const aside = useRef<HTMLDivElement>(null)
-  useInSight(aside, '.pointed', steps[walk.at])
+  useScrollIntoView(aside, '.pointed', steps[walk.at])
   /** Replaying a distant call takes a moment. */
   const isLoading = calls.call !== null && shown?.call.position !== calls.call.position
   return (
@@ -68,21 +68,21 @@ export function Reading({ run, text, hasDraft, edit }: Props) {
           {walk.missed === null ? codeView.unrun : codeView.missed(walk.missed)}
         </p>
       )}
-      <CodeText
+      <Listing
         text={text}
         steps={steps}
         walk={walk}
         params={scenario.params}
-        rule={teachingTextOf(scenario.protocol)?.rule}
+        rule={protocolListingOf(scenario.protocol)?.rule}
         original={withOriginal ? ORIGINAL : []}
         place={lines}
       />
       {shown && followed && steps.length > 0 && (
         <>
           <div className="code-aside" ref={aside}>
-            <ThisLine text={text} followed={followed} at={walk.at} next={calls.next} />
-            <LineWords line={text.split('\n')[line - 1] ?? ''} params={scenario.params} />
-            {!withOriginal && <Values followed={followed} at={walk.at} node={shown.call.node} />}
+            <StepSummary text={text} followed={followed} at={walk.at} next={calls.next} />
+            <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={scenario.params} />
+            {!withOriginal && <Variables followed={followed} at={walk.at} node={shown.call.node} />}
           </div>
           <StepBar walk={walk} steps={steps.length} />
         </>

@@ -1,15 +1,15 @@
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { useWords } from '../../../ui/words.ts'
-import type { Walk } from './use-walk.ts'
+import { useMessages } from '../../../ui/words.ts'
+import type { Stepper } from './use-walk.ts'
 
 interface StepBarProps {
-  readonly walk: Walk
+  readonly walk: Stepper
   readonly steps: number
 }
 
 /** Shows the position within the call, with controls to step between lines. */
 export function StepBar({ walk, steps }: StepBarProps) {
-  const { codeView } = useWords()
+  const { codeView } = useMessages()
   const positionLabel = codeView.stepOf(walk.at + 1, steps)
   return (
     <div className="code-steps">

@@ -1,33 +1,33 @@
-import type { FollowedInvocation } from '../../../code/follow.ts'
+import type { ReplayedCall } from '../../../code/follow.ts'
 import type { LineStep } from '../../../code/recording.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
-import { useWords } from '../../../ui/words.ts'
-import { WithCode } from '../with-code.tsx'
-import { callInWords } from './call-words.ts'
-import { valueInWords } from './value-words.ts'
-import { outcomeOf } from './walk.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { InlineCode } from '../with-code.tsx'
+import { describeCall } from './call-words.ts'
+import { formatScriptValue } from './value-words.ts'
+import { stepEffects } from './walk.ts'
 
 interface StepSummaryProps {
   readonly text: string
-  readonly followed: FollowedInvocation
+  readonly followed: ReplayedCall
   readonly at: number
   /** The next call, if known. */
   readonly next: Call | null
 }
 
 /** Describes the effects of the current line, in a live region. */
-export function ThisLine({ text, followed, at, next }: StepSummaryProps) {
-  const words = useWords()
+export function StepSummary({ text, followed, at, next }: StepSummaryProps) {
+  const words = useMessages()
   const { codeView } = words
   const { steps, complaint, isWhole } = followed
   const step = steps[at] as LineStep
   const caller = steps[step.caller]
-  const { named, kept, dice, sent, calls, ends } = outcomeOf(followed, at)
+  const { named, kept, rng, sent, calls, ends } = stepEffects(followed, at)
   const assigned = [...named, ...kept]
   const effects = [
-    ...(step.answer === undefined ? [] : [codeView.answered(valueInWords(step.answer, '', words))]),
-    ...dice.map(({ result, sides }) => codeView.threw(result, sides)),
+    ...(step.answer === undefined ? [] : [codeView.answered(formatScriptValue(step.answer, '', words))]),
+    ...rng.map(({ result, sides }) => codeView.threw(result, sides)),
     ...(sent.length > 0 ? [codeView.sends(words.format.list(sent.map(({ to }) => nodeName(to))))] : []),
     ...(calls === null ? [] : [codeView.thenCalls(calls)]),
     ...(ends && step.routine !== '' ? [codeView.ends(step.routine)] : []),
@@ -41,7 +41,7 @@ export function ThisLine({ text, followed, at, next }: StepSummaryProps) {
         {assigned.map(({ path, value }) => (
           <li key={path}>
             <code>
-              {path} = <b>{valueInWords(value, path, words)}</b>
+              {path} = <b>{formatScriptValue(value, path, words)}</b>
             </code>
           </li>
         ))}
@@ -52,14 +52,14 @@ export function ThisLine({ text, followed, at, next }: StepSummaryProps) {
       </ul>
       {isLast && complaint && (
         <p className="refused">
-          <WithCode>{words.code.complaint(complaint)}</WithCode>
+          <InlineCode>{words.code.complaint(complaint)}</InlineCode>
         </p>
       )}
       {isLast && !isWhole && <p className="note">{codeView.cut(steps.length)}</p>}
       <p className="note">
         {caller ? codeView.calledFrom(caller.line, caller.routine) : codeView.calledOutside}
       </p>
-      {isLast && next && <p className="note">{codeView.next(callInWords(next, words))}</p>}
+      {isLast && next && <p className="note">{codeView.next(describeCall(next, words))}</p>}
     </div>
   )
 }

@@ -1,9 +1,9 @@
 import { useRef } from 'react'
 import type { Run } from '../../../run/run.ts'
 import { type Call, callBefore, findCall, lastCall, nextCall } from '../../../trace/questions/calls.ts'
-import { useLooks, usePlayer, useRun } from '../../use-run.ts'
+import { usePlayer, useRun, useViewState } from '../../use-run.ts'
 
-export interface NearCalls {
+export interface CallNavigation {
   /** The last call completed at the cursor, on the selected node if there is one. Null during playback. */
   readonly call: Call | null
   readonly isPlaying: boolean
@@ -19,10 +19,10 @@ export interface NearCalls {
 const MAX_SEARCH_ROUNDS = 50
 
 /** Returns the call at the cursor and functions that move to other calls. */
-export function useCall(run: Run): NearCalls {
+export function useCall(run: Run): CallNavigation {
   const isPlaying = usePlayer(run, ({ playing }) => playing)
   const cursorTick = usePlayer(run, ({ playing, cursorTick: tick }) => (playing ? null : tick))
-  const selected = useLooks(run, (looks) => looks.selected)
+  const selected = useViewState(run, (viewState) => viewState.selected)
   // Re-render when more rounds settle or the scenario changes: either can change the next call.
   usePlayer(run, ({ playing, settledRounds }) => (playing ? null : settledRounds))
   useRun(run, ({ scenario }) => scenario)
@@ -41,7 +41,7 @@ export function useCall(run: Run): NearCalls {
   }
   const seekTo = async ({ position, node }: Call, step: number | null): Promise<void> => {
     await run.player.seek(position)
-    run.looks.set({ selected: node, step: step === null ? null : { position, step } })
+    run.viewState.set({ selected: node, step: step === null ? null : { position, step } })
   }
   return {
     call,

@@ -1,11 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../../core/scenario.ts'
-import {
-  type FollowedCall,
-  type FollowedInvocation,
-  type Follower,
-  startFollower,
-} from '../../../run/following.ts'
+import { type FollowedCall, type Follower, type ReplayedCall, startFollower } from '../../../run/following.ts'
 import type { Run } from '../../../run/run.ts'
 import type { Call } from '../../../trace/questions/calls.ts'
 import { useRun } from '../../use-run.ts'
@@ -15,10 +10,10 @@ export interface ShownCall {
   readonly scenario: Scenario
   readonly text: string
   readonly call: Call
-  readonly followed: FollowedInvocation | null
+  readonly followed: ReplayedCall | null
 }
 
-export interface CallFollowing {
+export interface CallReplayState {
   /** The replayed call. While a replay is pending, this is the previous call of the same run. */
   readonly shown: ShownCall | null
   /**
@@ -31,7 +26,7 @@ export interface CallFollowing {
 const NO_CALL = { kind: 'wake', node: -1, from: -1, seq: -1 } as const
 
 /** Replays the call at the cursor to record its steps. */
-export function useFollowed(run: Run, text: string, call: Call | null): CallFollowing {
+export function useCallReplay(run: Run, text: string, call: Call | null): CallReplayState {
   const scenario = useRun(run, (state) => state.scenario)
   const [follower, setFollower] = useState<Follower | null>(null)
   const [shown, setShown] = useState<ShownCall | null>(null)

@@ -3,12 +3,12 @@ import { type KeyboardEvent, useRef, useState } from 'react'
 import type { Scenario } from '../../../core/scenario.ts'
 import type { Run } from '../../../run/run.ts'
 import type { CallStep } from '../../../trace/questions/calls.ts'
-import { useLooks, usePlayer, useRun } from '../../use-run.ts'
-import type { NearCalls } from './use-call.ts'
-import type { CallFollowing } from './use-followed.ts'
-import { changeBeside } from './walk.ts'
+import { usePlayer, useRun, useViewState } from '../../use-run.ts'
+import type { CallNavigation } from './use-call.ts'
+import type { CallReplayState } from './use-followed.ts'
+import { findChangingStep } from './walk.ts'
 
-export interface Walk {
+export interface Stepper {
   /** The index of the current step. */
   readonly at: number
   goTo(step: number): void
@@ -39,11 +39,11 @@ function isSame(one: SearchStart, other: SearchStart): boolean {
 }
 
 /** Tracks the current step and moves it within and across calls. */
-export function useWalk(run: Run, { shown, find }: CallFollowing, calls: NearCalls): Walk {
+export function useStepper(run: Run, { shown, find }: CallReplayState, calls: CallNavigation): Stepper {
   const here: SearchStart = {
     scenario: useRun(run, ({ scenario }) => scenario),
     cursorTick: usePlayer(run, ({ playing, cursorTick }) => (playing ? null : cursorTick)),
-    step: useLooks(run, ({ step }) => step),
+    step: useViewState(run, ({ step }) => step),
   }
   const now = useRef(here)
   now.current = here
@@ -56,7 +56,7 @@ export function useWalk(run: Run, { shown, find }: CallFollowing, calls: NearCal
   const position = shown?.call.position
   const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : startsAtEnd ? last : 0
   const setAt = (step: number): void => {
-    if (position !== undefined) run.looks.set({ step: { position, step } })
+    if (position !== undefined) run.viewState.set({ step: { position, step } })
   }
 
   const leave = (direction: -1 | 1, toItsEnd = direction < 0): void => {
@@ -70,7 +70,7 @@ export function useWalk(run: Run, { shown, find }: CallFollowing, calls: NearCal
   const line = (direction: -1 | 1): void => goTo(at + direction, direction)
   const change = (direction: -1 | 1): void => {
     const end = direction > 0 ? last : 0
-    goTo((followed && changeBeside(followed, at, direction)) ?? (at === end ? null : end), direction)
+    goTo((followed && findChangingStep(followed, at, direction)) ?? (at === end ? null : end), direction)
   }
   const runLine = async (number: number): Promise<void> => {
     const next = steps.findIndex((step, i) => i > at && step.line === number)

@@ -5,13 +5,13 @@ import { ABSENT, BELIEFS } from '../../../core/belief.ts'
 import type { Messages } from '../../../locales/index.ts'
 
 /** Longer arrays are truncated. */
-const MOST_ENTRIES = 8
+const MAX_ENTRIES = 8
 
 /** Numbers in the `beliefs` variable are shown by their constant's name. */
 const BELIEFS_NAME = /^beliefs\b/
 
 /** Formats a value compactly. `path` is the variable or element that holds it. */
-export function valueInWords(value: Value | undefined, path: string, words: Messages): string {
+export function formatScriptValue(value: Value | undefined, path: string, words: Messages): string {
   const { number } = words.format
   if (value === undefined) return words.codeView.gone
   if (typeof value === 'number') {
@@ -22,11 +22,11 @@ export function valueInWords(value: Value | undefined, path: string, words: Mess
   }
   if (typeof value === 'string') return `'${value}'`
   if (typeof value !== 'object' || value === null) return String(value)
-  const inside = (entry: Value): string => valueInWords(entry, '', words)
+  const inside = (entry: Value): string => formatScriptValue(entry, '', words)
   if (value instanceof Float64Array) return words.codeView.perMember(value.length)
   if (Array.isArray(value)) {
-    const shown = value.slice(0, MOST_ENTRIES).map(inside)
-    return `[${[...shown, ...(value.length > MOST_ENTRIES ? ['…'] : [])].join(', ')}]`
+    const shown = value.slice(0, MAX_ENTRIES).map(inside)
+    return `[${[...shown, ...(value.length > MAX_ENTRIES ? ['…'] : [])].join(', ')}]`
   }
   return `{ ${Object.entries(value)
     .map(([name, field]) => `${name}: ${inside(field)}`)

@@ -1,22 +1,22 @@
-import type { FollowedInvocation } from '../../../code/follow.ts'
-import type { LineStep, Named } from '../../../code/recording.ts'
-import { useWords } from '../../../ui/words.ts'
-import { MemberTable } from './member-table.tsx'
-import { valueInWords } from './value-words.ts'
-import { type Assigned, outcomeOf } from './walk.ts'
+import type { ReplayedCall } from '../../../code/follow.ts'
+import type { LineStep, NamedValue } from '../../../code/recording.ts'
+import { useMessages } from '../../../ui/words.ts'
+import { PerMemberTable } from './member-table.tsx'
+import { formatScriptValue } from './value-words.ts'
+import { type Assignment, stepEffects } from './walk.ts'
 
 interface Props {
-  readonly followed: FollowedInvocation
+  readonly followed: ReplayedCall
   readonly at: number
   readonly node: number
 }
 
 /** Shows all variables after the current line has run, and marks those that it changed. */
-export function Values({ followed, at, node }: Props) {
-  const { codeView } = useWords()
+export function Variables({ followed, at, node }: Props) {
+  const { codeView } = useMessages()
   const { steps } = followed
   const step = steps[at] as LineStep
-  const { named, kept: changes } = outcomeOf(followed, at)
+  const { named, kept: changes } = stepEffects(followed, at)
   const locals = applyAssignments(step.locals, named)
   const state = steps[at + 1]?.globals ?? followed.globals
   const tables = [...state, ...locals].filter(({ value }) => value instanceof Float64Array)
@@ -26,19 +26,19 @@ export function Values({ followed, at, node }: Props) {
         <VariableList heading={codeView.inFunction(step.routine)} names={locals} changes={named} />
       )}
       <VariableList heading={codeView.keeps(node)} names={state} changes={changes} />
-      <MemberTable tables={tables} changes={changes} pointers={locals} />
+      <PerMemberTable tables={tables} changes={changes} pointers={locals} />
     </div>
   )
 }
 
 interface VariableListProps {
   readonly heading: string
-  readonly names: readonly Named[]
-  readonly changes: readonly Assigned[]
+  readonly names: readonly NamedValue[]
+  readonly changes: readonly Assignment[]
 }
 
 function VariableList({ heading, names, changes }: VariableListProps) {
-  const words = useWords()
+  const words = useMessages()
   const single = names.filter(({ value }) => !(value instanceof Float64Array))
   if (single.length === 0) return null
   return (
@@ -50,7 +50,7 @@ function VariableList({ heading, names, changes }: VariableListProps) {
             <dt>
               <code>{name}</code>
             </dt>
-            <dd className="figure">{valueInWords(value, name, words)}</dd>
+            <dd className="figure">{formatScriptValue(value, name, words)}</dd>
           </div>
         ))}
       </dl>
@@ -59,7 +59,10 @@ function VariableList({ heading, names, changes }: VariableListProps) {
 }
 
 /** Returns the locals with a line's assignments applied. */
-function applyAssignments(names: readonly Named[], changed: readonly Assigned[]): readonly Named[] {
+function applyAssignments(
+  names: readonly NamedValue[],
+  changed: readonly Assignment[],
+): readonly NamedValue[] {
   const fresh = changed.flatMap(({ path, value }) => (value === undefined ? [] : [{ name: path, value }]))
   const old = names.map((one) => fresh.find(({ name }) => name === one.name) ?? one)
   return [...old, ...fresh.filter(({ name }) => !names.some((one) => one.name === name))]

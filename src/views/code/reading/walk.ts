@@ -1,14 +1,14 @@
 /** Computes the effects of each step of a call, and finds the steps that change something. */
-import type { FollowedInvocation } from '../../../code/follow.ts'
-import type { LineStep, Named } from '../../../code/recording.ts'
+import type { ReplayedCall } from '../../../code/follow.ts'
+import type { LineStep, NamedValue } from '../../../code/recording.ts'
 import type { Value } from '../../../code/value.ts'
 
-export interface LineOutcome {
+export interface StepEffects {
   /** Assignments to local variables. */
-  readonly named: readonly Assigned[]
+  readonly named: readonly Assignment[]
   /** Changes to the node's state. */
-  readonly kept: readonly Assigned[]
-  readonly dice: LineStep['dice']
+  readonly kept: readonly Assignment[]
+  readonly rng: LineStep['rng']
   readonly sent: LineStep['sent']
   /** The script function that the line calls, or null. */
   readonly calls: string | null
@@ -17,19 +17,19 @@ export interface LineOutcome {
 }
 
 /** A variable or array element and its new value, which is undefined if it was removed. */
-export interface Assigned {
+export interface Assignment {
   readonly path: string
   readonly value: Value | undefined
 }
 
-export function outcomeOf({ steps }: FollowedInvocation, at: number): LineOutcome {
+export function stepEffects({ steps }: ReplayedCall, at: number): StepEffects {
   const step = steps[at] as LineStep
   const after = steps.find((candidate, i) => i > at && isOfSameCall(candidate, step))
   const follows = steps[at + 1]
   return {
     named: after === undefined ? [] : after.locals.filter((local) => isNew(local, step.locals)).map(assigned),
     kept: step.changes.map(({ path, after: value }) => ({ path, value })),
-    dice: step.dice,
+    rng: step.rng,
     sent: step.sent,
     calls: follows?.caller === at ? follows.routine : null,
     ends: after === undefined,
@@ -37,17 +37,17 @@ export function outcomeOf({ steps }: FollowedInvocation, at: number): LineOutcom
 }
 
 /** Returns the next (1) or previous (−1) step that changes or sends something, or null. */
-export function changeBeside(followed: FollowedInvocation, at: number, direction: -1 | 1): number | null {
+export function findChangingStep(followed: ReplayedCall, at: number, direction: -1 | 1): number | null {
   for (let i = at + direction; i >= 0 && i < followed.steps.length; i += direction)
     if (changesSomething(followed, i)) return i
   return null
 }
 
 /** Whether the step changes the node's state, sends a message, or mutates a local array or object. */
-function changesSomething(followed: FollowedInvocation, at: number): boolean {
+function changesSomething(followed: ReplayedCall, at: number): boolean {
   const { changes, sent, locals } = followed.steps[at] as LineStep
   if (changes.length + sent.length > 0) return true
-  const { named } = outcomeOf(followed, at)
+  const { named } = stepEffects(followed, at)
   return named.some(({ path, value }) => value instanceof Object && locals.some(({ name }) => name === path))
 }
 
@@ -56,11 +56,11 @@ function isOfSameCall(one: LineStep, other: LineStep): boolean {
   return one.caller === other.caller && one.routine === other.routine
 }
 
-function isNew({ name, value }: Named, before: readonly Named[]): boolean {
+function isNew({ name, value }: NamedValue, before: readonly NamedValue[]): boolean {
   const known = before.find((local) => local.name === name)
   return known === undefined || !Object.is(known.value, value)
 }
 
-function assigned({ name, value }: Named): Assigned {
+function assigned({ name, value }: NamedValue): Assignment {
   return { path: name, value }
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { accountOf, type CrowdSummary } from '../../../../src/app/crowd/account/account.ts'
+import { type CrowdSummary, summariseCrowd } from '../../../../src/app/crowd/account/account.ts'
 import { spreadTheory } from '../../../../src/core/theory.ts'
-import { readColumn } from '../../../../src/fleet/crowd/column.ts'
-import { createCrowdFleet } from '../../../../src/fleet/crowd/crowd-fleet.ts'
+import { readRoundSample } from '../../../../src/fleet/crowd/column.ts'
+import { createCrowdEngine } from '../../../../src/fleet/crowd/crowd-fleet.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
-import type { Column, CrowdState } from '../../../../src/run/crowd/crowd.ts'
+import type { CrowdState, RoundSample } from '../../../../src/run/crowd/crowd.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
 const NODES = 32
@@ -21,13 +21,13 @@ function run(rounds: number, ...actions: object[]): (round: number) => CrowdSumm
 /** The same of any crowd; `marks` says when somebody began to follow what was news then. */
 function tell(rounds: number, said: object, marks: readonly number[] = [0]): (round: number) => CrowdSummary {
   const scenario = scenarioOf({ nodes: NODES, seed: 3, ...said })
-  const fleet = createCrowdFleet(scenario, LOCAL_REGISTRY)
+  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
   const samples = Array.from({ length: rounds + 1 }, (_, round) => {
-    fleet.run(round * scenario.params.ticksPerRound)
-    return readColumn(fleet, MEMBER, round)
+    engine.run(round * scenario.params.ticksPerRound)
+    return readRoundSample(engine, MEMBER, round)
   })
   const state = { scenario, marks, samples, theory: THEORY } as unknown as CrowdState
-  return (round) => accountOf(state, samples[round] as Column)
+  return (round) => summariseCrowd(state, samples[round] as RoundSample)
 }
 
 test('reports when a member failed and who detected it first', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { accountOf } from '../../../../src/app/crowd/account/account.ts'
-import type { Column, CrowdState } from '../../../../src/run/crowd/crowd.ts'
+import { summariseCrowd } from '../../../../src/app/crowd/account/account.ts'
+import type { CrowdState, RoundSample } from '../../../../src/run/crowd/crowd.ts'
 import { columnFrom, openCrowdHere } from '../../../support/crowd.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
@@ -10,11 +10,11 @@ const ROUNDS = 40
 async function accountsOf(said: object) {
   const scenario = scenarioOf({ protocol: 'rumour', nodes: 64, ...said })
   const crowd = openCrowdHere(1)
-  const samples: Column[] = []
+  const samples: RoundSample[] = []
   for (let rounds = 0; rounds <= ROUNDS; rounds++) samples.push(await columnFrom(crowd, { scenario, rounds }))
   crowd.dispose()
   const state = { scenario, marks: [0], samples, theory: null } as unknown as CrowdState
-  return samples.map((column) => accountOf(state, column))
+  return samples.map((column) => summariseCrowd(state, column))
 }
 
 test.each([false, true])(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sinceOf } from '../../../../src/app/crowd/account/since.ts'
+import { curveStartOf } from '../../../../src/app/crowd/account/since.ts'
 import type { CrowdState } from '../../../../src/run/crowd/crowd.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
@@ -23,5 +23,5 @@ test.each([
   const state = { scenario, marks: [0, 5, 20] } as unknown as CrowdState
   const up = new Uint8Array(8).fill(1)
   up[member] = isUp
-  expect(sinceOf(state, { round, member, up })).toEqual(since)
+  expect(curveStartOf(state, { round, member, up })).toEqual(since)
 })

@@ -1,24 +1,24 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { countsOf, newestStamp } from '../../../../src/app/crowd/counts.ts'
-import { looksOf, nodeAt, placesOf } from '../../../../src/app/crowd/field/field.ts'
-import { megabytesOf } from '../../../../src/app/crowd/memory.ts'
-import { sizesFor } from '../../../../src/app/crowd/sizes.ts'
+import { newestStamp, sampleCountsOf } from '../../../../src/app/crowd/counts.ts'
+import { gridLayoutOf, gridNodeAt, squareStylesOf } from '../../../../src/app/crowd/field/field.ts'
+import { estimateMegabytes } from '../../../../src/app/crowd/memory.ts'
+import { crowdSizesFor } from '../../../../src/app/crowd/sizes.ts'
 import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../../src/core/belief.ts'
 
 test('hit testing finds the node at each position, and all nodes fit in the picture', () => {
   const side = fc.integer({ min: 300, max: 2000 })
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 10_000 }), side, side, (nodes, width, height) => {
-      const places = placesOf(nodes, { width, height })
+      const places = gridLayoutOf(nodes, { width, height })
       const { columns, cell, left, top } = places
       for (const node of [0, nodes >> 1, nodes - 1]) {
         const x = left + ((node % columns) + 0.5) * cell
         const y = top + (Math.floor(node / columns) + 0.5) * cell
-        expect(nodeAt(places, nodes, x, y)).toBe(node)
+        expect(gridNodeAt(places, nodes, x, y)).toBe(node)
         expect([x < width, y < height]).toEqual([true, true])
       }
-      expect(nodeAt(places, nodes, left - 1, top)).toBe(null)
+      expect(gridNodeAt(places, nodes, left - 1, top)).toBe(null)
     }),
   )
 })
@@ -38,22 +38,22 @@ test('a round sample shows who has the update, who suspects the member and who i
     list: null,
   }
   expect(newestStamp(column)).toBe(500)
-  expect(countsOf(column, 500)).toEqual({ others: 3, doubts: 1, strangers: 1, sure: 0, having: 1 })
-  expect(countsOf(column, 250).having).toBe(3)
-  const [older, news, gone] = looksOf(column, 500)
+  expect(sampleCountsOf(column, 500)).toEqual({ others: 3, doubts: 1, strangers: 1, sure: 0, having: 1 })
+  expect(sampleCountsOf(column, 250).having).toBe(3)
+  const [older, news, gone] = squareStylesOf(column, 500)
   expect(new Set([older, news, gone, LIVE, STALE, UNKNOWN]).size).toBe(6)
-  expect([...looksOf(column, null)].slice(3)).toEqual([STALE, UNKNOWN])
+  expect([...squareStylesOf(column, null)].slice(3)).toEqual([STALE, UNKNOWN])
 })
 
 test('a phone is offered at most a thousand nodes, and no device a size that cannot run', () => {
-  expect(sizesFor({ protocol: 'timestamps', params: {} }, false)).toEqual([1024, 4096, 10_000])
-  expect(sizesFor({ protocol: 'timestamps', params: {} }, true)).toEqual([1024])
-  expect(sizesFor({ protocol: 'redis', params: {} }, false)).toEqual([])
-  expect(megabytesOf(10_000, { protocol: 'timestamps', params: {} })).toBeLessThan(650)
+  expect(crowdSizesFor({ protocol: 'timestamps', params: {} }, false)).toEqual([1024, 4096, 10_000])
+  expect(crowdSizesFor({ protocol: 'timestamps', params: {} }, true)).toEqual([1024])
+  expect(crowdSizesFor({ protocol: 'redis', params: {} }, false)).toEqual([])
+  expect(estimateMegabytes(10_000, { protocol: 'timestamps', params: {} })).toBeLessThan(650)
 })
 
 test('broadcast is refused for thousands of nodes', () => {
-  expect(sizesFor({ protocol: 'timestamps', params: { spread: 'broadcast' } }, false)).toEqual([])
+  expect(crowdSizesFor({ protocol: 'timestamps', params: { spread: 'broadcast' } }, false)).toEqual([])
 })
 
 test.each([
@@ -64,7 +64,7 @@ test.each([
 ])(
   'the memory estimate for %s with fanout %i is close to the measured %i MB',
   (exchange, fanout, measured) => {
-    const said = megabytesOf(10_000, { protocol: 'timestamps', params: { exchange, fanout } })
+    const said = estimateMegabytes(10_000, { protocol: 'timestamps', params: { exchange, fanout } })
     expect(Math.abs(said / measured - 1)).toBeLessThan(0.1)
   },
 )
@@ -79,8 +79,8 @@ test.each([
   'the memory estimate for %s with %i nodes matches Chromium with one, two and four workers: %j',
   (protocol, nodes, measured) => {
     for (const [place, megabytes] of measured.entries())
-      expect(Math.abs(megabytes / megabytesOf(nodes, { protocol, params: {} }, 2 ** place) - 1)).toBeLessThan(
-        0.2,
-      )
+      expect(
+        Math.abs(megabytes / estimateMegabytes(nodes, { protocol, params: {} }, 2 ** place) - 1),
+      ).toBeLessThan(0.2)
   },
 )

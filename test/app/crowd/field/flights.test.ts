@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { middleOf, placesOf } from '../../../../src/app/crowd/field/field.ts'
-import { flightsOf, plotFlights } from '../../../../src/app/crowd/field/flights.ts'
+import { gridLayoutOf, squareCentre } from '../../../../src/app/crowd/field/field.ts'
+import { flightsToDraw, plotFlights } from '../../../../src/app/crowd/field/flights.ts'
 import { ABSENT, LIVE } from '../../../../src/core/belief.ts'
-import type { Column } from '../../../../src/run/crowd/crowd.ts'
+import type { RoundSample } from '../../../../src/run/crowd/crowd.ts'
 
 const columnOf = (
   has: readonly number[],
   calls: readonly number[] = [],
   lost: readonly number[] = [],
-): Column => ({
+): RoundSample => ({
   round: 1,
   member: 0,
   live: 1,
@@ -25,15 +25,15 @@ const columnOf = (
 test('a message is shown if it carries an update, or if its sender or receiver is selected', () => {
   const before = columnOf([1, 1, 0, 0, 0, 0])
   const now = columnOf([1, 1, 1, 0, 0, 0], [1, 2, 2, 3, 1, 4, 3, 5, 0, 5], [0, 0, 1, 0, 0])
-  expect(flightsOf(now, before, { close: null, stamp: 250 })).toEqual({
+  expect(flightsToDraw(now, before, { close: null, stamp: 250 })).toEqual({
     news: [1, 2, 0, 1, 4, 1],
     own: [0, 5, 0],
   })
-  expect(flightsOf(now, before, { close: 3, stamp: null })).toEqual({ news: [], own: [2, 3, 0, 3, 5, 0] })
+  expect(flightsToDraw(now, before, { close: 3, stamp: null })).toEqual({ news: [], own: [2, 3, 0, 3, 5, 0] })
 })
 
 test('a lost message stops half-way and is marked with a cross', () => {
-  const places = placesOf(6, { width: 420, height: 420 })
+  const places = gridLayoutOf(6, { width: 420, height: 420 })
   const seenAt = (done: number) => {
     const marks: { readonly x: number; readonly ink: string }[] = []
     plotFlights({ news: [1, 4, 1], own: [] }, done, places, 1, (x, _y, _side, ink) => marks.push({ x, ink }))
@@ -44,7 +44,7 @@ test('a lost message stops half-way and is marked with a cross', () => {
 })
 
 test('a message moves head first from sender to receiver', () => {
-  const places = placesOf(6, { width: 420, height: 420 })
+  const places = gridLayoutOf(6, { width: 420, height: 420 })
   const headAt = (done: number) => {
     let head = { x: 0, y: 0, side: 0 }
     const keep = (x: number, y: number, side: number): void => {
@@ -53,5 +53,5 @@ test('a message moves head first from sender to receiver', () => {
     plotFlights({ news: [0, 5, 0], own: [] }, done, places, 1, keep)
     return { x: head.x, y: head.y }
   }
-  expect([headAt(0), headAt(1)]).toEqual([middleOf(0, places), middleOf(5, places)])
+  expect([headAt(0), headAt(1)]).toEqual([squareCentre(0, places), squareCentre(5, places)])
 })

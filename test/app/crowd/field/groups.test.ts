@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
-import { placesOf } from '../../../../src/app/crowd/field/field.ts'
-import { groupShapes, groupsOf, wallShapes } from '../../../../src/app/crowd/field/groups.ts'
-import { planOf } from '../../../../src/core/plan.ts'
+import { gridLayoutOf } from '../../../../src/app/crowd/field/field.ts'
+import { groupShapes, partitionGroupsOf, wallShapes } from '../../../../src/app/crowd/field/groups.ts'
+import { scheduleOf } from '../../../../src/core/plan.ts'
 import { FAULTS } from '../../../../src/faults/registry.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
 const partition = (members: string) => ({ at: 10, kind: 'partition', members })
-const spansOf = (...actions: object[]) => planOf(scenarioOf({ nodes: 16, actions }), FAULTS).activeFaults
+const spansOf = (...actions: object[]) => scheduleOf(scenarioOf({ nodes: 16, actions }), FAULTS).activeFaults
 
 test('two simultaneous partitions make up to four groups, and no partition makes none', () => {
-  expect(groupsOf([], 16)).toBe(null)
-  const groups = groupsOf(spansOf(partition('0-7'), partition('4-11')), 16)
+  expect(partitionGroupsOf([], 16)).toBe(null)
+  const groups = partitionGroupsOf(spansOf(partition('0-7'), partition('4-11')), 16)
   expect([...(groups ?? [])]).toEqual([0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3])
 })
 
 test('each group has a complete outline and a centred label', () => {
-  const groups = groupsOf(spansOf(partition('0-7')), 16) as Uint8Array
-  const places = placesOf(16, { width: 420, height: 420 })
+  const groups = partitionGroupsOf(spansOf(partition('0-7')), 16) as Uint8Array
+  const places = gridLayoutOf(16, { width: 420, height: 420 })
   const shapes = groupShapes({ groups, isOpen: false }, places, 1)
   const outlines = shapes.flatMap((shape) => (shape.shape === 'strokes' ? [shape.points.length / 4] : []))
   // Two rows of four have twelve sides; each outline is drawn upon a lighter one.
@@ -29,8 +29,8 @@ test('each group has a complete outline and a centred label', () => {
 })
 
 test('an outline has gaps where messages get through', () => {
-  const groups = groupsOf(spansOf(partition('0-7')), 16) as Uint8Array
-  const places = placesOf(16, { width: 60, height: 60 })
+  const groups = partitionGroupsOf(spansOf(partition('0-7')), 16) as Uint8Array
+  const places = gridLayoutOf(16, { width: 60, height: 60 })
   const sidesOf = (isOpen: boolean): number[] =>
     groupShapes({ groups, isOpen }, places, 1).flatMap((shape) =>
       shape.shape === 'strokes' ? [shape.points.length / 4] : [],
@@ -40,9 +40,13 @@ test('an outline has gaps where messages get through', () => {
 })
 
 test('a wall stands only between the groups, until the network heals', () => {
-  const places = placesOf(16, { width: 420, height: 420 })
+  const places = gridLayoutOf(16, { width: 420, height: 420 })
   const wallOf = (members: string, isOpen: boolean) =>
-    wallShapes({ groups: groupsOf(spansOf(partition(members)), 16) as Uint8Array, isOpen }, places, 1).at(-1)
+    wallShapes(
+      { groups: partitionGroupsOf(spansOf(partition(members)), 16) as Uint8Array, isOpen },
+      places,
+      1,
+    ).at(-1)
   expect(wallOf('0', false)).toMatchObject({ points: [110, 10, 110, 110, 10, 110, 110, 110] })
   expect(wallOf('0', true)).toBeUndefined()
 })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { placesOf } from '../../../../src/app/crowd/field/field.ts'
-import { firstShapes, tagShapes } from '../../../../src/app/crowd/field/tags.ts'
+import { gridLayoutOf } from '../../../../src/app/crowd/field/field.ts'
+import { firstDetectorShapes, tagShapes } from '../../../../src/app/crowd/field/tags.ts'
 
 const LETTERS = { scale: 1, textScale: 1 }
-const places = placesOf(64, { width: 420, height: 420 })
+const places = gridLayoutOf(64, { width: 420, height: 420 })
 const middleOfName = (node: number): number =>
   tagShapes(node, false, places, LETTERS).flatMap((shape) =>
     shape.shape === 'label' ? [shape.x] : [],
@@ -15,7 +15,7 @@ test('a label is placed beside its node, towards the centre of the grid', () => 
 })
 
 test('no ring hides a label', () => {
-  const shapes = firstShapes([9, 10, 11], places, LETTERS).map(({ shape }) => shape)
+  const shapes = firstDetectorShapes([9, 10, 11], places, LETTERS).map(({ shape }) => shape)
   expect(shapes.lastIndexOf('circle')).toBeLessThan(shapes.indexOf('label'))
 })
 
@@ -26,7 +26,7 @@ test('the label of a node that is down starts with a cross', () => {
 })
 
 test('the labels of neighbours do not overlap', () => {
-  const tops = firstShapes([8, 16, 24], places, { scale: 1, textScale: 3 }).flatMap((shape) =>
+  const tops = firstDetectorShapes([8, 16, 24], places, { scale: 1, textScale: 3 }).flatMap((shape) =>
     shape.shape === 'rect' ? [shape.y] : [],
   )
   const height = 3 * 13 * 1.5

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { readOwnLesson, type WrittenLesson } from '../../../../src/app/lessons/own/read-own.ts'
-import { type Dice, openDice } from '../../../../src/core/dice.ts'
+import { type LessonJson, readCustomLesson } from '../../../../src/app/lessons/own/read-own.ts'
+import { createRng, type Rng } from '../../../../src/core/dice.ts'
 import { PAGE_REGISTRY } from '../../../../src/fleet/browser-registry.ts'
-import { loadLaterMessages } from '../../../../src/locales/index.ts'
+import { loadAllMessages } from '../../../../src/locales/index.ts'
 import { PATIENCE_MS, share } from '../../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
 
-const written: WrittenLesson = {
+const written: LessonJson = {
   version: 1,
   title: 'A death',
   questions: [
@@ -35,7 +35,7 @@ const written: WrittenLesson = {
   ],
 }
 
-const read = (raw: unknown) => readOwnLesson(raw, PAGE_REGISTRY)
+const read = (raw: unknown) => readCustomLesson(raw, PAGE_REGISTRY)
 
 describe('a custom lesson', () => {
   test('has its answer once the run reaches the end condition', () => {
@@ -70,11 +70,11 @@ describe('a custom lesson', () => {
   })
 
   test('is rejected with a message however it is corrupted', { timeout: PATIENCE_MS }, async () => {
-    const { problems } = await loadLaterMessages('en')
-    const dice = openDice(1, 0, 0, 'lesson')
+    const { problems } = await loadAllMessages('en')
+    const rng = createRng(1, 0, 0, 'lesson')
     let refused = 0
     for (let i = share(10_000); i > 0; i--) {
-      const lesson = read(forge(dice, written))
+      const lesson = read(forge(rng, written))
       if (lesson.ok) continue
       refused++
       expect(problems[lesson.problem.code](lesson.problem.values)).toMatch(/\w.*\.$/)
@@ -105,13 +105,13 @@ const VALUES = [
 ]
 
 /** Returns a copy in which one value, at any depth, is replaced or removed. */
-function forge(dice: Dice, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || dice.below(8) === 0)
-    return VALUES[dice.below(VALUES.length)]
+function forge(rng: Rng, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || rng.below(8) === 0)
+    return VALUES[rng.below(VALUES.length)]
   const keys = Object.keys(value)
-  const key = keys[dice.below(keys.length)]
-  if (key === undefined) return VALUES[dice.below(VALUES.length)]
+  const key = keys[rng.below(keys.length)]
+  if (key === undefined) return VALUES[rng.below(VALUES.length)]
   const old = (value as Record<string, unknown>)[key]
-  if (Array.isArray(value)) return value.map((one) => (one === old ? forge(dice, old) : one))
-  return { ...value, [key]: forge(dice, old) }
+  if (Array.isArray(value)) return value.map((one) => (one === old ? forge(rng, old) : one))
+  return { ...value, [key]: forge(rng, old) }
 }

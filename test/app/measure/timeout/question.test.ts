@@ -2,11 +2,15 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { inProject } from '../../../../scripts/project.mjs'
-import { planOf, settingOf, type TimeoutQuestion } from '../../../../src/app/measure/timeout/question.ts'
+import {
+  type TimeoutQuestion,
+  timeoutPlanOf,
+  timeoutSettingOf,
+} from '../../../../src/app/measure/timeout/question.ts'
 import { SYSTEMS } from '../../../../src/app/measure/timeout/systems.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
 import { readPlan } from '../../../../src/lab/sweep/plan.ts'
-import { tryBlock } from '../../../../src/lab/sweep/task.ts'
+import { runSweepBlock } from '../../../../src/lab/sweep/task.ts'
 
 const QUESTION: TimeoutQuestion = {
   nodes: 6,
@@ -25,10 +29,10 @@ const read = (raw: unknown) => {
 }
 
 test('every system can be tried with its defaults and written as its own configuration', () => {
-  const { across, cells } = read(planOf(QUESTION))
+  const { across, cells } = read(timeoutPlanOf(QUESTION))
   for (const system of SYSTEMS) {
     const tried = across.values.flatMap((name, cell) => {
-      const setting = settingOf(name)
+      const setting = timeoutSettingOf(name)
       return setting?.system === system ? [{ value: setting.value, cell }] : []
     })
     expect(tried.map(({ value }) => value)).toEqual(system.values)
@@ -40,8 +44,8 @@ test('every system can be tried with its defaults and written as its own configu
 
 test('only a node that pauses for longer than the suspicion timeout is declared dead', () => {
   const valuesOf = (pauseMs: number) => {
-    const plan = read(planOf({ ...QUESTION, systems: ['Consul LAN'], pauseMs }))
-    return tryBlock(plan, { cell: 0, block: 0 }).values
+    const plan = read(timeoutPlanOf({ ...QUESTION, systems: ['Consul LAN'], pauseMs }))
+    return runSweepBlock(plan, { cell: 0, block: 0 }).values
   }
   expect(valuesOf(30_000)).toMatchObject({ falseDeaths: [0, 0], pausedDeaths: [1, 1] })
   expect(valuesOf(500)).toMatchObject({ falseDeaths: [0, 0], pausedDeaths: [0, 0] })
@@ -49,5 +53,5 @@ test('only a node that pauses for longer than the suspicion timeout is declared 
 
 test('the plan in the docs is valid', () => {
   const plan = read(JSON.parse(readFileSync(inProject('docs/plans/timeouts.json'), 'utf8')))
-  expect(plan.across.values.map(settingOf)).not.toContain(null)
+  expect(plan.across.values.map(timeoutSettingOf)).not.toContain(null)
 })

@@ -3,8 +3,8 @@ import { spreadTheory } from '../../../../src/core/theory.ts'
 import { CROWD_REGISTRY } from '../../../../src/fleet/registry.ts'
 import { blocksOf } from '../../../../src/lab/sweep/block.ts'
 import { readPlan } from '../../../../src/lab/sweep/plan.ts'
-import { rowsOf } from '../../../../src/lab/sweep/table.ts'
-import { tryBlock, tryOne } from '../../../../src/lab/sweep/task.ts'
+import { sweepRows } from '../../../../src/lab/sweep/table.ts'
+import { runSweepBlock, runSweepTrial } from '../../../../src/lab/sweep/task.ts'
 import { IS_FULL } from '../../../support/cases.ts'
 
 const NODES = IS_FULL ? 32 : 16
@@ -17,8 +17,8 @@ test('the cost of an update in a large cluster is one full list per node and rou
   const raw = { measure: 'growing', scenario: { params }, across: { name: 'nodes', values: [NODES] } }
   const plan = readPlan({ ...raw, trials: TRIALS }, CROWD_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  const found = blocksOf(plan.value).map((block) => tryBlock(plan.value, block))
-  const rows = rowsOf(plan.value, found)
+  const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
+  const rows = sweepRows(plan.value, found)
   const meanOf = (outcome: string): number => rows.find((row) => row.outcome === outcome)?.mean ?? Number.NaN
   const { mean, sd } = spreadTheory(NODES, 'push', 1)
   expect(Math.abs(meanOf('allKnow') - mean)).toBeLessThan((4 * sd) / Math.sqrt(TRIALS))
@@ -31,7 +31,7 @@ test('messages are still counted under a clock fault', () => {
   const raw = { measure: 'growing', scenario, across: { name: 'nodes', values: [4] }, trials: 1 }
   const plan = readPlan(raw, CROWD_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
-  const { allKnow, messages, bytes } = tryOne(plan.value, 0, 0)
+  const { allKnow, messages, bytes } = runSweepTrial(plan.value, 0, 0)
   expect(allKnow).toBeGreaterThan(0)
   expect(messages).toBe(Number(allKnow) * 4)
   expect(bytes).toBe(Number(messages) * 4 * ENTRY_BYTES)

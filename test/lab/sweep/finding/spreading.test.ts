@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { CROWD_REGISTRY } from '../../../../src/fleet/registry.ts'
 import { readPlan } from '../../../../src/lab/sweep/plan.ts'
-import { tryOne } from '../../../../src/lab/sweep/task.ts'
+import { runSweepTrial } from '../../../../src/lab/sweep/task.ts'
 
 test('half of three nodes have an update once a second node has it, after one round', () => {
   const plan = readPlan(
@@ -9,7 +9,7 @@ test('half of three nodes have an update once a second node has it, after one ro
     CROWD_REGISTRY,
   )
   if (!plan.ok) throw new Error(plan.problem.code)
-  const found = Array.from({ length: 20 }, (_, trial) => tryOne(plan.value, 0, trial))
+  const found = Array.from({ length: 20 }, (_, trial) => runSweepTrial(plan.value, 0, trial))
   expect(found.map(({ halfKnow }) => halfKnow)).toEqual(Array(20).fill(1))
   expect(Math.max(...found.map(({ allKnow }) => allKnow ?? 0))).toBeGreaterThan(1)
 })

@@ -1,12 +1,12 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { write } from '../../../../src/views/code/editor/text-editor.tsx'
-import { editBy, keyOf } from '../../../../src/views/code/editor/typing.ts'
+import { applyEdit } from '../../../../src/views/code/editor/text-editor.tsx'
+import { editForKey, editorKeyName } from '../../../../src/views/code/editor/typing.ts'
 
 /** Presses a key in a text, in which brackets like these ‹ › stand around what is chosen. */
 function press(key: string, written: string): string | null {
   const [from, to] = [written.indexOf('‹'), written.indexOf('›') - 1]
   const text = written.replace(/[‹›]/g, '')
-  const edit = editBy(key, { text, from, to })
+  const edit = editForKey(key, { text, from, to })
   if (edit === null) return null
   const next = text.slice(0, edit.from) + edit.text + text.slice(edit.to)
   const [start, end] = edit.chosen
@@ -42,13 +42,12 @@ test('the Enter that ends an IME composition inserts no line', () => {
     keyCode: 13,
   }
   const enter = { ...alone, key: 'Enter' }
-  expect(keyOf(enter)).toBe('Enter')
-  expect([{ isComposing: true }, { keyCode: 229 }].map((part) => keyOf({ ...enter, ...part }))).toEqual([
-    null,
-    null,
-  ])
-  expect(keyOf({ ...enter, ctrlKey: true })).toBeNull()
-  expect(keyOf({ ...alone, key: 'Tab', shiftKey: true })).toBe('Shift Tab')
+  expect(editorKeyName(enter)).toBe('Enter')
+  expect(
+    [{ isComposing: true }, { keyCode: 229 }].map((part) => editorKeyName({ ...enter, ...part })),
+  ).toEqual([null, null])
+  expect(editorKeyName({ ...enter, ctrlKey: true })).toBeNull()
+  expect(editorKeyName({ ...alone, key: 'Tab', shiftKey: true })).toBe('Shift Tab')
 })
 
 afterEach(() => vi.unstubAllGlobals())
@@ -57,8 +56,8 @@ test('an unindented empty line cannot be outdented', () => {
   const execCommand = vi.fn()
   vi.stubGlobal('document', { execCommand })
   const field = { focus: vi.fn(), setSelectionRange: vi.fn() } as unknown as HTMLTextAreaElement
-  const edit = editBy('Shift Tab', { text: 'a\n\nb', from: 2, to: 2 })
+  const edit = editForKey('Shift Tab', { text: 'a\n\nb', from: 2, to: 2 })
   expect(edit).not.toBeNull()
-  if (edit) write(field, edit)
+  if (edit) applyEdit(field, edit)
   expect(execCommand).not.toHaveBeenCalled()
 })

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
-import { type FollowedInvocation, followCall } from '../../../../src/code/follow.ts'
-import { codeProtocol } from '../../../../src/code/protocol.ts'
+import { type ReplayedCall, replayCall } from '../../../../src/code/follow.ts'
+import { scriptProtocol } from '../../../../src/code/protocol.ts'
 import { TIMESTAMPS } from '../../../../src/code/texts/timestamps.ts'
 import { ABSENT } from '../../../../src/core/belief.ts'
 import { findProtocol } from '../../../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
-import { changeBeside, outcomeOf } from '../../../../src/views/code/reading/walk.ts'
+import { findChangingStep, stepEffects } from '../../../../src/views/code/reading/walk.ts'
 import { alone } from '../../../support/alone.ts'
 import { programOf } from '../../../support/told.ts'
 
 const told = findProtocol({ protocol: 'timestamps' }, LOCAL_REGISTRY)
 
 /** The first of three nodes hears from the second for the first time. */
-function firstMessage(): FollowedInvocation {
-  const { state, env } = alone(codeProtocol(programOf(TIMESTAMPS, told), told), { nodes: 3, clockMs: 1000 })
+function firstMessage(): ReplayedCall {
+  const { state, env } = alone(scriptProtocol(programOf(TIMESTAMPS, told), told), { nodes: 3, clockMs: 1000 })
   const body = Float64Array.of(ABSENT, 900, ABSENT)
   const message = { from: 1, to: 0, kind: 0, body, bytes: 0, seq: 0, sentTick: 0, dueTick: 0 }
-  return followCall(TIMESTAMPS, told, { does: 'message', message }, state, env)
+  return replayCall(TIMESTAMPS, told, { does: 'message', message }, state, env)
 }
 
 const followed = firstMessage()
@@ -32,7 +32,7 @@ describe('the steps of a call', () => {
   })
 
   test('show the effects of a line: variables, state entries and the function it calls', () => {
-    const outcomes = steps.map((_, at) => ({ code: codeOf(at), ...outcomeOf(followed, at) }))
+    const outcomes = steps.map((_, at) => ({ code: codeOf(at), ...stepEffects(followed, at) }))
     const of = (code: string) => outcomes.filter((one) => one.code.startsWith(code))
     expect(of('const isNewer').map(({ named }) => named)).toEqual(
       [false, true, false].map((value) => [{ path: 'isNewer', value }]),
@@ -44,7 +44,7 @@ describe('the steps of a call', () => {
 
   test('lead from change to change in both directions, and stop at the last', () => {
     const changes: number[] = []
-    for (let at = changeBeside(followed, -1, 1); at !== null; at = changeBeside(followed, at, 1))
+    for (let at = findChangingStep(followed, -1, 1); at !== null; at = findChangingStep(followed, at, 1))
       changes.push(at)
     expect(changes.map(codeOf)).toEqual([
       'memberList[id] = list[id]',
@@ -52,7 +52,11 @@ describe('the steps of a call', () => {
       'alarm = min(alarm, list[id] + tFailMs)',
     ])
     const back: number[] = []
-    for (let at = changeBeside(followed, steps.length, -1); at !== null; at = changeBeside(followed, at, -1))
+    for (
+      let at = findChangingStep(followed, steps.length, -1);
+      at !== null;
+      at = findChangingStep(followed, at, -1)
+    )
       back.unshift(at)
     expect(back).toEqual(changes)
   })
