@@ -1,4 +1,4 @@
-import './page.css'
+/** The page's root component: its layout, the open dialog and the open lesson. */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Run } from '../run/run.ts'
 import { dialogOf } from '../run/share/link.ts'
@@ -9,13 +9,12 @@ import { Legend } from '../views/legend/legend.tsx'
 import { type MenuRequest, OpenMenuContext } from '../views/pointing.ts'
 import { TasksContext } from '../views/tasks-context.ts'
 import { Header } from './header/header.tsx'
-import { bufferEarlyKeys } from './keys/early-keys.ts'
 import type { OpenDialog } from './overlays.tsx'
 import { SidePanel } from './side-panel.tsx'
 import { Stage } from './stage/stage.tsx'
 import { StageHead } from './stage/stage-head.tsx'
-import { ProgressBar } from './transport/progress-bar.tsx'
-import { Transport } from './transport/transport.tsx'
+import { ProgressBar, Transport } from './transport/transport.tsx'
+import './page.css'
 
 interface Props {
   readonly run: Run
@@ -98,4 +97,16 @@ export function App({ run }: Props) {
       </div>
     </OpenMenuContext>
   )
+}
+
+/** Buffers key presses until the keyboard handler has loaded. Returns a function that replays them. */
+function bufferEarlyKeys(): () => void {
+  const buffered: KeyboardEvent[] = []
+  const buffer = (event: KeyboardEvent): void => void buffered.push(event)
+  window.addEventListener('keydown', buffer)
+  return () => {
+    window.removeEventListener('keydown', buffer)
+    for (const event of buffered)
+      if (!event.defaultPrevented) event.target?.dispatchEvent(new KeyboardEvent(event.type, event))
+  }
 }

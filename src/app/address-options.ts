@@ -1,7 +1,6 @@
 /** Reads the URL query options for embedding pages. `docs/scripting.md` lists them. */
 
-import { readHiddenNames, readLanguage } from '../run/look-values.ts'
-import type { ViewState } from '../run/looks.ts'
+import { readHiddenNames, readLanguage, type ViewState } from '../run/looks.ts'
 import { THEMES, type Theme } from './preferences.ts'
 
 export interface UrlOptions {

@@ -1,5 +1,5 @@
 /** The commands behind the opening page's buttons. The scripting API acts on the same run. */
-import { showSecondaryView } from '../run/look-commands.ts'
+import { showSecondaryView } from '../run/looks.ts'
 import { TOP_SPEED } from '../run/player/player-state.ts'
 import type { Run } from '../run/run.ts'
 import { DEFAULT_VIEW, secondaryViewOf, viewAfter, viewByName } from '../views/registry.ts'

@@ -1,5 +1,5 @@
 /** Commands that only the keyboard and lazily loaded components need. */
-import { showView } from '../run/look-commands.ts'
+import { showView } from '../run/looks.ts'
 import type { Run } from '../run/run.ts'
 import { nextStampOf } from '../views/follow/followed.ts'
 import { viewAfter } from '../views/registry.ts'

@@ -1,15 +1,17 @@
-import { showView } from '../run/look-commands.ts'
+/** Everything that lies over the page: dialogs, notices, the toast and the file drop target. */
+import { showView } from '../run/looks.ts'
 import type { Run } from '../run/run.ts'
 import { dialogOf } from '../run/share/link.ts'
-import { Dialog } from '../ui/dialog.tsx'
+import { Dialog, DialogLoading } from '../ui/dialog.tsx'
 import { lazy } from '../ui/later.tsx'
-import { DialogLoading } from '../ui/meanwhile.tsx'
 import { useStore } from '../ui/use-store.ts'
 import { useMessages } from '../ui/words.ts'
 import { experimentRequest } from '../views/measure-wish.ts'
-import { BackgroundEffects } from './attendants.tsx'
 import { FaultDialog, type FaultDialogTarget } from './break/break-dialog.tsx'
+import { LiveRegion } from './notices/live-region.tsx'
 import { Notices } from './notices/notices.tsx'
+import { Toast } from './notices/toast.tsx'
+import { FileDrop } from './share/file-drop.tsx'
 
 const Settings = lazy(async () => (await import('./settings/settings-form.tsx')).SettingsForm, DialogLoading)
 const Share = lazy(async () => (await import('./share/share-panel.tsx')).SharePanel, DialogLoading)
@@ -91,6 +93,23 @@ export function Overlays({ run, open, cut, learn, close }: Props) {
         }}
         close={close}
       />
+    </>
+  )
+}
+
+interface BackgroundEffectsProps {
+  readonly run: Run
+  /** Opens a lesson; null closes the current one. */
+  learn(lesson: string | null): void
+}
+
+/** Components that stay invisible until something happens: the toast, the live region and the file drop target. */
+function BackgroundEffects({ run, learn }: BackgroundEffectsProps) {
+  return (
+    <>
+      <Toast run={run} />
+      <LiveRegion run={run} />
+      <FileDrop run={run} learn={learn} />
     </>
   )
 }

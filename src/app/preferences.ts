@@ -1,6 +1,9 @@
 /** The user's language and theme, persisted in localStorage where the browser allows it. */
+
+import { createContext, useContext } from 'react'
 import { LANGUAGES, type Language, pickLanguage } from '../locales/language.ts'
 import { createStore, type Store } from '../run/store.ts'
+import { useStore } from '../ui/use-store.ts'
 
 export const THEMES = ['system', 'light', 'dark', 'projector'] as const
 
@@ -50,4 +53,13 @@ function writeStored(preferences: Preferences): void {
   } catch {
     // Without storage the choice lasts until the page closes.
   }
+}
+
+export const PreferencesContext = createContext<Store<Preferences> | null>(null)
+
+/** Returns the current preferences and a function that changes them. */
+export function usePreferences(): readonly [Preferences, (change: Partial<Preferences>) => void] {
+  const store = useContext(PreferencesContext)
+  if (store === null) throw new Error('there are no preferences here')
+  return [useStore(store, (preferences) => preferences), store.set]
 }

@@ -4,8 +4,7 @@ import { useStore } from '../ui/use-store.ts'
 import { MessagesContext } from '../ui/words.ts'
 import { App } from './App.tsx'
 import type { PageLanguage } from './page-language.ts'
-import type { Preferences } from './preferences.ts'
-import { PreferencesContext } from './use-preferences.ts'
+import { type Preferences, PreferencesContext } from './preferences.ts'
 
 interface Props {
   readonly run: Run

@@ -1,24 +1,24 @@
+/** Starts the page: opens the run, renders it, runs the drawing loop, and then loads the lazy parts. */
+import { createRoot } from 'react-dom/client'
+import { loadAllMessages } from '../locales/index.ts'
+import { openRun, type Run, type RunOptions } from '../run/run.ts'
+import { prefetchLazyComponents } from '../ui/later.tsx'
+import { paintAll } from '../ui/painters.ts'
+import { REDUCED_MOTION } from '../ui/use-media.ts'
+import { DEFAULT_VIEW } from '../views/registry.ts'
+import { readUrlOptions } from './address-options.ts'
+import { createLazyApi } from './door/early-door.ts'
+import { openPageLanguage } from './page-language.ts'
+import { openPreferences } from './preferences.ts'
+import { syncHiddenParts } from './presentation.ts'
+import { Shell } from './shell.tsx'
+import { readTabSnapshot } from './surroundings/left.ts'
 import '../ui/scale.css'
 import './theme.css'
 import './start.css'
 import '../ui/base.css'
 import '../ui/button.css'
 import '../ui/field.css'
-import { createRoot } from 'react-dom/client'
-import { loadAllMessages } from '../locales/index.ts'
-import type { RunOptions } from '../run/create-run.ts'
-import { openRun } from '../run/open.ts'
-import { prefetchLazyComponents } from '../ui/later.tsx'
-import { DEFAULT_VIEW } from '../views/registry.ts'
-import { readUrlOptions } from './address-options.ts'
-import { createLazyApi } from './door/early-door.ts'
-import { startDrawing } from './drawing-loop.ts'
-import { afterFirstPaint } from './first-picture.ts'
-import { openPageLanguage } from './page-language.ts'
-import { openPreferences } from './preferences.ts'
-import { syncHiddenParts } from './presentation.ts'
-import { Shell } from './shell.tsx'
-import { readTabSnapshot } from './surroundings/left.ts'
 
 /** The engine and the registry. They are injected so that the page imports neither. */
 export interface Runtime extends Pick<RunOptions, 'registry' | 'startEngine'> {
@@ -50,4 +50,34 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   // Prefetch the lazy chunks so that nobody waits for them on first use.
   await import('../run/later-commands.ts')
   await prefetchLazyComponents()
+}
+
+/** Starts the page's only animation loop. Each frame advances the run and then calls every painter. */
+function startDrawing(run: Run): void {
+  const reducedMotion = matchMedia(REDUCED_MOTION)
+  let lastMs = performance.now()
+  const drawFrame = (nowMs: number): void => {
+    // Request the next frame first, so that a painter that throws does not stop the loop.
+    requestAnimationFrame(drawFrame)
+    run.player.draw(Math.max(0, nowMs - lastMs), !reducedMotion.matches)
+    lastMs = nowMs
+    paintAll()
+  }
+  requestAnimationFrame(drawFrame)
+}
+
+/** A hidden tab gets no animation frames, but its cluster must still start. */
+const MAX_WAIT_MS = 500
+
+/** Resolves once the element's first content is on screen, canvases included. */
+function afterFirstPaint(element: Element): Promise<void> {
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      observer.disconnect()
+      setTimeout(resolve, MAX_WAIT_MS)
+      // The first frame shows the elements, the second what was painted on them.
+      requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve)))
+    })
+    observer.observe(element, { childList: true })
+  })
 }

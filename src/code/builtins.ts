@@ -1,14 +1,137 @@
 /** The teaching language's built-in functions. Those whose work grows with their input use fuel per entry. */
 import { pickSome } from '../core/dice.ts'
+import { exp, ln, log10 } from '../core/logarithm.ts'
 import { tickIn } from '../core/timer.ts'
-import { ARITHMETIC } from './arithmetic.ts'
-import type { Builtin } from './builtin.ts'
-import { expectInteger, expectList, expectString } from './expected.ts'
 import { fail, type SourceRange } from './failure.ts'
 import { MAX_MESSAGES } from './limits.ts'
-import { LIST_BUILTINS } from './lists.ts'
 import { allocate, type Machine, rngFor, spend } from './machine.ts'
-import { copyValue, type Value } from './value.ts'
+import { fieldOf } from './members.ts'
+import {
+  copyValue,
+  expectInteger,
+  expectList,
+  expectNumber,
+  expectString,
+  expectTable,
+  isTable,
+  rejectNaN,
+  type Value,
+} from './value.ts'
+
+/** A built-in function of the teaching language. */
+interface Builtin {
+  /** The minimum and maximum number of arguments. */
+  readonly arity: readonly [number, number]
+  run(given: readonly Value[], machine: Machine, at: SourceRange): Value
+}
+
+// List builtins.
+
+/** log₂ of the maximum list length: the cost of sorting, per entry. */
+const HALVINGS = 15
+
+const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
+  /** The integers from 0 to `count − 1`. */
+  range: {
+    arity: [1, 1],
+    run([count = null], machine, at) {
+      const length = expectInteger(count, 0, Number.MAX_SAFE_INTEGER, at)
+      allocate(machine, length, at)
+      const numbers: number[] = []
+      for (let i = 0; i < length; i++) numbers.push(i)
+      return numbers
+    },
+  },
+  /** A table with the same number for each member. */
+  perMember: {
+    arity: [1, 1],
+    run([value = null], machine, at) {
+      allocate(machine, machine.env.nodes, at)
+      return new Float64Array(machine.env.nodes).fill(expectNumber(value, at))
+    },
+  },
+  /** Concatenates two tables. */
+  join: {
+    arity: [2, 2],
+    run([one = null, other = null], machine, at) {
+      const [first, second] = [expectTable(one, at), expectTable(other, at)]
+      allocate(machine, first.length + second.length, at)
+      const joined = new Float64Array(first.length + second.length)
+      joined.set(first)
+      joined.set(second, first.length)
+      return joined
+    },
+  },
+  mean: { arity: [1, 1], run: ([list = null], machine, at) => meanOf(list, machine, at) },
+  /** The standard deviation. */
+  deviation: {
+    arity: [1, 1],
+    run([list = null], machine, at) {
+      const mean = meanOf(list, machine, at)
+      const square = meanOf(list, machine, at, (one) => one * one)
+      // Rounding can make the difference slightly negative.
+      return Math.sqrt(Math.max(0, square - mean * mean))
+    },
+  },
+  /** The indexes at which a list holds a value; for a per-member table, the members. */
+  having: {
+    arity: [2, 2],
+    run([list = null, value = null], machine, at) {
+      const entries = isTable(list) ? list : expectList(list, at)
+      allocate(machine, entries.length, at)
+      const found: number[] = []
+      for (let i = 0; i < entries.length; i++) if (entries[i] === value) found.push(i)
+      return found
+    },
+  },
+  /** Sorts records by a numeric field, stably. */
+  sorted: {
+    arity: [2, 2],
+    run([list = null, field = null], machine, at) {
+      const from = expectList(list, at)
+      const name = expectString(field, at)
+      allocate(machine, from.length, at)
+      spend(machine, HALVINGS * from.length, at)
+      const keys = from.map((one) => expectNumber(fieldOf(one, name, at), at))
+      return [...keys.keys()]
+        .sort((a, b) => (keys[a] as number) - (keys[b] as number))
+        .map((i) => from[i] as Value)
+    },
+  },
+}
+
+/** Returns the mean of a list, optionally mapped. An empty list is an error. */
+function meanOf(list: Value, machine: Machine, at: SourceRange, made = (one: number): number => one): number {
+  const entries = isTable(list) ? list : expectList(list, at)
+  spend(machine, entries.length, at)
+  let sum = 0
+  for (let i = 0; i < entries.length; i++) sum += made(expectNumber(entries[i] ?? null, at))
+  return rejectNaN(sum / entries.length, at)
+}
+
+// Arithmetic builtins, with identical results in every JavaScript engine.
+
+const ANY_COUNT = 100
+
+const ARITHMETIC: Readonly<Record<string, Builtin>> = {
+  min: numeric((args) => args.reduce((min, one) => Math.min(min, one)), ANY_COUNT),
+  max: numeric((args) => args.reduce((max, one) => Math.max(max, one)), ANY_COUNT),
+  floor: numeric(([value = 0]) => Math.floor(value)),
+  ceil: numeric(([value = 0]) => Math.ceil(value)),
+  abs: numeric(([value = 0]) => Math.abs(value)),
+  sqrt: numeric(([value = 0]) => Math.sqrt(value)),
+  exp: numeric(([value = 0]) => exp(value)),
+  /** The natural logarithm. */
+  log: numeric(([value = 0]) => ln(value)),
+  log10: numeric(([value = 0]) => log10(value)),
+}
+
+function numeric(compute: (args: readonly number[]) => number, max = 1): Builtin {
+  return {
+    arity: [1, max],
+    run: (args, _, at) => rejectNaN(compute(args.map((value) => expectNumber(value, at))), at),
+  }
+}
 
 const BYTES_PER_NUMBER = 8
 /** The largest bound that `random` accepts. */

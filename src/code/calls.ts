@@ -2,13 +2,11 @@
 import type { CallExpression, MemberExpression } from 'acorn'
 import { BUILTINS } from './builtins.ts'
 import type { CompileContext, Evaluate, ScriptFunction } from './compiler.ts'
-import { equivalentOf } from './elsewhere.ts'
+import { equivalentOf, similarName } from './elsewhere.ts'
 import { fail, type SourceRange } from './failure.ts'
 import { descend, spend } from './machine.ts'
-import { fieldName } from './members.ts'
-import { METHODS, ownerOf } from './methods.ts'
+import { fieldName, METHODS, ownerOf } from './members.ts'
 import type { Locals } from './scope.ts'
-import { similarName } from './similar.ts'
 import type { Value } from './value.ts'
 
 /** The fuel cost of a call itself, for allocating its locals. */

@@ -66,3 +66,36 @@ export function syntaxHintAt(text: string, at: number): SyntaxHint | null {
   const write = HEADS.get(last)
   return write ? { wrote: `${last} ${found}`, write } : null
 }
+
+// Suggests the name that a typo probably meant.
+
+/** Returns the closest of `names`, or undefined if none is close enough. */
+export function similarName(name: string, names: Iterable<string>): string | undefined {
+  let nearest: string | undefined
+  let min = Math.floor(name.length / 3) + 1
+  for (const candidate of names) {
+    const distance = editDistance(name.toLowerCase(), candidate.toLowerCase())
+    if (distance >= min) continue
+    min = distance
+    nearest = candidate
+  }
+  return nearest
+}
+
+/** Edit distance with insertions, deletions, substitutions and adjacent transpositions (Damerau 1964). */
+function editDistance(one: string, other: string): number {
+  let last: readonly number[] = []
+  let row = Array.from({ length: other.length + 1 }, (_, at) => at)
+  for (let i = 1; i <= one.length; i++) {
+    const next = [i]
+    for (let j = 1; j <= other.length; j++) {
+      const changed = (row[j - 1] as number) + (one[i - 1] === other[j - 1] ? 0 : 1)
+      const isExchanged = one[i - 1] === other[j - 2] && one[i - 2] === other[j - 1]
+      const exchanged = isExchanged ? (last[j - 2] as number) + 1 : changed
+      next.push(Math.min(changed, exchanged, (row[j] as number) + 1, (next[j - 1] as number) + 1))
+    }
+    last = row
+    row = next
+  }
+  return row[other.length] as number
+}

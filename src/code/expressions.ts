@@ -1,25 +1,24 @@
 /** Compiles expressions to closures, and rejects JavaScript syntax that the teaching language lacks. */
 import type {
   ArrayExpression,
+  AssignmentExpression,
   BinaryExpression,
+  Identifier,
   Literal,
   LogicalExpression,
   ObjectExpression,
   UnaryExpression,
+  UpdateExpression,
 } from 'acorn'
-import { compileAssignment, compileUpdate } from './assignments.ts'
 import { compileCall } from './calls.ts'
 import type { CompileContext, Evaluate } from './compiler.ts'
-import { equivalentOf } from './elsewhere.ts'
-import { expectNumber, failWrongType } from './expected.ts'
+import { equivalentOf, similarName } from './elsewhere.ts'
 import { fail, type SourceRange } from './failure.ts'
 import { allocate, checkStringLength } from './machine.ts'
-import { fieldName, readMember } from './members.ts'
-import { readName } from './names.ts'
-import { OPERATORS } from './operators.ts'
+import { type Assignable, fieldName, memberTarget, readMember } from './members.ts'
 import type { AnyNode } from './parse.ts'
 import type { Locals } from './scope.ts'
-import type { Value } from './value.ts'
+import { expectNumber, failWrongType, rejectNaN, type Value } from './value.ts'
 
 export function compileExpression(node: AnyNode, context: CompileContext): Evaluate {
   switch (node.type) {
@@ -126,4 +125,118 @@ function record(node: ObjectExpression, context: CompileContext): Evaluate {
     allocate(machine, fields.length, node)
     return Object.fromEntries(fields.map(([name, value]) => [name, value(locals)]))
   }
+}
+
+// Compiles `x = 3`, `x += 3` and `x++` for variables, list entries and fields.
+
+function compileAssignment(node: AssignmentExpression, context: CompileContext): Evaluate {
+  const target = targetOf(node.left, context)
+  const value = context.expression(node.right, context)
+  if (node.operator === '=')
+    return (locals) => {
+      const { write } = target(locals)
+      const assigned = value(locals)
+      write(locals, assigned)
+      return assigned
+    }
+  const compute = OPERATORS.get(node.operator.slice(0, -1))
+  if (compute === undefined) return fail(node, 'not-in-language')
+  return (locals) => {
+    const { read, write } = target(locals)
+    const assigned = compute(read(locals), value(locals), node)
+    write(locals, assigned)
+    return assigned
+  }
+}
+
+function compileUpdate(node: UpdateExpression, context: CompileContext): Evaluate {
+  const target = targetOf(node.argument, context)
+  const compute = OPERATORS.get(node.operator.slice(1))
+  if (compute === undefined) return fail(node, 'not-in-language')
+  return (locals) => {
+    const { read, write } = target(locals)
+    const before = read(locals)
+    const after = compute(before, 1, node)
+    write(locals, after)
+    return node.prefix ? after : before
+  }
+}
+
+function targetOf(node: AnyNode, context: CompileContext): (locals: Locals) => Assignable {
+  if (node.type === 'MemberExpression') return memberTarget(node, context)
+  if (node.type !== 'Identifier') return fail(node, 'not-in-language')
+  const { machine } = context
+  const { name } = node
+  const binding = context.scope.find(name)
+  if (binding === undefined && !context.isTaken(name))
+    return fail(node, 'new-name', { name, meant: similarName(name, context.scope.names()) ?? '' })
+  const read = readName(node, context)
+  if (binding === undefined || binding.isConstant) return fail(node, 'constant', { name })
+  const { slot, isGlobal } = binding
+  const target: Assignable = {
+    read,
+    write(locals, value) {
+      if (isGlobal) machine.globals[slot] = value
+      else locals[slot] = value
+    },
+  }
+  return () => target
+}
+
+// Resolves an identifier to a variable or a predefined name.
+
+function readName(node: Identifier, { scope, predefined, machine, routines }: CompileContext): Evaluate {
+  const { name } = node
+  const binding = scope.find(name)
+  if (binding !== undefined) {
+    const { slot, isGlobal } = binding
+    // An initialiser may call a function that reads a global before it is set.
+    if (isGlobal) return () => machine.globals[slot] ?? null
+    return (locals) => locals[slot] as Value
+  }
+  const read = predefined.get(name)
+  if (read !== undefined) return () => read(machine)
+  if (routines.has(name)) return fail(node, 'not-in-language')
+  return fail(node, 'unknown-name', {
+    name,
+    meant: equivalentOf(name) ?? similarName(name, [...scope.names(), ...predefined.keys()]) ?? '',
+  })
+}
+
+// Binary operators. Numbers are JavaScript's, except that NaN is an error.
+
+export type Operator = (left: Value, right: Value, at: SourceRange) => Value
+
+const OPERATORS: ReadonlyMap<string, Operator> = new Map<string, Operator>([
+  ['+', add],
+  ['-', arithmetic((left, right) => left - right)],
+  ['*', arithmetic((left, right) => left * right)],
+  ['/', arithmetic((left, right) => left / right)],
+  ['%', arithmetic((left, right) => left % right)],
+  ['<', (left, right, at) => expectNumber(left, at) < expectNumber(right, at)],
+  ['<=', (left, right, at) => expectNumber(left, at) <= expectNumber(right, at)],
+  ['>', (left, right, at) => expectNumber(left, at) > expectNumber(right, at)],
+  ['>=', (left, right, at) => expectNumber(left, at) >= expectNumber(right, at)],
+  ['===', (left, right) => left === right],
+  ['!==', (left, right) => left !== right],
+])
+
+function arithmetic(compute: (left: number, right: number) => number): Operator {
+  return (left, right, at) => {
+    // Inline checks, because this is the hot path.
+    if (typeof left !== 'number') return failWrongType(left, 'number', at)
+    if (typeof right !== 'number') return failWrongType(right, 'number', at)
+    return rejectNaN(compute(left, right), at)
+  }
+}
+
+function add(left: Value, right: Value, at: SourceRange): Value {
+  if (typeof left === 'number' && typeof right === 'number') return rejectNaN(left + right, at)
+  if (typeof left === 'string') return checkStringLength(left + stringify(right, at), at)
+  if (typeof right === 'string') return checkStringLength(stringify(left, at) + right, at)
+  return failWrongType(typeof left === 'number' ? right : left, 'number', at)
+}
+
+function stringify(value: Value, at: SourceRange): string {
+  return typeof value === 'object' && value !== null ? failWrongType(value, 'text', at) : String(value)
 }

@@ -1,7 +1,7 @@
 /** Parses a script into a syntax tree. The source is never passed to `eval`. */
 import { type AnyNode, type Program, parse, type Token } from 'acorn'
-import { MAX_SCRIPT_LENGTH } from '../core/code.ts'
 import type { DiagnosticCode } from '../core/complaint.ts'
+import { MAX_SCRIPT_LENGTH } from '../core/own-protocol.ts'
 import { syntaxHintAt } from './elsewhere.ts'
 import { fail, NO_RANGE, ScriptError } from './failure.ts'
 import { MAX_TREE_DEPTH } from './limits.ts'

@@ -4,8 +4,7 @@
  */
 import { NEVER } from '../core/clock.ts'
 import type { Declaration, Env, Protocol } from '../core/protocol.ts'
-import { createDriver, type ScriptState } from './driver.ts'
-import { createSpecialGlobals } from './kept.ts'
+import { createDriver, createSpecialGlobals, type ScriptState } from './driver.ts'
 import type { Program } from './program.ts'
 import { SPECIAL_GLOBALS } from './vocabulary.ts'
 

@@ -17,13 +17,12 @@ import {
   NORMAL,
   RETURN,
 } from './compiler.ts'
-import { failWrongType } from './expected.ts'
 import { compileTest } from './expressions.ts'
 import { fail } from './failure.ts'
 import { spend } from './machine.ts'
 import { type AnyNode, childrenOf } from './parse.ts'
 import type { Locals } from './scope.ts'
-import { isTable } from './value.ts'
+import { failWrongType, isTable } from './value.ts'
 
 export function compileStatement(node: AnyNode, context: CompileContext): Execute {
   switch (node.type) {

@@ -14,7 +14,7 @@ export interface Fields {
   [name: string]: Value
 }
 
-export type ValueKind = 'nothing' | 'truth' | 'number' | 'text' | 'list' | 'table' | 'record'
+type ValueKind = 'nothing' | 'truth' | 'number' | 'text' | 'list' | 'table' | 'record'
 
 export function valueKind(value: Value): ValueKind {
   if (value === null) return 'nothing'
@@ -71,4 +71,40 @@ export function checkStateSize(values: readonly Value[], at: SourceRange): void 
     for (const entry of entries) add(entry, depth + 1)
   }
   for (const value of values) add(value, 0)
+}
+
+// Run-time type checks. A value of the wrong type ends the program.
+
+export function expectNumber(value: Value, at: SourceRange): number {
+  return typeof value === 'number' ? value : failWrongType(value, 'number', at)
+}
+
+export function expectString(value: Value, at: SourceRange): string {
+  return typeof value === 'string' ? value : failWrongType(value, 'text', at)
+}
+
+export function expectList(value: Value, at: SourceRange): Value[] {
+  return Array.isArray(value) ? value : failWrongType(value, 'list', at)
+}
+
+export function expectTable(value: Value, at: SourceRange): Table {
+  return isTable(value) ? value : failWrongType(value, 'table', at)
+}
+
+/** Checks for an integer within inclusive bounds. */
+export function expectInteger(value: Value, minimum: number, maximum: number, at: SourceRange): number {
+  const number = expectNumber(value, at)
+  if (!Number.isInteger(number) || number < minimum || number > maximum)
+    fail(at, 'not-whole', { value: number, minimum, maximum })
+  return number
+}
+
+/** Rejects NaN, which the teaching language does not have. */
+export function rejectNaN(result: number, at: SourceRange): number {
+  return Number.isNaN(result) ? fail(at, 'no-number') : result
+}
+
+/** Throws a type error. */
+export function failWrongType(value: Value, wanted: ValueKind, at: SourceRange): never {
+  return fail(at, 'wrong-kind', { found: valueKind(value), wanted })
 }

@@ -1,7 +1,7 @@
 /** Derives a scenario from another by changing one setting, for comparison runs and sweeps. */
-import type { Action } from './action.ts'
+
 import { CLUSTER_PARAMETERS } from './cluster-parameters.ts'
-import type { Fault } from './fault.ts'
+import type { Action, Fault } from './fault.ts'
 import type { ParameterValue } from './parameter.ts'
 import type { Registry } from './scenario.ts'
 import { LOSS, withLoss } from './steady-loss.ts'

@@ -1,9 +1,28 @@
-/** The types and shared fields with which faults are declared. */
-
-import type { Action, ActionInterval } from './action.ts'
+/** Actions, and the types and shared fields with which faults are declared. */
 import type { Rng } from './dice.ts'
 import { choice, type NumberParameter, number, type Parameter, type ParameterValues } from './parameter.ts'
 import type { Transport } from './protocol.ts'
+
+/** A user's action on the run. It takes effect at tick `at`, before anything else in that tick. */
+export interface Action {
+  readonly at: number
+  readonly kind: string
+  readonly [field: string]: number | string | boolean
+}
+
+/** An action and the ticks in which it is active. The interval is empty for an instantaneous action. */
+export interface ActionInterval<Asked = Action> {
+  readonly action: Asked
+  readonly from: number
+  /** Exclusive. */
+  readonly until: number
+  /**
+   * The action's RNG key. It depends only on the target and the start tick, not on list position, duration or
+   * intensity. Adding another action therefore leaves its draws unchanged, and raising a loss from 10 to 20 %
+   * drops the same messages plus some more.
+   */
+  readonly key: number
+}
 
 /**
  * A fault is data plus pure functions for one aspect of the run, named by `question`. Its action's fields are

@@ -2,10 +2,10 @@
  * Applies link faults to a message. The faults are part of the scenario, so the sender's host decides the
  * outcome at send time. Among the active faults of one type, the first applicable one in action order wins.
  */
-import type { ActionInterval } from './action.ts'
+
 import { createRng, type Rng } from './dice.ts'
 import { faultReasonCode, LINK_COPY } from './event.ts'
-import { affectsTransport, type Fault, type SentMessage } from './fault.ts'
+import { type ActionInterval, affectsTransport, type Fault, type SentMessage } from './fault.ts'
 import { latencyTicks } from './latency.ts'
 import type { Transport } from './protocol.ts'
 import type { Scenario } from './scenario.ts'

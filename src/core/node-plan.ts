@@ -1,7 +1,7 @@
 /** One node's part of the schedule. It is a separate module because only workers need it. */
-import type { MonotonicClock } from './monotonic-clock.ts'
+
 import { createNetwork, type Network } from './network.ts'
-import type { NodeClock } from './node-clock.ts'
+import type { MonotonicClock, NodeClock } from './node-clock.ts'
 import type { FaultSchedule } from './plan.ts'
 import type { Slowdown } from './stride.ts'
 

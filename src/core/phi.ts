@@ -13,8 +13,7 @@
  * Sources: PhiAccrualFailureDetector.scala of Apache Pekko, FailureDetector.java of Apache Cassandra (07242de),
  * failure_detector.rs of Quickwit's chitchat.
  */
-import { exp } from './exponential.ts'
-import { ln, log10 } from './logarithm.ts'
+import { exp, ln, log10 } from './logarithm.ts'
 import type { PhiForm, PhiRules } from './phi-parameters.ts'
 
 /** Cassandra's φ is a natural logarithm, but its threshold is in base 10. */

@@ -2,12 +2,11 @@
  * The schedule: a scenario's actions resolved into active faults, clocks and latency bounds. It is computed
  * once and shared by the nodes, the coordinator and the views that show upcoming faults.
  */
-import { absentNodes } from './absent.ts'
 import type { TimeBase } from './clock.ts'
-import type { Fault } from './fault.ts'
+import type { Action, Fault, ProcessChange } from './fault.ts'
 import { type LatencyBounds, latencyBounds } from './latency.ts'
-import { createMonotonicClock, type MonotonicClock } from './monotonic-clock.ts'
-import { createNodeClock, type NodeClock } from './node-clock.ts'
+import { inMemberSet } from './members.ts'
+import { createMonotonicClock, createNodeClock, type MonotonicClock, type NodeClock } from './node-clock.ts'
 import type { Scenario } from './scenario.ts'
 import { type ActiveFault, activeFaultsOf } from './span.ts'
 import { createSlowdown, type Slowdown } from './stride.ts'
@@ -96,4 +95,41 @@ function ticksAdded(spans: readonly ActiveFault[]): number {
     if (touch && 'ticks' in touch) ticks += touch.ticks
   }
   return ticks
+}
+
+/**
+ * Returns the nodes that are absent at the start: those whose first action is a join. A join marked `running`
+ * does not count, since that node is already up.
+ */
+export function absentNodes(actions: readonly Action[], faults: readonly Fault[]): ReadonlySet<number> {
+  const absent = new Set<number>()
+  const known = new Set<number>()
+  const otherFaults: Action[] = []
+  for (const action of actions) {
+    const fault = faults.find(({ kind }) => kind === action.kind)
+    if (fault?.question !== 'life') {
+      if (fault) otherFaults.push(action)
+      continue
+    }
+    const change = fault.change(action)
+    const { node } = change
+    const startsNode = canAddNode(change) && action.running !== true
+    if (startsNode && !known.has(node) && !otherFaults.some((earlier) => mentions(earlier, node)))
+      absent.add(node)
+    known.add(node)
+  }
+  return absent
+}
+
+/** Whether the change can start a node that did not exist before. */
+export function canAddNode({ does }: ProcessChange): boolean {
+  return does === 'join' || does === 'pose'
+}
+
+/** Whether a link, clock or message action mentions the member. */
+function mentions({ node, members, from, to }: Action, member: number): boolean {
+  if (node === member || from === member || to === member) return true
+  return [members, from, to].some(
+    (some) => typeof some === 'string' && some !== '' && inMemberSet(some, member),
+  )
 }

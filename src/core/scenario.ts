@@ -1,17 +1,15 @@
 /** The scenario type, and its validation from untrusted input. */
 
-import type { Action } from './action.ts'
 import { NEVER } from './clock.ts'
 import { parametersOf, type ScenarioParams } from './cluster-parameters.ts'
-import { type Code, readCode } from './code.ts'
 import { MAXIMUM_MEMBERS } from './event.ts'
-import type { Fault } from './fault.ts'
-import { CUSTOM_PROTOCOL, customDeclarationOf } from './own-protocol.ts'
+import type { Action, Fault } from './fault.ts'
+import { type Code, CUSTOM_PROTOCOL, customDeclarationOf, readCode } from './own-protocol.ts'
 import { defaultOf, type Parameter, type ParameterValue, readInteger, readParams } from './parameter.ts'
 import { abbreviateValue, err, ok, type Result } from './problem.ts'
 import type { Declaration } from './protocol.ts'
 
-export type { Action } from './action.ts'
+export type { Action } from './fault.ts'
 
 /** A scenario is the only input of a run: the same scenario gives the same trace, event for event. */
 export interface Scenario {

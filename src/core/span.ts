@@ -1,9 +1,8 @@
 /** Resolves actions into active faults, each with a start tick and an end tick. */
 
-import type { Action, ActionInterval } from './action.ts'
 import { NEVER } from './clock.ts'
 import { hashString } from './dice.ts'
-import { type Fault, FOR_TICKS, hasDuration } from './fault.ts'
+import { type Action, type ActionInterval, type Fault, FOR_TICKS, hasDuration } from './fault.ts'
 import { valueIn } from './parameter.ts'
 
 /** An action, its fault and the ticks in which it is active. */

@@ -1,5 +1,16 @@
-import type { Point } from './point.ts'
-import type { Size } from './size.ts'
+/** Points, sizes and rectangles, in CSS pixels. */
+
+/** Dimensions in CSS pixels. */
+export interface Size {
+  readonly width: number
+  readonly height: number
+}
+
+/** A position in scene coordinates. */
+export interface Point {
+  readonly x: number
+  readonly y: number
+}
 
 /** A rectangle, positioned by its top-left corner. */
 export interface Box extends Point, Size {}

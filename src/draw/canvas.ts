@@ -1,10 +1,19 @@
-/** Paints a scene on a canvas. */
-import { paintStrokes, paintTriangles } from './batches.ts'
-import { paintEnvelope } from './envelope.ts'
+/** Paints a scene on a canvas, directly or through an offscreen cache for static backgrounds. */
+import { paintEnvelope, paintSmallEnvelopes, SMALL_SIZE, setStroke } from './envelope.ts'
 import type { Palette } from './palette.ts'
-import type { Arc, Circle, Cross, Envelope, Label, Line, Rect, Scene, Shape } from './shape.ts'
-import { setStroke } from './stroke.ts'
-import { paintSmallEnvelopes, SMALL_SIZE } from './swarm.ts'
+import type {
+  Arc,
+  Circle,
+  Cross,
+  Envelope,
+  Label,
+  Line,
+  Rect,
+  Scene,
+  Shape,
+  Strokes,
+  Triangles,
+} from './shape.ts'
 
 /** Paints the scene without clearing first. Coordinates are CSS pixels; `scale` is the device pixel ratio. */
 export function paintScene(
@@ -130,4 +139,79 @@ function paintCross(context: CanvasRenderingContext2D, cross: Cross, palette: Pa
   context.lineTo(x - size, y + size)
   context.stroke()
   context.globalAlpha = 1
+}
+
+function paintStrokes(context: CanvasRenderingContext2D, strokes: Strokes, palette: Palette): void {
+  const { points, ink, width, opacity, dash } = strokes
+  context.strokeStyle = palette[ink]
+  context.lineWidth = width
+  context.setLineDash(dash)
+  context.globalAlpha = opacity
+  context.beginPath()
+  for (let i = 0; i < points.length; i += 4) {
+    context.moveTo(points[i] as number, points[i + 1] as number)
+    context.lineTo(points[i + 2] as number, points[i + 3] as number)
+  }
+  context.stroke()
+  context.globalAlpha = 1
+}
+
+function paintTriangles(
+  context: CanvasRenderingContext2D,
+  { points, ink, opacity, hollow }: Triangles,
+  palette: Palette,
+): void {
+  context.globalAlpha = opacity
+  context.beginPath()
+  for (let i = 0; i < points.length; i += 6) {
+    context.moveTo(points[i] as number, points[i + 1] as number)
+    context.lineTo(points[i + 2] as number, points[i + 3] as number)
+    context.lineTo(points[i + 4] as number, points[i + 5] as number)
+    context.closePath()
+  }
+  context.fillStyle = hollow ? palette.paper : palette[ink]
+  context.fill()
+  if (hollow) {
+    context.strokeStyle = palette[ink]
+    context.lineWidth = 1
+    context.setLineDash([])
+    context.stroke()
+  }
+  context.globalAlpha = 1
+}
+
+/**
+ * An offscreen canvas that caches a view's static background, so that a frame copies it instead of repainting
+ * hundreds of shapes.
+ */
+export interface BackgroundCache {
+  /** In device pixels. */
+  resize(width: number, height: number): void
+  /** Forces the next `paint` to redraw, even if the scene is the same. */
+  invalidate(): void
+  /** Returns the canvas, repainted only if the scene has changed. */
+  paint(scene: Scene, palette: Palette, scale: number): HTMLCanvasElement
+}
+
+export function createBackgroundCache(): BackgroundCache {
+  const canvas = document.createElement('canvas')
+  const context = canvas.getContext('2d') as CanvasRenderingContext2D
+  let painted: Scene | null = null
+  return {
+    resize(width, height) {
+      canvas.width = width
+      canvas.height = height
+      painted = null
+    },
+    invalidate() {
+      painted = null
+    },
+    paint(scene, palette, scale) {
+      if (scene === painted) return canvas
+      painted = scene
+      clearCanvas(context)
+      paintScene(context, scene, palette, scale)
+      return canvas
+    },
+  }
 }

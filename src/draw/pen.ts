@@ -1,6 +1,5 @@
 /** Adds shapes in a local coordinate system, so that a table is laid out once and drawn at any place and size. */
-import type { Box } from './box.ts'
-import type { Point } from './point.ts'
+import type { Box, Point } from './box.ts'
 import type { Ink, Label, Rect, Shape } from './shape.ts'
 import { widthInEms } from './text-width.ts'
 

@@ -1,7 +1,8 @@
 /** The registry of visible views that can be exported as an image. */
+
+import type { Size } from './box.ts'
 import type { Palette } from './palette.ts'
 import type { Scene } from './shape.ts'
-import type { Size } from './size.ts'
 
 /** The last painted scene, with what is needed to render it again in another format. */
 export interface PaintedScene {

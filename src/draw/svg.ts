@@ -1,10 +1,9 @@
 /** A scene as SVG: a document for export and golden tests, or elements for the page. */
 
-import { REQUEST_RADIUS_RATIO } from './envelope.ts'
+import type { Size } from './box.ts'
+import { REQUEST_RADIUS_RATIO, SMALL_SIZE } from './envelope.ts'
 import type { Palette } from './palette.ts'
 import type { Arc, Envelope, Ink, Scene, Shape, Strokes, Triangles } from './shape.ts'
-import type { Size } from './size.ts'
-import { SMALL_SIZE } from './swarm.ts'
 
 /** An attribute that is undefined is left out. */
 type Attributes = Readonly<Record<string, string | number | undefined>>

@@ -1,7 +1,6 @@
-/** Keeps a canvas renderer in step with its container's size and the theme. */
+/** Keeps a canvas renderer in step with its container's size, the device pixel ratio and the theme. */
 import { type RefObject, useEffect } from 'react'
-import { pixelRatio, watchPixelRatio } from './density.ts'
-import type { Size } from './size.ts'
+import type { Size } from './box.ts'
 
 /** The notifications that a canvas renderer receives. */
 export interface CanvasRenderer {
@@ -41,4 +40,28 @@ export function useCanvasHost(
       dark.removeEventListener('change', repaint)
     }
   }, [stage, picture])
+}
+
+/** A higher pixel ratio lowers the frame rate for no visible gain. */
+const MAX_PIXEL_RATIO = 2
+
+/** Returns the device pixel ratio to draw at. */
+export function pixelRatio(): number {
+  return Math.min(devicePixelRatio, MAX_PIXEL_RATIO)
+}
+
+/**
+ * Calls `changed` when the pixel ratio changes (zoom, or a move to another screen). Polls once per frame,
+ * because no event reports this in every browser. Returns a function that stops watching.
+ */
+function watchPixelRatio(changed: () => void): () => void {
+  let last = devicePixelRatio
+  const poll = (): void => {
+    frame = requestAnimationFrame(poll)
+    if (last === devicePixelRatio) return
+    last = devicePixelRatio
+    changed()
+  }
+  let frame = requestAnimationFrame(poll)
+  return () => cancelAnimationFrame(frame)
 }

@@ -1,6 +1,5 @@
 /** Process faults: kill, restart, crash, freeze, slow, leave, join, conflict and remove. */
-import type { Action } from '../core/action.ts'
-import { type Fault, FOR_TICKS, fault, memberField, NODE_FIELD } from '../core/fault.ts'
+import { type Action, type Fault, FOR_TICKS, fault, memberField, NODE_FIELD } from '../core/fault.ts'
 import { choice, number, onOrOff } from '../core/parameter.ts'
 
 export const PROCESS_FAULTS: readonly Fault[] = [

@@ -1,7 +1,7 @@
 /** Faults on one in-flight message, identified by its sender and sequence number. */
 import { type Fault, fault, memberField } from '../core/fault.ts'
 import { number } from '../core/parameter.ts'
-import { ticksField } from './link-fields.ts'
+import { ticksField } from './links.ts'
 
 const MESSAGE_FIELDS = [
   memberField('from'),

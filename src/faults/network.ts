@@ -1,7 +1,7 @@
 /** Cluster-wide network faults, and the heal that ends all network faults. */
 import { createRng } from '../core/dice.ts'
 import { type Fault, FOR_TICKS, fault, transportField } from '../core/fault.ts'
-import { crossesBoundary, percentField, SIDE_FIELD, ticksField, ticksWithin } from './link-fields.ts'
+import { crossesBoundary, percentField, SIDE_FIELD, ticksField, ticksWithin } from './links.ts'
 
 /** The fault types that `heal` ends. */
 export const NETWORK_FAULT_TYPES: ReadonlySet<Fault['question']> = new Set([

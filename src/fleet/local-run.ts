@@ -3,9 +3,8 @@ import type { Scenario } from '../core/scenario.ts'
 import { CHECKPOINT_ROUNDS, createCheckpoints } from './checkpoint.ts'
 import type { Chunk } from './conductor/ledger.ts'
 import type { Engine } from './fleet.ts'
-import { createInspector } from './inspector.ts'
+import { createInspector, replayRounds } from './inspector.ts'
 import { createLocalEngine } from './local.ts'
-import { replayRounds } from './recall.ts'
 import type { EngineRegistry } from './registry.ts'
 
 export function createLocalRun(scenario: Scenario, registry: EngineRegistry): Engine {

@@ -11,8 +11,8 @@ import type { FastEngine } from '../fleet/lean/lean.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { believersOf, type Detection, type DetectionTicks, declaresDead, detectionOf } from './detection.ts'
 import type { OnProgress } from './progress.ts'
-import type { SteadyState } from './quiet.ts'
 import { rounded } from './statistics.ts'
+import type { SteadyState } from './tally.ts'
 
 export interface LargeClusterReport {
   readonly found: readonly Detection[]

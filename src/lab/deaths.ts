@@ -2,8 +2,13 @@
 import { REASONS } from '../core/event.ts'
 import type { Frame } from '../trace/frame.ts'
 import type { ClusterEvent, Staged } from '../trace/questions/news.ts'
-import { type EventLogState, readClusterEvents } from '../trace/questions/news-fold.ts'
-import { DETECTION_STAGES, type DetectionStage, tallyOf } from '../trace/questions/news-tally.ts'
+import {
+  DETECTION_STAGES,
+  type DetectionStage,
+  type EventLogState,
+  readClusterEvents,
+  tallyOf,
+} from '../trace/questions/news-fold.ts'
 
 /** A process that stopped, and when the others detected it. A tick is −1 if the stage was not reached. */
 export interface Death {

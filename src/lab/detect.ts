@@ -10,8 +10,8 @@ import { MAX_COPIED_NODES } from './cluster.ts'
 import { detectInLargeCluster, type LargeClusterReport } from './crowd-detection.ts'
 import { type Detection, detectMany, warmUp } from './detection.ts'
 import { type OnProgress, runTrials } from './progress.ts'
-import { measureSteadyState, type SteadyState } from './quiet.ts'
 import { type Summary, summarize } from './statistics.ts'
+import { measureSteadyState, type SteadyState } from './tally.ts'
 
 /** Times are in periods since the kill, which happens at a random moment. Null means never. */
 export interface DetectReport {

@@ -1,6 +1,5 @@
 /** The `follow` command: steps through one handler call of a node, line by line in the protocol's script. */
-import { type ReplayedCall, replayCall } from '../code/follow.ts'
-import { interceptCalls } from '../code/overhear.ts'
+import { interceptCalls, type ReplayedCall, replayCall } from '../code/follow.ts'
 import { compile } from '../code/program.ts'
 import { scriptProtocol } from '../code/protocol.ts'
 import type { ProtocolListing } from '../code/texts/registry.ts'

@@ -1,12 +1,16 @@
-import { absentNodes } from '../core/absent.ts'
+/** Runs a scenario and summarises it: digest, message counts, failures and false positives. */
+
 import { roundOf, type TimeBase } from '../core/clock.ts'
 import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../core/digest.ts'
+import { absentNodes } from '../core/plan.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from '../fleet/conductor/ledger.ts'
-import { LOCAL_REGISTRY } from '../fleet/registry.ts'
+import { createLocalEngine } from '../fleet/local.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { emptyFrame } from '../trace/frame.ts'
 import { readEvents } from '../trace/reader.ts'
 import { createDeathWatch, type Death } from './deaths.ts'
+import type { OnProgress } from './progress.ts'
 
 /** Sequence numbers are below 2^32. */
 const TWO_32 = 4294967296
@@ -119,4 +123,27 @@ function reportDeath(death: Death, timeBase: TimeBase): DeathReport {
     firstStaleRound: round(death.firstSuspicionTick),
     lastStaleRound: round(death.allSuspicionTick),
   }
+}
+
+export const DEFAULT_ROUNDS = 200
+export const MAX_ROUNDS = 1_000_000
+
+interface RunOptions {
+  readonly registry?: EngineRegistry
+  readonly onProgress?: OnProgress
+}
+
+/** Runs a scenario on this thread and reports on it. */
+export function runScenario(
+  scenario: Scenario,
+  rounds: number,
+  { registry = LOCAL_REGISTRY, onProgress }: RunOptions = {},
+): RunReport {
+  const engine = createLocalEngine({ scenario, registry })
+  const { read, report } = createReporter(scenario)
+  for (let round = 1; round <= rounds; round++) {
+    read(engine.run(round * scenario.params.ticksPerRound))
+    onProgress?.(round, rounds)
+  }
+  return report(rounds)
 }

@@ -1,12 +1,12 @@
 /**
- * The `spread` experiment: the rounds until every node has one new timestamp. The cluster has converged
- * beforehand, and T_fail is so long that no entry goes stale.
+ * The rounds until every node has one new timestamp, measured (`spread`) and predicted (`theory`). The
+ * cluster has converged beforehand, and T_fail is so long that no entry goes stale.
  */
-
 import { createRng } from '../core/dice.ts'
 import type { Params } from '../core/parameter.ts'
 import { ok, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
+import { type Exchange, spreadTheory } from '../core/theory.ts'
 import type { Checkpoint } from '../fleet/checkpoint.ts'
 import { createCrowdEngine } from '../fleet/crowd/crowd-fleet.ts'
 import type { FastEngine } from '../fleet/lean/lean.ts'
@@ -14,9 +14,9 @@ import { createLocalEngine } from '../fleet/local.ts'
 import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { countNonLivePairs, createUntracedEngine, MAX_COPIED_NODES, quietScenario } from './cluster.ts'
 import { type OnProgress, runTrials } from './progress.ts'
-import { type Summary, summarize } from './statistics.ts'
+import { rounded, type Summary, summarize } from './statistics.ts'
 
-export interface SpreadReport extends Summary {
+interface SpreadReport extends Summary {
   readonly nodes: number
   readonly spread: string
   readonly exchange: string
@@ -132,4 +132,38 @@ function timestampAt(engine: FastEngine, observer: number, subject: number): num
   const stampMs = engine.hosts[observer]?.members().stamps[subject]
   if (stampMs === undefined) throw new Error(`n${observer} has stopped and cannot receive the timestamp`)
   return stampMs
+}
+
+export interface TheoryReport
+  extends Pick<SpreadReport, 'nodes' | 'exchange' | 'fanout' | 'mean' | 'sd' | 'quantiles'> {
+  /** The range of rounds that comes closest to containing 90 % of the completion times. */
+  readonly band: { readonly from: number; readonly to: number; readonly coverage: number }
+  /** By round: the expected number of informed nodes, with its 5 % and 95 % quantiles. */
+  readonly curve: readonly {
+    readonly expected: number
+    readonly p05: number
+    readonly p95: number
+    readonly done: number
+  }[]
+}
+
+/** Returns the Markov chain's predictions, rounded. */
+export function reportTheory(nodes: number, exchange: Exchange, fanout: number): TheoryReport {
+  const { mean, sd, quantiles, band, expected, low, high, done } = spreadTheory(nodes, exchange, fanout)
+  const curve = expected.map((have, round) => ({
+    expected: rounded(have),
+    p05: low[round] as number,
+    p95: high[round] as number,
+    done: rounded(done[round] as number),
+  }))
+  return {
+    nodes,
+    exchange,
+    fanout,
+    mean: rounded(mean),
+    sd: rounded(sd),
+    quantiles,
+    band: { ...band, coverage: rounded(band.coverage) },
+    curve,
+  }
 }

@@ -1,7 +1,9 @@
 /**
- * The `stale` experiment: how often a healthy member is marked stale when T_fail is short for the cluster
- * size.
+ * False positives as a function of T_fail: measured as the fraction of healthy members marked stale
+ * (`stale`), and bounded by the recursion of van Renesse, Minsky and Hayden (1998) (`mistake`).
  */
+
+import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../core/mistake.ts'
 import { ok, type Result } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import { createCrowdEngine } from '../fleet/crowd/crowd-fleet.ts'
@@ -63,4 +65,32 @@ function countStale(scenario: Scenario, rounds: number, onProgress?: OnProgress)
     onProgress?.(round - WARM_UP_ROUNDS + 1, rounds)
   }
   return count
+}
+
+export interface FalsePositiveReport {
+  readonly nodes: number
+  readonly failed: number
+  readonly loss: number
+  readonly tfailRounds: number
+  /** An upper bound on P_mistake at this T_fail. */
+  readonly mistake: number
+  /** The T_fail / T_gossip needed for each target probability. */
+  readonly roundsNeeded: Readonly<Record<string, number>>
+}
+
+const WANTED = ['1e-2', '1e-3', '1e-6', '1e-9'] as const
+
+/** Computes the report for a cluster in which each member gossips to one peer per round. */
+export function reportFalsePositives(
+  nodes: number,
+  failed: number,
+  loss: number,
+  tfailRounds: number,
+): FalsePositiveReport {
+  const gossipers: GossipModel = { members: nodes, failed, arrival: (100 - loss) / 100 }
+  const roundsNeeded = Object.fromEntries(
+    WANTED.map((wanted) => [wanted, rounded(gossipsNeeded(gossipers, Number(wanted)) / nodes)]),
+  )
+  const likely = falsePositiveBound(gossipers, nodes * tfailRounds)
+  return { nodes, failed, loss, tfailRounds, mistake: likely, roundsNeeded }
 }

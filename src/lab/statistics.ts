@@ -1,3 +1,5 @@
+/** Summary statistics, and two-sided 90 % confidence intervals for means and for counts of rare events. */
+
 /** Summary statistics of a sample. */
 export interface Summary {
   readonly mean: number
@@ -28,4 +30,57 @@ export function rounded(value: number): number {
 
 function sum(values: Float64Array): number {
   return values.reduce((total, value) => total + value, 0)
+}
+
+export interface ConfidenceInterval {
+  readonly low: number
+  readonly high: number
+}
+
+/** The 95 % quantile of the normal distribution. */
+const Z = 1.6448536269514722
+/**
+ * The rule of three: an event seen in none of N trials has a rate below 3/N with 95 % confidence (Hanley and
+ * Lippman-Hand 1983).
+ */
+const RULE_OF_THREE = 3
+
+/** Returns the 90 % confidence interval of a mean (Student's t), or null for a single sample. */
+export function intervalOfMean(mean: number, sd: number, count: number): ConfidenceInterval | null {
+  if (count < 2) return null
+  const halfWidth = (studentQuantile(count - 1) * sd) / Math.sqrt(count)
+  return { low: rounded(mean - halfWidth), high: rounded(mean + halfWidth) }
+}
+
+/**
+ * Returns the 90 % confidence interval of the mean count of rare events per trial. Independent events are
+ * Poisson. Bursts are allowed for by dividing the count by the variance-to-mean ratio.
+ */
+export function intervalOfCounts(counts: readonly number[]): ConfidenceInterval {
+  const all = counts.length
+  const total = counts.reduce((sum, count) => sum + count, 0)
+  if (total === 0) return { low: 0, high: rounded(RULE_OF_THREE / all) }
+  const mean = total / all
+  const squares = counts.reduce((sum, count) => sum + (count - mean) * (count - mean), 0)
+  const dispersion = Math.max(1, squares / Math.max(1, all - 1) / mean)
+  const bursts = total / dispersion
+  return {
+    low: rounded((poissonBound(bursts, -Z) * dispersion) / all),
+    high: rounded((poissonBound(bursts + 1, Z) * dispersion) / all),
+  }
+}
+
+/** Garwood's exact bounds (1936), in the approximation of Wilson and Hilferty (1931). */
+function poissonBound(events: number, z: number): number {
+  const root = 1 - 1 / (9 * events) + z / (3 * Math.sqrt(events))
+  return events * Math.max(0, root) * Math.max(0, root) * Math.max(0, root)
+}
+
+/** The 95 % quantile of Student's t: Abramowitz and Stegun (1964), 26.7.5. */
+function studentQuantile(freedom: number): number {
+  const z2 = Z * Z
+  const first = (Z * (z2 + 1)) / 4
+  const second = (Z * ((5 * z2 + 16) * z2 + 3)) / 96
+  const third = (Z * (((3 * z2 + 19) * z2 + 17) * z2 - 15)) / 384
+  return Z + first / freedom + second / freedom ** 2 + third / freedom ** 3
 }

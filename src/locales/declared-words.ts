@@ -1,6 +1,7 @@
 /** Types that the message files of all languages share: the texts of a parameter, a protocol, a fault and so on. */
-import type { Action } from '../core/action.ts'
+
 import type { TimeBase } from '../core/clock.ts'
+import type { Action } from '../core/fault.ts'
 import type { Format } from './format.ts'
 
 /** Texts keyed by the name under which a thing is registered. */

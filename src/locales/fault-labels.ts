@@ -1,6 +1,7 @@
 /** Builds the labels of scheduled faults, such as "Kill n3", from a language's fault table. */
-import type { Action } from '../core/action.ts'
+
 import { clockAt } from '../core/clock.ts'
+import type { Action } from '../core/fault.ts'
 import type { ByName, FaultEntry, FaultText } from './declared-words.ts'
 import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'

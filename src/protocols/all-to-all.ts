@@ -17,8 +17,8 @@ import { LIVE, STALE } from '../core/belief.ts'
 import { checkTimeoutAssumption } from '../core/premise.ts'
 import { ok } from '../core/problem.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
-import { BASELINE_PARAMETERS } from './baseline.ts'
 import {
+  BASELINE_PARAMETERS,
   type HeartbeatState,
   incrementHeartbeat,
   markLeft,

@@ -16,8 +16,9 @@ import { stampEntries } from '../core/inspection.ts'
 import { checkTimeoutAssumption } from '../core/premise.ts'
 import { ok } from '../core/problem.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
-import { BASELINE_PARAMETERS, type BaselineEnv } from './baseline.ts'
 import {
+  BASELINE_PARAMETERS,
+  type BaselineEnv,
   type HeartbeatState,
   incrementHeartbeat,
   markLeft,

@@ -30,10 +30,17 @@ import { stampEntries } from '../core/inspection.ts'
 import { exceedsPhiThreshold } from '../core/phi.ts'
 import { err, ok } from '../core/problem.ts'
 import type { Declaration, Outgoing, Protocol } from '../core/protocol.ts'
-import { type Arrivals, clearIntervals, meanMs, phiAt, recordArrival, sdMs } from './parts/arrivals.ts'
+import {
+  type Arrivals,
+  clearIntervals,
+  mayConvict,
+  meanMs,
+  phiAt,
+  recordArrival,
+  sdMs,
+} from './parts/arrivals.ts'
 import { maxAcceptedStamp } from './parts/future.ts'
 import { gossipCandidates, pickPartners } from './parts/partners.ts'
-import { mayConvict } from './parts/pause.ts'
 import {
   applyTombstone,
   convict,
@@ -42,8 +49,7 @@ import {
   isRemoved,
   isTombstoned,
 } from './phi/gone.ts'
-import { PHI_SETTINGS } from './phi/settings.ts'
-import { initialPhiState, type PhiEnv, type PhiState } from './phi/state.ts'
+import { initialPhiState, PHI_SETTINGS, type PhiEnv, type PhiState } from './phi/state.ts'
 import {
   BEAT,
   directHeartbeats,

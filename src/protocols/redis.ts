@@ -25,12 +25,21 @@
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
 import { ok } from '../core/problem.ts'
 import type { Declaration, Message, Outgoing, Protocol } from '../core/protocol.ts'
-import { forgetNode, isBlacklisted } from './redis/forget.ts'
-import { clusterCron, cronTicks, pingRandomNode, recordTraffic } from './redis/links.ts'
+import {
+  applyFailureReport,
+  clearFailureIfNeeded,
+  clusterCron,
+  cronTicks,
+  markFailing,
+  pingRandomNode,
+  recordTraffic,
+} from './redis/links.ts'
 import {
   addClusterNode,
   CALLED,
+  forgetNode,
   initialRedisState,
+  isBlacklisted,
   isListed,
   loadNodesConf,
   REDIS_PARAMETERS,
@@ -38,7 +47,6 @@ import {
   type RedisState,
   TO_MEET,
 } from './redis/state.ts'
-import { applyFailureReport, clearFailureIfNeeded, markFailing } from './redis/vote.ts'
 import {
   FAIL,
   type GossipEntry,

@@ -22,8 +22,9 @@ import { ABSENT, DEAD, LIVE } from '../core/belief.ts'
 import { checkTimeoutAssumption } from '../core/premise.ts'
 import { ok } from '../core/problem.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
-import { BASELINE_PARAMETERS, type BaselineEnv } from './baseline.ts'
 import {
+  BASELINE_PARAMETERS,
+  type BaselineEnv,
   type HeartbeatState,
   incrementHeartbeat,
   resumeHeartbeats,

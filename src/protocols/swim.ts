@@ -34,26 +34,29 @@ import { NEVER } from '../core/clock.ts'
 import { err, ok } from '../core/problem.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { durationTicks, tickIn } from '../core/timer.ts'
-import { startMember } from './swim/begin.ts'
+import { restoreMembers, startMember } from './swim/begin.ts'
 import { at } from './swim/by-member.ts'
 import { joinSeed, mergeRemoteState, pushPull, pushPullReply, pushPullRequest } from './swim/exchange.ts'
-import { forceLeave } from './swim/force-leave.ts'
+import { answerConflictQuery, closeVote, countVote, forceLeave } from './swim/force-leave.ts'
 import { gossip, nextTickerTick } from './swim/gossip.ts'
 import { pushPullScale, retransmitLimit } from './swim/limits.ts'
 import { membersByNode } from './swim/namesakes.ts'
 import { applyUpdate } from './swim/news.ts'
 import { checkProbeTiming } from './swim/premise.ts'
-import { SWIM_PRESETS } from './swim/presets.ts'
-import { advanceProbe, beginProbe, completeProbe } from './swim/probe.ts'
-import { restoreMembers } from './swim/recall.ts'
+import {
+  advanceProbe,
+  beginProbe,
+  completeProbe,
+  forwardAck,
+  handlePingReq,
+  sendNacks,
+} from './swim/probe.ts'
 import { reconnect } from './swim/reconnect.ts'
-import { forwardAck, handlePingReq, sendNacks } from './swim/relay.ts'
 import { isAliveOrSuspect } from './swim/roll.ts'
-import { SWIM_PARAMETERS, type SwimSettings } from './swim/settings.ts'
+import { SWIM_PARAMETERS, SWIM_PRESETS, type SwimSettings } from './swim/settings.ts'
 import { initialSwimState, memberCount, nodeAt, type PlainState, type SwimState } from './swim/state.ts'
 import { dueAt, firstDeadline } from './swim/suspicion.ts'
 import { accusationUpdate, aliveUpdate } from './swim/update.ts'
-import { answerConflictQuery, closeVote, countVote } from './swim/vote.ts'
 import {
   ACK,
   ANYWHERE,

@@ -4,12 +4,11 @@
  */
 import { ok, type Result } from '../core/problem.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
-import { type Branch, checkBranchLimit, rootBranch } from './branches.ts'
+import { type Branch, checkBranchLimit, popUndoStep, rootBranch, type ScheduleChange } from './branches.ts'
 import { firstDifference } from './divergence.ts'
 import { type ActionEdit, withEdits } from './edit.ts'
-import type { CommandContext } from './parts.ts'
+import type { CommandContext } from './turns.ts'
 import { afterRevision, type Comparison, comparisonOf, readComparison } from './twin/comparison.ts'
-import { popUndoStep, type ScheduleChange } from './undo.ts'
 
 /** The schedule operations. They must be called from the command queue. */
 export interface ScheduleEditor {

@@ -2,7 +2,7 @@
 import type { Result } from '../core/problem.ts'
 import { readScenario, type Scenario } from '../core/scenario.ts'
 import { updateBranch } from './branches.ts'
-import type { CommandContext } from './parts.ts'
+import type { CommandContext } from './turns.ts'
 
 export interface BranchCommands {
   /** Validates and opens an untrusted scenario. */

@@ -8,8 +8,8 @@ import {
   unpackEntries,
 } from '../core/inspection.ts'
 import { evictOldest } from '../trace/derived.ts'
-import { messageKey } from '../trace/message-name.ts'
 import type { InFlightMessage } from '../trace/questions/flight.ts'
+import { messageKey } from '../trace/reader.ts'
 import type { Trace } from '../trace/trace.ts'
 
 /** Reads never wait: what is missing is requested, and `version` changes when it arrives. */

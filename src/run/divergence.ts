@@ -1,7 +1,8 @@
 /** Finds the tick at which two scenarios diverge. What was computed before it is valid for both. */
-import { absentNodes } from '../core/absent.ts'
+
 import { NEVER } from '../core/clock.ts'
 import { type Fault, hasDuration } from '../core/fault.ts'
+import { absentNodes } from '../core/plan.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
 import { actionEndTick } from '../core/span.ts'
 import { recordKey } from './same.ts'

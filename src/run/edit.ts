@@ -1,8 +1,9 @@
 /**
  * Adds, replaces and removes a scenario's scheduled actions. All edits are validated before any takes effect.
  */
-import { absentNodes, canAddNode } from '../core/absent.ts'
+
 import type { Fault } from '../core/fault.ts'
+import { absentNodes, canAddNode } from '../core/plan.ts'
 import { err, ok, type Result } from '../core/problem.ts'
 import {
   type Action,

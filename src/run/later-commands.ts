@@ -4,5 +4,5 @@
  */
 
 export { createScheduleEditor } from './acting.ts'
-export { writeExport } from './exports/write-export.ts'
+export { writeExport } from './exports/export.ts'
 export { backToNews, goToNews, nextMessage } from './player/search.ts'

@@ -3,24 +3,106 @@
  * validation of untrusted values, and the encoding in links and files.
  */
 import type { CallStep } from '../trace/questions/calls.ts'
-import {
-  type ClickerStep,
-  type Followed,
-  type Pair,
-  readCallStep,
-  readCaption,
-  readClickerStep,
-  readFollowed,
-  readHiddenNames,
-  readLanguage,
-  readNode,
-  readPair,
-  readSwitch,
-  readTick,
-  readTwin,
-  readView,
-} from './look-values.ts'
 import { createStore, type Watched } from './store.ts'
+
+/** A member's stamp whose spread is being followed. */
+export interface Followed {
+  readonly member: number
+  readonly stamp: number
+  /** Follow the member's first stamp at or after this value. */
+  readonly next?: true
+}
+
+/** What one node believes of another: a cell of the matrix. */
+export interface Pair {
+  readonly observer: number
+  readonly subject: number
+}
+
+/** Validates a node index. Like all readers here, it returns undefined for invalid input. */
+export function readNode(raw: unknown, nodes: number): number | undefined {
+  return isWholeBelow(raw, nodes) ? raw : undefined
+}
+
+/** Validates a pair of node indices. */
+export function readPair(raw: unknown, nodes: number): Pair | undefined {
+  if (typeof raw !== 'object' || raw === null) return undefined
+  const { observer, subject } = raw as Partial<Record<keyof Pair, unknown>>
+  return isWholeBelow(observer, nodes) && isWholeBelow(subject, nodes) ? { observer, subject } : undefined
+}
+
+/** Validates a followed stamp. */
+export function readFollowed(raw: unknown, nodes: number): Followed | undefined {
+  if (typeof raw !== 'object' || raw === null) return undefined
+  const { member, stamp, next } = raw as Partial<Record<keyof Followed, unknown>>
+  if (!isWholeBelow(member, nodes) || typeof stamp !== 'number' || !Number.isSafeInteger(stamp))
+    return undefined
+  return { member, stamp, ...(next === true ? { next } : {}) }
+}
+
+/** Validates a call step, without checking that the call has that many. */
+function readCallStep(raw: unknown): CallStep | undefined {
+  if (typeof raw !== 'object' || raw === null) return undefined
+  const { position, step } = raw as Partial<Record<keyof CallStep, unknown>>
+  const isPosition = typeof position === 'number' && position >= 0 && position < Number.MAX_SAFE_INTEGER
+  return isPosition && isWholeBelow(step, Number.MAX_SAFE_INTEGER) ? { position, step } : undefined
+}
+
+/** Validates the form of a view's name. Only the page knows which views exist. */
+export function readView(raw: unknown): string | undefined {
+  return typeof raw === 'string' && /^[a-z-]{1,20}$/.test(raw) ? raw : undefined
+}
+
+/** More than the page has parts. The page ignores names that it does not know. */
+const MAX_HIDDEN_NAMES = 32
+
+/** Validates a list of hidden items and removes duplicates. */
+export function readHiddenNames(raw: unknown): readonly string[] | undefined {
+  if (!Array.isArray(raw) || raw.length > MAX_HIDDEN_NAMES) return undefined
+  return [...new Set(raw.filter((name) => typeof name === 'string' && /^[a-z][a-z -]{0,39}$/.test(name)))]
+}
+
+/** A caption is a line or two. */
+const MAX_CAPTION_LENGTH = 200
+
+/** Trims and truncates a presenter's caption. */
+function readCaption(raw: unknown): string | undefined {
+  return typeof raw === 'string' && raw.trim() !== '' ? raw.trim().slice(0, MAX_CAPTION_LENGTH) : undefined
+}
+
+/** Validates the form of a language code. Only the page knows which are supported. */
+export function readLanguage(raw: unknown): string | undefined {
+  return typeof raw === 'string' && /^[a-z]{2}$/.test(raw) ? raw : undefined
+}
+
+function readSwitch(raw: unknown): boolean | undefined {
+  return typeof raw === 'boolean' ? raw : undefined
+}
+
+/** What a presentation clicker's two keys step by. */
+export const CLICKER_STEPS = ['round', 'event'] as const
+type ClickerStep = (typeof CLICKER_STEPS)[number]
+
+function readClickerStep(raw: unknown): ClickerStep | undefined {
+  return CLICKER_STEPS.find((step) => step === raw)
+}
+
+/**
+ * Accepts a comparison in the current or the original link format. `readComparison` validates it when it is
+ * used.
+ */
+function readTwin(raw: unknown): object | undefined {
+  const { changes, name } = (raw ?? {}) as Readonly<Record<string, unknown>>
+  return changes || name ? (raw as object) : undefined
+}
+
+function readTick(raw: unknown): number | undefined {
+  return isWholeBelow(raw, Number.MAX_SAFE_INTEGER) ? raw : undefined
+}
+
+function isWholeBelow(value: unknown, bound: number): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < bound
+}
 
 /** One field of the view state. */
 interface Field<T> {
@@ -150,4 +232,28 @@ function collect(
 
 function field<T>(definition: Field<T>): Field<T> {
   return definition
+}
+
+/** Shows a view. If it is the secondary view, the two swap places. */
+export function showView(viewState: ViewStateStore, next: string): void {
+  const { view, beside } = viewState.get()
+  viewState.set(next === beside ? { view: next, beside: view } : { view: next })
+}
+
+/** Sets the secondary view, or closes it with null. If it is the main view, the two swap places. */
+export function showSecondaryView(viewState: ViewStateStore, next: string | null): void {
+  const { view, beside } = viewState.get()
+  if (next !== view) viewState.set({ beside: next })
+  else if (beside !== null) viewState.set({ view: beside, beside: view })
+}
+
+/** Selects an observer and its belief about a member. Null clears the pair. */
+export function selectPair(viewState: ViewStateStore, pair: Pair | null): void {
+  viewState.set(pair === null ? { pair } : { pair, selected: pair.observer })
+}
+
+/** Hides or shows one legend item. */
+export function setLegendItemHidden(viewState: ViewStateStore, what: string, muted: boolean): void {
+  const others = viewState.get().muted.filter((one) => one !== what)
+  viewState.set({ muted: muted ? [...others, what] : others })
 }

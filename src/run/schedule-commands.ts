@@ -3,7 +3,7 @@ import { ok, type Result } from '../core/problem.ts'
 import type { Action, Scenario } from '../core/scenario.ts'
 import type { ScheduleEditor } from './acting.ts'
 import type { ActionEdit } from './edit.ts'
-import type { CommandContext } from './parts.ts'
+import type { CommandContext } from './turns.ts'
 
 export interface ScheduleCommands {
   /** Schedules an action, at the current tick unless it has its own. */

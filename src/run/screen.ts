@@ -7,15 +7,16 @@ import {
   type Branch,
   checkBranchLimit,
   isUntouched,
+  pushUndoStep,
   renumberBranches,
   rootBranch,
+  type ScheduleChange,
   updateBranch,
 } from './branches.ts'
 import type { ViewStateStore } from './looks.ts'
 import type { Recorder } from './recorder.ts'
 import type { RunState } from './state.ts'
 import type { Store } from './store.ts'
-import { pushUndoStep, type ScheduleChange } from './undo.ts'
 
 export interface BranchSwitcherOptions {
   readonly store: Store<RunState>

@@ -2,8 +2,7 @@
 import type { InputError } from '../core/problem.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Crash } from '../fleet/fleet.ts'
-import { type Branch, rootBranch } from './branches.ts'
-import type { UndoStep } from './undo.ts'
+import { type Branch, rootBranch, type UndoStep } from './branches.ts'
 
 /** Immutable plain data. */
 export interface RunState {

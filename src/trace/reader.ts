@@ -14,6 +14,7 @@ import {
   GARBLED,
   JUDGE,
   LEARN,
+  LINK_COPY,
   NOTE,
   PAUSE,
   SEND,
@@ -176,4 +177,14 @@ export function readEvents(words: Uint32Array, listener: EventListener, span?: W
     }
     at += EVENT_WORDS[kind] as number
   }
+}
+
+/** Combines a message's sender and sequence number into one key. */
+export function messageKey(nodes: number, from: number, seq: number): number {
+  return seq * nodes + from
+}
+
+/** Returns the original's sequence number for a duplicate made by the network, and `seq` otherwise. */
+export function originalSeq(seq: number): number {
+  return seq % LINK_COPY
 }

@@ -4,13 +4,12 @@
  */
 import type { Digest } from '../core/digest.ts'
 import { EMPTY_DIGEST, foldDigest } from '../core/digest.ts'
-import type { RoundSpan, TraceChunk } from './chunk.ts'
 import { copyFrame, emptyFrame, type Frame, foldFrame } from './frame.ts'
 import { createKeyframes } from './keyframes.ts'
 import { wordsBefore } from './position.ts'
-import { createRoundStore } from './rounds.ts'
+import { createRoundStore, type RoundSpan, type TraceChunk } from './rounds.ts'
 
-export type { RoundSpan, TraceChunk } from './chunk.ts'
+export type { RoundSpan, TraceChunk } from './rounds.ts'
 
 /** Notifications of changes to a trace. They are all that derived data needs to stay valid. */
 export interface TraceListener {

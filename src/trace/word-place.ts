@@ -1,7 +1,6 @@
 /** Converts positions into word offsets, which can be compared with the offsets of events. */
-import { perTrace } from './derived.ts'
+import { createRoundIndex, perTrace } from './derived.ts'
 import { wordsBefore } from './position.ts'
-import { createRoundIndex } from './round-index.ts'
 import type { Trace } from './trace.ts'
 
 /** A point between two events: a round and a word index in it. */

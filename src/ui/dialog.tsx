@@ -1,8 +1,16 @@
-import './dialog.css'
-import { type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
+/** A modal dialog, centred or anchored at a point, and its loading placeholder. */
+import {
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+} from 'react'
 import { RoundButton } from './round-button.tsx'
-import { useAnchoredPosition } from './use-place.ts'
 import { useMessages } from './words.ts'
+import './dialog.css'
 
 interface Props {
   readonly heading: string
@@ -61,5 +69,49 @@ export function Dialog({ heading, open, children, className, at = null, close }:
         </>
       )}
     </dialog>
+  )
+}
+
+interface Point {
+  readonly x: number
+  readonly y: number
+}
+
+const MARGIN_PX = 8
+
+/**
+ * Positions an open dialog next to a point and keeps it in the viewport as it resizes. Sets `--x` and `--y`;
+ * the style sheet decides whether to use them. Without a point the dialog keeps its default position.
+ */
+function useAnchoredPosition(ref: RefObject<HTMLElement | null>, at: Point | null, open: boolean): void {
+  useLayoutEffect(() => {
+    const dialog = ref.current
+    if (!dialog || !open) return
+    const position = (): void => {
+      const { style, offsetWidth, offsetHeight } = dialog
+      if (at === null) {
+        style.removeProperty('--x')
+        style.removeProperty('--y')
+        return
+      }
+      const clampToViewport = (anchor: number, size: number, available: number): number =>
+        Math.max(MARGIN_PX, Math.min(anchor + MARGIN_PX, available - size - MARGIN_PX))
+      style.setProperty('--x', `${clampToViewport(at.x, offsetWidth, innerWidth)}px`)
+      style.setProperty('--y', `${clampToViewport(at.y, offsetHeight, innerHeight)}px`)
+    }
+    const sizes = new ResizeObserver(position)
+    sizes.observe(dialog)
+    position()
+    return () => sizes.disconnect()
+  }, [ref, at, open])
+}
+
+/** The placeholder shown in a dialog while its content loads. */
+export function DialogLoading() {
+  const { later } = useMessages()
+  return (
+    <p className="dialog-meanwhile" role="status">
+      {later.loading}
+    </p>
   )
 }

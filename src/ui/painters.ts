@@ -1,4 +1,10 @@
 /**
+ * The paint callbacks of the animated views. The app's single animation loop calls the visible ones once per
+ * frame, so they all show the same cursor.
+ */
+import { createContext, useContext, useEffect } from 'react'
+
+/**
  * The paint callbacks of the animated views. The app's single animation loop calls them all once per frame,
  * so they show the same cursor.
  */
@@ -21,4 +27,18 @@ export function suspendPainting(): () => void {
 export function paintAll(): void {
   if (suspensions > 0) return
   for (const paint of painters) paint()
+}
+
+/** Whether the subtree is visible; provided by the shell. Hidden views are neither painted nor refreshed. */
+export const VisibleContext = createContext(true)
+
+/** Whether the component is visible. */
+export function useVisible(): boolean {
+  return useContext(VisibleContext)
+}
+
+/** Calls `paint` once per frame while the component is visible. `paint` must be stable across renders. */
+export function usePainter(paint: () => void): void {
+  const visible = useVisible()
+  useEffect(() => (visible ? addPainter(paint) : undefined), [visible, paint])
 }

@@ -6,7 +6,7 @@ import { createContext, useContext, useEffect, useMemo } from 'react'
 import type { Run } from '../run/run.ts'
 import { createStore, type Store } from '../run/store.ts'
 import { useStore } from '../ui/use-store.ts'
-import type { MatrixSort } from './matrix/order.ts'
+import type { MatrixSort } from './matrix/read-matrix.ts'
 import type { DiagramViewport } from './space-time/plane.ts'
 
 interface ViewOptions {

@@ -4,8 +4,7 @@
  */
 import { useSyncExternalStore } from 'react'
 import type { Run } from '../run/run.ts'
-import { addPainter } from '../ui/painters.ts'
-import { useVisible } from '../ui/visible.ts'
+import { addPainter, useVisible } from '../ui/painters.ts'
 
 interface Refresh {
   watch(watcher: () => void): () => void

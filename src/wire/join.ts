@@ -7,13 +7,14 @@ import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import { swimDeclaration } from '../protocols/swim.ts'
 import { type Address, canonicalIp, formatHostPort } from './address.ts'
 import { epochMs } from './clock.ts'
-import { crc32 } from './codec/checksum.ts'
-import { fetchClusterInfo, findNameConflict } from './greet.ts'
-import { createMemberDirectory } from './members/book.ts'
-import { INDEXES } from './members/guests.ts'
+import { crc32 } from './codec/datagram.ts'
+import type { Profile } from './codec/part.ts'
+import { type Member, writePushPull } from './codec/stream.ts'
+import { createMemberDirectory, INDEXES } from './members/book.ts'
 import type { AgentEvent } from './news.ts'
 import { type RealNode, startNode } from './node.ts'
-import { openSockets } from './sockets/sockets.ts'
+import { emptyMetaFor } from './serf.ts'
+import { openSockets, tcpRequest } from './sockets/sockets.ts'
 import { type SocketResult, socketErr, socketOk } from './sockets/trouble.ts'
 
 /** The names of memberlist's default configurations. */
@@ -105,4 +106,49 @@ export function realNodeScenario(profile: JoinOptions['profile'], name: string):
   )
   if (!scenario.ok) throw new Error(`no scenario for a real cluster: ${scenario.problem.code}`)
   return scenario.value
+}
+
+export interface ClusterInfo {
+  readonly members: readonly Member[]
+  /** The member that replied. */
+  readonly contact: Member
+  /** The metadata and versions to advertise in order to be accepted. */
+  readonly profile: Profile
+  /** This machine's address on the connection. */
+  readonly localHost: string
+  /** The remote application's state. */
+  readonly user: Uint8Array
+}
+
+const NOTHING = new Uint8Array(0)
+
+/**
+ * Sends an empty push/pull, which changes nothing and is answered with the full member list. The reply shows
+ * who is there and which protocol versions they use; a member with other versions would be rejected.
+ */
+async function fetchClusterInfo(at: Address): Promise<SocketResult<ClusterInfo>> {
+  const reply = await tcpRequest(at, writePushPull({ join: false, members: [], user: NOTHING }))
+  if (!reply.ok) return reply
+  const address = formatHostPort(at)
+  const { message, localHost } = reply.value
+  if (message.kind === 'error') return socketErr({ what: 'complaint', address, text: message.text })
+  if (message.kind !== 'push-pull') return socketErr({ what: 'not-understood', address, why: 'malformed' })
+  const { members, user } = message
+  const alive = members.filter(({ state }) => state === 'alive')
+  // The reply does not name its sender. If no member has the dialled address, any live one will do.
+  const contact = alive.find((member) => formatHostPort(member.address) === address) ?? alive[0]
+  if (contact === undefined) return socketErr({ what: 'no-members', address })
+  return socketOk({
+    members,
+    contact,
+    profile: { ...contact.profile, meta: emptyMetaFor(contact.profile) },
+    localHost,
+    user,
+  })
+}
+
+/** Returns the member at another address that already has this name and has not left. */
+function findNameConflict(members: readonly Member[], name: string, self: Address): Member | undefined {
+  const isOther = ({ address }: Member): boolean => formatHostPort(address) !== formatHostPort(self)
+  return members.find((member) => member.name === name && member.state !== 'left' && isOther(member))
 }

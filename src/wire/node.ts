@@ -3,26 +3,30 @@
  * the message translation and the member directory. No protocol logic lives here.
  */
 import { LIVE } from '../core/belief.ts'
+import { NEVER } from '../core/clock.ts'
 import type { Message } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { createHost } from '../fleet/node/host.ts'
+import { createHost, type Host } from '../fleet/node/host.ts'
 import { ANYWHERE, PUSH_PULL, PUSH_PULL_REPLY, type SwimBody } from '../protocols/swim/wire.ts'
 import { swim } from '../protocols/swim.ts'
 import type { Address } from './address.ts'
-import { after, createClock } from './clock.ts'
+import { after, createClock, type RealClock } from './clock.ts'
 import { readDatagram, writeDatagrams } from './codec/datagram.ts'
-import type { Part } from './codec/part.ts'
+import { type Part, writePart } from './codec/part.ts'
 import { type PushPull, writePushPull } from './codec/stream.ts'
-import { writePart } from './codec/write-part.ts'
-import { startDriver } from './drive.ts'
-import { type MemberDirectory, NO_MEMBER, SELF } from './members/book.ts'
-import { createGuests } from './members/guests.ts'
+import { createGuests, type MemberDirectory, NO_MEMBER, SELF } from './members/book.ts'
 import { type AgentEvent, watchMemberList } from './news.ts'
 import { isSerf, lamportTimeIn, leaveIntent } from './serf.ts'
-import { tcpRequest } from './sockets/call.ts'
-import type { SocketHandlers, Sockets } from './sockets/sockets.ts'
-import { translateList, translateParts } from './translate-in.ts'
-import { destinationOf, toWireMembers, toWireParts, wantsChecksum } from './translate-out.ts'
+import { type SocketHandlers, type Sockets, tcpRequest } from './sockets/sockets.ts'
+import {
+  destinationOf,
+  type IncomingSwimMessage,
+  toWireMembers,
+  toWireParts,
+  translateList,
+  translateParts,
+  wantsChecksum,
+} from './translate-in.ts'
 
 export interface RealNode {
   readonly handlers: SocketHandlers
@@ -131,6 +135,75 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
       if (isSerf(directory.profileOf(SELF))) await sendLeaveIntent()
       driver.leave()
       await sockets.close()
+    },
+  }
+}
+
+export interface RealTimeDriver {
+  /** Queues a message for the node to handle as soon as possible. */
+  receive(from: number, incoming: IncomingSwimMessage): void
+  /** Makes the node announce that it is leaving, and stops it. */
+  leave(): void
+}
+
+export interface DriverOptions {
+  readonly host: Host
+  readonly clock: RealClock
+  /** The member to join through. Without one, the node waits for others to join it. */
+  readonly through?: number | undefined
+  deliver(message: Message): void
+  /** Called after each tick that ran. */
+  afterTick(): void
+  /** Called when the tick counter runs out, after 24 days at one tick per millisecond. */
+  onTicksExhausted(): void
+}
+
+/**
+ * Starts a host and drives it in real time. A tick runs only when a timer or a message is due. Missed ticks
+ * are not replayed: the host resumes as after a pause, overdue timers first, like a process that was stopped
+ * and continued.
+ */
+function startDriver({
+  host,
+  clock,
+  through,
+  deliver,
+  afterTick,
+  onTicksExhausted,
+}: DriverOptions): RealTimeDriver {
+  /** The first tick that has not run yet. */
+  let opened = 0
+  let seq = 0
+  let hasLeft = false
+  const now = (): number => Math.max(opened, clock.tick())
+  const runTick = (): void => {
+    const tick = now()
+    if (tick >= NEVER - 1) {
+      onTicksExhausted()
+      return
+    }
+    const { messages, wakeTick } = host.open({ from: tick, until: tick + 1 }, { thawed: true })
+    opened = tick + 1
+    for (const message of messages) deliver(message)
+    afterTick()
+    scheduleTick(wakeTick)
+  }
+  const scheduleTick = (tick: number): void => clock.wakeAt(Math.max(tick, opened), runTick)
+
+  host.start({ tick: opened, firstSeq: 0, ...(through === undefined ? {} : { through }) }, null)
+  scheduleTick(opened)
+  return {
+    receive(from, incoming) {
+      if (hasLeft) return
+      host.receive({ from, to: SELF, seq: seq++, ...incoming, bytes: 0, sentTick: opened, dueTick: opened })
+      scheduleTick(opened)
+    },
+    leave() {
+      hasLeft = true
+      clock.stop()
+      const tick = now()
+      for (const message of host.open({ from: tick, until: tick }, { leaves: true }).messages)
+        deliver(message)
     },
   }
 }

@@ -4,9 +4,8 @@
  * time (Lamport 1978) that must be later than every earlier message about the member.
  */
 import { decode, encode } from '@msgpack/msgpack'
-import type { Profile, UserMessage } from './codec/part.ts'
-import { msgpackEnd } from './codec/span.ts'
-import { concatBytes } from './codec/write-part.ts'
+import { msgpackEnd } from './codec/fields.ts'
+import { concatBytes, type Profile, type UserMessage } from './codec/part.ts'
 
 const LEAVE = 0
 const PUSH_PULL = 2

@@ -1,5 +1,5 @@
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { generateFuzzCase } from '../../src/lab/storm/draw.ts'
+import { generateFuzzCase } from '../../src/lab/storm/trial.ts'
 import { digestOf, play } from '../support/play.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Invocation, type ReplayedCall, replayCall } from '../../src/code/follow.ts'
-import { interceptCalls } from '../../src/code/overhear.ts'
+import { type Invocation, interceptCalls, type ReplayedCall, replayCall } from '../../src/code/follow.ts'
 import { type ScriptState, scriptProtocol } from '../../src/code/protocol.ts'
 import type { ProtocolListing } from '../../src/code/texts/registry.ts'
 import { type Env, findProtocol } from '../../src/core/protocol.ts'

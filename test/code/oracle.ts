@@ -5,8 +5,7 @@
 import { type AnyNode, type Function as FunctionNode, parse } from 'acorn'
 import { BELIEFS } from '../../src/core/belief.ts'
 import { pickSome, type Rng } from '../../src/core/dice.ts'
-import { exp } from '../../src/core/exponential.ts'
-import { ln, log10 } from '../../src/core/logarithm.ts'
+import { exp, ln, log10 } from '../../src/core/logarithm.ts'
 import type { Env } from '../../src/core/protocol.ts'
 import { tickIn } from '../../src/core/timer.ts'
 

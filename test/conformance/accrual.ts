@@ -10,13 +10,14 @@ import {
   type Arrivals,
   addInterval,
   emptyArrivals,
+  type LocalPause,
+  mayConvict,
   meanMs,
   PRIOR_WEIGHT,
   phiAt,
   recordArrival,
   variance,
 } from '../../src/protocols/parts/arrivals.ts'
-import { type LocalPause, mayConvict } from '../../src/protocols/parts/pause.ts'
 import { collect, compareCollection, type Dead, deadIn, findDead, forgetCollected } from './collected.ts'
 import { claim, stepsOf } from './compare.ts'
 import { conformEndpoints, speaksOfEndpoints } from './endpoints.ts'

@@ -2,7 +2,7 @@
 
 import { NEVER } from '../../src/core/clock.ts'
 import type { Outgoing } from '../../src/core/protocol.ts'
-import { scaleByHealth, scoreAfter } from '../../src/protocols/swim/awareness.ts'
+import { scaleByHealth, scoreAfter } from '../../src/protocols/swim/refutation.ts'
 import { STATUS_DEAD, SUSPECTED } from '../../src/protocols/swim/state.ts'
 import { ACK, ANYWHERE, NACK, PING, PING_REQ, type SwimBody } from '../../src/protocols/swim/wire.ts'
 import { knows, type Member, memberOf } from '../support/member.ts'

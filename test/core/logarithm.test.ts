@@ -1,8 +1,7 @@
 /** Compares ln, log10 and exp with the Math functions, which are accurate to all but the last digit. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { exp } from '../../src/core/exponential.ts'
-import { ln, log10 } from '../../src/core/logarithm.ts'
+import { exp, ln, log10 } from '../../src/core/logarithm.ts'
 import { share } from '../support/cases.ts'
 
 const TOLERANCE = 1e-12

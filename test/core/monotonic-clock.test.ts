@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../src/core/clock.ts'
-import { createMonotonicClock } from '../../src/core/monotonic-clock.ts'
+import { createMonotonicClock } from '../../src/core/node-clock.ts'
 import { activeFaultsOf } from '../../src/core/span.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 import { CASES } from '../support/cases.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { absentNodes } from '../../src/core/absent.ts'
 import { NEVER } from '../../src/core/clock.ts'
+import { absentNodes } from '../../src/core/plan.ts'
 import { activeFaultsOf } from '../../src/core/span.ts'
 import { FAULTS } from '../../src/faults/registry.ts'
 

@@ -1,8 +1,8 @@
 /** Small messages are painted together, and none of them may get lost or change its looks on the way. */
 import { describe, expect, test } from 'vitest'
 import { paintScene } from '../../src/draw/canvas.ts'
+import { SMALL_SIZE } from '../../src/draw/envelope.ts'
 import type { Envelope, Scene } from '../../src/draw/shape.ts'
-import { SMALL_SIZE } from '../../src/draw/swarm.ts'
 import { lightPalette } from '../support/light-palette.ts'
 
 const palette = lightPalette()

@@ -1,7 +1,6 @@
 /** Manual scheduling: the faults on one in-flight message. */
 import { describe, expect, test } from 'vitest'
-import { flipBit } from '../../src/core/bit.ts'
-import { MANUAL_COPY, reasonName } from '../../src/core/event.ts'
+import { flipBit, MANUAL_COPY, reasonName } from '../../src/core/event.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { messagesSentBetween } from '../../src/trace/questions/flights.ts'
 import { hear, play, scenarioOf, traceOf } from '../support/play.ts'

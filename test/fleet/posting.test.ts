@@ -7,7 +7,7 @@ import {
   packPosting,
   postingDropReason,
   postingReceiver,
-} from '../../src/fleet/posting.ts'
+} from '../../src/fleet/tick-window.ts'
 import { CASES } from '../support/cases.ts'
 
 test('a posting round-trips, also as an unsigned word', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { replayFinalStates } from '../../src/fleet/inspector.ts'
 import { createLocalEngine } from '../../src/fleet/local.ts'
-import { replayFinalStates } from '../../src/fleet/recall.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { endTick, scenarioOf } from '../support/play.ts'
 

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import { sceneSvg } from '../../src/draw/svg.ts'
 import { nodeName } from '../../src/locales/node-name.ts'
-import { selectPair, setLegendItemHidden } from '../../src/run/look-commands.ts'
+import { selectPair, setLegendItemHidden } from '../../src/run/looks.ts'
 import type { Run } from '../../src/run/run.ts'
 import { flattenLayers } from '../../src/views/graph/scene.ts'
 import { matrixGeometry } from '../../src/views/matrix/geometry.ts'

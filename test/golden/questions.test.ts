@@ -22,11 +22,10 @@ import {
   spreadOf,
   withinRounds,
 } from '../../src/trace/questions/infection.ts'
-import { adjacentStep, stepNear } from '../../src/trace/questions/lane-walk.ts'
-import { lanesOf } from '../../src/trace/questions/lanes.ts'
+import { adjacentStep, lanesOf, stepNear } from '../../src/trace/questions/lanes.ts'
+import { nodeStepsOf } from '../../src/trace/questions/look-back.ts'
 import { informedIn, lastUnknownPair, metricsOf, oldestTrusted } from '../../src/trace/questions/metrics.ts'
 import { groupEvents } from '../../src/trace/questions/news-lines.ts'
-import { nodeStepsOf } from '../../src/trace/questions/node-steps.ts'
 import { beliefCountsOf, detectionCountsOf, isConverged } from '../../src/trace/questions/notice.ts'
 import { outagesAt } from '../../src/trace/questions/outages.ts'
 import { findTraceDivergence } from '../../src/trace/questions/parting.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { createRng } from '../../src/core/dice.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { type ConfidenceInterval, intervalOfCounts } from '../../src/lab/interval.ts'
+import { type ConfidenceInterval, intervalOfCounts } from '../../src/lab/statistics.ts'
 import { blocksOf } from '../../src/lab/sweep/block.ts'
 import { readPlan } from '../../src/lab/sweep/plan.ts'
 import { sweepRows } from '../../src/lab/sweep/table.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { runScenario } from '../../src/lab/run.ts'
+import { runScenario } from '../../src/lab/run-report.ts'
 import { CASES } from '../support/cases.ts'
 import { invariant } from '../support/law.ts'
 import { digestOf, play, scenarioOf } from '../support/play.ts'

@@ -8,12 +8,16 @@ import { inMemberSet } from '../../src/core/members.ts'
 import type { Env, Message, NodeState, Protocol } from '../../src/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import type { WindowReport } from '../../src/fleet/tick-window.ts'
-import { AGREEMENT_INVARIANTS } from '../../src/lab/laws/deciding.ts'
 import type { Invariant } from '../../src/lab/laws/law.ts'
-import { REAL_SYSTEM_INVARIANTS } from '../../src/lab/laws/real.ts'
+import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from '../../src/lab/laws/real.ts'
 import { INVARIANTS } from '../../src/lab/laws/registry.ts'
-import { type FuzzCase, generateFuzzCase } from '../../src/lab/storm/draw.ts'
-import { checkFuzzCase, type FuzzCaseRunner, shrink } from '../../src/lab/storm/trial.ts'
+import {
+  checkFuzzCase,
+  type FuzzCase,
+  type FuzzCaseRunner,
+  generateFuzzCase,
+  shrink,
+} from '../../src/lab/storm/trial.ts'
 import { type TimestampsState, timestamps } from '../../src/protocols/timestamps.ts'
 import { share } from '../support/cases.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'

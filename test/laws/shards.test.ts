@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { createWorkerEngine } from '../../src/fleet/workers.ts'
-import { generateFuzzCase } from '../../src/lab/storm/draw.ts'
+import { generateFuzzCase } from '../../src/lab/storm/trial.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
 import { digestOf, play } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'

@@ -5,9 +5,12 @@ import type { ParameterValue } from '../../src/core/parameter.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
 import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { type Difference, NO_DIFFERENCE, twinOf } from '../../src/run/twin/difference.ts'
-import { findTraceDivergence, type TraceDivergence } from '../../src/trace/questions/parting.ts'
-import type { PlainEvent } from '../../src/trace/questions/plain-events.ts'
+import { type Difference, NO_DIFFERENCE, twinOf } from '../../src/run/twin/comparison.ts'
+import {
+  findTraceDivergence,
+  type PlainEvent,
+  type TraceDivergence,
+} from '../../src/trace/questions/parting.ts'
 import { PATIENCE_MS, share } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { digestOf, endTick, hear, play, traceOf } from '../support/play.ts'

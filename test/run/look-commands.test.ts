@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { selectPair, setLegendItemHidden, showSecondaryView, showView } from '../../src/run/look-commands.ts'
-import { createViewState } from '../../src/run/looks.ts'
+import {
+  createViewState,
+  selectPair,
+  setLegendItemHidden,
+  showSecondaryView,
+  showView,
+} from '../../src/run/looks.ts'
 
 describe('two views side by side', () => {
   const alone = { view: 'graph', beside: null }

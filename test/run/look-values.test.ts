@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readFollowed, readHiddenNames, readNode, readPair, readView } from '../../src/run/look-values.ts'
+import { readFollowed, readHiddenNames, readNode, readPair, readView } from '../../src/run/looks.ts'
 
 test('a node index must be in range', () => {
   expect([0, 4, 5, -1, 1.5, '2', null].map((raw) => readNode(raw, 5))).toEqual([

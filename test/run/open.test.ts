@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { BELIEFS } from '../../src/core/belief.ts'
 import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../src/fleet/local-run.ts'
-import { openRun } from '../../src/run/open.ts'
+import { openRun } from '../../src/run/run.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { popUndoStep, pushUndoStep, type UndoStep } from '../../src/run/undo.ts'
+import { popUndoStep, pushUndoStep, type UndoStep } from '../../src/run/branches.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const at = (branch: number, cursorTick = 0) => ({

@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import type { Message } from '../../src/core/protocol.ts'
 import type { Scenario } from '../../src/core/scenario.ts'
-import { compactTimestamps } from '../../src/fleet/crowd/compact.ts'
+import { compactTimestamps } from '../../src/fleet/crowd/crowd-fleet.ts'
 import { createLocalEngine, type LocalEngine } from '../../src/fleet/local.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { createCompactSwim } from '../../src/protocols/compact/swim.ts'

@@ -1,4 +1,4 @@
-import { absentNodes } from '../../src/core/absent.ts'
+import { absentNodes } from '../../src/core/plan.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { loadAllMessages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/run/run.ts'

@@ -9,7 +9,7 @@ import { createHost, type Host } from '../../src/fleet/node/host.ts'
 import type { EngineRegistry } from '../../src/fleet/registry.ts'
 import type { NodeOpening, TickWindow, WindowReport } from '../../src/fleet/tick-window.ts'
 import type { FinishedRun } from '../../src/lab/laws/law.ts'
-import type { FuzzCase } from '../../src/lab/storm/draw.ts'
+import type { FuzzCase } from '../../src/lab/storm/trial.ts'
 
 /** What goes wrong; what is left out goes as it should. */
 export interface Bug {

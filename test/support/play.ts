@@ -1,5 +1,5 @@
-import { absentNodes } from '../../src/core/absent.ts'
 import { digestHex, EMPTY_DIGEST } from '../../src/core/digest.ts'
+import { absentNodes } from '../../src/core/plan.ts'
 import { findProtocol } from '../../src/core/protocol.ts'
 import { readScenario, type Scenario } from '../../src/core/scenario.ts'
 import type { Chunk } from '../../src/fleet/conductor/conductor.ts'

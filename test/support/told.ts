@@ -5,7 +5,7 @@ import { PROTOCOL_LISTINGS, type ProtocolListing, protocolListingOf } from '../.
 import { type Declaration, findProtocol } from '../../src/core/protocol.ts'
 import { readScenario } from '../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { type FuzzCase, generateFuzzCase } from '../../src/lab/storm/draw.ts'
+import { type FuzzCase, generateFuzzCase } from '../../src/lab/storm/trial.ts'
 
 export { PROTOCOL_LISTINGS, type ProtocolListing, protocolListingOf }
 

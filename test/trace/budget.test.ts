@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { replayRounds } from '../../src/fleet/recall.ts'
+import { replayRounds } from '../../src/fleet/inspector.ts'
 import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { emptyFrame } from '../../src/trace/frame.ts'
 import type { RoundSpan, Trace } from '../../src/trace/trace.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { frameAt, perKey, perTrace } from '../../src/trace/derived.ts'
-import { createFrameValue } from '../../src/trace/fact.ts'
+import { createFrameValue } from '../../src/trace/questions/agreement.ts'
 import { markShown } from '../../src/trace/questions/horizon.ts'
 import { batteredTrace, blows, budgets, MIDDLE_BUDGET, SMALL_BUDGET } from '../support/battered.ts'
 import { CASES } from '../support/cases.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EMPTY_DIGEST } from '../../src/core/digest.ts'
-import { createRoundIndex } from '../../src/trace/round-index.ts'
+import { createRoundIndex } from '../../src/trace/derived.ts'
 import { createTrace } from '../../src/trace/trace.ts'
 import { batteredTrace, blows, budgets, SMALL_BUDGET } from '../support/battered.ts'
 import { CASES } from '../support/cases.ts'

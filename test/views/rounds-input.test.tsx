@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { FaultField } from '../../src/app/break/fault-field.tsx'
-import { errorInRounds } from '../../src/app/settings/rounds-field.tsx'
+import { errorInRounds } from '../../src/app/settings/parameter-field.tsx'
 import { settingsDraftOf } from '../../src/app/settings/settings-draft.ts'
 import { SettingsFields } from '../../src/app/settings/settings-fields.tsx'
 import { FAULTS } from '../../src/faults/registry.ts'

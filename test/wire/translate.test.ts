@@ -13,10 +13,22 @@ import {
 } from '../../src/protocols/swim/wire.ts'
 import type { Alive, Part } from '../../src/wire/codec/part.ts'
 import type { Member } from '../../src/wire/codec/stream.ts'
-import { createMemberDirectory, MAX_REAL_MEMBERS, NO_MEMBER, SELF } from '../../src/wire/members/book.ts'
-import { createGuests, INDEXES } from '../../src/wire/members/guests.ts'
-import { translateList, translateParts } from '../../src/wire/translate-in.ts'
-import { destinationOf, toWireMembers, toWireParts, wantsChecksum } from '../../src/wire/translate-out.ts'
+import {
+  createGuests,
+  createMemberDirectory,
+  INDEXES,
+  MAX_REAL_MEMBERS,
+  NO_MEMBER,
+  SELF,
+} from '../../src/wire/members/book.ts'
+import {
+  destinationOf,
+  toWireMembers,
+  toWireParts,
+  translateList,
+  translateParts,
+  wantsChecksum,
+} from '../../src/wire/translate-in.ts'
 
 const at = (port: number) => ({ host: '127.0.0.1', port })
 const profile = { meta: Uint8Array.of(0xff, 0x80), versions: Uint8Array.of(1, 5, 2, 2, 5, 5) }

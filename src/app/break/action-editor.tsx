@@ -5,9 +5,9 @@ import type { Run } from '../../run/run.ts'
 import { LazyIcon } from '../../ui/later-icon.tsx'
 import { useMessages } from '../../ui/words.ts'
 import { compareWith } from '../../views/compare/begin.ts'
+import { faultContextOf } from './choices.ts'
 import { faultDraftOf, parseFaultDraft } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
-import { faultContextOf } from './moment.ts'
 
 interface Props {
   readonly run: Run

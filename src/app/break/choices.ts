@@ -1,12 +1,16 @@
 /** Works out which faults apply to a target at the cursor, and which of their fields the target fills in. */
+
+import type { TimeBase } from '../../core/clock.ts'
 import type { Fault } from '../../core/fault.ts'
 import { formatMembers } from '../../core/members.ts'
 import type { Parameter, ParameterValue, Params } from '../../core/parameter.ts'
 import type { Action } from '../../core/scenario.ts'
-import { truthAfter } from '../../core/truth.ts'
+import type { ActiveFault } from '../../core/span.ts'
+import { type Truth, truthAfter } from '../../core/truth.ts'
 import { FAULTS } from '../../faults/registry.ts'
+import type { Run } from '../../run/run.ts'
+import { truthOf } from '../../trace/frame.ts'
 import type { MenuTarget } from '../../views/pointing.ts'
-import type { FaultContext } from './moment.ts'
 
 /** What a fault can be injected into. A scheduled action is edited instead. */
 export type InjectionTarget = Exclude<MenuTarget, { readonly kind: 'action' }>
@@ -93,4 +97,38 @@ function changesAnything(fault: Fault, action: Action, context: FaultContext): b
   if (change.does === 'remove') return removes
   // A restart leaves a running node up, but as a new process.
   return change.does === 'restart' || truthAfter(truth, change) !== truth
+}
+
+export interface FaultContext {
+  /** The time base. */
+  readonly pace: TimeBase
+  readonly nodes: number
+  readonly mostNodes: number
+  readonly truths: readonly Truth[]
+  /** Whether some messages travel by stream, so that a fault can target one transport. */
+  readonly streams: boolean
+  /** Whether an operator can remove a member with a command. */
+  readonly removes: boolean
+  /** Whether a process can claim another's name or address. */
+  readonly names: boolean
+  /** The active faults. */
+  readonly inForce: readonly ActiveFault[]
+}
+
+/** Returns the fault context of the frame on screen. */
+export function faultContextOf(run: Run): FaultContext {
+  const { frame, shownTick } = run
+  const { scenario } = run.store.get()
+  const truths = Array.from({ length: scenario.nodes }, (_, node) => truthOf(frame, node))
+  const inForce = run.plan.activeFaults.filter(({ from, until }) => from <= shownTick && shownTick < until)
+  return {
+    pace: scenario.params,
+    nodes: scenario.nodes,
+    mostNodes: run.registry.maximumNodes,
+    truths,
+    inForce,
+    streams: run.protocol.streams?.(scenario.params) === true,
+    removes: run.protocol.removes?.(scenario.params) === true,
+    names: run.protocol.names?.(scenario.params) === true,
+  }
 }

@@ -2,9 +2,11 @@
 import type { Fault } from '../../core/fault.ts'
 import { formatMembers, parseMembers } from '../../core/members.ts'
 import { defaultOf, type Parameter, type ParameterValue, type Params } from '../../core/parameter.ts'
+import type { Result } from '../../core/problem.ts'
+import type { Action } from '../../core/scenario.ts'
+import type { Run } from '../../run/run.ts'
 import { type DraftValue, parseDraftValue } from '../settings/settings-draft.ts'
-import type { FaultChoice } from './choices.ts'
-import type { FaultContext } from './moment.ts'
+import type { FaultChoice, FaultContext } from './choices.ts'
 
 /** Values by field name. Numbers are kept as typed. */
 export type FaultDraft = Readonly<Record<string, DraftValue>>
@@ -114,4 +116,17 @@ function isFree(
   if (!apart?.includes(name)) return true
   const isTaken = apart.some((other) => other !== name && String(others[other]) === String(value))
   return !isTaken && truths[Number(value)] === 'up'
+}
+
+/** Injects the selected fault, now or at the given tick. */
+export async function injectFault(
+  run: Run,
+  choice: FaultChoice,
+  draft: FaultDraft,
+  tick: number | null = null,
+): Promise<Result<Action>> {
+  const raw = { ...parseFaultDraft(choice.fault, draft), kind: choice.fault.kind }
+  const done = await (tick === null ? run.inject(raw) : run.act({ ...raw, at: tick }))
+  if (done.ok) rememberFaultDraft(choice, draft)
+  return done
 }

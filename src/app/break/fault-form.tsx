@@ -12,11 +12,11 @@ import { FAULTS } from '../../faults/registry.ts'
 import { actionLabel } from '../../locales/label.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/words.ts'
-import { errorInRounds } from '../settings/rounds-field.tsx'
+import { errorInRounds } from '../settings/parameter-field.tsx'
 import type { DraftValue } from '../settings/settings-draft.ts'
+import type { FaultContext } from './choices.ts'
 import { type FaultDraft, parseFaultDraft, visibleFaultFields } from './fault-draft.ts'
 import { FaultField } from './fault-field.tsx'
-import type { FaultContext } from './moment.ts'
 
 interface Props {
   readonly moment: FaultContext

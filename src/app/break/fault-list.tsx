@@ -7,9 +7,8 @@ import { LazyIcon, type LazyIconName } from '../../ui/later-icon.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useMessages } from '../../ui/words.ts'
 import { faultIcon } from '../../views/fault-icon.ts'
-import type { FaultChoice } from './choices.ts'
+import type { FaultChoice, FaultContext } from './choices.ts'
 import { defaultFaultDraft, needsInput, parseFaultDraft } from './fault-draft.ts'
-import type { FaultContext } from './moment.ts'
 
 /** A list entry that opens another page of the menu. */
 export interface FaultListExtra {

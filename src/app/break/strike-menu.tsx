@@ -1,22 +1,30 @@
-import './strike-menu.css'
-import { useState } from 'react'
+/** The fault dialog's pages: the faults for a target, one fault's form, and the scheduled actions. */
+import { type RefObject, useEffect, useRef, useState } from 'react'
 import type { Action } from '../../core/scenario.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { LazyIcon } from '../../ui/later-icon.tsx'
 import { useMessages } from '../../ui/words.ts'
+import { faultIcon } from '../../views/fault-icon.ts'
 import { messagesInFlight } from '../../views/panel/in-flight.ts'
 import { MessageContent } from '../../views/panel/message-content.tsx'
+import { describeScheduledAction } from '../../views/timeline/reschedule.ts'
+import { usePlan, useRun } from '../../views/use-run.ts'
 import { ActionEditor } from './action-editor.tsx'
-import { appliesToStream, type FaultChoice, faultChoicesFor, type InjectionTarget } from './choices.ts'
-import { defaultFaultDraft } from './fault-draft.ts'
+import {
+  appliesToStream,
+  type FaultChoice,
+  faultChoicesFor,
+  faultContextOf,
+  type InjectionTarget,
+} from './choices.ts'
+import { defaultFaultDraft, injectFault } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
 import { FaultList, type FaultListExtra } from './fault-list.tsx'
-import { faultContextOf } from './moment.ts'
-import { injectFault } from './perform.ts'
-import { ScheduledList } from './scheduled-list.tsx'
-import { RandomFaultsForm } from './storm-form.tsx'
+import { RandomFaultsForm, randomFaultsIn, removeActions } from './storm-form.tsx'
 import { TargetPicker } from './target-picker.tsx'
-import { useFirstFocus } from './use-first-focus.ts'
+import './fault-list.css'
+import './strike-menu.css'
 
 interface Props {
   readonly run: Run
@@ -152,4 +160,76 @@ function initialTarget(run: Run): InjectionTarget {
   if (lastTarget.kind === 'link' && Math.max(lastTarget.from, lastTarget.to) < scenario.nodes)
     return lastTarget
   return { kind: 'cluster' }
+}
+
+/** The elements worth focusing first. */
+const FOCUSABLE = 'input[type=radio]:checked, .fault, input, select, button'
+
+/** Focuses an element's first control when it mounts and whenever `page` changes. */
+function useFirstFocus<T extends HTMLElement>(page: string): RefObject<T | null> {
+  const ref = useRef<T>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each page has its own first control.
+  useEffect(() => {
+    // Deferred, because an opening dialog focuses its first button after this effect.
+    queueMicrotask(() => ref.current?.querySelector<HTMLElement>(FOCUSABLE)?.focus())
+  }, [page])
+  return ref
+}
+
+interface ScheduledListProps {
+  readonly run: Run
+  edit(action: Action): void
+  back(): void
+}
+
+/** Lists the scheduled actions. It is the text alternative to the timeline's lanes. */
+function ScheduledList({ run, edit, back }: ScheduledListProps) {
+  const words = useMessages()
+  const { menu, storm } = words.acting
+  const scenario = useRun(run, (state) => state.scenario)
+  const spans = usePlan(run).activeFaults
+  const randomFaults = randomFaultsIn(scenario)
+  return (
+    <>
+      {spans.length === 0 && <p className="fault-none">{menu.nothingScheduled}</p>}
+      <ul className="fault-list scheduled">
+        {spans.map((span, i) => {
+          const name = describeScheduledAction(span, scenario.params, words)
+          return (
+            // biome-ignore lint/suspicious/noArrayIndexKey: an action is identified by its index.
+            <li key={i}>
+              <button type="button" className="bare fault" onClick={() => edit(span.action)}>
+                <LazyIcon name={faultIcon(span.fault)} />
+                <span>{name}</span>
+              </button>
+              <button
+                type="button"
+                className="quiet round"
+                aria-label={menu.removeThis(name)}
+                title={menu.remove}
+                onClick={() => void removeActions(run, [span.action])}
+              >
+                <LazyIcon name="trash" />
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+      <div className="dialog-foot">
+        <button type="button" className="quiet" onClick={back}>
+          <LazyIcon name="back" /> {menu.back}
+        </button>
+        {randomFaults.length > 0 && randomFaults.length < spans.length && (
+          <button type="button" onClick={() => void removeActions(run, randomFaults)}>
+            {storm.remove(randomFaults.length)}
+          </button>
+        )}
+        {spans.length > 0 && (
+          <button type="button" onClick={() => void removeActions(run, scenario.actions)}>
+            <LazyIcon name="trash" /> {menu.removeAll(spans.length)}
+          </button>
+        )}
+      </div>
+    </>
+  )
 }

@@ -9,8 +9,7 @@ import { dueAt } from '../../trace/questions/flight.ts'
 import { useMessages } from '../../ui/words.ts'
 import { messagesInFlight } from '../../views/panel/in-flight.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
-import type { InjectionTarget } from './choices.ts'
-import type { FaultContext } from './moment.ts'
+import type { FaultContext, InjectionTarget } from './choices.ts'
 
 interface Props {
   readonly run: Run

@@ -17,9 +17,8 @@ import {
   withGossipMode,
   withProtocol,
 } from './many.ts'
-import { estimateMegabytes } from './memory.ts'
 import { safeTimeoutRounds, timeoutRoundsOf } from './patience.ts'
-import { CROWD_PROTOCOLS, crowdSizesFor, defaultCrowdSize, isBroadcast } from './sizes.ts'
+import { CROWD_PROTOCOLS, crowdSizesFor, defaultCrowdSize, estimateMegabytes, isBroadcast } from './sizes.ts'
 
 interface Props {
   readonly run: Run

@@ -1,4 +1,4 @@
-import './crowd-panel.css'
+/** The dialog for large clusters ("crowds" in the code and in links), and its keyboard shortcuts. */
 import { useEffect, useState } from 'react'
 import { shardName } from '../../core/shards.ts'
 import { crowd, hasStopped, shownSampleOf } from '../../run/crowd/crowd.ts'
@@ -7,15 +7,14 @@ import { suspendPainting } from '../../ui/painters.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useMessages } from '../../ui/words.ts'
-import { CrowdUndo } from './acts/crowd-undo.tsx'
-import { crowdInUrl, openCrowd } from './crowd-address.ts'
+import { addKeyListener, isFreeAfterClick, isHandledByFocus, type KeyRules } from '../keys/hear-keys.ts'
+import { crowdInUrl, HeavyLink, isHeavyLink, openCrowd } from './crowd-address.tsx'
 import { CrowdForm } from './crowd-form.tsx'
 import { CrowdStage } from './crowd-stage.tsx'
-import { HeavyLink, isHeavyLink } from './heavy-link.tsx'
+import { CrowdUndo } from './crowd-transport.tsx'
 import { scaleUp, startScaledUp } from './many.ts'
-import { estimateMegabytes } from './memory.ts'
-import { crowdSizesFor, defaultCrowdSize, isBroadcast } from './sizes.ts'
-import { useCrowdKeys } from './use-crowd-keys.ts'
+import { crowdSizesFor, defaultCrowdSize, estimateMegabytes, isBroadcast } from './sizes.ts'
+import './crowd-panel.css'
 
 interface Props {
   readonly run: Run
@@ -84,4 +83,40 @@ export function CrowdPanel({ run }: Props) {
       {now && state && <CrowdStage state={state} now={now} />}
     </div>
   )
+}
+
+const back = (): void => crowd.show((crowd.get().state?.shown ?? 0) - 1)
+const togglePlay = (): void => (crowd.get().state?.playing ? crowd.pause() : crowd.play())
+const forward = (): void => {
+  crowd.pause()
+  crowd.step()
+}
+
+const COMMANDS: ReadonlyMap<string, () => void> = new Map([
+  [' ', togglePlay],
+  ['.', togglePlay],
+  ['ArrowRight', forward],
+  ['ArrowLeft', back],
+  ['PageDown', forward],
+  ['PageUp', back],
+])
+
+/** A nested dialog takes all keys. */
+const isUppermost = (): boolean => document.querySelector('dialog[open] dialog[open]') === null
+
+const RULES: KeyRules = {
+  takesFirst: (event, key, clicked) => isUppermost() && clicked && isFreeAfterClick(event, key),
+  takesUnhandled: (event, key) => isUppermost() && !isHandledByFocus(event, key),
+  commandOf({ ctrlKey, metaKey, shiftKey, repeat }, key) {
+    const chord = key === 'z' ? (shiftKey ? crowd.redo : crowd.undo) : undefined
+    const command = ctrlKey || metaKey ? chord : COMMANDS.get(key)
+    if (command === undefined) return null
+    // A held key would request rounds faster than thousands of nodes can run them.
+    return repeat && command !== back ? () => undefined : command
+  },
+}
+
+/** Redirects the playback keys, including a presenter's clicker, to the large cluster while its dialog is open. */
+function useCrowdKeys(): void {
+  useEffect(() => addKeyListener(RULES), [])
 }

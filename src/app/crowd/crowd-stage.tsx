@@ -1,5 +1,5 @@
-import '../share/share-panel.css'
-import { useMemo, useState } from 'react'
+/** The layout of a running large cluster: the grid, the controls, and the curve or the matrix. */
+import { type ReactNode, useId, useMemo, useState } from 'react'
 import type { CrowdState, RoundSample } from '../../run/crowd/crowd.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useMessages } from '../../ui/words.ts'
@@ -7,8 +7,7 @@ import { CopyLine } from '../share/copy-line.tsx'
 import { MAX_NAMED, summariseCrowd } from './account/account.ts'
 import { CrowdStatus } from './account/crowd-account.tsx'
 import { CrowdActions } from './acts/crowd-acts.tsx'
-import { useCrowdUrl } from './crowd-address.ts'
-import { CurveOrMatrix } from './crowd-beside.tsx'
+import { useCrowdUrl } from './crowd-address.tsx'
 import { CrowdChart } from './crowd-chart.tsx'
 import { CrowdLegend } from './crowd-legend.tsx'
 import { NodeCloseUp } from './crowd-lens.tsx'
@@ -16,6 +15,9 @@ import { CrowdTransport } from './crowd-transport.tsx'
 import { CrowdGrid } from './field/crowd-field.tsx'
 import { squareStylesOf } from './field/field.ts'
 import { partitionGroupsOf } from './field/groups.ts'
+import { CrowdMatrix } from './matrix/crowd-matrix.tsx'
+import { displayModeOf } from './telling.ts'
+import '../share/share-panel.css'
 
 interface Props {
   readonly state: CrowdState
@@ -94,5 +96,36 @@ export function CrowdStage({ state, now }: Props) {
         <CopyLine label={words.link} text={address} copy={recording.share.copy} />
       </div>
     </div>
+  )
+}
+
+interface CurveOrMatrixProps {
+  readonly protocol: string
+  readonly now: RoundSample
+  /** The curve. */
+  readonly children: ReactNode
+}
+
+const PARTS = ['curve', 'blocks'] as const
+
+/** Switches between the curve and the belief matrix. A rumour has no beliefs, so it gets only the curve. */
+function CurveOrMatrix({ protocol, now, children }: CurveOrMatrixProps) {
+  const { crowd: words } = useMessages()
+  const id = useId()
+  const [part, setPart] = useState<(typeof PARTS)[number]>('curve')
+  if (displayModeOf(protocol) === 'rumour') return children
+  const names = { curve: words.besideCurve, blocks: words.besideBlocks }
+  return (
+    <>
+      <div className="choices" role="radiogroup" aria-label={words.beside}>
+        {PARTS.map((each) => (
+          <label key={each}>
+            <input type="radio" name={id} checked={part === each} onChange={() => setPart(each)} />
+            <span>{names[each]}</span>
+          </label>
+        ))}
+      </div>
+      {part === 'curve' ? children : <CrowdMatrix protocol={protocol} now={now} />}
+    </>
   )
 }

@@ -1,15 +1,13 @@
 /** Draws one node of a large cluster with the peers it exchanged messages with in a round, in the graph's style. */
 
-import type { Point } from '../../draw/point.ts'
+import type { Point, Size } from '../../draw/box.ts'
 import type { Scene, Shape } from '../../draw/shape.ts'
-import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RoundSample } from '../../run/crowd/crowd.ts'
 import { emptyFrame } from '../../trace/frame.ts'
-import { addBelieved } from '../../views/graph/believed-scene.ts'
-import { nodeNameLabel } from '../../views/graph/node-parts.ts'
+import { addBelieved, nodeNameLabel } from '../../views/graph/node-parts.ts'
 import { contactsOf } from './counts.ts'
-import { lostLine } from './lost-line.ts'
+import { lostLine } from './field/field.ts'
 
 const RADIUS = 20
 /** The radius of a node including its ring. */

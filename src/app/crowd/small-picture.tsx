@@ -1,9 +1,9 @@
 /** A small canvas for a scene that rarely changes. */
 import { useEffect, useRef, useState } from 'react'
+import type { Size } from '../../draw/box.ts'
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import { readPalette } from '../../draw/palette.ts'
 import type { Scene } from '../../draw/shape.ts'
-import type { Size } from '../../draw/size.ts'
 import { type CanvasRenderer, useCanvasHost } from '../../draw/use-stage.ts'
 
 interface Props {

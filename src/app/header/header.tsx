@@ -1,13 +1,23 @@
-import './header.css'
+/** The page's header: title, scenario summary, size presets, dialog buttons and the page menu. */
+
+import { useId } from 'react'
+import { parametersOf } from '../../core/cluster-parameters.ts'
+import type { Scenario } from '../../core/scenario.ts'
+import type { Messages } from '../../locales/index.ts'
+import { choiceLabel, protocolName } from '../../locales/label.ts'
+import { LANGUAGE_NAMES, LANGUAGE_TAGS, LANGUAGES } from '../../locales/language.ts'
+import { DECLARATIONS } from '../../protocols/registry.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { describeScenario } from '../settings/scenario-words.ts'
-import { PageMenu } from './page-menu.tsx'
+import { resize } from '../commands.ts'
+import { THEMES, usePreferences } from '../preferences.ts'
 import { RunTools } from './run-tools.tsx'
-import { SizePresets } from './size-presets.tsx'
+import '../../ui/menu.css'
+import './header.css'
 
 interface Props {
   readonly run: Run
@@ -59,5 +69,106 @@ export function Header({
       </button>
       <PageMenu run={run} openHelp={openHelp} />
     </header>
+  )
+}
+
+interface PageMenuProps {
+  readonly run: Run
+  openHelp(): void
+}
+
+/** The menu for language, theme and help. */
+function PageMenu({ run, openHelp }: PageMenuProps) {
+  const { language, header } = useMessages()
+  const [{ theme }, prefer] = usePreferences()
+  const id = useId()
+  return (
+    <>
+      <RoundButton icon="more" label={header.menu} className="page-menu-button" popoverTarget={id} />
+      <div id={id} popover="auto" className="menu page-menu">
+        {/* biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields. */}
+        <div className="languages" role="group" aria-label={header.language}>
+          {LANGUAGES.map((each) => (
+            <button
+              key={each}
+              type="button"
+              className="quiet"
+              lang={LANGUAGE_TAGS[each]}
+              aria-pressed={each === language}
+              popoverTarget={id}
+              onClick={() => {
+                // The reader's choice overrides the language that a link asked for.
+                run.viewState.set({ language: null })
+                prefer({ language: each })
+              }}
+            >
+              {LANGUAGE_NAMES[each]}
+            </button>
+          ))}
+        </div>
+        <div className="themes" role="radiogroup" aria-label={header.theme}>
+          {THEMES.map((each) => (
+            <label key={each}>
+              <input
+                type="radio"
+                name={id}
+                value={each}
+                checked={each === theme}
+                onChange={() => prefer({ theme: each })}
+              />
+              {header.themes[each]}
+            </label>
+          ))}
+        </div>
+        <button type="button" className="bare help-button" popoverTarget={id} onClick={openHelp}>
+          {header.help}
+        </button>
+      </div>
+    </>
+  )
+}
+
+/** One size for each level of detail: tables, strips and rings. */
+const SIZES = [5, 12, 64]
+
+/** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
+function SizePresets({ run }: { readonly run: Run }) {
+  const words = useMessages()
+  const nodes = useRun(run, (state) => state.scenario.nodes)
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+    <div className="sizes" role="group" aria-label={words.header.sizes}>
+      <span aria-hidden="true">{words.header.sizes}</span>
+      {SIZES.map((size) => (
+        <button
+          key={size}
+          type="button"
+          className="quiet"
+          aria-label={words.nodes(size)}
+          aria-pressed={size === nodes}
+          onClick={() => size !== nodes && resize(run, size)}
+        >
+          {size}
+        </button>
+      ))}
+    </div>
+  )
+}
+
+/** Summarises a scenario in one line: node count, protocol, gossip mode and seed. */
+function describeScenario(scenario: Scenario, words: Messages): string {
+  const protocol = DECLARATIONS.find(({ name }) => name === scenario.protocol)
+  const choices = (protocol ? parametersOf(protocol) : []).filter(({ kind }) => kind === 'choice')
+  // The last choice is the gossip mode. The others are shown only if they differ from the default.
+  const shown = choices.filter(
+    ({ name, default: defaultValue }, i) =>
+      i === choices.length - 1 || scenario.params[name] !== defaultValue,
+  )
+  const modes = shown.map(({ name }) => choiceLabel(words.choices, name, String(scenario.params[name])))
+  return words.header.summary(
+    scenario.nodes,
+    protocolName(words.protocolNames, scenario.protocol),
+    modes,
+    scenario.seed,
   )
 }

@@ -1,8 +1,11 @@
-import './run-tools.css'
+/** The buttons that change the run: inject a fault, undo, and switch branch. */
 import type { Run } from '../../run/run.ts'
+import { Icon } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/later.tsx'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { FaultButton } from '../break/break-button.tsx'
+import '../break/break-button.css'
+import './run-tools.css'
 
 const UndoButton = lazy(async () => (await import('../transport/undo-button.tsx')).UndoButton)
 const BranchesButton = lazy(async () => (await import('../transport/branches-button.tsx')).BranchesButton)
@@ -34,4 +37,25 @@ export function RunTools({ run, branches, openBreaking }: ToolsProps) {
 export function OtherBranches({ run }: Props) {
   const branched = useRun(run, (state) => state.branches.length > 1)
   return branched ? <BranchesButton run={run} /> : null
+}
+
+interface FaultButtonProps {
+  open(): void
+}
+
+/** Opens the fault dialog without a target. */
+function FaultButton({ open }: FaultButtonProps) {
+  const { breaking } = useMessages()
+  return (
+    <button
+      type="button"
+      className="break-button"
+      aria-haspopup="dialog"
+      title={breaking.anythingTitle}
+      onClick={open}
+    >
+      <Icon name="bolt" />
+      <span>{breaking.anything}</span>
+    </button>
+  )
 }

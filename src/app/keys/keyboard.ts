@@ -11,8 +11,7 @@ import {
   toggleFollow,
   toggleObserver,
 } from '../later-commands.ts'
-import { addKeyListener } from './hear-keys.ts'
-import { isForPage, isLeftToPage } from './key-owner.ts'
+import { addKeyListener, isForPage, isLeftToPage } from './hear-keys.ts'
 
 /** Callbacks for the shortcuts that open dialogs. */
 export interface KeyboardListener {

@@ -1,18 +1,20 @@
 /** The side panel of a challenge: its goal, the student's progress and a hint. */
-import './lesson-panel.css'
-import { useEffect } from 'react'
+import { useEffect, useMemo, useState } from 'react'
+import type { Scenario } from '../../core/scenario.ts'
 import type { Challenge } from '../../lessons/challenge.ts'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
+import type { ScenarioTrace } from '../../lessons/lesson.ts'
 import { fillFigures } from '../../lessons/lesson-text.ts'
+import { runOthers } from '../../run/other-runs.ts'
 import type { Run } from '../../run/run.ts'
 import { useMessages } from '../../ui/words.ts'
+import { usePlayer, useRun } from '../../views/use-run.ts'
 import { runLink } from '../door/door.ts'
 import { ShareLink } from '../share/share-link.tsx'
-import { SelectedNodePanel } from './chosen-node.tsx'
 import { CHALLENGE_PREFIX, markCompleted } from './done.ts'
-import { LessonHeader } from './lesson-head.tsx'
+import { LessonHeader, SelectedNodePanel } from './lesson-head.tsx'
 import { useChallengeRun } from './use-challenge-run.ts'
-import { useGoal } from './use-goal.ts'
+import './lesson-panel.css'
 
 interface Props {
   readonly run: Run
@@ -81,4 +83,59 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
       </div>
     </section>
   )
+}
+
+/** The progress of a challenge in the current run. */
+export interface ChallengeProgress {
+  readonly played: ScenarioTrace
+  /** The tick at which the goal was reached; null until the cursor gets there. */
+  readonly reachedTick: number | null
+  /** Whether the control run avoids the goal: true if there is no control run, null while it is pending. */
+  readonly withstands: boolean | null
+}
+
+/** Marks the goal on the timeline and stops playback there. The goal is not checked until `began` is true. */
+function useGoal(run: Run, challenge: Challenge, began: boolean): ChallengeProgress {
+  const scenario = useRun(run, (state) => state.scenario)
+  const settled = usePlayer(run, (state) => state.settledRounds)
+  const cursorTick = usePlayer(run, (state) => state.cursorTick)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: any newly settled round may reach the goal.
+  const played = useMemo(() => ({ scenario, trace: run.trace }), [run, scenario, settled])
+  const goal = useMemo(() => (began ? challenge.goal(played) : null), [challenge, played, began])
+  const goalTick = goal?.tick ?? null
+  const stopTick = goal?.isReached ? goal.tick : null
+  const isAtGoal = stopTick !== null && cursorTick >= stopTick
+  const reachedTick = isAtGoal ? stopTick : null
+  useEffect(() => run.viewState.set({ goal: goalTick }), [run, goalTick])
+  // Release the hold once the cursor is at the goal.
+  useEffect(() => run.player.hold(isAtGoal ? null : stopTick), [run, stopTick, isAtGoal])
+  return { played, reachedTick, withstands: useControlRun(run, challenge, scenario, reachedTick) }
+}
+
+/** A browser may terminate a worker, but hardly this many times in a row. */
+const MAX_ATTEMPTS = 4
+
+/**
+ * Replays the student's actions up to `tick` with the challenge's control parameters. Returns whether that run avoids
+ * the goal, or null while it is pending. Returns true if the challenge has no control run.
+ */
+function useControlRun(run: Run, challenge: Challenge, scenario: Scenario, tick: number | null) {
+  const { controlParams } = challenge
+  const [withstands, setWithstands] = useState<boolean | null>(null)
+  useEffect(() => {
+    setWithstands(null)
+    if (!controlParams || tick === null) return
+    const control = { ...scenario, params: { ...scenario.params, ...controlParams } }
+    const rounds = Math.ceil(tick / scenario.params.ticksPerRound)
+    const onResult = (played: ScenarioTrace): void =>
+      setWithstands(challenge.goal(played)?.isReached !== true)
+    let cancel = (): void => undefined
+    const attempt = (remaining: number): void => {
+      if (remaining > 0)
+        cancel = runOthers([control], run.registry, rounds, onResult, () => attempt(remaining - 1))
+    }
+    attempt(MAX_ATTEMPTS)
+    return () => cancel()
+  }, [run, challenge, controlParams, scenario, tick])
+  return controlParams ? withstands : true
 }

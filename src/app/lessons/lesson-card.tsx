@@ -7,7 +7,7 @@ import { useStore } from '../../ui/use-store.ts'
 import { useMessages } from '../../ui/words.ts'
 import { useViewState } from '../../views/use-run.ts'
 import { formatAnswers } from './answers.ts'
-import { SelectedNodePanel } from './chosen-node.tsx'
+import { SelectedNodePanel } from './lesson-head.tsx'
 import { QuestionCard } from './question-card.tsx'
 import type { LessonSession } from './session.ts'
 

@@ -1,5 +1,9 @@
 /** Parts that the lesson, challenge and task panels share. */
+
+import type { Run } from '../../run/run.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
+import { useViewState } from '../../views/use-run.ts'
+import { NodePanel } from '../node/node-panel.tsx'
 
 interface HeaderProps {
   readonly title: string
@@ -16,4 +20,14 @@ export function LessonHeader({ title, leave, close }: HeaderProps) {
       <RoundButton icon="close" label={leave} onClick={close} />
     </div>
   )
+}
+
+interface SelectedNodeProps {
+  readonly run: Run
+}
+
+/** Shows the selected node's panel, so that the student can act on it without leaving the lesson. */
+export function SelectedNodePanel({ run }: SelectedNodeProps) {
+  const selected = useViewState(run, (viewState) => viewState.selected)
+  return selected === null ? null : <NodePanel key={selected} run={run} node={selected} />
 }

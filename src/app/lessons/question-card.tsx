@@ -1,14 +1,21 @@
 /** One question of a lesson in all its phases: the guess, the run, the result and the explanation. */
+
+import { useEffect, useState } from 'react'
+import { readScenario } from '../../core/scenario.ts'
 import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../../lessons/lesson-text.ts'
+import { runOthers, withOtherSeeds } from '../../run/other-runs.ts'
 import type { Run } from '../../run/run.ts'
 import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
-import { GuessInput } from './guess/any-guess.tsx'
-import { LiveCount } from './guess/tally.tsx'
+import { ChoiceGuess } from './guess/choice-guess.tsx'
+import { CurveGuess } from './guess/curve-guess.tsx'
+import { NodesGuess } from './guess/nodes-guess.tsx'
+import { NumberGuess } from './guess/number-guess.tsx'
+import { OrderGuess } from './guess/order-guess.tsx'
+import { type GuessProps, LiveCount } from './guess/tally.tsx'
 import type { LessonState } from './session/stage.ts'
 import type { LessonSession } from './session.ts'
-import { OTHER_RUNS, useOtherRuns } from './use-other-runs.ts'
 
 interface Props {
   readonly run: Run
@@ -138,4 +145,43 @@ function PhaseButtons({ session, state: { phase, inClass }, hasGuess, hasWhy }: 
       )}
     </div>
   )
+}
+
+/** The number of runs with other seeds. */
+const OTHER_RUNS = 100
+
+/** Runs the question with other seeds while `isEnabled`, and returns their answers as they arrive. */
+function useOtherRuns(run: Run, question: Question | null, isEnabled: boolean): readonly Answer[] {
+  const [answers, setAnswers] = useState<readonly Answer[]>([])
+  useEffect(() => {
+    setAnswers([])
+    if (question === null || !isEnabled) return
+    // Parse the question's own scenario, because the page may still be loading it.
+    const scenario = readScenario(question.scenario, run.registry)
+    if (!scenario.ok) return
+    const others = withOtherSeeds(scenario.value, OTHER_RUNS)
+    return runOthers(others, run.registry, question.lastRound, (played) => {
+      const tick = question.end(played)
+      const answer = tick === null ? [] : question.answer(played, tick)
+      // With another seed, the question may have no answer.
+      if (isCompleteAnswer(question.form, answer)) setAnswers((previous) => [...previous, answer])
+    })
+  }, [run, question, isEnabled])
+  return answers
+}
+
+/** Renders the guess input for the question's form. */
+function GuessInput({ form, run, ...rest }: GuessProps & { readonly run: Run }) {
+  switch (form.kind) {
+    case 'curve':
+      return <CurveGuess form={form} {...rest} />
+    case 'number':
+      return <NumberGuess form={form} {...rest} />
+    case 'choice':
+      return <ChoiceGuess form={form} {...rest} />
+    case 'nodes':
+      return <NodesGuess form={form} run={run} {...rest} />
+    case 'order':
+      return <OrderGuess form={form} {...rest} />
+  }
 }

@@ -1,14 +1,18 @@
 /**
- * A lesson in progress: steps through the questions and the phases of each. The student may change the run at any
- * time, since one command returns to the lesson's. The student's own run is restored at the end.
+ * A lesson in progress: steps through the questions and the phases of each. The student may change the run at
+ * any time, since one command returns to the lesson's. The student's own run is restored at the end.
  */
 import type { Answer, Lesson } from '../../lessons/lesson.ts'
 import type { Run } from '../../run/run.ts'
 import type { Watched } from '../../run/store.ts'
 import { saveStudentRun } from './home.ts'
-import { followRun } from './session/follow.ts'
-import { createLessonContext, type LessonState, type QuestionPhase } from './session/stage.ts'
-import { createLessonNavigator } from './session/way.ts'
+import {
+  createLessonContext,
+  type LessonContext,
+  type LessonState,
+  type QuestionPhase,
+} from './session/stage.ts'
+import { createLessonNavigator, type LessonNavigator } from './session/way.ts'
 
 export interface LessonSession extends Watched<LessonState> {
   guess(answer: Answer): void
@@ -83,4 +87,37 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
       await restore()
     },
   }
+}
+
+/**
+ * Watches the run and stops playback at the tick that the question is about, however it is being played. Returns a
+ * function that unsubscribes.
+ */
+function followRun(context: LessonContext, nav: LessonNavigator): () => void {
+  const { run, store } = context
+  const arrive = (): void => {
+    const { question, outcomes, inClass } = store.get()
+    const outcome = outcomes[question]
+    // Set the phase first, so that the updates below are not mistaken for further playback.
+    store.set({ phase: inClass && outcome?.didHappen ? 'stopped' : 'reveal' })
+    run.player.hold(null)
+    // In classroom mode, the class discusses what it saw before the node is revealed.
+    if (!inClass) run.viewState.set({ selected: outcome?.marked ?? null })
+  }
+  const follow = (): void => {
+    if (nav.isLoading() || context.currentQuestion() === null) return
+    const isAway = !context.isRunLoaded()
+    if (isAway && !store.get().isAway) run.player.hold(null)
+    store.set({ isAway })
+    if (isAway) return
+    nav.recordOutcome()
+    const { phase, question, outcomes } = store.get()
+    const tick = phase === 'ask' ? context.currentQuestion()?.askedTick : outcomes[question]?.tick
+    if (tick === undefined || (phase !== 'run' && phase !== 'ask')) return
+    const { lastTick, cursorTick } = run.player.store.get()
+    if (lastTick !== tick) run.player.hold(tick)
+    if (phase === 'run' && cursorTick >= tick) arrive()
+  }
+  const unsubscribers = [run.store.watch(follow), run.player.store.watch(follow)]
+  return () => unsubscribers.forEach((unsubscribe) => void unsubscribe())
 }

@@ -1,18 +1,26 @@
-import './measure-panel.css'
+/** The experiments dialog. It starts an experiment from a form, a link or a comparison of two runs. */
 import { useEffect, useMemo, useState } from 'react'
+import type { ParameterValue } from '../../core/parameter.ts'
+import { detectsFailures } from '../../core/protocol.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../../core/scenario.ts'
+import { LOSS, steadyLoss, withLoss } from '../../core/steady-loss.ts'
+import { blocksInCell } from '../../lab/sweep/block.ts'
+import { readPlan } from '../../lab/sweep/plan.ts'
+import { withoutActions } from '../../run/edit.ts'
 import type { Run } from '../../run/run.ts'
+import { parseJson } from '../../run/share/link.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useMessages } from '../../ui/words.ts'
 import type { ExperimentRequest } from '../../views/measure-wish.ts'
 import { useRun } from '../../views/use-run.ts'
 import { fillFormsFromPlan, formDiffersFromPlan, formState } from './inputs.ts'
 import { SweepForm } from './measure-form.tsx'
-import { startLinkedExperiment } from './measure-linked.ts'
 import { SweepResults } from './measure-results.tsx'
-import { startComparisonExperiment } from './measure-wished.ts'
 import { measurement } from './measurement.ts'
+import { planInUrl } from './plan-link.ts'
 import { TimeoutForm } from './timeout/timeout-form.tsx'
 import { TimeoutResults } from './timeout/timeout-results.tsx'
+import './measure-panel.css'
 
 interface Props {
   readonly run: Run
@@ -83,4 +91,49 @@ export function ExperimentPanel({ run, wish }: Props) {
       {progress && <Results progress={progress} registry={run.registry} />}
     </div>
   )
+}
+
+/** An untrusted plan may be too large for the page. The command can still run it. */
+const MAX_BLOCKS = 20_000
+
+/** Starts the plan in the URL. Returns false if it is invalid or too large. */
+function startLinkedExperiment(registry: Registry): boolean {
+  const text = planInUrl()
+  if (text === null || text === measurement.get().progress?.text) return true
+  const raw = parseJson(text)
+  const plan = readPlan(raw, registry)
+  if (!plan.ok || plan.value.cells.length * blocksInCell(plan.value) > MAX_BLOCKS) return false
+  measurement.start(JSON.stringify(raw), plan.value)
+  return true
+}
+
+const TRIALS = 100
+
+/** Starts the experiment. If the comparison cannot be expressed as a plan, the user fills in the form. */
+function startComparisonExperiment(run: Run, { change }: ExperimentRequest): void {
+  const { registry, protocol } = run
+  const { scenario } = run.store.get()
+  const { seed, nodes, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
+  const now = change && valueNow(change.name, scenario)
+  const isSize = change?.name === 'nodes'
+  const lines =
+    change && now !== null && !isSize ? { lines: { name: change.name, values: [now, change.value] } } : {}
+  const raw = {
+    version: 1,
+    measure: detectsFailures(protocol) ? 'noticing' : 'calm',
+    scenario: { ...rest, actions: withLoss([], steadyLoss(scenario)) },
+    across: { name: 'nodes', values: isSize ? [nodes, change.value] : [nodes] },
+    ...lines,
+    trials: TRIALS,
+    seed,
+  }
+  const plan = readPlan(raw, registry)
+  if (plan.ok) measurement.start(JSON.stringify(raw), plan.value)
+}
+
+/** Returns the scenario's value of a compared setting; null if it is not a single value. */
+function valueNow(name: string, scenario: Scenario): ParameterValue | null {
+  if (name === LOSS.name) return steadyLoss(scenario)
+  if (name === 'protocol') return scenario.protocol
+  return scenario.params[name] ?? null
 }

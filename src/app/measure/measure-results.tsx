@@ -1,24 +1,25 @@
+/** A sweep's results: the outcome selector, the chart, and the table with links to single runs. */
 import { useMemo, useState } from 'react'
 import { SUSPECT } from '../../core/belief.ts'
+import type { ParameterValue } from '../../core/parameter.ts'
 import type { Registry } from '../../core/scenario.ts'
+import { type BlockResult, TRIALS_PER_BLOCK } from '../../lab/sweep/block.ts'
+import { MAX_TRIAL_ROUNDS } from '../../lab/sweep/measure.ts'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
-import { sweepRows } from '../../lab/sweep/table.ts'
+import { type Row, sweepRows, tableUnitOf } from '../../lab/sweep/table.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useMessages } from '../../ui/words.ts'
-import { trialDotsOf } from './dots.ts'
-import { expectedValuesOf } from './expected.ts'
-import { fittedValues, logFitsOf } from './growth.ts'
-import { SweepChart, type TrialDot } from './measure-chart.tsx'
+import { expectedValuesOf, fittedValues, logFitsOf } from './expected.ts'
+import { SweepChart, SweepLegend, type TrialDot } from './measure-chart.tsx'
 import { ResultDownloads } from './measure-files.tsx'
 import { LabelledSelect } from './measure-form.tsx'
-import { SweepLegend } from './measure-legend.tsx'
 import { ExperimentProgress } from './measure-progress.tsx'
-import { SweepTable } from './measure-table.tsx'
 import type { MeasurementProgress } from './measurement.ts'
 import { isLogarithmic } from './places.ts'
-import { trialUrl } from './trial-link.ts'
-import { axisLabel, describeSweepCluster } from './value-words.ts'
+import { trialUrl } from './plan-link.ts'
+import { axisLabel, axisValueLabel, describeSweepCluster } from './value-words.ts'
+import '../../ui/table.css'
 
 interface Props {
   readonly progress: MeasurementProgress
@@ -116,4 +117,102 @@ function defaultOutcome({ measure, cells }: SweepPlan): string {
   const saysDead = DECLARATIONS.some(({ name, beliefs }) => protocols.has(name) && beliefs.includes(SUSPECT))
   const first = saysDead ? 'allDead' : 'allSuspicion'
   return first in measure.outcomes ? first : (Object.keys(measure.outcomes)[0] ?? '')
+}
+
+/** Returns each trial's value in the table's unit, skipping trials in which the outcome never occurred. */
+function trialDotsOf(
+  { cells, measure }: SweepPlan,
+  found: readonly BlockResult[],
+  outcome: string,
+): readonly TrialDot[] {
+  return found.flatMap(({ cell, block, values }) => {
+    const scenario = cells[cell]?.scenario
+    const factor = scenario ? tableUnitOf(measure.outcomes[outcome], scenario).factor : 1
+    return (values[outcome] ?? []).flatMap((value, i) =>
+      value === null ? [] : [{ cell, trial: block * TRIALS_PER_BLOCK + i, value: value * factor }],
+    )
+  })
+}
+
+interface SweepTableProps {
+  readonly plan: SweepPlan
+  readonly rows: readonly Row[]
+  readonly dots: readonly TrialDot[]
+  addressOf(dot: TrialDot): string
+}
+
+/** The chart as a table, with links to each cell's median and highest run. */
+function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
+  const words = useMessages()
+  const { measure, format } = words
+  const figureOf = (row: Row, value: number | null): string =>
+    value === null
+      ? '–'
+      : row.unit === 'ms'
+        ? format.seconds(value)
+        : format.number(value < 1 ? Number(value.toPrecision(2)) : Math.round(value * 10) / 10)
+  /** An outcome that never occurred is shown as an upper bound, and a constant one needs no interval. */
+  const meanOf = (row: Row): string => {
+    const { mean, low, high } = row
+    if (low === null || high === null || low === high) return figureOf(row, mean)
+    if (mean === 0) return measure.table.below(figureOf(row, high))
+    return `${figureOf(row, mean)} (${figureOf(row, low)} – ${figureOf(row, high)})`
+  }
+  const name = (axis: { readonly name: string } | null, value: ParameterValue | null): string =>
+    axis === null || value === null ? '' : axisValueLabel(axis.name, value, plan, words)
+  const isAllHappened = rows.every(({ happened, trials }) => happened === trials)
+  return (
+    <table className="twin">
+      <thead>
+        <tr>
+          {plan.lines && <th scope="col">{axisLabel(plan.lines.name, words)}</th>}
+          <th scope="col">{axisLabel(plan.across.name, words)}</th>
+          <th scope="col">{measure.table.median}</th>
+          <th scope="col">{measure.table.ninth}</th>
+          <th scope="col">{measure.table.mean}</th>
+          {!isAllHappened && <th scope="col">{measure.table.never(MAX_TRIAL_ROUNDS)}</th>}
+          <th scope="col">{measure.table.look}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row, cell) => {
+          const own = dots.filter((dot) => dot.cell === cell).sort((a, b) => a.value - b.value)
+          const links = [
+            { dot: own[Math.floor((own.length - 1) / 2)], word: measure.table.typical },
+            { dot: own.at(-1), word: measure.table.slowest },
+          ]
+          return (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a cell is identified by its index.
+            <tr key={cell}>
+              {plan.lines && <th scope="row">{name(plan.lines, row.line)}</th>}
+              <th scope="row">{name(plan.across, row.across)}</th>
+              <td>{figureOf(row, row.p50)}</td>
+              <td>
+                {figureOf(row, row.p05)} – {figureOf(row, row.p95)}
+              </td>
+              <td>{meanOf(row)}</td>
+              {!isAllHappened && (
+                <td>{row.happened < row.trials && measure.neverIn(row.trials - row.happened, row.trials)}</td>
+              )}
+              <td>
+                {links.map(({ dot, word }) =>
+                  dot ? (
+                    <a
+                      key={word}
+                      href={addressOf(dot)}
+                      target="_blank"
+                      rel="noreferrer"
+                      title={measure.openRun}
+                    >
+                      {word}
+                    </a>
+                  ) : null,
+                )}
+              </td>
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
 }

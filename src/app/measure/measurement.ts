@@ -6,9 +6,13 @@
 import type { Registry } from '../../core/scenario.ts'
 import { type SweepPool, startSweepPool } from '../../lab/page/measuring.ts'
 import type { BlockResult } from '../../lab/sweep/block.ts'
-import { createTrialCollector, type TrialCollector } from '../../lab/sweep/gathered.ts'
+import {
+  createTrialCollector,
+  pendingBatches,
+  type TrialCollector,
+  type TrialResult,
+} from '../../lab/sweep/gathered.ts'
 import { readPlan, type SweepPlan } from '../../lab/sweep/plan.ts'
-import { pendingBatches, type TrialResult } from '../../lab/sweep/turn.ts'
 import { createStore, type Watched } from '../../run/store.ts'
 import { readStoredResults, storeResults } from './kept.ts'
 import { createTimeLeft, type TimeLeft } from './time-left.ts'

@@ -1,5 +1,13 @@
 /** Links to an experiment's plan and to its single trials. */
-import { dialogOf, fromBase64Url, PLAN_PREFIX, toBase64Url } from '../../run/share/link.ts'
+
+import { clockAt } from '../../core/clock.ts'
+import { findProtocol } from '../../core/protocol.ts'
+import type { Registry } from '../../core/scenario.ts'
+import { prepareTrial } from '../../lab/sweep/block.ts'
+import { SETTLED_ROUNDS, type SweepTrial } from '../../lab/sweep/measure.ts'
+import type { SweepPlan } from '../../lab/sweep/plan.ts'
+import type { Followed } from '../../run/looks.ts'
+import { dialogOf, fromBase64Url, PLAN_PREFIX, toBase64Url, writeFragment } from '../../run/share/link.ts'
 import { pageUrl } from '../page-address.ts'
 
 /** Returns the URL that runs a plan. */
@@ -12,4 +20,22 @@ export function planInUrl(): string | null {
   return dialogOf(location.hash) === 'measure'
     ? (fromBase64Url(location.hash.slice(PLAN_PREFIX.length)) ?? '')
     : null
+}
+
+/** Returns the link to one trial, at the tick it measures and following the update it measures. */
+export function trialUrl(plan: SweepPlan, cell: number, trial: number, registry: Registry): string {
+  const one = prepareTrial(plan, cell, trial)
+  const { scenario, tick, node } = one
+  const followed = plan.measure.name === 'spreading' ? trialUpdateOf(one, registry) : null
+  const looks = { ...(node === null ? {} : { selected: node }), ...(followed ? { followed } : {}) }
+  // One tick later the update exists, and only its author has it.
+  const at = followed ? tick + 1 : tick
+  return new URL(writeFragment({ scenario, tick: at, looks, digest: null }, registry), pageUrl()).href
+}
+
+/** Returns the next update of the trial's node, assuming no faults until then. */
+export function trialUpdateOf({ scenario, tick, node }: SweepTrial, registry: Registry): Followed | null {
+  if (node === null) return null
+  const counts = findProtocol(scenario, registry).stamp === 'heartbeat'
+  return { member: node, stamp: counts ? SETTLED_ROUNDS + 1 : clockAt(tick, scenario.params), next: true }
 }

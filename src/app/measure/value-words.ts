@@ -5,7 +5,7 @@ import { LOSS } from '../../core/steady-loss.ts'
 import type { SweepPlan } from '../../lab/sweep/plan.ts'
 import type { Messages } from '../../locales/index.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
-import { formatSettingValue, settingLabel, unitOf } from '../../views/compare/value-words.ts'
+import { formatSettingValue, settingLabel, unitOf } from '../../views/compare/change-words.ts'
 
 /** Returns an axis's label, with its unit. */
 export function axisLabel(name: string, words: Messages): string {

@@ -1,22 +1,28 @@
-import '../../views/panel/panel-head.css'
-import './node-panel.css'
+/** The selected node's panel: its state, its fault and follow buttons, and its member list. */
 import { useEffect, useRef } from 'react'
 import { workerName } from '../../core/shards.ts'
+import type { Truth } from '../../core/truth.ts'
+import { lookUpLabel } from '../../locales/label.ts'
 import { nodeAddress, nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { LazyIcon } from '../../ui/later-icon.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useMessages } from '../../ui/words.ts'
-import { describeNodeState } from '../../views/node-state.ts'
+import { describeNodeState } from '../../views/moment.ts'
 import { HealthLine } from '../../views/panel/health-line.tsx'
 import { Holders } from '../../views/panel/holders.tsx'
 import { MemberList } from '../../views/panel/member-list.tsx'
 import { PairDetails } from '../../views/panel/pair-answer.tsx'
 import { protocolPanel } from '../../views/panel/registry.ts'
+import { elementCentre, useOpenMenu } from '../../views/pointing.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
 import { useViewState } from '../../views/use-run.ts'
-import { FollowNext } from './follow-next.tsx'
-import { NodeActions } from './node-actions.tsx'
-import { ObserverButton } from './observer-button.tsx'
+import { faultChoicesFor, faultContextOf } from '../break/choices.ts'
+import { defaultFaultDraft, injectFault } from '../break/fault-draft.ts'
+import { toggleFollow } from '../later-commands.ts'
+import './node-panel.css'
+import '../../views/panel/panel-head.css'
 
 interface Props {
   readonly run: Run
@@ -70,5 +76,96 @@ export function NodePanel({ run, node }: Props) {
       )}
       <Holders run={run} member={node} />
     </section>
+  )
+}
+
+/** The most common faults get a button. The rest are in the menu. */
+const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
+  up: ['kill', 'freeze', 'offset'],
+  frozen: ['thaw', 'kill'],
+  down: ['restart'],
+}
+
+/** The fault buttons for a node. */
+function NodeActions({ run, node }: Props) {
+  const words = useMessages()
+  const point = useOpenMenu()
+  const moment = faultContextOf(run)
+  const offered = OFFERED[moment.truths[node] ?? 'down']
+  const choices = faultChoicesFor({ kind: 'node', node }, moment).filter(({ fault }) =>
+    offered.includes(fault.kind),
+  )
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+    <div className="actions" role="group" aria-label={words.node.actions(node)}>
+      {choices.map((choice) => {
+        const { kind } = choice.fault
+        const name = lookUpLabel(words.faults, kind)
+        return (
+          <button
+            key={kind}
+            type="button"
+            className={kind}
+            aria-label={words.faultOn(words.faultWords[kind]?.brief ?? name, node)}
+            title={words.faultWords[kind]?.does}
+            onClick={() => void injectFault(run, choice, defaultFaultDraft(choice, moment))}
+          >
+            {words.faultWords[kind]?.brief ?? name}
+          </button>
+        )
+      })}
+      <button
+        type="button"
+        className="quiet"
+        aria-haspopup="dialog"
+        aria-label={words.acting.menu.moreFor(node)}
+        onClick={({ currentTarget }) =>
+          point({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
+        }
+      >
+        {words.node.more} <Icon name="more" />
+      </button>
+    </div>
+  )
+}
+
+interface FollowNextProps {
+  readonly run: Run
+  readonly node: number
+  readonly up: boolean
+}
+
+/** Follows the node's next update from the moment it is created. */
+function FollowNext({ run, node, up }: FollowNextProps) {
+  const words = useMessages()
+  const followed = useViewState(run, (viewState) => viewState.followed?.member === node)
+  return (
+    <button
+      type="button"
+      className="quiet"
+      aria-pressed={followed}
+      disabled={!up && !followed}
+      onClick={() => toggleFollow(run, node)}
+    >
+      <LazyIcon name="follow" />{' '}
+      {followed ? words.followed.stop : words.followed.followNext(words.stamps[run.protocol.stamp].name)}
+    </button>
+  )
+}
+
+/** Shows the whole cluster as this node believes it to be. */
+function ObserverButton({ run, node }: Props) {
+  const words = useMessages().observer
+  const sees = useViewState(run, (viewState) => viewState.observer === node)
+  return (
+    <button
+      type="button"
+      className="quiet"
+      aria-pressed={sees}
+      title={words.seeTitle}
+      onClick={() => run.viewState.set({ observer: sees ? null : node })}
+    >
+      <Icon name="eye" /> {words.see(node)}
+    </button>
   )
 }

@@ -1,12 +1,13 @@
-import './notices.css'
+/** The notices above the views: errors, worker crashes and custom scripts. */
 import { useState } from 'react'
 import { unpackDiagnostic } from '../../core/complaint.ts'
+import { showView } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
 import { lazy } from '../../ui/later.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { useMessages } from '../../ui/words.ts'
-import { useRun } from '../../views/use-run.ts'
-import { CustomScriptNotice } from './own-text.tsx'
+import { useRun, useViewState } from '../../views/use-run.ts'
+import './notices.css'
 
 const ErrorNotice = lazy(async () => (await import('./problem-notice.tsx')).ErrorNotice)
 
@@ -40,5 +41,18 @@ export function Notices({ run }: Props) {
       )}
       {problem && <ErrorNotice problem={problem} dismiss={() => run.dismiss()} />}
     </div>
+  )
+}
+
+/** Points out that the run uses a custom script, until the user has viewed it. */
+function CustomScriptNotice({ run }: { readonly run: Run }) {
+  const { codeView } = useMessages()
+  const text = useRun(run, ({ scenario }) => scenario.code?.text)
+  const isShown = useViewState(run, ({ view, beside }) => view === 'code' || beside === 'code')
+  const [seen, setSeen] = useState<string | undefined>()
+  if (isShown && seen !== text) setSeen(text)
+  if (text === undefined || isShown || seen === text) return null
+  return (
+    <Notice text={codeView.otherText} label={codeView.showText} act={() => showView(run.viewState, 'code')} />
   )
 }

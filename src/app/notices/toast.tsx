@@ -1,11 +1,13 @@
-import '../../ui/notice.css'
-import './toast.css'
+/** The toasts that offer to restore the previous run or to load a new version. */
 import { useEffect, useState } from 'react'
 import type { Run } from '../../run/run.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
+import { useStore } from '../../ui/use-store.ts'
 import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { NewVersion } from './new-version.tsx'
+import { newVersion } from '../surroundings/offline.ts'
+import '../../ui/notice.css'
+import './notices.css'
 
 interface Props {
   readonly run: Run
@@ -48,6 +50,23 @@ export function Toast({ run }: Props) {
         </div>
       )}
       <NewVersion />
+    </div>
+  )
+}
+
+/** Offers to load a newer version of the page. It stays until dismissed. */
+function NewVersion() {
+  const words = useMessages()
+  const isThere = useStore(newVersion, (version) => version.isThere)
+  const [isRead, setRead] = useState(false)
+  if (!isThere || isRead) return null
+  return (
+    <div className="toast">
+      <p>{words.newVersion.isThere}</p>
+      <button type="button" onClick={() => location.reload()}>
+        {words.newVersion.load}
+      </button>
+      <RoundButton icon="close" label={words.dismiss} onClick={() => setRead(true)} />
     </div>
   )
 }

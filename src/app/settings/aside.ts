@@ -1,5 +1,7 @@
-/** The hints next to the settings fields: the value in other units, its consequences, and its name in real systems. */
-
+/**
+ * The hints next to the settings fields: the value in other units, its consequences, and its name in real
+ * systems.
+ */
 import { parametersOf, ROUND_MS } from '../../core/cluster-parameters.ts'
 import { falsePositiveAfterRounds, MIN_FALSE_POSITIVE } from '../../core/mistake.ts'
 import { type Parameter, type Params, satisfiesParameters, valueIn } from '../../core/parameter.ts'
@@ -103,4 +105,49 @@ function falsePositiveHint(
   // The bound sums over all members, so it can reach 1, where it says nothing.
   if (probability >= 1) return mistake.unbounded
   return probability < MIN_FALSE_POSITIVE ? mistake.below(MIN_FALSE_POSITIVE) : mistake.atMost(probability)
+}
+
+type Names = Readonly<Record<string, string>>
+
+/** Consul's and Serf's name where they have one, else memberlist's. */
+const MEMBERLIST: Names = {
+  roundMs: 'probe_interval',
+  probeTimeoutMs: 'probe_timeout',
+  indirectChecks: 'IndirectChecks',
+  suspicionMult: 'suspicion_mult',
+  suspicionMaxMult: 'SuspicionMaxTimeoutMult',
+  awarenessMax: 'AwarenessMaxMultiplier',
+  retransmitMult: 'retransmit_mult',
+  gossipIntervalMs: 'gossip_interval',
+  gossipNodes: 'gossip_nodes',
+  gossipToDeadMs: 'GossipToTheDeadTime',
+  pushPullMs: 'PushPullInterval',
+  deadReclaimMs: 'DeadNodeReclaimTime',
+  reconnectMs: 'reconnect_interval',
+  reconnectTimeoutMs: 'reconnect_timeout',
+}
+
+/** By variant of φ. */
+const PHI: Readonly<Record<string, Names>> = {
+  pekko: {
+    roundMs: 'heartbeat-interval',
+    threshold: 'threshold',
+    window: 'max-sample-size',
+    minSdMs: 'min-std-deviation',
+    pauseMs: 'acceptable-heartbeat-pause',
+    estimateMs: 'heartbeat-interval',
+  },
+  cassandra: { threshold: 'phi_convict_threshold' },
+  chitchat: {
+    threshold: 'phi_threshold',
+    window: 'sampling_window_size',
+    maxIntervalMs: 'max_interval',
+    estimateMs: 'initial_interval',
+  },
+}
+
+/** Returns a parameter's name in the system being modelled, if it has one. */
+export function realName(protocol: string, parameter: string, values: Params): string | undefined {
+  if (protocol === 'swim' && values.dialect !== 'paper') return MEMBERLIST[parameter]
+  return protocol === 'phi' ? PHI[String(values.form)]?.[parameter] : undefined
 }

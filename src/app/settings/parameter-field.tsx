@@ -1,12 +1,15 @@
-import '../../ui/form.css'
-import { useId } from 'react'
-import type { Parameter } from '../../core/parameter.ts'
+/** The inputs for a parameter, generated from its declaration. Durations in ticks are typed in rounds. */
+import { type ComponentProps, useId, useState } from 'react'
+import type { TimeBase } from '../../core/clock.ts'
+import type { NumberParameter, Parameter } from '../../core/parameter.ts'
 import type { InputError } from '../../core/problem.ts'
 import type { ParameterText } from '../../locales/declared-words.ts'
 import { choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { useMessages } from '../../ui/words.ts'
-import type { DraftValue } from './settings-draft.ts'
+import { formatRounds, parseRounds } from '../../views/rounds-input.ts'
+import { type DraftValue, parseDraftNumber } from './settings-draft.ts'
+import '../../ui/form.css'
 
 interface Props {
   readonly parameter: Parameter
@@ -98,4 +101,50 @@ export function ParameterField(props: Props) {
       </p>
     </div>
   )
+}
+
+interface RoundsFieldProps
+  extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'fractional'> {
+  readonly parameter: NumberParameter
+  readonly pace: TimeBase
+}
+
+/** A duration that is typed in rounds, with seconds beside it. `value`, `problem` and `change` are in ticks. */
+export function RoundsField({ parameter, pace, value, problem, change, ...rest }: RoundsFieldProps) {
+  const { format, time } = useMessages()
+  const { ticksPerRound, roundMs } = pace
+  const ticks = parseDraftNumber(value)
+  const [typed, setTyped] = useState<string | null>(null)
+  // Keep what was typed ("0.", "0.25") for as long as it stands for the value.
+  const isCurrent = typed !== null && Object.is(parseRounds(typed, ticksPerRound), ticks)
+  return (
+    <ParameterField
+      {...rest}
+      parameter={{
+        ...parameter,
+        minimum: parameter.minimum / ticksPerRound,
+        maximum: parameter.maximum / ticksPerRound,
+      }}
+      fractional
+      unit={time.rounds}
+      value={isCurrent ? typed : formatRounds(ticks, ticksPerRound)}
+      aside={ticks > 0 ? format.exactSeconds((ticks * roundMs) / ticksPerRound) : undefined}
+      problem={problem && errorInRounds(problem, ticksPerRound)}
+      change={(text) => {
+        const next = parseRounds(String(text), ticksPerRound)
+        setTyped(String(text))
+        change(Number.isNaN(next) ? '' : String(next))
+      }}
+    />
+  )
+}
+
+/** Restates a range error about ticks in rounds. */
+export function errorInRounds(problem: InputError, ticksPerRound: number): InputError {
+  if (problem.code !== 'out-of-range') return problem
+  const entries = Object.entries(problem.values).map(([key, value]) => [
+    key,
+    typeof value === 'number' ? value / ticksPerRound : value,
+  ])
+  return { ...problem, values: Object.fromEntries(entries) }
 }

@@ -3,8 +3,7 @@
 import { rescaleAction } from '../../core/change.ts'
 import type { TimeBase } from '../../core/clock.ts'
 import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../core/cluster-parameters.ts'
-import type { Code } from '../../core/code.ts'
-import { CUSTOM_PROTOCOL, customDeclarationOf } from '../../core/own-protocol.ts'
+import { type Code, CUSTOM_PROTOCOL, customDeclarationOf } from '../../core/own-protocol.ts'
 import {
   defaultOf,
   type NumberParameter,

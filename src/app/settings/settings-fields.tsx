@@ -1,28 +1,32 @@
+/** The settings form's fields: cluster, protocol and network. */
 import { CLUSTER_PARAMETERS, LATENCY_MAX_TICKS, LATENCY_MIN_TICKS } from '../../core/cluster-parameters.ts'
 import { CUSTOM_PROTOCOL } from '../../core/own-protocol.ts'
-import { type Parameter, valueIn } from '../../core/parameter.ts'
+import { type Parameter, type Params, valueIn } from '../../core/parameter.ts'
 import { LOSS } from '../../core/steady-loss.ts'
+import type { ProtocolText } from '../../locales/declared-words.ts'
+import { lookUpLabel, protocolName } from '../../locales/label.ts'
+import { DECLARATIONS } from '../../protocols/registry.ts'
+import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
+import { LazyIcon } from '../../ui/later-icon.tsx'
 import { useMessages } from '../../ui/words.ts'
 import { savedOrBlankScript } from '../../views/code/editor/own-code.ts'
 import { isTickDuration } from '../../views/rounds-input.ts'
-import { fieldHint, realDefaultNote, workerCountHint } from './aside.ts'
-import { ParameterField } from './parameter-field.tsx'
-import { ProtocolChoice } from './protocol-choice.tsx'
-import { realName } from './real-names.ts'
-import { RoundsField } from './rounds-field.tsx'
-import { SeedField } from './seed-field.tsx'
+import { fieldHint, realDefaultNote, realName, workerCountHint } from './aside.ts'
+import { ParameterField, RoundsField } from './parameter-field.tsx'
 import {
   brokenTimingAssumption,
   type DraftValue,
   draftParameters,
   draftParams,
   nodeCountParameter,
+  SEED,
   type SettingsDraft,
   timeBaseIn,
   toDraftValues,
   validateDraftValue,
 } from './settings-draft.ts'
+import './settings-form.css'
 
 interface Props {
   readonly draft: SettingsDraft
@@ -114,4 +118,89 @@ function isLatency({ name }: Parameter): boolean {
 
 function isAdvanced(parameter: Parameter): boolean {
   return !isLatency(parameter) && (parameter.rare === true || SHARED.has(parameter.name))
+}
+
+interface SeedFieldProps {
+  readonly seed: string
+  change(seed: string): void
+}
+
+const SEEDS = 100_000
+
+/** The seed input, with a button that picks a random seed. */
+function SeedField({ seed, change }: SeedFieldProps) {
+  const { settings } = useMessages()
+  return (
+    <div className="with-button">
+      <ParameterField
+        parameter={SEED}
+        value={seed}
+        problem={validateDraftValue(SEED, seed)}
+        change={(typed) => change(String(typed))}
+      />
+      <button
+        type="button"
+        className="round"
+        aria-label={settings.anotherSeed}
+        title={settings.anotherSeed}
+        onClick={() => change(String(Math.floor(Math.random() * SEEDS)))}
+      >
+        <LazyIcon name="dice" />
+      </button>
+    </div>
+  )
+}
+
+interface ProtocolChoiceProps {
+  readonly protocol: string
+  choose(protocol: string): void
+  /** Applies a preset's parameters. */
+  preset(params: Params): void
+}
+
+/** Selects a protocol and shows its description and presets. */
+function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
+  const words = useMessages()
+  const about: ProtocolText | undefined = words.protocols[protocol]
+  const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
+  return (
+    <div className="protocol-choice">
+      <select
+        aria-label={words.settings.protocol}
+        value={protocol}
+        onChange={(event) => choose(event.target.value)}
+      >
+        {DECLARATIONS.map(({ name }) => (
+          <option key={name} value={name}>
+            {protocolName(words.protocolNames, name)}
+          </option>
+        ))}
+        <option value={CUSTOM_PROTOCOL}>{protocolName(words.protocolNames, CUSTOM_PROTOCOL)}</option>
+      </select>
+      {about && (
+        <dl>
+          <dd className="sentence">
+            <Explained>{about.sentence}</Explained>
+          </dd>
+          <dt>{words.settings.watch}</dt>
+          <dd>
+            <Explained>{about.watch}</Explained>
+          </dd>
+          <dt>{words.settings.source}</dt>
+          <dd>{about.source}</dd>
+        </dl>
+      )}
+      {presets.length > 0 && (
+        // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+        <div className="presets" role="group" aria-label={words.settings.presets}>
+          <span className="hint">{words.settings.presets}</span>
+          {presets.map(({ name, params }) => (
+            <button key={name} type="button" className="small" onClick={() => preset(params)}>
+              {lookUpLabel(about?.presets ?? {}, name)}
+            </button>
+          ))}
+        </div>
+      )}
+    </div>
+  )
 }

@@ -1,12 +1,17 @@
-import './settings-form.css'
-import type { FormEvent } from 'react'
+/** The settings dialog, which edits a draft of the scenario and then applies or compares it. */
+import { type FormEvent, useState } from 'react'
+import type { InputError } from '../../core/problem.ts'
+import { readScenario, type Scenario } from '../../core/scenario.ts'
 import { actionLabel } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
+import { sameScenario } from '../../run/same.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/words.ts'
-import { adaptActions } from './settings-draft.ts'
+import { compareWithScenario } from '../../views/compare/begin.ts'
+import { useRun } from '../../views/use-run.ts'
+import { adaptActions, draftToScenario, type SettingsDraft, settingsDraftOf } from './settings-draft.ts'
 import { SettingsFields } from './settings-fields.tsx'
-import { useSettingsDraft } from './use-draft.ts'
+import './settings-form.css'
 
 interface Props {
   readonly run: Run
@@ -62,4 +67,55 @@ export function SettingsForm({ run, close }: Props) {
       </div>
     </form>
   )
+}
+
+export interface SettingsFormState {
+  readonly draft: SettingsDraft
+  /** The scenario on the page. */
+  readonly scenario: Scenario
+  /** Whether the draft is valid and differs from the page's scenario. */
+  readonly isOther: boolean
+  /** Why the draft failed to load; reset to null by the next change. */
+  readonly refused: InputError | null
+  readonly isStarting: boolean
+  change(part: Partial<SettingsDraft>): void
+  /** Replaces the page's scenario with the draft, if it is valid. */
+  apply(): Promise<void>
+  /** Opens the draft as the comparison run. */
+  compare(): Promise<void>
+}
+
+/** Holds the form's draft, starting from the page's scenario. Calls `close` once the draft is applied. */
+function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
+  const scenario = useRun(run, (state) => state.scenario)
+  const [draft, setDraft] = useState(() => settingsDraftOf(scenario))
+  const [refused, setRefused] = useState<InputError | null>(null)
+  const [isStarting, setStarting] = useState(false)
+  const wanted = readScenario(draftToScenario(draft, scenario), run.registry)
+  return {
+    draft,
+    scenario,
+    refused,
+    isStarting,
+    isOther: wanted.ok && !sameScenario(wanted.value, scenario),
+    change(part) {
+      setRefused(null)
+      setDraft({ ...draft, ...part })
+    },
+    async apply() {
+      if (isStarting) return
+      setStarting(true)
+      const result = await run.load(draftToScenario(draft, scenario))
+      if (result.ok) return close()
+      setStarting(false)
+      // Show the error in the form, next to the fields, instead of behind the dialog.
+      run.dismiss()
+      setRefused(result.problem)
+    },
+    async compare() {
+      if (!wanted.ok) return
+      await compareWithScenario(run, wanted.value)
+      close()
+    },
+  }
 }

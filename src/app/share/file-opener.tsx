@@ -1,6 +1,11 @@
+/** Opens a file that holds a saved run or a lesson. */
 import { useEffect } from 'react'
+import { flushSync } from 'react-dom'
 import type { Run } from '../../run/run.ts'
-import { openAnyFile } from './open-any-file.ts'
+import { MAXIMUM_CHARACTERS, parseJson } from '../../run/share/link.ts'
+import { openFile } from '../../run/share/saving.ts'
+import { CUSTOM_LESSON, customLessonFragment, readCustomLessonFragment } from '../lessons/own/read-own.ts'
+import { writeLessonPosition } from '../lessons/place.ts'
 
 interface Props {
   readonly run: Run
@@ -16,4 +21,26 @@ export function FileOpener({ run, file, learn }: Props) {
     void file.text().then((text) => openAnyFile(run, text, learn))
   }, [run, file])
   return null
+}
+
+/** Opens a saved run or a lesson. A lesson is put in the URL as if it came from a link. Anything else shows an error. */
+export async function openAnyFile(
+  run: Run,
+  text: string,
+  learn: (lesson: string | null) => void,
+): Promise<void> {
+  // Only a saved run can be this long.
+  const raw = text.length <= MAXIMUM_CHARACTERS ? parseJson(text) : null
+  if (typeof raw !== 'object' || raw === null || !('questions' in raw)) {
+    await openFile(run, text)
+    return
+  }
+  const fragment = customLessonFragment(raw)
+  if (!run.reportError(readCustomLessonFragment(fragment, run.registry)).ok) return
+  // Close any open lesson first.
+  flushSync(() => learn(null))
+  history.replaceState(null, '', fragment)
+  // The URL now belongs to the lesson, which may still be loading.
+  writeLessonPosition(CUSTOM_LESSON)
+  learn(CUSTOM_LESSON)
 }

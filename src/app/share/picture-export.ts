@@ -1,11 +1,11 @@
 /** Exports the current view as a standalone picture, with the round, the caption and the legend below it. */
 import { clockAt, roundOf } from '../../core/clock.ts'
 import { paintScene } from '../../draw/canvas.ts'
-import { pixelRatio } from '../../draw/density.ts'
 import { createPen, textWidth, wrapText } from '../../draw/pen.ts'
 import type { PaintedScene, PictureSource } from '../../draw/picture-source.ts'
 import type { Scene, Shape } from '../../draw/shape.ts'
 import { sceneSvg } from '../../draw/svg.ts'
+import { pixelRatio } from '../../draw/use-stage.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { legendItems } from '../../views/legend/items.ts'

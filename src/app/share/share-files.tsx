@@ -8,7 +8,7 @@ import type { Run } from '../../run/run.ts'
 import { saveFile } from '../../run/share/saving.ts'
 import { useMessages } from '../../ui/words.ts'
 import { download, runFileName } from './download.ts'
-import { openAnyFile } from './open-any-file.ts'
+import { openAnyFile } from './file-opener.tsx'
 import { paintPicture, pictureSvg } from './picture-export.ts'
 
 interface Props {

@@ -1,8 +1,10 @@
-import { useEffect } from 'react'
+/** Records the current view as a video. */
+import { useEffect, useRef, useState } from 'react'
+import { currentPictureSource } from '../../draw/picture-source.ts'
 import type { Run } from '../../run/run.ts'
 import { useMessages } from '../../ui/words.ts'
 import { download, runFileName } from './download.ts'
-import { useVideo, videoType } from './use-video.ts'
+import { paintPicture } from './picture-export.ts'
 
 interface Props {
   readonly run: Run
@@ -32,4 +34,51 @@ export function VideoButton({ run, onRecording }: Props) {
       {recording ? share.stopRecording : share.record}
     </button>
   )
+}
+
+const FRAMES_PER_SECOND = 30
+const TYPES = ['video/webm;codecs=vp9', 'video/webm', 'video/mp4']
+
+/** Returns a video MIME type that this browser can record, or null. */
+function videoType(): string | null {
+  if (typeof MediaRecorder === 'undefined') return null
+  return TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? null
+}
+
+/** Records the current view. `saved` receives the video when recording stops. */
+function useVideo(run: Run, saved: (video: Blob) => void): { readonly recording: boolean; toggle(): void } {
+  const words = useMessages()
+  const recorder = useRef<MediaRecorder | null>(null)
+  const [recording, setRecording] = useState(false)
+  useEffect(() => () => recorder.current?.stop(), [])
+  return {
+    recording,
+    toggle() {
+      if (recorder.current !== null) {
+        recorder.current.stop()
+        return
+      }
+      const picture = currentPictureSource()
+      const mimeType = videoType()
+      if (picture === null || mimeType === null) return
+      const parts: Blob[] = []
+      const canvas = document.createElement('canvas')
+      paintPicture(canvas, run, words, picture)
+      const frames = setInterval(
+        () => paintPicture(canvas, run, words, picture, true),
+        1000 / FRAMES_PER_SECOND,
+      )
+      const current = new MediaRecorder(canvas.captureStream(FRAMES_PER_SECOND), { mimeType })
+      current.ondataavailable = ({ data }) => parts.push(data)
+      current.onstop = () => {
+        clearInterval(frames)
+        recorder.current = null
+        setRecording(false)
+        saved(new Blob(parts, { type: mimeType }))
+      }
+      current.start(1000)
+      recorder.current = current
+      setRecording(true)
+    },
+  }
 }

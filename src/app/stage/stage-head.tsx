@@ -1,5 +1,5 @@
 import './stage-head.css'
-import { showSecondaryView, showView } from '../../run/look-commands.ts'
+import { showSecondaryView, showView } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/later.tsx'

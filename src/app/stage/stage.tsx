@@ -1,10 +1,10 @@
 /** The area that holds the views. */
 import './stage.css'
 import { useCallback, useRef, useState } from 'react'
-import { showView } from '../../run/look-commands.ts'
+import { showView } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
+import { VisibleContext } from '../../ui/painters.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
-import { VisibleContext } from '../../ui/visible.ts'
 import { useMessages } from '../../ui/words.ts'
 import { secondaryViewOf, VIEWS, type View, viewByName } from '../../views/registry.ts'
 import { useViewState } from '../../views/use-run.ts'

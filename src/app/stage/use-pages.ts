@@ -1,6 +1,6 @@
+/** Lets the user swipe between views on a narrow screen. */
 import { type RefObject, useEffect, useRef, useState } from 'react'
 import { REDUCED_MOTION } from '../../ui/use-media.ts'
-import { watchUserScroll } from './user-scroll.ts'
 
 export interface SwipePages {
   /** The pages that are at least partly visible during a swipe. */
@@ -95,4 +95,50 @@ function withEntries(
     else after.delete(name)
   }
   return after
+}
+
+/** Tracks whether the user is scrolling an element by touch, wheel or momentum. */
+export interface UserScroll {
+  isOn(): boolean
+  end(): void
+}
+
+/** Scrolling counts as over after this long without a scroll event. */
+const REST_MS = 150
+
+const TOUCHES = ['touchstart', 'touchend', 'touchcancel'] as const
+
+/** Watches an element, and calls `began` whenever the user starts to scroll it. */
+function watchUserScroll(element: HTMLElement, began: () => void): UserScroll {
+  let fingers = 0
+  let on = false
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const rest = (): void => {
+    clearTimeout(timer)
+    timer = setTimeout(() => {
+      on = fingers > 0
+    }, REST_MS)
+  }
+  const begin = (): void => {
+    on = true
+    began()
+    rest()
+  }
+  const touch = (event: TouchEvent): void => {
+    fingers = event.touches.length
+    if (event.type === 'touchstart') begin()
+    else rest()
+  }
+  element.addEventListener('scroll', rest, { passive: true })
+  element.addEventListener('wheel', begin, { passive: true })
+  for (const kind of TOUCHES) element.addEventListener(kind, touch, { passive: true })
+  return {
+    isOn: () => on,
+    end() {
+      clearTimeout(timer)
+      element.removeEventListener('scroll', rest)
+      element.removeEventListener('wheel', begin)
+      for (const kind of TOUCHES) element.removeEventListener(kind, touch)
+    },
+  }
 }

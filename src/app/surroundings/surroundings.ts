@@ -1,11 +1,13 @@
+/** Connects the running page to the browser: URL, session restore, printing, embedding and offline use. */
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
+import { paintAll } from '../../ui/painters.ts'
 import { listenToHost } from '../embed/host.ts'
 import { syncUrl } from './address.ts'
 import { setUpSessionRestore } from './leaving.ts'
 import { registerServiceWorker } from './offline.ts'
-import { setUpPrinting } from './printing.ts'
 import { reloadOnMissingChunk } from './renewal.ts'
+import './printing.css'
 
 export interface BrowserSetup {
   /** Wraps the URL of one of the page's own scripts for Trusted Types. */
@@ -21,4 +23,19 @@ export function setUpBrowser(run: Run, { trusted, fetchWords }: BrowserSetup): v
   syncUrl(run, setUpSessionRestore(run))
   listenToHost(run, window.playground, fetchWords)
   void registerServiceWorker(trusted)
+}
+
+/** Switches to the light theme while printing. */
+function setUpPrinting(): void {
+  const { dataset } = document.documentElement
+  let { theme } = dataset
+  window.addEventListener('beforeprint', () => {
+    theme = dataset.theme
+    dataset.theme = 'light'
+  })
+  // By now the views have picked up the new theme.
+  window.addEventListener('beforeprint', paintAll)
+  window.addEventListener('afterprint', () => {
+    if (theme) dataset.theme = theme
+  })
 }

@@ -3,10 +3,8 @@ import './text-panel.css'
 import { CUSTOM_PROTOCOL } from '../../core/own-protocol.ts'
 import type { Run } from '../../run/run.ts'
 import { useMessages } from '../../ui/words.ts'
-import { CannotRun } from './cannot-run.tsx'
 import { useScriptTests } from './use-trying.ts'
-import { ScriptResults } from './verdicts.tsx'
-import { BackToOwnRun } from './way-back.tsx'
+import { BackToOwnRun, CannotRun, ScriptResults } from './verdicts.tsx'
 
 /** The test runs include clock faults. */
 const TEST_OPTIONS = { runs: 50, hasTrueClocks: false }

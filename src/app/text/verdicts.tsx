@@ -1,9 +1,15 @@
+/** Shows a script's test results: compile errors, violated invariants and their counterexamples. */
+
+import { clockAt, roundOf } from '../../core/clock.ts'
+import type { Diagnostic } from '../../core/complaint.ts'
 import type { ScriptCheckResult } from '../../lab/page/trying-text.ts'
 import { lookUpLabel } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { useMessages } from '../../ui/words.ts'
-import { CounterexampleNote } from './shown-run.tsx'
-import type { CounterexampleState } from './use-example.ts'
+import { InlineCode } from '../../views/code/with-code.tsx'
+import { describePlainEvent } from '../../views/compare/parting-words.ts'
+import { runTimeBase } from '../../views/moment.ts'
+import type { CounterexampleState, ViolatedInvariant } from './use-trying.ts'
 
 interface Props {
   readonly run: Run
@@ -37,5 +43,52 @@ export function ScriptResults({ run, verdict: { runs, broken, isOver }, example 
         ))}
       </ul>
     </>
+  )
+}
+
+/** Explains why a script cannot be tested. */
+export function CannotRun({ complaint }: { readonly complaint: Diagnostic }) {
+  const { code, ownText } = useMessages()
+  return (
+    <p role="alert">
+      {ownText.cannotRun} <InlineCode>{code.complaint(complaint)}</InlineCode>
+    </p>
+  )
+}
+
+interface CounterexampleNoteProps {
+  readonly run: Run
+  readonly broken: ViolatedInvariant
+}
+
+/** Explains the counterexample that is on the page. */
+function CounterexampleNote({ run, broken: { tick, parting } }: CounterexampleNoteProps) {
+  const words = useMessages()
+  const { ownText, transport } = words
+  const when = (at: number): string =>
+    transport.positionOf(roundOf(at, runTimeBase(run)), clockAt(at, runTimeBase(run)))
+  const [here, there] = [parting?.first, parting?.second].map(
+    (event) => event && describePlainEvent(event, words),
+  )
+  if (!parting) return null
+  return (
+    <div className="own-text-shown" role="status">
+      <p>{ownText.parts(when(parting.tick), here ?? null, there ?? null)}</p>
+      {parting.tick < tick && (
+        <button type="button" onClick={() => void run.player.seek(tick + 1)}>
+          {ownText.falls(when(tick))}
+        </button>
+      )}
+    </div>
+  )
+}
+
+/** Returns from a counterexample to the user's own run. */
+export function BackToOwnRun({ leave }: { leave(): Promise<void> }) {
+  const { ownText } = useMessages()
+  return (
+    <button type="button" className="prime" onClick={() => void leave()}>
+      {ownText.back}
+    </button>
   )
 }

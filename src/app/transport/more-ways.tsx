@@ -2,7 +2,7 @@
 import '../../ui/form.css'
 import '../../ui/kbd.css'
 import './more-ways.css'
-import { CLICKER_STEPS } from '../../run/look-values.ts'
+import { CLICKER_STEPS } from '../../run/looks.ts'
 import type { EventFilter } from '../../run/player/player-state.ts'
 import type { Run } from '../../run/run.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'

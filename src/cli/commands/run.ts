@@ -1,8 +1,13 @@
 import { Command } from 'commander'
 import type { Scenario } from '../../core/scenario.ts'
 import type { OnProgress } from '../../lab/progress.ts'
-import { DEFAULT_ROUNDS, MAX_ROUNDS, runScenario } from '../../lab/run.ts'
-import { createReporter, type RunReport } from '../../lab/run-report.ts'
+import {
+  createReporter,
+  DEFAULT_ROUNDS,
+  MAX_ROUNDS,
+  type RunReport,
+  runScenario,
+} from '../../lab/run-report.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { loadScenario } from '../input.ts'

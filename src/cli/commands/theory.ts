@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import type { Exchange } from '../../core/theory.ts'
-import { reportTheory } from '../../lab/theory.ts'
+import { reportTheory } from '../../lab/spread.ts'
 import { EXCHANGE, FANOUT } from '../../protocols/timestamps.ts'
 import type { Context } from '../context.ts'
 import { nodesOption, optionFor } from '../options.ts'

@@ -1,11 +1,16 @@
 /** Counts the messages that were sent, delivered and dropped in each window. */
 import { DROP, GONE, headWord, LINK_COPY } from '../../core/event.ts'
-import { isDuplicatePosting, isStreamPosting, postingDropReason, postingReceiver } from '../posting.ts'
-import type { TickWindow, WindowReport } from '../tick-window.ts'
+import {
+  isDuplicatePosting,
+  isStreamPosting,
+  postingDropReason,
+  postingReceiver,
+  type TickWindow,
+  type WindowReport,
+} from '../tick-window.ts'
 import type { TraceWriter } from './ledger.ts'
 import type { Lookahead } from './lookahead.ts'
-import type { NodeStatus } from './node-account.ts'
-import type { Roster } from './roster.ts'
+import type { NodeStatus, Roster } from './roster.ts'
 import { NO_LIFE, type Traffic } from './traffic.ts'
 
 export interface MessageAccounting {

@@ -1,11 +1,10 @@
 /** The coordinator's record of every node, and how processes start, pause and end. */
 import { NEVER } from '../../core/clock.ts'
-import { CRASHED, DOWN, DROP, GONE, headWord, QUIT, UP } from '../../core/event.ts'
+import { CRASHED, DOWN, DROP, FROZE, GONE, headWord, PAUSE, QUIT, RESUMED, UP } from '../../core/event.ts'
+import type { ClaimedIdentity } from '../../core/fault.ts'
 import type { NodeOpening, StartOrder } from '../tick-window.ts'
 import type { TraceWriter } from './ledger.ts'
-import { initialNodeStatuses, type NodeStatus } from './node-account.ts'
 import { createNodeOrders, type NodeOrders } from './orders.ts'
-import { createPauses, type Pauses } from './pauses.ts'
 import type { Traffic } from './traffic.ts'
 
 export interface Roster {
@@ -102,4 +101,99 @@ export function createRoster(
     },
     opening,
   }
+}
+
+/** Tracks the paused nodes and when they resume. */
+interface Pauses {
+  isFrozen(node: number): boolean
+  /** Pauses a running node until a tick. For a node that is already paused, this replaces the end. */
+  freeze(node: number, until: number, tick: number): void
+  /** Resumes a paused node. */
+  resume(node: number, tick: number): void
+  /** Discards the pause of a node that went down. */
+  forget(node: number): void
+  /** Recomputes the end of each pause, since the scenario may have changed. */
+  renew(thawTick: (node: number) => number): void
+  /** Resumes the nodes whose pause ends by `tick`. */
+  endDue(tick: number): void
+  /** The next tick at which a pause ends, or NEVER. */
+  nextEnd(): number
+}
+
+/** Creates the tracker from the pauses in the nodes' records. */
+export function createPauses(nodes: readonly NodeStatus[], orders: NodeOrders, ledger: TraceWriter): Pauses {
+  const frozen = new Set(nodes.flatMap(({ frozenUntil }, node) => (frozenUntil > 0 ? [node] : [])))
+  const statusOf = (node: number): NodeStatus => nodes[node] as NodeStatus
+
+  const forget = (node: number): void => {
+    statusOf(node).frozenUntil = 0
+    frozen.delete(node)
+  }
+  const resume = (node: number, tick: number): void => {
+    forget(node)
+    ledger.note(tick, headWord(PAUSE, node, RESUMED))
+    orders.thaw(node)
+  }
+
+  return {
+    isFrozen: (node) => statusOf(node).frozenUntil > 0,
+    freeze(node, until, tick) {
+      if (!frozen.has(node)) {
+        ledger.note(tick, headWord(PAUSE, node, FROZE))
+        statusOf(node).frozenFrom = tick
+      }
+      statusOf(node).frozenUntil = until
+      frozen.add(node)
+      orders.unthaw(node)
+    },
+    resume,
+    forget,
+    renew(thawTick) {
+      for (const node of frozen) statusOf(node).frozenUntil = thawTick(node)
+    },
+    endDue(tick) {
+      if (frozen.size === 0) return
+      for (const node of [...frozen]) if (statusOf(node).frozenUntil <= tick) resume(node, tick)
+    },
+    nextEnd() {
+      let next = NEVER
+      for (const node of frozen) next = Math.min(next, statusOf(node).frozenUntil)
+      return next
+    },
+  }
+}
+
+/** The coordinator's record of one node. Plain data, mutated in place. */
+export interface NodeStatus {
+  up: boolean
+  /** How many processes the node has started. */
+  life: number
+  /** The sequence number of its next message. */
+  nextSeq: number
+  /** Its next timer, and the earliest tick at which it may send, if no message arrives. */
+  wakeTick: number
+  sendTick: number
+  /** When its process quits by itself, or NEVER. */
+  quitTick: number
+  /** The wrong name or address in its configuration; usually null. */
+  guise: ClaimedIdentity | null
+  /** When it resumes: NEVER if paused indefinitely, 0 if not paused. */
+  frozenUntil: number
+  /** When the current pause began. */
+  frozenFrom: number
+}
+
+/** Creates the records of `count` nodes that have never been up. */
+export function initialNodeStatuses(count: number): NodeStatus[] {
+  return Array.from({ length: count }, () => ({
+    up: false,
+    life: 0,
+    nextSeq: 0,
+    wakeTick: NEVER,
+    sendTick: NEVER,
+    quitTick: NEVER,
+    guise: null,
+    frozenUntil: 0,
+    frozenFrom: 0,
+  }))
 }

@@ -2,18 +2,19 @@
  * The worker side of a large cluster, or of one of its shards. It records no trace and responds to each
  * request with a round sample.
  */
-import type { Scenario } from '../../core/scenario.ts'
+
+import type { Message } from '../../core/protocol.ts'
+import { isRecord, type Scenario } from '../../core/scenario.ts'
 import { type GossipMode, type SpreadTheory, spreadTheory } from '../../core/theory.ts'
+import { PUSH_PULL, PUSH_PULL_REPLY } from '../../protocols/swim/wire.ts'
 import { WORKER_REGISTRY } from '../browser-registry.ts'
 import type { FastEngine, FastEngineOptions } from '../lean/lean.ts'
 import type { Thread } from '../thread/wire.ts'
 import { type BlockPosition, sampleBeliefBlocks } from './blocks.ts'
 import { type RoundSample, type RoundSends, readRoundSample } from './column.ts'
-import { maxNodesThatFit } from './compact.ts'
-import { createCrowdEngine } from './crowd-fleet.ts'
+import { createCrowdEngine, maxNodesThatFit } from './crowd-fleet.ts'
 import { neighboursFromPorts, type ShardPorts } from './crowd-mesh.ts'
 import { type CrowdShard, createCrowdShard, type Neighbours } from './crowd-shard.ts'
-import { createListLimit, MAX_SYNC_ENTRIES } from './list-limit.ts'
 
 /** A request to run until `rounds` rounds are complete. A large cluster never runs backwards. */
 export interface CrowdRequest {
@@ -108,4 +109,28 @@ function buffersOf({ up, beliefs, has, calls, lost, list, blocks }: RoundSample)
   return [up, beliefs, has, calls, lost, list, blocks?.counts, blocks?.pairs].flatMap(
     (row) => row?.buffer ?? [],
   )
+}
+
+/** Per round. 10,000 nodes with distinct lists, syncing as often as memberlist does, send seven million. */
+const MAX_SYNC_ENTRIES = 12_000_000
+
+/**
+ * Returns a send listener that throws a RangeError when one round's SWIM push/pull messages exceed
+ * `maxEntries` entries, as when thousands join at once. Each entry is an object, and a browser kills the
+ * whole tab when a worker's heap fills up, so the run has to stop first.
+ */
+export function createListLimit(
+  ticksPerRound: number,
+  maxEntries: number,
+): (message: Pick<Message, 'kind' | 'body' | 'sentTick'>) => void {
+  let round = 0
+  let entries = 0
+  return ({ kind, body, sentTick }) => {
+    if ((kind !== PUSH_PULL && kind !== PUSH_PULL_REPLY) || !isRecord(body) || !Array.isArray(body.updates))
+      return
+    const now = Math.floor(sentTick / ticksPerRound)
+    entries = (now > round ? 0 : entries) + body.updates.length
+    round = now
+    if (entries > maxEntries) throw new RangeError('the lists of this round would fill the heap')
+  }
 }

@@ -4,10 +4,9 @@
  */
 import type { GossipMode, SpreadTheory } from '../../core/theory.ts'
 import type { Thread } from '../thread/wire.ts'
-import type { RoundSample } from './column.ts'
+import { joinRoundSamples, type RoundSample } from './column.ts'
 import { connectShards } from './crowd-mesh.ts'
 import type { CrowdRequest, CrowdResponse, OutOfMemory, TheoryRequest, ToCrowd } from './crowd-thread.ts'
-import { joinRoundSamples } from './whole-column.ts'
 
 /** A shard's worker ended unexpectedly, as happens when memory runs out. */
 export interface LostShard {

@@ -7,8 +7,7 @@ import { compileProtocol } from '../../code/told.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { WORKER_REGISTRY } from '../browser-registry.ts'
 import type { Thread } from '../thread/wire.ts'
-import { type FollowedRun, followRun } from './follow-calls.ts'
-import type { CallId } from './replay.ts'
+import { type CallId, type FollowedRun, followRun } from './replay.ts'
 
 /** A request to step through one call of a script, which the scenario need not carry. */
 export interface FollowRequest {

@@ -4,7 +4,6 @@ import type { ProcessChange } from '../../core/fault.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import type { Host } from '../node/host.ts'
 import type { FastHost, FastProcess } from './lean-host.ts'
-import { createQuits } from './quits.ts'
 
 export type FastNodeReader = Pick<Host, 'members' | 'memory' | 'glance'>
 
@@ -133,5 +132,34 @@ function readerOf(process: FastProcess, host: FastHost): FastNodeReader {
     members: () => host.members(process),
     glance: (member) => host.glance(process, member),
     memory: () => process.state,
+  }
+}
+
+/** Tracks the processes that have decided to quit. */
+export interface Quits {
+  /** Records the process's quit tick, if it has set one. */
+  track(process: FastProcess): void
+  forget(node: number): void
+  /** The earliest quit tick, or NEVER. */
+  nextTick(): number
+  dueAt(tick: number): readonly number[]
+}
+
+export function createQuits(processes: readonly (FastProcess | null)[]): Quits {
+  const ticks = new Map<number, number>()
+  let next = NEVER
+  const track = ({ node, state }: FastProcess): void => {
+    if (state.quitTick === undefined) return
+    ticks.set(node, state.quitTick)
+    next = Math.min(next, state.quitTick)
+  }
+  for (const process of processes) if (process) track(process)
+  return {
+    track,
+    forget(node) {
+      if (ticks.delete(node)) next = Math.min(NEVER, ...ticks.values())
+    },
+    nextTick: () => next,
+    dueAt: (tick) => (next > tick ? [] : [...ticks].flatMap(([node, at]) => (at <= tick ? [node] : []))),
   }
 }

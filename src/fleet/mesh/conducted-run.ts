@@ -6,10 +6,9 @@ import { CHECKPOINT_ROUNDS, type Checkpoint, createCheckpoints } from '../checkp
 import { type Coordinator, type CoordinatorSnapshot, createCoordinator } from '../conductor/conductor.ts'
 import type { Chunk } from '../conductor/ledger.ts'
 import type { Crash, Engine } from '../fleet.ts'
-import { createInspector } from '../inspector.ts'
-import { replayFinalStates, replayRounds, replayToCheckpoint } from '../recall.ts'
+import { createInspector, replayFinalStates, replayRounds, replayToCheckpoint } from '../inspector.ts'
 import type { EngineRegistry } from '../registry.ts'
-import type { NodeLoss } from './losses.ts'
+import type { NodeLoss } from './crew.ts'
 import { createMesh, type MeshOptions } from './mesh.ts'
 
 export type CoordinatedRun = Omit<Engine, 'dispose'>

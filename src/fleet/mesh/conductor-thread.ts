@@ -4,9 +4,10 @@ import { WORKER_REGISTRY } from '../browser-registry.ts'
 import type { Chunk } from '../conductor/ledger.ts'
 import type { Crash } from '../fleet.ts'
 import { withScriptCompiler } from '../language.ts'
+import { startWorker, type WorkerScript } from '../thread/script-url.ts'
 import type { FromCoordinator, Thread, ToCoordinator } from '../thread/wire.ts'
 import { type CoordinatedRun, createCoordinatedRun } from './conducted-run.ts'
-import { shardLauncher } from './launch.ts'
+import type { ShardWorker } from './shard-workers.ts'
 
 /** Starts handling requests from the page. */
 export function runCoordinator(thread: Thread<ToCoordinator, FromCoordinator>): void {
@@ -51,5 +52,19 @@ export function runCoordinator(thread: Thread<ToCoordinator, FromCoordinator>): 
     last = last
       .then(() => handle(data))
       .catch((error: unknown) => post({ type: 'failed', message: String(error) }))
+  }
+}
+
+/** Returns a function that starts a shard worker under the name shown in the browser's developer tools. */
+export function shardLauncher(script: WorkerScript): (name: string) => ShardWorker {
+  return (name) => {
+    const worker = startWorker(script, name)
+    const onFatalError: ShardWorker['onFatalError'] = (listener) => {
+      worker.onerror = (event) => {
+        event.preventDefault()
+        listener(event.message)
+      }
+    }
+    return Object.assign(worker, { onFatalError })
   }
 }

@@ -5,11 +5,11 @@
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { shardName } from '../../core/shards.ts'
+import type { HostSnapshot } from '../node/host.ts'
+import { type BlockRecipient, unpackReports } from '../shard/block.ts'
 import type { FromShard } from '../thread/wire.ts'
-import { createShardResponses, type ShardResponses } from './answers.ts'
-import { createPendingRequests } from './errands.ts'
-import { createLifecycle, type Lifecycle } from './lifecycle.ts'
-import { createLosses, type NodeLoss } from './losses.ts'
+import type { ProcessEnd, WindowReport } from '../tick-window.ts'
+import { createPendingRequests, type PendingRequests } from './errands.ts'
 import type { Placement } from './placement.ts'
 import { createShardWorkers, type ShardWorker, type ShardWorkers } from './shard-workers.ts'
 
@@ -98,6 +98,146 @@ export function createSupervisor({
     ask,
     setBackground(calmly) {
       concurrency = calmly ? BACKGROUND_CONCURRENCY : Number.POSITIVE_INFINITY
+    },
+  }
+}
+
+/**
+ * Collects the shards' responses in a window, in any order, and counts the message blocks that they sent to
+ * each other.
+ */
+interface ShardResponses {
+  /**
+   * Stores a shard's report. Returns the shards to which it opened a channel, in the order of the attached
+   * ports.
+   */
+  report(parcel: Uint32Array): readonly BlockRecipient[]
+  /** Stores node snapshots. */
+  copy(hosts: ReadonlyMap<number, HostSnapshot>): void
+  /** The blocks sent to a shard in completed windows since its worker started or was restored. */
+  posted(shard: number): number
+  /** Resets the block count of a shard whose worker starts or is restored. */
+  begin(shard: number): void
+  /** Ends the window and returns its nodes' reports. */
+  takeAccounts(): readonly WindowReport[]
+  takeCopies(): ReadonlyMap<number, HostSnapshot>
+}
+
+function createShardResponses(shards: number): ShardResponses {
+  const posted: number[] = Array.from({ length: shards }, () => 0)
+  let accounts: WindowReport[] = []
+  let calls: BlockRecipient[] = []
+  let copies = new Map<number, HostSnapshot>()
+  return {
+    report(parcel) {
+      const report = unpackReports(parcel)
+      accounts.push(...report.accounts)
+      calls.push(...report.calls)
+      return report.calls.filter(({ isFirst }) => isFirst)
+    },
+    copy(hosts) {
+      for (const [node, host] of hosts) copies.set(node, host)
+    },
+    posted: (shard) => posted[shard] as number,
+    begin(shard) {
+      posted[shard] = 0
+    },
+    takeAccounts() {
+      for (const { shard } of calls) posted[shard] = (posted[shard] as number) + 1
+      const taken = accounts
+      accounts = []
+      calls = []
+      return taken
+    },
+    takeCopies() {
+      const taken = copies
+      copies = new Map()
+      return taken
+    },
+  }
+}
+
+/** Ends processes, scheduled or not. A worker ends with its last process. */
+interface Lifecycle {
+  /** Ends processes after they have reported their final state. */
+  end(downs: readonly ProcessEnd[]): Promise<void>
+  /** Handles the loss of a worker and all its processes. */
+  lose(shard: number, message: string): void
+  /** Handles the loss of one node, and ends its worker if it was the last one there. */
+  loseOne(shard: number, node: number, message: string): void
+}
+
+export interface LifecycleParts {
+  readonly placement: Placement
+  readonly workers: ShardWorkers
+  readonly errands: PendingRequests
+  readonly losses: Losses
+  /** Sends a request to each shard, with the current window's concurrency. */
+  ask(shards: Iterable<number>, send: (shard: number) => void): Promise<void>
+}
+
+function createLifecycle({ placement, workers, errands: requests, losses, ask }: LifecycleParts): Lifecycle {
+  const lose = (shard: number, message: string): void => {
+    const nodes = [...placement.nodesIn(shard)]
+    nodes.forEach(placement.remove)
+    workers.terminate([shard])
+    if (nodes.length > 0) losses.add({ nodes, message })
+    requests.settle(shard)
+    if (!requests.isPending()) losses.flush()
+  }
+  return {
+    lose,
+    loseOne(shard, node, message) {
+      if (!placement.nodesIn(shard).has(node)) return
+      if (placement.nodesIn(shard).size === 1) lose(shard, message)
+      else {
+        placement.remove(node)
+        losses.add({ nodes: [node], message })
+      }
+    },
+    async end(downs) {
+      const ending = placement.sort(
+        downs.filter(({ node }) => placement.remove(node)),
+        ({ node }) => node,
+      )
+      const peers = workers.running()
+      await ask(ending.keys(), (shard) =>
+        workers.post(shard, {
+          type: 'end',
+          peers,
+          nodes: (ending.get(shard) ?? []).map(({ node }) => node),
+        }),
+      )
+      const empty = [...ending.keys()].filter((shard) => placement.nodesIn(shard).size === 0)
+      const crashing = empty.filter((shard) => ending.get(shard)?.some(({ crash }) => crash))
+      workers.terminate(empty.filter((shard) => !crashing.includes(shard)))
+      await ask(crashing, (shard) => workers.post(shard, { type: 'crash' }))
+    },
+  }
+}
+
+/** An unscheduled loss: one node that threw, or all nodes of a lost worker. */
+export interface NodeLoss {
+  readonly nodes: readonly number[]
+  readonly message: string
+}
+
+/** Buffers losses so that thread timing cannot affect the order in which they are reported. */
+interface Losses {
+  add(loss: NodeLoss): void
+  flush(): void
+}
+
+/** On `flush`, `crashed` receives all buffered losses in node order. */
+function createLosses(crashed: (lost: readonly NodeLoss[]) => void): Losses {
+  let lost: NodeLoss[] = []
+  return {
+    add: (loss) => lost.push(loss),
+    flush() {
+      if (lost.length === 0) return
+      const all = lost.sort((a, b) => (a.nodes[0] as number) - (b.nodes[0] as number))
+      lost = []
+      crashed(all)
     },
   }
 }

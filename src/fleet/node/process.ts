@@ -1,10 +1,9 @@
 /** Runs a protocol's handlers through the ticks of a window, for one process of a node. */
 import type { NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
 import type { InboxEdit, NodeOpening, TickWindow } from '../tick-window.ts'
-import { corruptStamp } from './garble.ts'
-import type { Inbox } from './inbox.ts'
+import { corruptStamp } from './dispatch.ts'
+import type { Inbox, Outbox } from './inbox.ts'
 import type { NodeRecorder } from './node-record.ts'
-import type { Outbox } from './outbox.ts'
 import type { NodeEnvironment } from './world.ts'
 
 export interface Process {

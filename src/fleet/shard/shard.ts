@@ -2,7 +2,7 @@
  * A shard is the set of nodes that share a thread: all of them, some, or one. This file itself uses no
  * threads.
  */
-import { scriptForNode } from '../../core/code.ts'
+import { scriptForNode } from '../../core/own-protocol.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { protocolForNode } from '../behaviour.ts'

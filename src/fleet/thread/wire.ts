@@ -8,9 +8,8 @@ import type { Scenario } from '../../core/scenario.ts'
 import type { Chunk } from '../conductor/ledger.ts'
 import type { Crash } from '../fleet.ts'
 import type { HostSnapshot } from '../node/host.ts'
-import type { MessageBlock } from '../shard/block.ts'
+import type { MessageBlock, WindowBarrier, WorkOrder } from '../shard/block.ts'
 import type { DRAIN_MESSAGES } from '../shard/last-words.ts'
-import type { WindowBarrier, WorkOrder } from '../shard/work-order.ts'
 import type { WorkerScript } from './script-url.ts'
 
 /** A message endpoint: a worker's global scope, or a channel's port in a test. */

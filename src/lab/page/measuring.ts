@@ -1,6 +1,6 @@
 /** Runs a sweep in the browser on a pool of workers, leaving one core for the page. */
 import { startWorker } from '../../fleet/thread/script-url.ts'
-import type { BatchTask, TrialBatch, TrialResult } from '../sweep/turn.ts'
+import type { BatchTask, TrialBatch, TrialResult } from '../sweep/gathered.ts'
 import sweepScript from './sweep.worker.ts?worker&url'
 
 export interface SweepPool {

@@ -1,7 +1,7 @@
 /** Worker entry: runs a batch of sweep trials and posts each result as it finishes. */
 import '../../fleet/thread/bare-thread.ts'
+import type { BatchTask, TrialResult } from '../sweep/gathered.ts'
 import { parsePlanCached, runSweepTrial } from '../sweep/task.ts'
-import type { BatchTask, TrialResult } from '../sweep/turn.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 

@@ -8,9 +8,8 @@ import { type EngineRegistry, LOCAL_REGISTRY } from '../../fleet/registry.ts'
 import type { Invariant } from '../laws/law.ts'
 import { INVARIANTS } from '../laws/registry.ts'
 import type { OnProgress } from '../progress.ts'
-import { type FuzzCase, generateFuzzCase } from './draw.ts'
 import { coverageOf, FALSE_ALARM, HEALED, RECOVERY } from './happened.ts'
-import { checkFuzzCase, shrink } from './trial.ts'
+import { checkFuzzCase, type FuzzCase, generateFuzzCase, shrink } from './trial.ts'
 
 /** A violated invariant, with a minimal set of faults. */
 export interface Counterexample {

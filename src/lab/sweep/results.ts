@@ -1,8 +1,6 @@
 /** Reads and writes a sweep's results file: the plan on the first line, then one line per finished block. */
-
 import { err, ok, type Result } from '../../core/problem.ts'
 import type { Registry } from '../../core/scenario.ts'
-import { readJson } from '../read-json.ts'
 import type { BlockResult } from './block.ts'
 import { readPlan, type SweepPlan } from './plan.ts'
 
@@ -53,4 +51,13 @@ function isFound(raw: unknown): raw is BlockResult {
 
 function isMeasured(raw: unknown): boolean {
   return Array.isArray(raw) && raw.every((value) => value === null || Number.isSafeInteger(value))
+}
+
+/** Parses untrusted JSON. Never throws. */
+function readJson(text: string): Result<unknown> {
+  try {
+    return ok(JSON.parse(text))
+  } catch {
+    return err('not-json')
+  }
 }

@@ -1,5 +1,5 @@
 /** Names, descriptions and fields of the faults, in English. */
-import type { Action } from '../../core/action.ts'
+import type { Action } from '../../core/fault.ts'
 import type { ByName, FaultEntry, FaultText, ParameterText } from '../declared-words.ts'
 import { nodeLabel, withLabels } from '../fault-labels.ts'
 import type { Format } from '../format.ts'

@@ -3,7 +3,7 @@
 import type { NodeRange } from '../../core/shards.ts'
 import type { ProbeOrder } from '../swim/by-member.ts'
 import { indexWithGaps } from '../swim/roll.ts'
-import type { RowCursor } from './turn.ts'
+import type { RowCursor } from './rows.ts'
 
 /** An order with more removed members than this is stored explicitly. */
 const MAX_GAPS = 32

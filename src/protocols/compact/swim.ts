@@ -15,9 +15,8 @@ import type { SWIM_PARAMETERS, SwimSettings } from '../swim/settings.ts'
 import { initialScalars, NOT_LISTED, plainLists, type SwimLists, type SwimState } from '../swim/state.ts'
 import { swimDeclaration, swimWith } from '../swim.ts'
 import { createOrders } from './order.ts'
-import { createRows } from './rows.ts'
+import { createRows, createRowView, type RowCursor } from './rows.ts'
 import { createSuspicions } from './suspicions.ts'
-import { createRowView, type RowCursor } from './turn.ts'
 
 /** The record of an unknown member: status, incarnation, … in the order of the fields below. */
 const UNKNOWN_RECORD = [NOT_LISTED, 0, ABSENT, 0, 0, ABSENT, UNKNOWN, 0, 0, 0, 0, 0]

@@ -6,12 +6,10 @@
 import { LIVE } from '../../core/belief.ts'
 import type { Message, Protocol } from '../../core/protocol.ts'
 import { REQUEST, timestampsDeclaration } from '../timestamps.ts'
-import { createBounds } from './bounds.ts'
 import type { Lists } from './lists.ts'
-import { NEVER_HEARD, type Numbering } from './numbering.ts'
+import { createBounds, NEVER_HEARD, type Numbering } from './numbering.ts'
 import { type CompactState, createBeliefs } from './timestamps/beliefs.ts'
-import { createCalls } from './timestamps/calls.ts'
-import { type CompactBody, createMerging } from './timestamps/merging.ts'
+import { type CompactBody, createCalls, createMerging } from './timestamps/calls.ts'
 
 /** Creates the protocol over `lists`. It registers in `held` the extra lists that it keeps in use. */
 export function createCompactTimestamps(

@@ -4,8 +4,10 @@
  * T_cleanup.
  */
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
+import type { SettingsOf } from '../../core/cluster-parameters.ts'
+import { number } from '../../core/parameter.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
-import { maxAcceptedStamp } from './future.ts'
+import { MAX_FUTURE, maxAcceptedStamp } from './future.ts'
 
 /** Part of a node's state; mutated in place. */
 export interface Counters {
@@ -155,3 +157,15 @@ export function singleCounterList(member: number, { stamps }: Pick<Counters, 'st
   list[member] = stamps[member] as number
   return list
 }
+
+// What the baseline protocols share.
+
+// Parameters of the baseline protocols. T_fail is short because heartbeats are never relayed.
+
+export const BASELINE_PARAMETERS = [
+  number('tFailMs', { unit: 'ms', default: 1000, minimum: 1, maximum: 1_000_000_000 }),
+  MAX_FUTURE,
+]
+
+/** The environment of a baseline protocol's node. */
+export type BaselineEnv = Env<SettingsOf<typeof BASELINE_PARAMETERS>>

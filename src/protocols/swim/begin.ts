@@ -1,14 +1,16 @@
 /** Starts a SWIM process: alone, in a converged cluster, or from a previous process's memory. */
+
+import { ABSENT, LIVE, UNKNOWN } from '../../core/belief.ts'
 import type { Env } from '../../core/protocol.ts'
 import { tickIn } from '../../core/timer.ts'
-import { startConverged } from './acquaint.ts'
-import { put } from './by-member.ts'
+import { at, fill, type ProbeOrder, put } from './by-member.ts'
 import { pushPullScale } from './limits.ts'
-import { setNameHolder } from './namesakes.ts'
+import { nameHolder, setNameHolder } from './namesakes.ts'
 import { broadcastAlive } from './refutation.ts'
 import { setStatus } from './roll.ts'
 import type { SwimSettings } from './settings.ts'
-import { ALIVE, foreignAddress, memberCount, type SwimState } from './state.ts'
+import { ALIVE, foreignAddress, memberCount, NOT_LISTED, SUSPECTED, type SwimState } from './state.ts'
+import { nextUint32 } from './update.ts'
 
 /** The number of ports to choose from. */
 const ADDRESSES = 65_535
@@ -44,4 +46,66 @@ export function startMember<State extends SwimState>(state: State, env: Env<Swim
   if (settings.dialect === 'serf' && settings.reconnectMs > 0)
     state.reconnectTick = tickIn(settings.reconnectMs, env)
   return state
+}
+
+/**
+ * Lists all initial members as alive, as in a converged cluster with no pending updates. Otherwise thousands
+ * of joins would fill the gossip for hundreds of periods.
+ */
+export function startConverged(state: SwimState, incarnation: number, env: Env): void {
+  const { statuses, incarnations, changedTicks, beliefs, stamps } = state
+  fill(statuses, ALIVE)
+  fill(beliefs, LIVE)
+  fill(changedTicks, env.tick)
+  fill(incarnations, incarnation)
+  fill(stamps, incarnation)
+  for (const member of env.absent) {
+    put(statuses, member, NOT_LISTED)
+    put(beliefs, member, UNKNOWN)
+    put(changedTicks, member, ABSENT)
+    put(incarnations, member, 0)
+    put(stamps, member, ABSENT)
+  }
+  fillProbeOrder(state.order, env)
+}
+
+/**
+ * Fills the probe order with a random start and stride. For the member waiting to be probed this is as good
+ * as a shuffle, and it takes no time.
+ */
+function fillProbeOrder(order: ProbeOrder, { nodes, absent, rng }: Env): void {
+  const random = rng('order')
+  const first = random.below(nodes)
+  let stride: number
+  do stride = 1 + random.below(nodes)
+  while (gcd(stride, nodes) > 1)
+  if (order.setStrided && absent.size === 0) order.setStrided(first, stride)
+  else
+    for (let index = 0; index < nodes; index++) {
+      const member = (first + index * stride) % nodes
+      if (!absent.has(member)) order.push(member)
+    }
+}
+
+function gcd(a: number, b: number): number {
+  return b === 0 ? a : gcd(b, a % b)
+}
+
+/**
+ * Restores the previous process's members and addresses and moves to a newer incarnation. Nothing in flight
+ * survives, so suspects become alive again: their timers are lost.
+ */
+export function restoreMembers(state: SwimState, memory: SwimState, settings: SwimSettings, env: Env): void {
+  const { self } = env
+  for (const member of memory.order) {
+    if (member === self) continue
+    const status = at(memory.statuses, member)
+    state.order.push(member)
+    setNameHolder(state, member, nameHolder(memory, member), env)
+    put(state.addresses, member, at(memory.addresses, member))
+    put(state.metas, member, at(memory.metas, member))
+    setStatus(state, member, status === SUSPECTED ? ALIVE : status, at(memory.incarnations, member), env)
+  }
+  setStatus(state, self, ALIVE, nextUint32(at(memory.incarnations, self)), env)
+  broadcastAlive(state, settings, env)
 }

@@ -1,13 +1,17 @@
-/** Serf's force-leave. */
-
+/** Serf's additions to memberlist: force-leave and name conflict resolution. */
 import { ABSENT, DEAD, REMOVED, UNKNOWN } from '../../core/belief.ts'
-import type { Env } from '../../core/protocol.ts'
+import { log10 } from '../../core/logarithm.ts'
+import type { Env, Outgoing } from '../../core/protocol.ts'
+import { tickIn } from '../../core/timer.ts'
 import { at, put } from './by-member.ts'
+import { nameHolder } from './namesakes.ts'
 import { enqueue } from './queue.ts'
 import { raiseIncarnation } from './refutation.ts'
+import { isAliveOrSuspect } from './roll.ts'
 import type { SwimSettings } from './settings.ts'
 import type { SwimState } from './state.ts'
-import { leaveIntentUpdate, type Update, updateBytes } from './update.ts'
+import { conflictQuery, leaveIntentUpdate, type Update, updateBytes } from './update.ts'
+import { messageTo, VOTE } from './wire.ts'
 
 // Force-leave (hashicorp/serf, serf.go, handleNodeLeaveIntent): an operator declares that a member has left.
 // A node that has it as failed marks it left and stops reconnecting; one that has it as alive remembers the
@@ -47,4 +51,65 @@ export function markLeftIfIntended({ leaveIntents, beliefs, stamps }: SwimState,
 /** Serf still knows the incarnation of a member that memberlist has reaped. */
 function incarnationOf({ incarnations, stamps }: SwimState, member: number): number {
   return Math.max(at(incarnations, member), at(stamps, member))
+}
+
+// Name conflict resolution (hashicorp/serf, serf.go, resolveNodeConflict). A process that learns of a
+// conflict queries all members for the holder of its name, and shuts down unless a majority of the responses
+// name it. That also ends a process that returns at a new address before its failure was detected. Consul
+// disables this.
+
+/** The query timeout in gossip intervals, per decimal digit of the cluster size. */
+const INTERVALS = 16
+const NOBODY = -1
+
+/** Starts a name-conflict query for the member's own name. */
+export function startConflictQuery(state: SwimState, settings: SwimSettings, env: Env): void {
+  if (settings.dialect !== 'serf' || state.vote !== null) return
+  const there = [...state.order].filter((member) => isAliveOrSuspect(at(state.statuses, member))).length
+  const endTick = tickIn(INTERVALS * settings.gossipIntervalMs * Math.ceil(log10(there + 1)), env)
+  state.vote = { asked: env.tick, endTick, answers: 0, agreeing: 0 }
+  broadcastQuery(
+    state,
+    conflictQuery(env.self, env.tick, env.nodeIndex, at(state.addresses, env.self)),
+    settings,
+    env,
+  )
+}
+
+/** Rebroadcasts a new query, and answers it unless it is about the member's own name. */
+export function answerConflictQuery(
+  state: SwimState,
+  query: Update,
+  settings: SwimSettings,
+  env: Env,
+): Outgoing[] {
+  const { member, incarnation: asked, place, address } = query
+  if (place === env.nodeIndex || asked <= (state.heardVotes[place] ?? NOBODY)) return []
+  state.heardVotes[place] = asked
+  broadcastQuery(state, query, settings, env)
+  if (member === env.self) return []
+  const isMeant = at(state.beliefs, member) !== UNKNOWN && at(state.addresses, member) === address
+  const target = isMeant ? nameHolder(state, member) : NOBODY
+  return [messageTo(state, place, VOTE, { ping: asked, target }, [], settings)]
+}
+
+/** Counts a response that names a node as the holder. */
+export function countVote({ vote }: SwimState, asked: number, place: number, env: Env): void {
+  if (vote === null || vote.asked !== asked) return
+  vote.answers++
+  if (place === env.nodeIndex) vote.agreeing++
+}
+
+/** Ends the query at its timeout, and shuts the process down if it lost. */
+export function closeVote(state: SwimState, env: Env): void {
+  const { vote } = state
+  if (vote === null || env.tick < vote.endTick) return
+  state.vote = null
+  const majority = Math.floor(vote.answers / 2) + 1
+  if (vote.agreeing < majority) state.quitTick = env.tick + env.params.latencyMinTicks
+}
+
+function broadcastQuery(state: SwimState, query: Update, settings: SwimSettings, env: Env): void {
+  // Queued under one key per asking node, so that it replaces no other update.
+  enqueue(state.queue, 2 * env.nodes + query.place, query, updateBytes(query, settings))
 }

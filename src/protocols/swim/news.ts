@@ -2,10 +2,10 @@
 import type { Env } from '../../core/protocol.ts'
 import { durationTicks } from '../../core/timer.ts'
 import { at, put } from './by-member.ts'
-import { applyLeaveIntent, markLeftIfIntended } from './force-leave.ts'
+import { applyLeaveIntent, markLeftIfIntended, startConflictQuery } from './force-leave.ts'
 import { suspicionBounds } from './limits.ts'
 import { markNameless, nameHolder, setNameHolder } from './namesakes.ts'
-import { updateVerdict } from './order.ts'
+import { type HeldState, type IncarnationAge, updateVerdict } from './order.ts'
 import { enqueue } from './queue.ts'
 import { refute } from './refutation.ts'
 import { dropFromOrder, setStatus } from './roll.ts'
@@ -24,8 +24,6 @@ import {
 import { confirmSuspicion, createSuspicion } from './suspicion.ts'
 import { insertTarget } from './targets.ts'
 import { type Update, updateBytes } from './update.ts'
-import type { HeldState, IncarnationAge } from './verdict.ts'
-import { startConflictQuery } from './vote.ts'
 
 /** Applies a received or local update, and queues it for dissemination if it is new. */
 export function applyUpdate(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {

@@ -2,10 +2,49 @@
  * The precedence of SWIM updates, as one table per dialect. The verdict depends on the update's type, the
  * locally held state, and whether the update's incarnation is older, the same or newer.
  */
-import { memberlistPrecedence } from './memberlist-order.ts'
-import { paperPrecedence } from './paper-order.ts'
 import type { SwimSettings } from './settings.ts'
-import type { HeldState, IncarnationAge, UpdateType, UpdateVerdict } from './verdict.ts'
+
+// The types of the precedence tables.
+
+/** The update types that the tables cover. Dead is the paper's confirm. */
+export type UpdateType = 'alive' | 'suspect' | 'dead'
+
+/** The locally held state of the update's subject. The last three apply to oneself. */
+export type HeldState = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | 'self' | 'leaving' | 'gone'
+
+/** What to do with an update. All but ignoring, refuting and conflicts disseminate it. */
+export type UpdateVerdict =
+  | 'ignore'
+  /** Add an unlisted member. */
+  | 'enter'
+  /** Mark it alive at the update's incarnation. */
+  | 'revive'
+  /** Another process claims its name. */
+  | 'conflict'
+  /** Accept the new address if the member has been dead for long enough. */
+  | 'reclaim'
+  | 'suspect'
+  /** Count a confirmation of a running suspicion. */
+  | 'confirm'
+  /** Mark it dead, or left if the update comes from the member itself. */
+  | 'bury'
+  | 'refute'
+  /** Refute, unless the update matches what the member announces itself. */
+  | 'dispute'
+
+export type Verdicts = readonly [older: UpdateVerdict, same: UpdateVerdict, newer: UpdateVerdict]
+
+/** An exhaustive table. The last column is for an alive from a different address. */
+interface PrecedenceTable {
+  readonly alive: Readonly<Record<HeldState, readonly [...Verdicts, elsewhere: UpdateVerdict]>>
+  readonly suspect: Readonly<Record<HeldState, Verdicts>>
+  readonly dead: Readonly<Record<HeldState, Verdicts>>
+}
+
+/**
+ * How the update's incarnation compares with the stored one; `elsewhere` is an alive from another address.
+ */
+export type IncarnationAge = 'older' | 'same' | 'newer' | 'elsewhere'
 
 const COLUMNS: Readonly<Record<IncarnationAge, number>> = { older: 0, same: 1, newer: 2, elsewhere: 3 }
 
@@ -18,4 +57,89 @@ export function updateVerdict(
 ): UpdateVerdict {
   const order = dialect === 'paper' ? paperPrecedence : memberlistPrecedence
   return order[word][held][COLUMNS[age]] as UpdateVerdict
+}
+
+// The SWIM paper's precedence table.
+
+// The paper's precedence (Das, Gupta and Motivala 2002, section 4.2). Alive needs a newer incarnation;
+// suspect overrides alive at the same incarnation; confirm overrides both at any incarnation and deletes the
+// member. Where the paper is silent: an alive for a deleted member is a join, and other updates about it are
+// ignored. A member accused at an incarnation it has not reached, which only an earlier process can have
+// used, skips past it. A confirm cannot be refuted, but the member takes a newer incarnation and is
+// readmitted.
+
+const paperPrecedence: PrecedenceTable = {
+  alive: {
+    unknown: ['enter', 'enter', 'enter', 'enter'],
+    alive: ['ignore', 'ignore', 'revive', 'ignore'],
+    suspect: ['ignore', 'ignore', 'revive', 'ignore'],
+    dead: ['enter', 'enter', 'enter', 'enter'],
+    left: ['enter', 'enter', 'enter', 'enter'],
+    self: ['ignore', 'ignore', 'ignore', 'ignore'],
+    leaving: ['ignore', 'ignore', 'ignore', 'ignore'],
+    gone: ['ignore', 'ignore', 'ignore', 'ignore'],
+  },
+  suspect: {
+    unknown: ['ignore', 'ignore', 'ignore'],
+    alive: ['ignore', 'suspect', 'suspect'],
+    suspect: ['ignore', 'confirm', 'suspect'],
+    dead: ['ignore', 'ignore', 'ignore'],
+    left: ['ignore', 'ignore', 'ignore'],
+    self: ['ignore', 'refute', 'refute'],
+    leaving: ['ignore', 'ignore', 'ignore'],
+    gone: ['ignore', 'ignore', 'ignore'],
+  },
+  dead: {
+    unknown: ['ignore', 'ignore', 'ignore'],
+    alive: ['bury', 'bury', 'bury'],
+    suspect: ['bury', 'bury', 'bury'],
+    dead: ['ignore', 'ignore', 'ignore'],
+    left: ['ignore', 'ignore', 'ignore'],
+    self: ['ignore', 'refute', 'refute'],
+    leaving: ['bury', 'bury', 'bury'],
+    gone: ['ignore', 'ignore', 'ignore'],
+  },
+}
+
+// memberlist's precedence table.
+
+// memberlist's precedence (hashicorp/memberlist, state.go). Unlike in the paper, dead members stay listed for
+// a while, can return with a newer incarnation, and are distinct from those that left.
+//
+// Its known gaps are kept because real clusters have them. Dead on dead is ignored without raising the
+// incarnation, so after dead@10 on dead@1 an old alive@2 revives the member. An old alive on dead, and
+// accusations of unknown members, are dropped silently, so a restarted process may stay dead to nodes that
+// knew a later incarnation. Suspect on suspect does not raise the incarnation either.
+
+const memberlistPrecedence: PrecedenceTable = {
+  alive: {
+    unknown: ['enter', 'enter', 'enter', 'enter'],
+    alive: ['ignore', 'ignore', 'revive', 'conflict'],
+    suspect: ['ignore', 'ignore', 'revive', 'conflict'],
+    dead: ['ignore', 'ignore', 'revive', 'reclaim'],
+    left: ['ignore', 'ignore', 'revive', 'revive'],
+    self: ['ignore', 'dispute', 'refute', 'conflict'],
+    leaving: ['ignore', 'ignore', 'ignore', 'ignore'],
+    gone: ['ignore', 'ignore', 'ignore', 'ignore'],
+  },
+  suspect: {
+    unknown: ['ignore', 'ignore', 'ignore'],
+    alive: ['ignore', 'suspect', 'suspect'],
+    suspect: ['ignore', 'confirm', 'confirm'],
+    dead: ['ignore', 'ignore', 'ignore'],
+    left: ['ignore', 'ignore', 'ignore'],
+    self: ['ignore', 'refute', 'refute'],
+    leaving: ['ignore', 'refute', 'refute'],
+    gone: ['ignore', 'ignore', 'ignore'],
+  },
+  dead: {
+    unknown: ['ignore', 'ignore', 'ignore'],
+    alive: ['ignore', 'bury', 'bury'],
+    suspect: ['ignore', 'bury', 'bury'],
+    dead: ['ignore', 'ignore', 'ignore'],
+    left: ['ignore', 'ignore', 'ignore'],
+    self: ['ignore', 'refute', 'refute'],
+    leaving: ['ignore', 'bury', 'bury'],
+    gone: ['ignore', 'ignore', 'ignore'],
+  },
 }

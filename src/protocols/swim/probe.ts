@@ -5,17 +5,25 @@
 import { NEVER } from '../../core/clock.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { tickIn } from '../../core/timer.ts'
-import { failureDelta, scaleByHealth } from './awareness.ts'
 import { at } from './by-member.ts'
 import { applyUpdate } from './news.ts'
-import { nextUint32 } from './number.ts'
-import type { Probe } from './question.ts'
-import { changeScore } from './refutation.ts'
+import { nackMs } from './premise.ts'
+import { changeScore, failureDelta, scaleByHealth } from './refutation.ts'
 import type { SwimSettings } from './settings.ts'
-import { SUSPECTED, type SwimState } from './state.ts'
+import { type Probe, SUSPECTED, type SwimState } from './state.ts'
 import { NOBODY, nextTarget, pickHelpers } from './targets.ts'
-import { accusationUpdate } from './update.ts'
-import { byStream, messageTo, NO_MESSAGES, PING, PING_REQ, withPiggyback } from './wire.ts'
+import { accusationUpdate, nextUint32 } from './update.ts'
+import {
+  ACK,
+  byStream,
+  messageTo,
+  NACK,
+  NO_MESSAGES,
+  PING,
+  PING_REQ,
+  type SwimBody,
+  withPiggyback,
+} from './wire.ts'
 
 /** Starts probing the next target, if there is one. */
 export function beginProbe(state: SwimState, settings: SwimSettings, env: Env): Outgoing[] {
@@ -52,7 +60,7 @@ function pingOf(state: SwimState, target: number, ping: number, settings: SwimSe
 }
 
 /** Returns a ping's fields: its target and sequence number, and the sender's incarnation and address. */
-export function pingFields(state: SwimState, target: number, ping: number, { self }: Env) {
+function pingFields(state: SwimState, target: number, ping: number, { self }: Env) {
   const [incarnation, sender] = [at(state.incarnations, self), at(state.addresses, self)]
   return { target, ping, incarnation, sender }
 }
@@ -114,4 +122,60 @@ function expireProbe(state: SwimState, probe: Probe, settings: SwimSettings, env
   if (at(state.incarnations, target) < incarnation) return
   const word = settings.suspicion ? 'suspect' : 'dead'
   applyUpdate(state, accusationUpdate(word, target, incarnation, env.self), settings, env)
+}
+
+// Indirect probes: a helper pings on behalf of another member and forwards the ack or sends a nack.
+
+/** Handles a ping-req by pinging its target. */
+export function handlePingReq(
+  state: SwimState,
+  origin: number,
+  request: SwimBody,
+  settings: SwimSettings,
+  env: Env,
+): Outgoing[] {
+  const { probeTimeoutMs, roundMs, dialect } = settings
+  state.pings = nextUint32(state.pings)
+  state.relays.push({
+    ping: state.pings,
+    origin,
+    originPing: request.ping,
+    nackTick: request.nack ? tickIn(nackMs(settings), env) : NEVER,
+    // memberlist forwards no ack after its nack.
+    endTick: tickIn(dialect === 'paper' ? roundMs : probeTimeoutMs, env),
+  })
+  return [
+    withPiggyback(state, request.target, PING, pingFields(state, request.target, state.pings, env), settings),
+  ]
+}
+
+/** Forwards an ack to the member that sent the ping-req. */
+export function forwardAck(
+  state: SwimState,
+  ping: number,
+  settings: SwimSettings,
+  { tick }: Env,
+): Outgoing[] {
+  const index = state.relays.findIndex((relay) => relay.ping === ping)
+  const relay = state.relays[index]
+  if (relay === undefined) return []
+  state.relays.splice(index, 1)
+  if (tick > relay.endTick) return []
+  return [withPiggyback(state, relay.origin, ACK, { ping: relay.originPing }, settings)]
+}
+
+/** Sends the nacks that are due and drops expired requests. */
+export function sendNacks(state: SwimState, settings: SwimSettings, { tick }: Env): readonly Outgoing[] {
+  if (state.relays.length === 0) return NO_MESSAGES
+  const outgoing: Outgoing[] = []
+  let kept = 0
+  for (const relay of state.relays) {
+    if (tick >= relay.nackTick) {
+      relay.nackTick = NEVER
+      outgoing.push(withPiggyback(state, relay.origin, NACK, { ping: relay.originPing }, settings))
+    }
+    if (tick < relay.endTick) state.relays[kept++] = relay
+  }
+  state.relays.length = kept
+  return outgoing
 }

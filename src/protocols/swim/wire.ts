@@ -1,17 +1,16 @@
 /** SWIM's messages: their fields, piggybacking and sizes. */
 import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
-import { flipBit } from '../../core/bit.ts'
+import { flipBit } from '../../core/event.ts'
 import type { MessageEntry } from '../../core/inspection.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
 import { at } from './by-member.ts'
 import { retransmitLimit } from './limits.ts'
 import { entriesFor, type PushPullList } from './list.ts'
 import { nameHolder } from './namesakes.ts'
-import { hasBit } from './number.ts'
 import { type PiggybackBudget, takeBroadcasts } from './queue.ts'
 import type { SwimSettings } from './settings.ts'
 import { memberCount, nodeAt, type SwimState } from './state.ts'
-import { type Update, updateBytes } from './update.ts'
+import { hasBit, type Update, updateBytes } from './update.ts'
 
 export const PING = 0
 export const PING_REQ = 1

@@ -1,7 +1,7 @@
 /** Sends requests to a large cluster's workers, one at a time, until they reach the target round. */
 import type { RoundSample } from '../../fleet/crowd/column.ts'
 import type { CrowdWorkers } from '../../fleet/crowd/crowd-workers.ts'
-import type { CrowdStore } from './store.ts'
+import type { CrowdStore } from './state.ts'
 
 export interface CrowdRunner {
   /** Replaces the workers with fresh ones. */

@@ -4,6 +4,7 @@ import type { GossipMode, SpreadTheory } from '../../core/theory.ts'
 import type { BlockPosition } from '../../fleet/crowd/blocks.ts'
 import type { RoundSample } from '../../fleet/crowd/column.ts'
 import type { LostShard } from '../../fleet/crowd/crowd-workers.ts'
+import { createStore, type Watched } from '../store.ts'
 
 /** The scenario and selection: everything that a link holds except the round. */
 export interface CrowdView {
@@ -97,4 +98,46 @@ export function appendSample(
   if (shown === before.length - 1) return { samples, shown: samples.length - 1, isNext: samples.length > 1 }
   // Keep showing the same round when the oldest sample is dropped.
   return { samples, shown: Math.max(0, shown - (before.length + 1 - samples.length)) }
+}
+
+export interface CrowdStore extends Watched<{ readonly state: CrowdState | null }> {
+  state(): CrowdState | null
+  /** Merges a partial state. Does nothing while there is no cluster. */
+  change(part: Partial<CrowdState>): void
+  /** Replaces the whole state. */
+  renew(state: CrowdState): void
+}
+
+export function createCrowdStore(): CrowdStore {
+  const { get, set, watch } = createStore<{ readonly state: CrowdState | null }>({ state: null })
+  return {
+    get,
+    watch,
+    state: () => get().state,
+    change(part) {
+      const { state } = get()
+      if (state) set({ state: { ...state, ...part } })
+    },
+    renew: (state) => set({ state }),
+  }
+}
+
+/** The maximum number of undo steps. */
+export const MAX_CROWD_HISTORY = 64
+
+/**
+ * Appends the current cluster to a history. `round` is its last shown round. Only the newest entry keeps its
+ * samples, which can take 100 MB; older ones are replayed from the start.
+ */
+export function pushCrowdHistory(
+  history: readonly CrowdHistoryEntry[],
+  state: CrowdState,
+  round: number,
+  manner: GossipMode | null,
+): readonly CrowdHistoryEntry[] {
+  const { scenario, member, close, marks, shards, samples } = state
+  const view: CrowdView = { scenario, member, close, marks }
+  const older = history.slice(1 - MAX_CROWD_HISTORY).map((one) => ({ ...one, samples: [] }))
+  // Samples that start late, as during a backfill, would never be completed.
+  return [...older, { view, round, manner, shards, samples: samples[0]?.round === 0 ? samples : [] }]
 }

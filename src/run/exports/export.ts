@@ -4,6 +4,8 @@ import type { FaultSchedule } from '../../core/plan.ts'
 import type { Declaration } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Frame } from '../../trace/frame.ts'
+import { wordsBefore } from '../../trace/position.ts'
+import type { Recording } from '../recording.ts'
 
 /** An export format: a text file, written round by round. */
 export interface ExportFormat {
@@ -24,7 +26,7 @@ export interface ExportContext {
 }
 
 /** Writes one file, and may keep state between rounds. */
-export interface ExportWriter {
+interface ExportWriter {
   /** The text before the first round. */
   readonly head: string
   /**
@@ -32,4 +34,25 @@ export interface ExportWriter {
    * mid-round.
    */
   round(words: Uint32Array, frame: Frame): string
+}
+
+/** Writes a recording up to a tick and returns the text in parts. Evicted rounds are replayed as needed. */
+export async function writeExport(
+  recording: Recording,
+  writer: ExportWriter,
+  untilTick: number,
+): Promise<string[]> {
+  const { trace } = recording
+  const { ticksPerRound } = trace
+  const parts = [writer.head]
+  const frame = trace.firstFrame()
+  for (let round = 0; round < Math.ceil(untilTick / ticksPerRound); round++) {
+    await recording.ensureInMemory(round)
+    const end = Math.min(untilTick, (round + 1) * ticksPerRound)
+    const words = trace.wordsOf(round)
+    trace.seek(frame, end)
+    // Omit events after `untilTick`, even if the round is settled.
+    parts.push(writer.round(words.subarray(0, wordsBefore(words, end)), frame))
+  }
+  return parts
 }

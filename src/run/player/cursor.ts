@@ -7,7 +7,6 @@ import type { InputError } from '../../core/problem.ts'
 import type { Frame } from '../../trace/frame.ts'
 import type { Recording } from '../recording.ts'
 import { createStore, type Store } from '../store.ts'
-import { type BusyTracker, createBusyTracker } from './patience.ts'
 import type { Playback } from './playback.ts'
 import { INITIAL_PLAYER_STATE, PLAYER_RESET, type PlayerState } from './player-state.ts'
 
@@ -163,6 +162,39 @@ export function createCursor(first: Recording, onError: (problem: InputError) =>
     rewind(tick, seenTick) {
       seen = seenTick
       if (frame.tick > tick) recording.trace.seek(frame, 0)
+    },
+  }
+}
+
+/** Tracks whether work is taking long enough to show a busy indicator. */
+interface BusyTracker {
+  /** Runs potentially slow work. */
+  during<T>(work: () => Promise<T>): Promise<T>
+  /** Whether the current work has exceeded the delay. */
+  readonly isSlow: boolean
+}
+
+/** Shorter work shows no indicator. */
+const BUSY_DELAY_MS = 200
+
+/** `onIdle` is called when the outermost piece of work ends. */
+export function createBusyTracker(onIdle: () => void): BusyTracker {
+  let sinceMs: number | null = null
+  return {
+    get isSlow() {
+      return sinceMs !== null && performance.now() - sinceMs > BUSY_DELAY_MS
+    },
+    async during(work) {
+      const outermost = sinceMs === null
+      sinceMs ??= performance.now()
+      try {
+        return await work()
+      } finally {
+        if (outermost) {
+          sinceMs = null
+          onIdle()
+        }
+      }
     },
   }
 }

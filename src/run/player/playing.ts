@@ -1,12 +1,14 @@
 /**
  * Advances playback on each animation frame, prefetches the coming rounds and measures the speed achieved.
  */
+
+import { createRoundIndex, perTrace } from '../../trace/derived.ts'
+import { readEvents } from '../../trace/reader.ts'
+import type { Trace } from '../../trace/trace.ts'
 import type { Recording } from '../recording.ts'
 import type { Enqueue } from '../turns.ts'
 import type { Cursor } from './cursor.ts'
-import { createSpeedMeter } from './pace-meter.ts'
 import { movePlayback } from './playback.ts'
-import { slowTickMs } from './slow-round.ts'
 
 export interface PlaybackLoop {
   /** Starts playing from the cursor. */
@@ -107,4 +109,75 @@ async function prepare(
   await (calmly ? recording.settleInBackground(round) : recording.settle(round))
   // Backward playback still needs the rounds in between, so protect them from eviction.
   await recording.ensureInMemory(round, undefined, Math.max(round, now))
+}
+
+/** Measures the actual playback speed, which can fall behind with many nodes. */
+export interface SpeedMeter {
+  /** Records an animation frame: the elapsed time and the rounds advanced. */
+  note(elapsedMs: number, rounds: number, requestedPerSecond: number): void
+  /** Clears the measurement. */
+  reset(): void
+  /** The achieved rounds per second, to one decimal; null while playback keeps up. */
+  readonly reachedPerSecond: number | null
+}
+
+/** The averaging window. */
+const WINDOW_MS = 2000
+/** A longer gap between frames, as in a hidden tab, says nothing about speed. */
+const MAX_GAP_MS = 1000
+/** A small shortfall is not reported. */
+const MIN_SPEED_RATIO = 0.85
+
+export function createSpeedMeter(): SpeedMeter {
+  let elapsed = 0
+  let moved = 0
+  let requested = 0
+  let reached: number | null = null
+  const reset = (): void => {
+    elapsed = moved = 0
+    reached = null
+  }
+  return {
+    get reachedPerSecond() {
+      return reached
+    },
+    note(elapsedMs, rounds, requestedPerSecond) {
+      if (elapsedMs > MAX_GAP_MS) return
+      // A measurement at another requested speed does not apply.
+      if (requestedPerSecond !== requested) reset()
+      requested = requestedPerSecond
+      elapsed += elapsedMs
+      moved += rounds
+      if (elapsed < WINDOW_MS) return
+      const speed = (moved * 1000) / elapsed
+      const behind = Number.isFinite(requestedPerSecond) && speed < requestedPerSecond * MIN_SPEED_RATIO
+      reached = behind ? Math.round(speed * 10) / 10 : null
+      elapsed = moved = 0
+    },
+    reset,
+  }
+}
+
+/** Long enough to read a caption for each of pick, send, merge and reply. The speed setting shortens it. */
+const SLOW_ROUND_MS = 4000
+/** A tick in which a message is sent or delivered lasts this many times as long as another. */
+const BUSY_WEIGHT = 3
+
+const busyTicks = perTrace((trace) =>
+  createRoundIndex(trace, (words) => {
+    const ticks = new Set<number>()
+    readEvents(words, { send: (tick) => ticks.add(tick), deliver: (tick) => ticks.add(tick) })
+    return ticks
+  }),
+)
+
+/**
+ * Returns how long to show the tick at a position when a round is stepped by hand, in ms. Ticks in which
+ * nodes send or merge last longer.
+ */
+function slowTickMs(trace: Trace, position: number, roundsPerSecond: number): number {
+  const busy = busyTicks(trace).of(Math.floor(position / trace.ticksPerRound))
+  const total = trace.ticksPerRound + (BUSY_WEIGHT - 1) * busy.size
+  const weight = busy.has(Math.floor(position)) ? BUSY_WEIGHT : 1
+  return (SLOW_ROUND_MS / roundsPerSecond) * (weight / total)
 }

@@ -4,10 +4,9 @@ import { scenarioDeclaration } from '../../core/own-protocol.ts'
 import { scheduleOf } from '../../core/plan.ts'
 import { err, ok, type Result } from '../../core/problem.ts'
 import type { ExportFormat } from '../exports/export.ts'
-import type { CommandContext } from '../parts.ts'
+import type { CommandContext } from '../turns.ts'
 import type { SavedRun } from './file.ts'
-import { MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
-import { checkSharedDigest } from './same-digest.ts'
+import { checkSharedDigest, MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
 
 export interface ShareCommands {
   /**

@@ -4,8 +4,14 @@ import type { Action, Scenario } from '../../core/scenario.ts'
 import { type ActionEdit, withEdits } from '../edit.ts'
 import type { Run } from '../run.ts'
 import { NO_ACTION, type ScheduleCommands } from '../schedule-commands.ts'
-import { type Comparison, indexOfAction, readComparison } from './comparison.ts'
-import { diffActions, msPerTick, translateAction } from './difference.ts'
+import {
+  type Comparison,
+  diffActions,
+  indexOfAction,
+  msPerTick,
+  readComparison,
+  translateAction,
+} from './comparison.ts'
 
 /** Wraps the twin so that its edits are applied to the main run or stored in the comparison. */
 export function withTwinCommands(first: Run, twin: Run): Run {

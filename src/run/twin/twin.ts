@@ -6,11 +6,10 @@ import { NEVER } from '../../core/clock.ts'
 import type { Action, Scenario } from '../../core/scenario.ts'
 import type { Engine } from '../../fleet/fleet.ts'
 import { createWorkerEngine } from '../../fleet/workers.ts'
-import { createRun } from '../create-run.ts'
 import type { StartEngine } from '../recording.ts'
-import type { Run } from '../run.ts'
+import { createRun, type Run } from '../run.ts'
 import { recordKey, sameScenario, subtractActions } from '../same.ts'
-import { msPerTick } from './difference.ts'
+import { msPerTick } from './comparison.ts'
 
 export interface Twin {
   readonly run: Run

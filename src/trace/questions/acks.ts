@@ -1,10 +1,8 @@
 /** Finds when each member last acknowledged a probe. For SWIM this takes the place of a heartbeat's age. */
 import { LIVE } from '../../core/belief.ts'
-import { perTrace } from '../derived.ts'
+import { createRoundIndex, perTrace } from '../derived.ts'
 import type { Frame } from '../frame.ts'
-import { messageKey, originalSeq } from '../message-name.ts'
-import { readEvents } from '../reader.ts'
-import { createRoundIndex } from '../round-index.ts'
+import { messageKey, originalSeq, readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
 import { eventOffsetAt, isOffsetBefore } from '../word-place.ts'
 import { beliefCountsOf } from './notice.ts'

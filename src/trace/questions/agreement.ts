@@ -1,7 +1,6 @@
 /** Tells whether the cluster had converged at a position. */
-import { perKey } from '../derived.ts'
-import { createFrameValue } from '../fact.ts'
-import { countUp } from '../frame.ts'
+import { type Derived, frameAt, perKey } from '../derived.ts'
+import { countUp, type Frame } from '../frame.ts'
 import type { Trace } from '../trace.ts'
 import { isConverged } from './notice.ts'
 
@@ -18,3 +17,32 @@ const MAX_POSITIONS = 4
 const agreements = perKey(MAX_POSITIONS, (trace, position: number) =>
   createFrameValue(trace, position, (frame) => (isConverged(frame) ? countUp(frame) : 0)),
 )
+
+export interface FrameValue<Value> extends Derived {
+  /** Null if the position is not in memory and the value is not cached. */
+  value(): Value | null
+}
+
+export function createFrameValue<Value>(
+  trace: Trace,
+  position: number,
+  read: (frame: Frame) => Value,
+): FrameValue<Value> {
+  const { ticksPerRound } = trace
+  const round = Math.floor(position / ticksPerRound)
+  let known: { readonly value: Value } | null = null
+  const close = trace.listen({
+    cut(from) {
+      if (from * ticksPerRound < position) known = null
+    },
+  })
+  return {
+    value() {
+      const isSettled = position <= trace.rounds * ticksPerRound
+      if (known === null && isSettled && trace.missing({ from: round, to: round + 1 }) === null)
+        known = { value: read(frameAt(trace, position)) }
+      return known?.value ?? null
+    },
+    close,
+  }
+}

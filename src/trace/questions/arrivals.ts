@@ -1,7 +1,6 @@
 /** Finds the steps in which messages are delivered or lost. */
-import { perTrace } from '../derived.ts'
+import { createRoundIndex, perTrace } from '../derived.ts'
 import { type Arrival, arrivalsIn } from '../position.ts'
-import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 
 /** Only the rounds around the cursor are queried. */

@@ -1,9 +1,8 @@
 /** Lists the calls of the protocol's handlers: a node starts, wakes, reads a message or crashes. */
 import { CRASHED } from '../../core/event.ts'
-import { perTrace } from '../derived.ts'
+import { createRoundIndex, perTrace } from '../derived.ts'
 import { stepListener } from '../position.ts'
 import { readEvents } from '../reader.ts'
-import { createRoundIndex } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 
 export interface Call {

@@ -3,7 +3,7 @@
  * message that the process has read. A restart loses all state, so each life of a node counts as a separate
  * process.
  */
-import { messageKey, originalSeq } from '../message-name.ts'
+import { messageKey, originalSeq } from '../reader.ts'
 import type { RoundSpan, Trace } from '../trace.ts'
 import { lanesOf, type NodeStep, type StepId } from './lanes.ts'
 

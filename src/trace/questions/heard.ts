@@ -1,7 +1,6 @@
 /** Finds the intervals between a member's heartbeats at each observer, for plotting curves such as phi. */
-import { perKey } from '../derived.ts'
+import { createRoundIndex, perKey } from '../derived.ts'
 import { readEvents } from '../reader.ts'
-import { createRoundIndex } from '../round-index.ts'
 import type { RoundSpan, Trace } from '../trace.ts'
 
 /**

@@ -1,7 +1,6 @@
 /** Compares the messages of two runs by sender, receiver and tick. */
-import { perTrace } from '../derived.ts'
+import { createRoundIndex, INDEXED_ROUNDS, perTrace } from '../derived.ts'
 import { readEvents } from '../reader.ts'
-import { createRoundIndex, INDEXED_ROUNDS } from '../round-index.ts'
 import type { Trace } from '../trace.ts'
 
 export interface Sent {

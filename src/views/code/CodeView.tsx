@@ -1,12 +1,15 @@
-import './code.css'
+/** The code view: shows the protocol's script, to step through or to edit. */
 import { useState } from 'react'
+import { type ProtocolListing, protocolListingOf } from '../../code/texts/registry.ts'
+import type { Scenario } from '../../core/scenario.ts'
+import { parameterLabel, protocolName } from '../../locales/label.ts'
 import { readDraft } from '../../run/drafts.ts'
 import type { Run } from '../../run/run.ts'
 import { lazy } from '../../ui/later.tsx'
+import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../use-run.ts'
 import { ScriptDebugger } from './reading/reading.tsx'
-import { listingFor } from './text-to-read.ts'
-import { NoListing } from './untold.tsx'
+import './code.css'
 
 const EditPane = lazy(async () => (await import('./editor/edit-pane.tsx')).EditPane)
 
@@ -40,4 +43,43 @@ export function CodeView({ run }: Props) {
   ) : (
     <ScriptDebugger run={run} text={text} hasDraft={draft !== null && draft !== text} edit={edit} />
   )
+}
+
+interface NoListingProps {
+  readonly scenario: Scenario
+  edit(): void
+}
+
+/** Explains why there is no listing, and offers to write a script. */
+function NoListing({ scenario, edit }: NoListingProps) {
+  const { codeView, format, parameters, protocolNames } = useMessages()
+  const teaching = protocolListingOf(scenario.protocol)
+  return (
+    <div className="code-untold">
+      <p>
+        {teaching
+          ? codeView.leavesOut(
+              format.list(
+                unsupportedParameters(scenario, teaching).map((name) => parameterLabel(parameters, name)),
+              ),
+            )
+          : codeView.untold(protocolName(protocolNames, scenario.protocol))}
+      </p>
+      <button type="button" onClick={edit}>
+        {codeView.writeOwn}
+      </button>
+    </div>
+  )
+}
+
+/** Returns the scenario's custom script or its protocol's listing. Null if no listing matches. */
+function listingFor(scenario: Scenario): string | null {
+  if (scenario.code) return scenario.code.text
+  const teaching = protocolListingOf(scenario.protocol)
+  return teaching && unsupportedParameters(scenario, teaching).length === 0 ? teaching.text : null
+}
+
+/** Returns the parameters that the scenario sets but the listing does not model. */
+function unsupportedParameters({ params }: Scenario, { without }: ProtocolListing): readonly string[] {
+  return Object.keys(without).filter((name) => params[name] !== without[name])
 }

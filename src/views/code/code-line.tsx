@@ -1,5 +1,6 @@
+/** Renders syntax-highlighted lines of code. */
 import { memo } from 'react'
-import { HighlightedCode } from './token-spans.tsx'
+import { tokenizeLine } from './tokens.ts'
 
 interface Props {
   readonly number: number
@@ -41,3 +42,17 @@ export const CodeLine = memo(function CodeLine(props: Props) {
     </>
   )
 })
+
+/** Renders code with syntax highlighting. */
+export function HighlightedCode({ text }: { readonly text: string }) {
+  return tokenizeLine(text).map(({ kind, text: piece }, i) =>
+    kind === 'plain' ? (
+      piece
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: tokens are identified by position.
+      <span key={i} className={`code-${kind}`}>
+        {piece}
+      </span>
+    ),
+  )
+}

@@ -1,10 +1,16 @@
 /** Commands that start a comparison, from anywhere on the page. */
 
 import type { Scenario } from '../../core/scenario.ts'
-import { showView } from '../../run/look-commands.ts'
+import { showView } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
-import { type Comparison, comparisonOf, readComparison } from '../../run/twin/comparison.ts'
-import { type Difference, differenceOf, NO_DIFFERENCE } from '../../run/twin/difference.ts'
+import {
+  type Comparison,
+  comparisonOf,
+  type Difference,
+  differenceOf,
+  NO_DIFFERENCE,
+  readComparison,
+} from '../../run/twin/comparison.ts'
 
 /** Returns the current comparison, or null. */
 export function currentComparison(run: Run): Comparison | null {

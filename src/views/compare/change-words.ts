@@ -1,14 +1,14 @@
-/** Describes how a twin differs from its run. */
+/** Describes how a twin differs from its run: setting names, values, units and actions. */
 import type { Variation } from '../../core/change.ts'
 import { parametersOf } from '../../core/cluster-parameters.ts'
+import type { Parameter, ParameterValue } from '../../core/parameter.ts'
 import { LOSS } from '../../core/steady-loss.ts'
 import type { Messages } from '../../locales/index.ts'
-import { actionLabel } from '../../locales/label.ts'
+import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
-import type { Difference } from '../../run/twin/difference.ts'
+import { type Difference, PRESET } from '../../run/twin/comparison.ts'
 import { runTimeBase } from '../moment.ts'
 import { isTickDuration } from '../rounds-input.ts'
-import { formatSettingValue, settingLabel, unitOf } from './value-words.ts'
 
 /** Further differences are only counted. */
 const MAX_NAMED = 2
@@ -45,4 +45,32 @@ export function describeDifference(difference: Difference, run: Run, words: Mess
   if (named.length === 0) return compare.nothing
   const rest = named.length - MAX_NAMED
   return (rest > 1 ? [...named.slice(0, MAX_NAMED), compare.more(rest)] : named).join(' · ')
+}
+
+export { PRESET }
+
+/** The setting name that stands for the protocol itself. */
+export const PROTOCOL = 'protocol'
+
+/** Returns a parameter's unit label, or an empty string. */
+export function unitOf(parameter: Parameter | undefined, words: Messages): string {
+  return parameter?.kind === 'number' ? lookUpLabel(words.units, parameter.unit) : ''
+}
+
+export function settingLabel(name: string, words: Messages): string {
+  if (name === PRESET) return words.settings.presets
+  return name === PROTOCOL ? words.settings.protocol : parameterLabel(words.parameters, name)
+}
+
+/** Formats a setting's value. `protocol` is needed to name a preset. */
+export function formatSettingValue(
+  name: string,
+  value: ParameterValue,
+  protocol: string,
+  words: Messages,
+): string {
+  if (typeof value === 'number') return words.format.number(value)
+  if (typeof value === 'boolean') return value ? words.settings.on : words.settings.off
+  if (name === PRESET) return lookUpLabel(words.protocols[protocol]?.presets ?? {}, value)
+  return name === PROTOCOL ? lookUpLabel(words.protocolNames, value) : choiceLabel(words.choices, name, value)
 }

@@ -1,12 +1,15 @@
-import '../../ui/table.css'
+/** The table that compares the metrics of a run and its twin. */
 import type { Run } from '../../run/run.ts'
-import type { Comparison } from '../../run/twin/comparison.ts'
+import { type Comparison, msPerTick } from '../../run/twin/comparison.ts'
+import { countUp } from '../../trace/frame.ts'
+import { summarizeRun } from '../../trace/questions/summary.ts'
 import { useMessages } from '../../ui/words.ts'
 import { experimentRequest } from '../measure-wish.ts'
 import { runTimeBase } from '../moment.ts'
+import { roundsToReach, spreadCurve } from '../spread/curve.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { type RunMetric, runMetrics } from './figures.ts'
 import { areInSync } from './parting-words.ts'
+import '../../ui/table.css'
 
 interface Props {
   readonly run: Run
@@ -109,4 +112,35 @@ export function MetricsTable({ run, twin, comparison }: Props) {
 function roundToThreeDigits(value: number): number {
   const unit = value >= 100 ? 1 : value >= 10 ? 10 : 100
   return Math.round(value * unit) / unit
+}
+
+export interface RunMetrics {
+  readonly noticed: number
+  /** Times are in ms, because the tick length can differ between the runs. */
+  readonly noticingFirst: number | null
+  readonly noticing: number | null
+  readonly declaring: number | null
+  readonly doubts: number
+  readonly messages: number
+  readonly bytes: number
+  /** Rounds until the followed update reached every node. Null if it has not, or if none is followed. */
+  readonly spread: number | null
+}
+
+type RunMetric = keyof RunMetrics
+
+/** Returns the run's metrics up to the cursor. */
+function runMetrics(run: Run): RunMetrics {
+  const { trace, frame, store, viewState } = run
+  const { firstTicks, noticingTicks, declaringTicks, ...counts } = summarizeRun(trace, frame.tick)
+  const toMs = (ticks: number | null): number | null => ticks && ticks * msPerTick(store.get().scenario)
+  const { followed } = viewState.get()
+  const curve = followed && spreadCurve(trace, followed, frame.tick)
+  return {
+    ...counts,
+    noticingFirst: toMs(firstTicks),
+    noticing: toMs(noticingTicks),
+    declaring: toMs(declaringTicks),
+    spread: curve && roundsToReach(curve, countUp(frame)),
+  }
 }

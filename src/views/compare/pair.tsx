@@ -1,12 +1,15 @@
+/** Lays out the two runs of a comparison and links their views. */
 import { type ReactNode, useMemo, useState } from 'react'
 import type { Run } from '../../run/run.ts'
+import { hasSent } from '../../trace/questions/shared.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { useMessages } from '../../ui/words.ts'
-import { ComparedRunContext } from '../beside.ts'
+import { type ComparedRun, ComparedRunContext } from '../beside.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from '../common.ts'
+import { countDifferingBeliefs } from '../different.ts'
 import { OpenMenuContext, useOpenMenu } from '../pointing.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { createComparedRun } from './beside-of.ts'
+import { areInSync, haveSameTimeBase } from './parting-words.ts'
 import type { ComparableView } from './pictures.ts'
 
 interface Props {
@@ -92,4 +95,21 @@ function Side({ heading, style, children }: SideProps) {
       </div>
     </section>
   )
+}
+
+/** Describes `other` relative to `run`. `formatBadge` formats the number of differing beliefs. */
+function createComparedRun(run: Run, other: Run, formatBadge: (count: number) => string): ComparedRun {
+  return {
+    run: other,
+    badgeOf(node) {
+      const count = areInSync(run, other) ? countDifferingBeliefs(run.frame, other.frame, node) : 0
+      return count === 0 ? null : formatBadge(count)
+    },
+    lacks(message) {
+      const { trace } = other
+      const isKnown =
+        haveSameTimeBase(run, other) && trace.holds(Math.floor(message.sentTick / trace.ticksPerRound))
+      return isKnown && !hasSent(trace, message)
+    },
+  }
 }

@@ -1,5 +1,5 @@
 import './caption.css'
-import type { Followed } from '../../run/look-values.ts'
+import type { Followed } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
 import { spreadOf } from '../../trace/questions/infection.ts'
 import { RoundButton } from '../../ui/round-button.tsx'

@@ -1,7 +1,7 @@
 /** Describes the followed update and how far it has spread. */
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Followed } from '../../run/look-values.ts'
+import type { Followed } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
 import { countUp } from '../../trace/frame.ts'
 import { type Infection, type Spread, withinRounds } from '../../trace/questions/infection.ts'

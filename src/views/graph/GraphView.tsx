@@ -1,33 +1,43 @@
-import './graph.css'
+/**
+ * The graph view: the cluster as a force layout of nodes, their member lists and the messages between them.
+ */
 import {
   type KeyboardEvent,
   type MouseEvent,
+  type RefObject,
   useCallback,
   useContext,
   useEffect,
   useRef,
   useState,
 } from 'react'
-import { contains } from '../../draw/box.ts'
+import { contains, type Size } from '../../draw/box.ts'
+import { registerPictureSource } from '../../draw/picture-source.ts'
+import { pixelRatio, useCanvasHost } from '../../draw/use-stage.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
+import { beliefCountsOf } from '../../trace/questions/notice.ts'
 import { lazy } from '../../ui/later.tsx'
+import { usePainter, useVisible } from '../../ui/painters.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useVisible } from '../../ui/visible.ts'
+import { REDUCED_MOTION, useMedia } from '../../ui/use-media.ts'
 import { useMessages } from '../../ui/words.ts'
+import { beliefName, beliefsShown, describeCell } from '../beliefs-shown.ts'
 import { ComparedRunContext } from '../beside.ts'
 import { usePartitionDraft } from '../cutting.ts'
 import { focusMember } from '../lists/focus.ts'
+import { describeNodeState } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun, useViewState } from '../use-run.ts'
-import { Caption } from './Caption.tsx'
 import { NodeButton } from './NodeButton.tsx'
+import { Caption } from './narration.tsx'
 import { nodeInDirection } from './neighbour.ts'
-import { nodeAccessibleName } from './node-label.ts'
-import { useGraphRenderer } from './use-picture.ts'
+import { createGraphRenderer, type GraphRenderer, type RendererContext } from './picture.ts'
 import { useGraphPointer } from './use-pointer.ts'
-import { useZoom } from './use-zoom.ts'
+import type { ZoomControl } from './zoom.ts'
 import { onZoomRequest, ZOOM_STEP } from './zoom-requests.ts'
+import './graph.css'
 
 const CutLayer = lazy(async () => (await import('./CutLayer.tsx')).PartitionLayer)
 const GraphTip = lazy(async () => (await import('./GraphTip.tsx')).GraphTooltip)
@@ -125,4 +135,120 @@ export function GraphView({ run }: { readonly run: Run }) {
       </div>
     </div>
   )
+}
+
+/** Returns a node's accessible name: its actual state and the others' beliefs about it. */
+export function nodeAccessibleName(run: Run, node: number, words: Messages): string {
+  const { frame, protocol } = run
+  const { observer } = run.viewState.get()
+  const name = nodeName(node)
+  if (node >= frame.nodes) return name
+  if (observer !== null && node !== observer)
+    return `${name}: ${describeCell(run, { observer, subject: node }, words)}`
+  const opinions = beliefCountsOf(frame, node)
+  const sentences = beliefsShown(protocol).map((belief) =>
+    words.graph.opinions[beliefName(belief)](opinions[belief] as number),
+  )
+  return words.graph.node(name, describeNodeState(run, node, words), sentences)
+}
+
+/**
+ * Keeps a picture in `stage` while the view is on the page: paints it once a frame, follows the stage's size, and moves
+ * the nodes' buttons to where the nodes are.
+ */
+function useGraphRenderer(
+  run: Run,
+  nodes: number,
+  stage: RefObject<HTMLDivElement | null>,
+  words: RefObject<RendererContext>,
+): RefObject<GraphRenderer | null> {
+  const picture = useRef<GraphRenderer | null>(null)
+  const visible = useVisible()
+  const glides = !useMedia(REDUCED_MOTION)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another number of nodes needs another layout.
+  useEffect(() => {
+    const box = stage.current
+    const canvas = box?.querySelector('canvas')
+    const [texts, front] = box?.querySelector('.graph-text')?.children ?? []
+    if (!box || !canvas || !texts || !front) return
+    picture.current = createGraphRenderer(run, { canvas, texts, front }, sizeOf(box), words.current)
+    picture.current.resize(sizeOf(box), pixelRatio())
+    return () => {
+      picture.current = null
+    }
+  }, [run, nodes, stage, words])
+  useCanvasHost(stage, picture)
+  useEffect(
+    () =>
+      visible ? registerPictureSource({ painted: () => picture.current?.painted() ?? null }) : undefined,
+    [visible],
+  )
+  const paint = useCallback(() => {
+    if (stage.current && picture.current?.paint(words.current, glides))
+      moveButtons(stage.current, picture.current)
+  }, [stage, words, glides])
+  usePainter(paint)
+  return picture
+}
+
+function sizeOf({ clientWidth, clientHeight }: HTMLElement): Size {
+  return { width: Math.max(clientWidth, 1), height: Math.max(clientHeight, 1) }
+}
+
+function moveButtons(stage: HTMLElement, { input, cover }: GraphRenderer): void {
+  const { places, radius, open, level } = input
+  const reach = Math.max(radius * 1.6, 12)
+  stage.dataset.level = level
+  stage.querySelectorAll<HTMLElement>('.graph-node').forEach((button, node) => {
+    const place = places[node]
+    if (!place) return
+    button.style.width = `${2 * reach}px`
+    button.style.height = `${2 * reach}px`
+    button.style.transform = `translate(${place.x - reach}px, ${place.y - reach}px)`
+    // A table that opened on hover lets the mouse through to the nodes below it.
+    const isCovered = cover !== null && open?.isSelected !== false && contains(cover, place)
+    button.classList.toggle('covered', isCovered && node !== open?.node)
+  })
+}
+
+export interface GraphZoom {
+  /** Null until its code has loaded. */
+  readonly control: ZoomControl | null
+  readonly isZoomed: boolean
+}
+
+/** Lets the picture in `stage` be zoomed and panned. Another number of nodes starts unzoomed. */
+function useZoom(
+  stage: RefObject<HTMLElement | null>,
+  picture: RefObject<GraphRenderer | null>,
+  nodes: number,
+): GraphZoom {
+  const [control, setControl] = useState<ZoomControl | null>(null)
+  const [isZoomed, setZoomed] = useState(false)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another number of nodes has another picture.
+  useEffect(() => {
+    let attached: ZoomControl | null = null
+    let isMounted = true
+    import('./zoom.ts').then(
+      ({ attachZoom }) => {
+        if (!isMounted || !stage.current) return
+        attached = attachZoom(
+          stage.current,
+          () => picture.current?.maxZoom ?? 1,
+          (zoom) => {
+            picture.current?.zoomTo(zoom)
+            setZoomed(zoom.k > 1)
+          },
+        )
+        setControl(attached)
+      },
+      // The graph works without it.
+      () => undefined,
+    )
+    return () => {
+      isMounted = false
+      attached?.dispose()
+    }
+  }, [stage, picture, nodes])
+  return { control, isZoomed }
 }

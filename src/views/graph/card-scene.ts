@@ -1,11 +1,9 @@
 /** A message as a small copy of the list that it carries, with the entries marked that are new to its receiver. */
-import type { Box } from '../../draw/box.ts'
+import type { Box, Point, Size } from '../../draw/box.ts'
 import { type Pen, textWidth } from '../../draw/pen.ts'
-import type { Point } from '../../draw/point.ts'
 import type { Ink } from '../../draw/shape.ts'
-import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { MessageRow } from '../lists/message.ts'
+import type { MessageRow } from '../lists/changes.ts'
 import { excerpt } from './table-scene.ts'
 
 /** Lengths are at scale 1, from the card's top left corner. */

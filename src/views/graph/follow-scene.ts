@@ -1,5 +1,5 @@
 /** Draws the followed update on the graph: who has it, after how many hops, and through which messages. */
-import type { Point } from '../../draw/point.ts'
+import type { Point } from '../../draw/box.ts'
 import type { Shape } from '../../draw/shape.ts'
 import type { Infection } from '../../trace/questions/infection.ts'
 import type { FollowedSpread } from '../follow/followed.ts'

@@ -1,10 +1,9 @@
 /** Hit testing: finds the message, node or link under the pointer. */
-import { contains } from '../../draw/box.ts'
-import type { Point } from '../../draw/point.ts'
+import { contains, type Point } from '../../draw/box.ts'
 import type { InFlightMessage } from '../../trace/questions/flight.ts'
 import type { MenuTarget } from '../pointing.ts'
-import { messagePosition } from './flight-way.ts'
 import { RING_REACH } from './geometry.ts'
+import { messagePosition } from './messages.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 
 /** Hit radii. Touch is less precise than a mouse. */

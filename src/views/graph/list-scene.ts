@@ -1,10 +1,9 @@
 /** What a node shows beside its body: its table, its strip or one entry, or a note in their place. */
 import { LIVE, UNKNOWN } from '../../core/belief.ts'
 import { LEFT, NOT_YET } from '../../core/event.ts'
-import { type Box, scaled } from '../../draw/box.ts'
+import { type Box, type Size, scaled } from '../../draw/box.ts'
 import { createPen, type Pen, wrapText } from '../../draw/pen.ts'
 import type { Ink, Shape } from '../../draw/shape.ts'
-import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { isMistaken } from '../../trace/questions/notice.ts'
 import { MIN_TEXT_SCALE } from './detail.ts'

@@ -1,7 +1,6 @@
 /** One merge, above the dimmed graph: the sender's list, the message and the receiver's list, row by row. */
-import { type Box, boxAround, clamp } from '../../draw/box.ts'
+import { type Box, boxAround, clamp, type Point } from '../../draw/box.ts'
 import { createPen, type Pen, textWidth } from '../../draw/pen.ts'
-import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
 import type { Group } from '../../draw/svg-layer.ts'
 import { nodeName } from '../../locales/node-name.ts'

@@ -1,12 +1,10 @@
 /** Draws the messages: cards, envelopes, and for a while a cross where one was lost. */
-import { centreOf } from '../../draw/box.ts'
+import { centreOf, type Point } from '../../draw/box.ts'
 import { createPen } from '../../draw/pen.ts'
-import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
 import type { InFlightMessage } from '../../trace/questions/flight.ts'
 import { edgeTowards } from './card-scene.ts'
-import { messagePosition } from './flight-way.ts'
-import type { PlacedCard } from './messages.ts'
+import { messagePosition, type PlacedCard } from './messages.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 
 /** For how many rounds the cross of a lost message is seen. */

@@ -1,5 +1,5 @@
 /** Arrow-key navigation between the graph's nodes. */
-import type { Point } from '../../draw/point.ts'
+import type { Point } from '../../draw/box.ts'
 
 /** The direction of each arrow key. */
 const WAYS: Readonly<Record<string, Point>> = {

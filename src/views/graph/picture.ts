@@ -1,17 +1,14 @@
 /** Paints the graph on its canvas and its text layer, and repaints only what has changed. React makes the elements. */
-import { type Box, clamp } from '../../draw/box.ts'
-import { clearCanvas, paintScene } from '../../draw/canvas.ts'
-import { createBackgroundCache } from '../../draw/ground.ts'
+import { type Box, clamp, type Point, type Size } from '../../draw/box.ts'
+import { clearCanvas, createBackgroundCache, paintScene } from '../../draw/canvas.ts'
 import { readPalette } from '../../draw/palette.ts'
 import type { PaintedScene } from '../../draw/picture-source.ts'
-import type { Point } from '../../draw/point.ts'
 import type { Scene } from '../../draw/shape.ts'
-import type { Size } from '../../draw/size.ts'
 import { patchGroups } from '../../draw/svg-layer.ts'
 import type { Run } from '../../run/run.ts'
 import type { MenuTarget } from '../pointing.ts'
 import { targetAt } from './hit.ts'
-import { graphCaption } from './narration.ts'
+import { graphCaption } from './narration.tsx'
 import {
   flattenLayers,
   type GraphBackground,

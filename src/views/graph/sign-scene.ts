@@ -1,7 +1,6 @@
 /** The small signs with which a node says what is wrong with it: in a line above its table, or else at its shoulder. */
-import type { Box } from '../../draw/box.ts'
+import type { Box, Point } from '../../draw/box.ts'
 import { textWidth } from '../../draw/pen.ts'
-import type { Point } from '../../draw/point.ts'
 import type { Shape } from '../../draw/shape.ts'
 import { LABEL_RADIUS } from './node-parts.ts'
 import { addClockSymbol, addSlowSymbol } from './node-signs.ts'

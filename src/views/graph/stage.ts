@@ -1,7 +1,5 @@
 /** Where everything in the graph stands: the arrangement, the force layout, the zoom and the open table. No DOM. */
-import { contains } from '../../draw/box.ts'
-import type { Point } from '../../draw/point.ts'
-import type { Size } from '../../draw/size.ts'
+import { contains, type Point, type Size } from '../../draw/box.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../run/run.ts'
 import { NO_SIDE } from '../../trace/questions/sides.ts'

@@ -1,8 +1,8 @@
 /** A member list as a strip: one draining bar per member, and the focus member's entry as text. */
 import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
+import type { Size } from '../../draw/box.ts'
 import type { Pen } from '../../draw/pen.ts'
 import type { Ink } from '../../draw/shape.ts'
-import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { MemberLists } from '../lists/rows.ts'
 import { stateInk, type TableInput } from './table-scene.ts'

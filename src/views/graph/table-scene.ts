@@ -1,8 +1,8 @@
 /** A member list as a table. Lengths are at scale 1, from the top left corner of the table's card. */
 import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
+import type { Size } from '../../draw/box.ts'
 import { type Pen, textWidth } from '../../draw/pen.ts'
 import type { Ink } from '../../draw/shape.ts'
-import type { Size } from '../../draw/size.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Muted } from '../legend/muted.ts'
 import type { RowChanges } from '../lists/changes.ts'

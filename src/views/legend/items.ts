@@ -9,8 +9,7 @@ import { beliefName, beliefsShown } from '../beliefs-shown.ts'
 import { type GraphContents, graphShown } from '../graph/shown.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { legendOf } from '../registry.ts'
-import { needsKindLetters } from './lettered.ts'
-import { MUTED_DOWN, mutedMessage } from './muted.ts'
+import { MUTED_DOWN, mutedMessage, needsKindLetters } from './muted.ts'
 import {
   beliefSymbol,
   envelopeSymbol,
@@ -18,8 +17,8 @@ import {
   LEGEND_SYMBOLS,
   type LegendSymbol,
   STATE_SYMBOLS,
+  statesShown,
 } from './signs.ts'
-import { statesShown } from './states-shown.ts'
 
 export interface LegendItem {
   readonly name: string

@@ -1,7 +1,7 @@
 import './legend.css'
 import { useLayoutEffect, useRef } from 'react'
 import { patchShapes } from '../../draw/svg-layer.ts'
-import { setLegendItemHidden } from '../../run/look-commands.ts'
+import { setLegendItemHidden } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
 import { useMessages } from '../../ui/words.ts'
 import { legendOf } from '../registry.ts'

@@ -1,9 +1,15 @@
-/** The legend's signs, drawn with the graph's own shapes. */
+/**
+ * The legend's symbols, drawn with the graph's own shapes, and which node and link states need one at the
+ * cursor.
+ */
 import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
+import { LEFT, NOT_YET } from '../../core/event.ts'
 import type { MessageKind } from '../../core/protocol.ts'
+import type { Point } from '../../draw/box.ts'
 import { createPen, type Pen } from '../../draw/pen.ts'
-import type { Point } from '../../draw/point.ts'
 import type { Ink, Scene, Shape } from '../../draw/shape.ts'
+import type { Run } from '../../run/run.ts'
+import { isAnyCut } from '../../trace/questions/cut-sides.ts'
 import {
   addClockSymbol,
   addJoinSymbol,
@@ -11,7 +17,7 @@ import {
   addPauseSymbol,
   addSlowSymbol,
 } from '../graph/node-signs.ts'
-import type { ShownState } from './states-shown.ts'
+import { clockSkewMs, slowdownOf } from '../moment.ts'
 
 /** Draws a sign around a point. At scale 1 it fits a square of SYMBOL_SIZE. */
 export type LegendSymbol = (centre: Point, scale: number) => Scene
@@ -122,4 +128,23 @@ export function envelopeSymbol({ shape: look, letter }: MessageKind, lettered: b
       ink: 'ink',
     },
   ]
+}
+
+type ShownState = 'frozen' | 'left' | 'absent' | 'slow' | 'clock' | 'cut'
+
+/** Returns the visible states, in legend order. */
+export function statesShown(run: Run): readonly ShownState[] {
+  const { frame } = run
+  const nodes = Array.from({ length: frame.nodes }, (_, node) => node)
+  const up = nodes.filter((node) => frame.up[node] === 1)
+  const down = nodes.filter((node) => frame.up[node] !== 1)
+  const shown: readonly (readonly [ShownState, boolean])[] = [
+    ['frozen', up.some((node) => frame.frozen[node] === 1)],
+    ['slow', up.some((node) => slowdownOf(run, node) > 1)],
+    ['clock', up.some((node) => clockSkewMs(run, node) !== 0)],
+    ['left', down.some((node) => frame.reason[node] === LEFT)],
+    ['absent', down.some((node) => frame.reason[node] === NOT_YET)],
+    ['cut', isAnyCut(run.plan, Math.floor(frame.tick))],
+  ]
+  return shown.flatMap(([state, isShown]) => (isShown ? [state] : []))
 }

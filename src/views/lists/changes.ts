@@ -1,4 +1,4 @@
-/** Which rows of the member lists have changed between two positions. */
+/** Which rows of the member lists have changed, and which entries of a message are new to its receiver. */
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../core/belief.ts'
 import type { MessageEntry } from '../../core/inspection.ts'
 import type { Messages } from '../../locales/index.ts'
@@ -52,4 +52,28 @@ export function isNewTo({ nodes, stamps, beliefs }: Frame, receiver: number, ent
   if (stamp !== ABSENT && stamp !== heldStamp)
     return stamp > heldStamp && (member !== receiver || belief !== LIVE)
   return (SEVERITY[belief] ?? 0) > (SEVERITY[heldBelief] ?? 0)
+}
+
+export interface MessageRow {
+  readonly member: number
+  /** The stamp, the state, or both. */
+  readonly text: string
+  /** Whether it is newer than what the receiver holds. */
+  readonly isNew: boolean
+}
+
+/** The rows of a message to `receiver`, by member. */
+export function messageRows(
+  lists: MemberLists,
+  receiver: number,
+  entries: readonly MessageEntry[],
+): MessageRow[] {
+  return entries
+    .map((entry) => {
+      const { member, stamp, belief } = entry
+      const state = belief === UNKNOWN ? '' : lists.stateText(belief)
+      const text = `${state} ${stamp === ABSENT ? '' : lists.stampText(stamp)}`.trim()
+      return { member, text, isNew: isNewTo(lists.frame, receiver, entry) }
+    })
+    .sort((a, b) => a.member - b.member)
 }

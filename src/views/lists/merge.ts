@@ -1,15 +1,13 @@
 /** One message with its sender and receiver, as a step by message shows them. */
-import { scriptForNode } from '../../core/code.ts'
+import { scriptForNode } from '../../core/own-protocol.ts'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { createFrameReader } from '../../trace/derived.ts'
 import { arrivalAt } from '../../trace/questions/arrivals.ts'
 import type { InFlightMessage } from '../../trace/questions/flight.ts'
-import { messagesSentBetween } from '../../trace/questions/flights.ts'
-import { sendPosition } from '../../trace/questions/send-position.ts'
-import { changesBetween, NO_CHANGES, type RowChanges } from './changes.ts'
-import { type MessageRow, messageRows } from './message.ts'
+import { messagesSentBetween, sendPosition } from '../../trace/questions/flights.ts'
+import { changesBetween, type MessageRow, messageRows, NO_CHANGES, type RowChanges } from './changes.ts'
 import { type MemberLists, readMemberLists } from './rows.ts'
 
 export interface Merge {

@@ -1,7 +1,7 @@
 /** Keyboard, pointer and screen reader access to the canvas matrix. */
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Pair } from '../../run/look-values.ts'
+import type { Pair } from '../../run/looks.ts'
 import { useMessages } from '../../ui/words.ts'
 import type { CellPosition } from './geometry.ts'
 

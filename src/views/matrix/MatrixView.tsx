@@ -1,13 +1,18 @@
-import './matrix.css'
-import { useContext, useMemo, useRef, useState } from 'react'
+/**
+ * The belief matrix view: a row per observer, a column per member, and in each cell a belief and its stamp's
+ * age.
+ */
+import { type RefObject, useCallback, useContext, useEffect, useId, useMemo, useRef, useState } from 'react'
+import { registerPictureSource } from '../../draw/picture-source.ts'
+import { useCanvasHost } from '../../draw/use-stage.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { selectPair } from '../../run/look-commands.ts'
-import type { Pair } from '../../run/look-values.ts'
+import { type Pair, selectPair } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
+import { usePainter, useVisible } from '../../ui/painters.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useMessages } from '../../ui/words.ts'
+import { describeBelief, describeCell } from '../beliefs-shown.ts'
 import { ComparedRunContext } from '../beside.ts'
-import { describeBelief, describeCell } from '../cell-words.ts'
 import { useViewOptionsStore } from '../common.ts'
 import { hasMeaningfulAge } from '../stamp.ts'
 import { type TooltipAnchor, ViewTooltip } from '../tip.tsx'
@@ -15,9 +20,10 @@ import { useRefresh } from '../use-refresh.ts'
 import { useRun, useViewState } from '../use-run.ts'
 import { type CellPosition, cellAt, cellInLens, lensOver, type MatrixGeometry } from './geometry.ts'
 import { MatrixGrid } from './MatrixGrid.tsx'
-import type { MatrixOptions } from './read-matrix.ts'
-import { SortControl } from './SortControl.tsx'
-import { useMatrix } from './use-matrix.ts'
+import { createMatrixRenderer, type MatrixRenderer } from './matrix.ts'
+import { type MatrixOptions, type MatrixSort, SORTS } from './read-matrix.ts'
+import '../../ui/form.css'
+import './matrix.css'
 
 const FIRST: Pair = { observer: 0, subject: 0 }
 
@@ -110,4 +116,63 @@ function cellAnchor({ left, top, cell }: MatrixGeometry, { row, column }: CellPo
 
 function isSame(a: Pair, b: Pair | null): boolean {
   return a.observer === b?.observer && a.subject === b.subject
+}
+
+interface SortControlProps {
+  readonly sort: MatrixSort
+  change(sort: MatrixSort): void
+}
+
+/** Selects the order of rows and columns. */
+function SortControl({ sort, change }: SortControlProps) {
+  const { matrix } = useMessages()
+  const name = useId()
+  return (
+    <div className="matrix-sort" role="radiogroup" aria-label={matrix.sort}>
+      <span className="word" aria-hidden="true">
+        {matrix.sort}
+      </span>
+      <div className="choices">
+        {SORTS.map((each) => (
+          <label key={each}>
+            <input type="radio" name={name} checked={sort === each} onChange={() => change(each)} />
+            <span>{matrix.sorts[each]}</span>
+          </label>
+        ))}
+      </div>
+    </div>
+  )
+}
+
+export interface MatrixElements {
+  readonly stage: RefObject<HTMLDivElement | null>
+  readonly cells: RefObject<HTMLCanvasElement | null>
+  readonly marks: RefObject<HTMLCanvasElement | null>
+}
+
+/** Mounts a matrix renderer on the canvases, paints once per frame and tracks the container's size. */
+function useMatrix(
+  run: Run,
+  { stage, cells, marks }: MatrixElements,
+  options: RefObject<MatrixOptions>,
+): RefObject<MatrixRenderer | null> {
+  const matrix = useRef<MatrixRenderer | null>(null)
+  const visible = useVisible()
+  useEffect(() => {
+    if (!cells.current || !marks.current) return
+    matrix.current = createMatrixRenderer(run, cells.current, marks.current)
+    return () => {
+      matrix.current = null
+    }
+  }, [run, cells, marks])
+  useCanvasHost(stage, matrix)
+  useEffect(() => {
+    if (!visible || !cells.current) return
+    return registerPictureSource({ painted: () => matrix.current?.painted() ?? null, canvas: cells.current })
+  }, [visible, cells])
+  const paint = useCallback(() => {
+    matrix.current?.paint(options.current)
+  }, [options])
+  usePainter(paint)
+  return matrix
 }

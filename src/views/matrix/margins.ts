@@ -3,7 +3,7 @@
 import type { Scene, Shape } from '../../draw/shape.ts'
 import { addPauseSymbol } from '../graph/node-signs.ts'
 import { type LensWindow, marginPx } from './geometry.ts'
-import type { MatrixInput } from './matrix-input.ts'
+import type { MatrixInput } from './read-matrix.ts'
 
 /** The minimum distance between row labels, in font sizes. */
 const ROW_GAP = 1.1

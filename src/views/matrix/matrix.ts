@@ -3,14 +3,13 @@
  * overlay for margins and highlights.
  */
 
+import type { Size } from '../../draw/box.ts'
 import { clearCanvas, paintScene } from '../../draw/canvas.ts'
 import { readPalette } from '../../draw/palette.ts'
 import type { PaintedScene } from '../../draw/picture-source.ts'
-import type { Size } from '../../draw/size.ts'
 import type { Run } from '../../run/run.ts'
 import { type MatrixGeometry, type MatrixViewport, matrixGeometry } from './geometry.ts'
-import type { MatrixInput } from './matrix-input.ts'
-import { type MatrixOptions, readMatrix } from './read-matrix.ts'
+import { type MatrixInput, type MatrixOptions, readMatrix } from './read-matrix.ts'
 import { fillStyles, matrixOverlayScene, matrixScene } from './scene.ts'
 import { createSprites } from './sprites.ts'
 

@@ -17,7 +17,7 @@ import {
 } from './cell-style.ts'
 import { type LensWindow, lensOver, type MatrixGeometry } from './geometry.ts'
 import { marginShapes } from './margins.ts'
-import type { MatrixInput } from './matrix-input.ts'
+import type { MatrixInput } from './read-matrix.ts'
 
 /** Writes every cell's style to `styles`, row by row in display order. */
 export function fillStyles(

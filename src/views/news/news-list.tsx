@@ -1,13 +1,22 @@
-import './news-list.css'
+/** The event log: a filterable list of what happened, newest first. */
 import { useState } from 'react'
+import { clockAt, roundOf } from '../../core/clock.ts'
+import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import type { LogEvent } from '../../trace/questions/news-lines.ts'
+import type { EventGroup, LogEvent } from '../../trace/questions/news-lines.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { LazyIcon } from '../../ui/later-icon.tsx'
 import { useMessages } from '../../ui/words.ts'
+import { runTimeBase } from '../moment.ts'
 import { type EventFeed, useEventFeed } from './news-feed.ts'
-import { EventFilterBar } from './news-filter.tsx'
-import { EVENT_CATEGORIES, type EventLogFilter, eventPage } from './news-kinds.ts'
-import { EventRow, eventKey } from './news-row.tsx'
+import {
+  EVENT_CATEGORIES,
+  type EventCategory,
+  type EventLogFilter,
+  eventIcon,
+  eventPage,
+} from './news-kinds.ts'
+import './news-list.css'
 
 interface Props {
   readonly run: Run
@@ -74,4 +83,103 @@ function EventList({ run, feed: { items, lines, describe } }: Props & { readonly
       )}
     </>
   )
+}
+
+interface EventFilterBarProps {
+  readonly nodes: number
+  readonly wish: EventLogFilter
+  change(filter: EventLogFilter): void
+}
+
+/** Filters the log by event category and by node. */
+function EventFilterBar({ nodes, wish: filter, change }: EventFilterBarProps) {
+  const { newsList } = useMessages()
+  const toggle = (group: EventCategory): void => {
+    const groups = new Set(filter.groups)
+    if (!groups.delete(group)) groups.add(group)
+    change({ ...filter, groups })
+  }
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: the filter is not a form.
+    <div className="news-filter" role="group" aria-label={newsList.filter}>
+      {EVENT_CATEGORIES.map((group) => (
+        <button
+          key={group}
+          type="button"
+          className="filter"
+          aria-pressed={filter.groups.has(group)}
+          onClick={() => toggle(group)}
+        >
+          {newsList.kinds[group]}
+        </button>
+      ))}
+      <select
+        aria-label={newsList.node}
+        value={filter.node ?? ''}
+        onChange={(event) =>
+          change({ ...filter, node: event.target.value === '' ? null : Number(event.target.value) })
+        }
+      >
+        <option value="">{newsList.everyNode}</option>
+        {Array.from({ length: nodes }, (_, node) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
+          <option key={node} value={node}>
+            {nodeName(node)}
+          </option>
+        ))}
+      </select>
+    </div>
+  )
+}
+
+interface EventRowProps {
+  readonly run: Run
+  readonly line: EventGroup
+  say(line: EventGroup): string
+  goTo(item: LogEvent): void
+}
+
+/** An expanded line lists at most this many events, since they are all alike. */
+const MAX_ITEMS = 100
+
+/** One log line. A click seeks to its event or, if the line groups several, expands it. */
+function EventRow({ run, line, say, goTo }: EventRowProps) {
+  const { format, newsList, news, transport } = useMessages()
+  const [open, setOpen] = useState(false)
+  const [item] = line
+  const timeBase = runTimeBase(run)
+  const round = transport.round(roundOf(item.tick, timeBase))
+  const seconds = format.roughly(clockAt(item.tick, timeBase))
+  const several = line.length > 1
+  return (
+    <li className={item.kind}>
+      <button
+        type="button"
+        className="bare"
+        title={several ? undefined : newsList.seek(round, seconds)}
+        aria-expanded={several ? open : undefined}
+        onClick={() => (several ? setOpen(!open) : goTo(item))}
+      >
+        <LazyIcon name={several && open ? 'up' : eventIcon(item)} />
+        <span className="what">{say(line)}</span>
+        <span className="when">
+          {round} <small>{seconds}</small>
+        </span>
+      </button>
+      {several && open && (
+        <ol>
+          {line.slice(0, MAX_ITEMS).map((one) => (
+            <EventRow key={eventKey(one)} run={run} line={[one]} say={say} goTo={goTo} />
+          ))}
+          {line.length > MAX_ITEMS && <li className="note">{news.more(line.length - MAX_ITEMS)}</li>}
+        </ol>
+      )}
+    </li>
+  )
+}
+
+/** Returns a unique React key for an event. */
+function eventKey(item: LogEvent): string {
+  if ('span' in item) return `${item.kind} ${item.index}`
+  return Object.values(item).join(' ')
 }

@@ -1,19 +1,29 @@
-import './belief-truth.css'
+/** The side panel's cluster summary: how well the nodes' beliefs match the actual state. */
+
+import { LEFT } from '../../core/event.ts'
 import { detectsFailures } from '../../core/protocol.ts'
 import type { Messages } from '../../locales/index.ts'
+import { selectPair } from '../../run/looks.ts'
 import type { Run } from '../../run/run.ts'
 import type { Frame } from '../../trace/frame.ts'
-import { type Condition, informedIn, lastUnknownPair, metricsOf } from '../../trace/questions/metrics.ts'
+import {
+  type Condition,
+  informedIn,
+  lastUnknownPair,
+  type Metrics,
+  metricsOf,
+  oldestTrusted,
+} from '../../trace/questions/metrics.ts'
+import type { DetectionCounts } from '../../trace/questions/notice.ts'
 import { believedSidesOf, sideSizes } from '../../trace/questions/sides.ts'
 import { Icon, type IconName } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/later.tsx'
 import { useMessages } from '../../ui/words.ts'
-import { clockSkewMs, slowdownOf } from '../node-state.ts'
+import { clockSkewMs, slowdownOf } from '../moment.ts'
 import { actualSides } from '../sides.ts'
-import { hasMeaningfulAge } from '../stamp.ts'
+import { hasMeaningfulAge, stampAges } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { DetectionList } from './notice-list.tsx'
-import { OldestLiveStamp } from './oldest-trusted.tsx'
+import './belief-truth.css'
 
 const LastAcked = lazy(async () => (await import('./last-acked.tsx')).LastAcked)
 
@@ -105,4 +115,92 @@ function describeCondition(
   if (condition === 'split') return (isCut ? truth.cut : truth.split)(sideSizes(sides))
   const unmet = condition === 'meeting' ? lastUnknownPair(frame) : null
   return unmet ? truth.unmet(...unmet) : truth[condition]
+}
+
+interface DetectionListProps {
+  readonly metrics: Metrics
+  /** The frame that the metrics describe. */
+  readonly frame: Frame
+}
+
+/** Declaring a frozen node dead is a false positive, however many observers agree. */
+function iconOf({ truth, detected, declaredDead, observers }: DetectionCounts): 'alarm' | 'check' | 'cross' {
+  if (truth === 'frozen' && declaredDead > 0) return 'alarm'
+  return detected === observers ? 'check' : 'cross'
+}
+
+/** A graceful leave is not a failure. */
+function hasLeft({ node, truth }: DetectionCounts, { reason }: Frame): boolean {
+  return truth === 'down' && reason[node] === LEFT
+}
+
+/** Further lines are only counted. */
+const MAX_DETECTION_LINES = 4
+
+/**
+ * Lists the down or frozen nodes with how many observers have detected them, then the running nodes that are
+ * suspected.
+ */
+function DetectionList({ metrics, frame }: DetectionListProps) {
+  const { truth } = useMessages().views
+  const { silent, alarms } = metrics
+  const lines = [
+    ...silent.map((notice) => ({
+      key: `silent ${notice.node}`,
+      icon: iconOf(notice),
+      text: truth.noticed(hasLeft(notice, frame) ? { ...notice, truth: 'left' } : notice),
+    })),
+    ...alarms.map(({ node, detected }) => ({
+      key: `alarm ${node}`,
+      icon: 'alarm' as const,
+      text: truth.alarm(node, detected),
+    })),
+  ]
+  if (lines.length === 0) return null
+  return (
+    <ul className="notices">
+      {lines.slice(0, MAX_DETECTION_LINES).map(({ key, icon, text }) => (
+        <li key={key} className={icon}>
+          <Icon name={icon} /> {text}
+        </li>
+      ))}
+      {lines.length > MAX_DETECTION_LINES && <li>{truth.more(lines.length - MAX_DETECTION_LINES)}</li>}
+    </ul>
+  )
+}
+
+interface OldestLiveStampProps {
+  readonly run: Run
+}
+
+/**
+ * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
+ */
+function OldestLiveStamp({ run }: OldestLiveStampProps) {
+  const { views, format } = useMessages()
+  const { frame, protocol } = run
+  const oldest = oldestTrusted(frame, stampAges(run))
+  return (
+    <div className={oldest === null ? 'calm' : 'oldest'}>
+      <dt>{views.truth.oldest[protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat']}</dt>
+      <dd>
+        {oldest === null ? (
+          views.truth.noneTrusted
+        ) : (
+          <>
+            {format.seconds(oldest.age)}{' '}
+            <button
+              type="button"
+              className="quiet"
+              onClick={() =>
+                selectPair(run.viewState, { observer: oldest.observer, subject: oldest.subject })
+              }
+            >
+              {views.truth.oldestOf(oldest.observer, oldest.subject)}
+            </button>
+          </>
+        )}
+      </dd>
+    </div>
+  )
 }

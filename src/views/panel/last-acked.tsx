@@ -1,4 +1,4 @@
-import './oldest-trusted.css'
+import './belief-truth.css'
 import { clockAt } from '../../core/clock.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'

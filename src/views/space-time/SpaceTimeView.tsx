@@ -1,21 +1,22 @@
-import './space-time.css'
+/** The space-time diagram view and its toolbar. */
 import { useCallback, useContext, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { registerPictureSource } from '../../draw/picture-source.ts'
 import { useCanvasHost } from '../../draw/use-stage.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../run/run.ts'
-import { usePainter } from '../../ui/visible.ts'
+import { LazyIcon } from '../../ui/later-icon.tsx'
+import { usePainter } from '../../ui/painters.ts'
 import { useMessages } from '../../ui/words.ts'
 import { ComparedRunContext } from '../beside.ts'
 import { usePrimaryRun } from '../common.ts'
 import { runTimeBase } from '../moment.ts'
 import { useRun } from '../use-run.ts'
 import { createSpaceTimeRenderer, type SpaceTimeRenderer } from './picture.ts'
-import { StepCaption } from './step-caption.tsx'
-import { StepTable } from './step-table.tsx'
-import { SpaceTimeToolbar } from './tools.tsx'
-import { useDiagramControls } from './use-choices.ts'
+import { ZOOM_STEP } from './plane.ts'
+import { StepCaption, StepTable } from './step-caption.tsx'
+import { type DiagramControls, useDiagramControls } from './use-choices.ts'
 import { useGestures } from './use-gestures.ts'
+import './space-time.css'
 
 interface Props {
   readonly run: Run
@@ -96,5 +97,52 @@ export function SpaceTimeView({ run }: Props) {
       </p>
       <StepCaption run={run} stepChoices={stepChoices} picture={picture} />
     </section>
+  )
+}
+
+interface ToolbarProps {
+  readonly stepChoices: DiagramControls
+  readonly asTable: boolean
+  setAsTable(asTable: boolean): void
+}
+
+/** Buttons for everything that gestures can do. */
+function SpaceTimeToolbar({ stepChoices, asTable, setAsTable }: ToolbarProps) {
+  const { spaceTime } = useMessages()
+  const { options, zoom, scrollPages, move, showAllLanes, bounds } = stepChoices
+  const buttons = [
+    { name: spaceTime.earlier, icon: 'back', press: () => scrollPages(-0.5) },
+    { name: spaceTime.later, icon: 'step', press: () => scrollPages(0.5) },
+    { name: spaceTime.closer, icon: 'plus', press: () => zoom(ZOOM_STEP) },
+    { name: spaceTime.wider, icon: 'minus', press: () => zoom(1 / ZOOM_STEP) },
+  ] as const
+  const { allLanes } = options
+  const switches = [
+    { name: spaceTime.withCursor, icon: 'target', on: options.pane === null, press: () => move(null) },
+    { name: spaceTime.allLanes, icon: 'rows', on: allLanes, press: () => showAllLanes(!allLanes) },
+    { name: spaceTime.asTable, icon: 'grid', on: asTable, press: () => setAsTable(!asTable) },
+  ] as const
+  return (
+    <div className="space-time-tools">
+      {buttons.map(({ name, icon, press }) => (
+        <button
+          key={name}
+          type="button"
+          className="quiet round"
+          aria-label={name}
+          title={name}
+          onClick={press}
+        >
+          <LazyIcon name={icon} />
+        </button>
+      ))}
+      {switches
+        .filter(({ icon, on }) => icon !== 'rows' || on || bounds().maxScroll > 0)
+        .map(({ name, icon, on, press }) => (
+          <button key={name} type="button" className="quiet" aria-pressed={on} title={name} onClick={press}>
+            <LazyIcon name={icon} /> <span className="word">{name}</span>
+          </button>
+        ))}
+    </div>
   )
 }

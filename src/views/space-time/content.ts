@@ -1,8 +1,8 @@
 /** Collects the steps and messages within a tick range, for the space-time diagram. */
 import type { Truth } from '../../core/truth.ts'
-import { originalSeq } from '../../trace/message-name.ts'
 import { type LocatedStep, lanesOf, type Posted } from '../../trace/questions/lanes.ts'
 import type { ClusterEvent } from '../../trace/questions/news.ts'
+import { originalSeq } from '../../trace/reader.ts'
 import type { Trace } from '../../trace/trace.ts'
 
 export interface Arrow {

@@ -3,25 +3,27 @@
  * paints the marks, the mask over the future and the cursor on top.
  */
 
-import { clearCanvas, paintScene } from '../../draw/canvas.ts'
-import { createBackgroundCache } from '../../draw/ground.ts'
+import type { Size } from '../../draw/box.ts'
+import { clearCanvas, createBackgroundCache, paintScene } from '../../draw/canvas.ts'
 import { readPalette } from '../../draw/palette.ts'
 import type { PaintedScene } from '../../draw/picture-source.ts'
 import type { Scene } from '../../draw/shape.ts'
-import type { Size } from '../../draw/size.ts'
 import type { CanvasRenderer } from '../../draw/use-stage.ts'
 import type { Run } from '../../run/run.ts'
 import type { CausalCone } from '../../trace/questions/causality.ts'
-import { stepOf } from '../../trace/questions/lane-walk.ts'
-import type { LocatedStep, StepId } from '../../trace/questions/lanes.ts'
+import { type LocatedStep, type StepId, stepOf } from '../../trace/questions/lanes.ts'
 import type { ComparedRun } from '../beside.ts'
 import { furthestTickShown } from '../news/seen-news.ts'
-import { createBackdrop } from './backdrop.ts'
 import type { DiagramContent } from './content.ts'
-import { convertViewport, followingViewport } from './pane.ts'
-import { createTraceReader } from './past.ts'
-import { type DiagramLayout, type DiagramViewport, diagramLayout } from './plane.ts'
-import { dynamicLayerScene } from './scene.ts'
+import { createTraceReader, type TraceReader } from './past.ts'
+import {
+  convertViewport,
+  type DiagramLayout,
+  type DiagramViewport,
+  diagramLayout,
+  followingViewport,
+} from './plane.ts'
+import { dynamicLayerScene, staticLayerScene } from './scene.ts'
 
 /** The diagram's view options. */
 export interface SpaceTimeOptions {
@@ -164,4 +166,46 @@ function nearestStep(
     best = placed
   }
   return best
+}
+
+interface Surface {
+  readonly names: readonly string[]
+  readonly size: Size
+  readonly textScale: number
+}
+
+interface Backdrop {
+  sceneOf(content: DiagramContent, pane: DiagramViewport, chosen: StepId | null, sheet: Surface): Scene
+  /** Forces the next scene to be rebuilt. Call it when the size or theme changes. */
+  forget(): void
+}
+
+/** Creates the static layer, which highlights the messages that the other run did not send. */
+function createBackdrop(run: Run, past: TraceReader, beside: ComparedRun | null): Backdrop {
+  let lastInputs: readonly unknown[] = []
+  let scene: Scene = []
+  return {
+    sceneOf(content, pane, chosen, { names, size, textScale }) {
+      const { selected, followed } = run.viewState.get()
+      const cone = chosen && past.coneIn(pane, chosen)
+      const inputs = [content, cone, pane.scroll, pane.allLanes, names.length, selected, chosen, followed]
+      if (inputs.every((part, i) => part === lastInputs[i])) return scene
+      lastInputs = inputs
+      scene = staticLayerScene({
+        plane: diagramLayout(pane, run.trace.nodes, size, textScale),
+        content,
+        names,
+        textScale,
+        selected,
+        infectionIntervals: past.infectionIntervals(),
+        chosen,
+        cone,
+        isHighlighted: (arrow) => beside?.lacks(arrow) === true,
+      })
+      return scene
+    },
+    forget() {
+      lastInputs = []
+    },
+  }
 }

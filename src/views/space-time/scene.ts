@@ -4,10 +4,10 @@
  */
 
 import type { Ink, Scene, Shape } from '../../draw/shape.ts'
-import { messageKey, originalSeq } from '../../trace/message-name.ts'
 import { type CausalCone, stepKey } from '../../trace/questions/causality.ts'
 import type { InfectionInterval } from '../../trace/questions/infection.ts'
 import type { StepId } from '../../trace/questions/lanes.ts'
+import { messageKey, originalSeq } from '../../trace/reader.ts'
 import { axisTicks } from '../timeline/time-scale.ts'
 import { type ArrowStyle, addArrows } from './arrows.ts'
 import type { Arrow, DiagramContent } from './content.ts'

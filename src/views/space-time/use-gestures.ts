@@ -1,8 +1,13 @@
 /** Drag, pinch and wheel gestures for the space-time diagram. */
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react'
-import type { Point } from '../../draw/point.ts'
-import { panViewport, type ViewportBounds, zoomViewport } from './pane.ts'
-import type { DiagramLayout, DiagramViewport } from './plane.ts'
+import type { Point } from '../../draw/box.ts'
+import {
+  type DiagramLayout,
+  type DiagramViewport,
+  panViewport,
+  type ViewportBounds,
+  zoomViewport,
+} from './plane.ts'
 
 /** The state that gestures read and the commands that they call. */
 export interface GestureTarget {

@@ -9,10 +9,9 @@ import { outagesAt } from '../../trace/questions/outages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { BelievedSection } from './believed-section.tsx'
 import { CurveSection } from './curve-section.tsx'
 import { OutagesSection } from './outages-section.tsx'
-import { TrafficSection } from './rates-section.tsx'
+import { BelievedSection, TrafficSection } from './rates-section.tsx'
 
 interface Props {
   readonly run: Run

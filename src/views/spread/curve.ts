@@ -1,5 +1,7 @@
-/** The dissemination curve: how many nodes had the followed stamp in each round since it was created. */
-import type { Followed } from '../../run/look-values.ts'
+/** The dissemination curve (how many nodes had the followed stamp in each round) and its description. */
+
+import type { Messages } from '../../locales/index.ts'
+import type { Followed } from '../../run/looks.ts'
 import {
   type Infection,
   type InfectionInterval,
@@ -7,6 +9,9 @@ import {
   spreadOf,
 } from '../../trace/questions/infection.ts'
 import type { Trace } from '../../trace/trace.ts'
+import { oneDecimal } from '../../ui/round-off.ts'
+import { describeReach } from '../follow/followed-words.ts'
+import type { TheoryApplicability } from './premise.ts'
 
 export interface SpreadCurve {
   /** The infection at the origin. */
@@ -45,4 +50,32 @@ function countAt(intervals: readonly InfectionInterval[], tick: number): number 
 export function roundsToReach({ counts }: SpreadCurve, nodes: number): number | null {
   const round = counts.findIndex((count) => count >= nodes)
   return round < 0 ? null : round
+}
+
+/** Compares the curve with the theory. Without a theory, says how many running nodes have the stamp. */
+export function describeCurve(
+  curve: SpreadCurve,
+  up: number,
+  tick: number,
+  ticksPerRound: number,
+  { theory }: TheoryApplicability,
+  words: Messages,
+): string {
+  const { spread, format } = words
+  if (theory === null) return describeReach(curve, up, tick, ticksPerRound, words)
+  const full = roundsToReach(curve, theory.nodes)
+  const round = curve.counts.length - 1
+  const percent = format.percent(theory.band.coverage)
+  const { from, to } = theory.band
+  if (full !== null) return spread.took(theory.nodes, full, oneDecimal(theory.mean), from, to, percent)
+  const expected = oneDecimal(theory.expected[round] ?? theory.nodes)
+  const low = theory.low[round] ?? theory.nodes
+  const high = theory.high[round] ?? theory.nodes
+  return spread.soFar(curve.counts[round] as number, theory.nodes, round, expected, low, high)
+}
+
+/** Describes the model behind the expected curve, or why none applies. */
+export function describeApplicability({ theory, lack }: TheoryApplicability, { spread }: Messages): string {
+  if (theory) return spread.source(theory.nodes, spread.manners[theory.exchange], theory.fanout)
+  return lack === null ? '' : spread.lacks[lack]
 }

@@ -8,8 +8,13 @@ import { useMessages } from '../../ui/words.ts'
 import { faultIcon } from '../fault-icon.ts'
 import { elementCentre } from '../pointing.ts'
 import type { PlacedBar } from './lane-layout.ts'
-import { type Grip, isOpenEnded, isResizable } from './reschedule.ts'
-import { describeScheduledAction, describeTimeRange } from './span-words.ts'
+import {
+  describeScheduledAction,
+  describeTimeRange,
+  type Grip,
+  isOpenEnded,
+  isResizable,
+} from './reschedule.ts'
 import type { BarGrab, Reschedule } from './use-reschedule.ts'
 
 interface Props {

@@ -1,17 +1,21 @@
-import './lanes.css'
+/** The lanes below the timeline, which show the scheduled actions as editable bars. */
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
+import type { TimeBase } from '../../core/clock.ts'
+import { type ActiveFault, activeFaultsOf } from '../../core/span.ts'
+import { labelWidth } from '../../draw/label-width.ts'
+import { actionLabel } from '../../locales/label.ts'
 import type { Run } from '../../run/run.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/words.ts'
 import { runTimeBase } from '../moment.ts'
 import { useOpenMenu } from '../pointing.ts'
 import { usePlan } from '../use-run.ts'
-import { LaneGroupButton } from './group-button.tsx'
 import { LaneBar } from './LaneBar.tsx'
-import { createLaneEdits } from './lane-edits.ts'
-import { createLaneKeys } from './lane-keys.ts'
-import { useLanes } from './use-lanes.ts'
-import { useReschedule } from './use-reschedule.ts'
+import { createLaneEdits, createLaneKeys, type LaneKeys } from './lane-edits.ts'
+import { type LaneItem, layoutLanes, type PlacedBar, type PlacedGroup } from './lane-layout.ts'
+import { isResizable } from './reschedule.ts'
+import { type Reschedule, useReschedule } from './use-reschedule.ts'
+import './lanes.css'
 
 interface Props {
   readonly run: Run
@@ -112,4 +116,124 @@ function focusAdjacent(list: HTMLElement | null, direction: 1 | -1): void {
   const buttons = [...(list?.querySelectorAll<HTMLElement>('.lane-bar > button, .lane-group') ?? [])]
   const now = buttons.indexOf(document.activeElement as HTMLElement)
   buttons[now + direction]?.focus()
+}
+
+interface GroupProps {
+  readonly group: PlacedGroup
+  readonly spans: readonly ActiveFault[]
+  readonly pace: TimeBase
+  open(): void
+}
+
+/** A button that stands for several overlapping actions. */
+function LaneGroupButton({ group, spans, pace, open }: GroupProps) {
+  const { format, acting, time } = useMessages()
+  const { ticksPerRound, roundMs } = pace
+  const from = Math.min(...spans.map((span) => span.from)) / ticksPerRound
+  const until = Math.max(...spans.map((span) => span.from)) / ticksPerRound
+  const name = acting.lanes.many(spans.length, time.range(from, until, roundMs))
+  return (
+    <button
+      type="button"
+      className="lane-group"
+      style={{
+        transform: `translateX(${group.x}px)`,
+        width: `${group.width}px`,
+        top: `calc(${group.row} * var(--lane))`,
+      }}
+      aria-label={name}
+      title={name}
+      onClick={open}
+    >
+      <Icon name="more" />
+      <span className="label">{format.number(spans.length)}</span>
+    </button>
+  )
+}
+
+interface LaneOptions {
+  readonly width: number
+  readonly pxPerTick: number
+  /** Whether to use as many rows as needed. */
+  readonly all: boolean
+}
+
+interface DrawnLanes {
+  readonly rows: number
+  /** In time order. A bar being dragged keeps its index, and therefore the focus. */
+  readonly bars: readonly { readonly bar: PlacedBar; readonly span: ActiveFault }[]
+  readonly groups: readonly { readonly group: PlacedGroup; readonly members: readonly ActiveFault[] }[]
+}
+
+const WIDE_PX = 520
+const BAR_PX = 22
+const THUMB_PX = 40
+const ALL_ROWS = 1000
+const ICON_PX = 24
+
+/** Lays out the scheduled actions. */
+function useLanes(
+  run: Run,
+  keys: LaneKeys,
+  { width, pxPerTick, all }: LaneOptions,
+  nextOf: Reschedule['nextOf'],
+): DrawnLanes {
+  const words = useMessages()
+  const { activeFaults, faults, scenario } = usePlan(run)
+  const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
+
+  const byKey = useMemo(
+    () => new Map(activeFaults.map((span) => [keys.of(span.action), span])),
+    [activeFaults, keys],
+  )
+  const lanes = useMemo(() => {
+    const items = [...byKey].map(([key, span]): LaneItem => {
+      const label = ICON_PX + labelWidth(actionLabel(words.faultWords, span.action, scenario.params))
+      return { key, ...extentOf(span, pxPerTick, width), label }
+    })
+    const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
+    return layoutLanes(items, { width, rows, minWidth })
+  }, [byKey, words, pxPerTick, width, minWidth, all, scenario.params])
+
+  /** The bar being dragged is drawn at its new position; the others stay in place. */
+  const shown = (key: number, span: ActiveFault): ActiveFault => {
+    const next = nextOf(key)
+    if (next === undefined) return span
+    const after = scenario.actions.map((action) => (action === span.action ? next : action))
+    return activeFaultsOf(after, faults).find(({ action }) => action === next) ?? span
+  }
+  const drawn = (bar: PlacedBar, span: ActiveFault): PlacedBar => {
+    if (nextOf(bar.key) === undefined) return bar
+    const { x, width: wide } = extentOf(span, pxPerTick, width)
+    const long = Math.max(wide, minWidth)
+    return {
+      ...bar,
+      x: isResizable(span) ? x : x - minWidth / 2,
+      width: long,
+      labelWidth: Math.max(bar.labelWidth, long),
+    }
+  }
+  const inTime = [...lanes.bars].sort((a, b) => a.x - b.x)
+  return {
+    rows: lanes.rows,
+    bars: inTime.flatMap((bar) => {
+      const scheduled = byKey.get(bar.key)
+      if (!scheduled) return []
+      const span = shown(bar.key, scheduled)
+      return { bar: drawn(bar, span), span }
+    }),
+    groups: lanes.groups.map((group) => ({
+      group,
+      members: group.keys.flatMap((key) => byKey.get(key) ?? []),
+    })),
+  }
+}
+
+function extentOf(
+  { from, until }: ActiveFault,
+  pxPerTick: number,
+  width: number,
+): { readonly x: number; readonly width: number } {
+  const x = Math.min(from * pxPerTick, width)
+  return { x, width: Math.max(0, Math.min(until * pxPerTick, width) - x) }
 }

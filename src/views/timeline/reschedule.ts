@@ -1,9 +1,11 @@
-/** Pure functions that move and resize scheduled actions. The caller applies the result to the run. */
-import { NEVER } from '../../core/clock.ts'
+/** Pure functions that describe, move and resize a scheduled action. */
+import { NEVER, type TimeBase } from '../../core/clock.ts'
 import { FOR_TICKS } from '../../core/fault.ts'
 import { valueIn } from '../../core/parameter.ts'
 import type { Action } from '../../core/scenario.ts'
 import type { ActiveFault } from '../../core/span.ts'
+import type { Messages } from '../../locales/index.ts'
+import { actionLabel } from '../../locales/label.ts'
 
 /** The part of a bar that is dragged. */
 export type Grip = 'whole' | 'start' | 'end'
@@ -47,4 +49,25 @@ export function rescheduledAction(span: ActiveFault, grip: Grip, ticks: number, 
 
 function endOf(action: Action): number {
   return action.at + valueIn(action, FOR_TICKS)
+}
+
+/** Describes a scheduled action and its time range. */
+export function describeScheduledAction(span: ActiveFault, pace: TimeBase, words: Messages): string {
+  return words.acting.lanes.at(
+    actionLabel(words.faultWords, span.action, pace),
+    describeTimeRange(span, pace, words),
+  )
+}
+
+/** Describes the time range only. */
+export function describeTimeRange(
+  span: ActiveFault,
+  { ticksPerRound, roundMs }: TimeBase,
+  { acting, time }: Messages,
+): string {
+  const from = span.from / ticksPerRound
+  if (!isResizable(span)) return time.moment(from, roundMs)
+  return isOpenEnded(span)
+    ? acting.lanes.whenOpen(time.moment(from, roundMs))
+    : time.range(from, span.until / ticksPerRound, roundMs)
 }

@@ -1,4 +1,4 @@
-import './scrubber.css'
+/** The timeline's slider, which moves the cursor. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { clockAt, roundOf } from '../../core/clock.ts'
 import type { Run } from '../../run/run.ts'
@@ -6,7 +6,7 @@ import { addPainter } from '../../ui/painters.ts'
 import { useMessages } from '../../ui/words.ts'
 import { runTimeBase } from '../moment.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { createSeeker } from './seeker.ts'
+import './timeline.css'
 
 interface Props {
   readonly run: Run
@@ -80,4 +80,35 @@ const KEYS: Readonly<Record<string, number>> = {
   ArrowUp: 1,
   ArrowLeft: -1,
   ArrowDown: -1,
+}
+
+/** Serialises seeks during a drag: runs one at a time, and keeps only the latest pending one. */
+export interface Seeker {
+  /** Whether a seek is in progress. */
+  isBusy(): boolean
+  seek(tick: number): void
+}
+
+function createSeeker(run: Run): Seeker {
+  let pending: number | null = null
+  let busy = false
+  const drain = async (): Promise<void> => {
+    busy = true
+    try {
+      while (pending !== null) {
+        const tick = pending
+        pending = null
+        await run.player.seek(tick)
+      }
+    } finally {
+      busy = false
+    }
+  }
+  return {
+    isBusy: () => busy,
+    seek(tick) {
+      pending = tick
+      if (!busy) void drain()
+    },
+  }
 }

@@ -1,4 +1,4 @@
-import './timeline-axis.css'
+import './timeline.css'
 import { memo } from 'react'
 import { useMessages } from '../../ui/words.ts'
 import { axisTicks } from './time-scale.ts'

@@ -1,7 +1,7 @@
-import './timeline-marks.css'
+/** The event marks above the timeline, and the goal line of a challenge. */
 import { memo, useMemo } from 'react'
-import type { Action } from '../../core/action.ts'
 import { clockAt, roundOf } from '../../core/clock.ts'
+import type { Action } from '../../core/fault.ts'
 import { labelWidth } from '../../draw/label-width.ts'
 import type { Run } from '../../run/run.ts'
 import type { ClusterEvent } from '../../trace/questions/news.ts'
@@ -11,11 +11,9 @@ import { useStore } from '../../ui/use-store.ts'
 import { useMessages } from '../../ui/words.ts'
 import { runTimeBase } from '../moment.ts'
 import { useSeenEvents } from '../news/seen-news.ts'
-import { usePlan } from '../use-run.ts'
-import { GoalLine } from './goal-line.tsx'
-import { layoutMarks, type PlacedMark } from './mark-places.ts'
-import { timelineMarks } from './marks.ts'
-import { extraMarks } from './other-marks.ts'
+import { usePlan, useViewState } from '../use-run.ts'
+import { extraMarks, layoutMarks, type PlacedMark, timelineMarks } from './marks.ts'
+import './timeline-marks.css'
 
 interface Props {
   readonly run: Run
@@ -128,4 +126,29 @@ const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
 function accessibleName(label: string, text: string): readonly string[] {
   if (text.startsWith(label)) return [text]
   return label.includes(text) ? [label] : [label, text]
+}
+
+interface GoalLineProps {
+  readonly run: Run
+  readonly spanRounds: number
+  readonly width: number
+}
+
+/** Marks the tick at which a challenge's goal is reached, or will be if nothing changes. */
+function GoalLine({ run, spanRounds, width }: GoalLineProps) {
+  const { goal, goalAt } = useMessages().lessons
+  const tick = useViewState(run, (viewState) => viewState.goal)
+  if (tick === null) return null
+  const round = tick / run.trace.ticksPerRound
+  if (round > spanRounds) return null
+  return (
+    <span
+      className="goal-line"
+      role="img"
+      aria-label={goalAt(Math.ceil(round))}
+      style={{ transform: `translateX(${(round / spanRounds) * width}px)` }}
+    >
+      <span>{goal(Math.ceil(round))}</span>
+    </span>
+  )
 }

@@ -1,12 +1,18 @@
-/** Decodes a packet capture into text, one line per memberlist message. */
+/** Decodes a packet capture into text, one line per memberlist message, reassembling its TCP streams. */
 import { formatHostPort } from '../address.ts'
 import { readDatagram } from '../codec/datagram.ts'
 import type { Part } from '../codec/part.ts'
-import type { Decoded } from '../codec/refusal.ts'
-import type { Member, StreamMessage } from '../codec/stream.ts'
+import { type Decoded, decodeErr } from '../codec/refusal.ts'
+import {
+  createStreamBuffer,
+  MAX_STREAM_BYTES,
+  type Member,
+  readStream,
+  type StreamBuffer,
+  type StreamMessage,
+} from '../codec/stream.ts'
 import { formatDecodeError, sanitizeForTerminal } from '../words.ts'
 import type { Packet } from './pcap.ts'
-import { createReassembler } from './streams.ts'
 
 /** Yields the lines for a capture. Packets that complete no message yield none. */
 export function* formatCapture(packets: readonly Packet[]): Generator<string> {
@@ -70,5 +76,30 @@ function formatPart(part: Part): string {
         : `${sanitizeForTerminal(part.from)} holds ${sanitizeForTerminal(part.node)} dead in incarnation ${part.incarnation}`
     case 'user':
       return `${part.bytes.length} bytes of the program that runs there`
+  }
+}
+
+interface Stream {
+  /** The next expected sequence number. */
+  next: number
+  readonly tape: StreamBuffer
+}
+
+/** Returns a function that takes packets in order and returns a stream's message once it is complete. */
+function createReassembler(): (packet: Packet) => Decoded<StreamMessage> | null {
+  const streams = new Map<string, Stream>()
+  return ({ from, to, sequence, isSyn, payload }) => {
+    const direction = `${formatHostPort(from)} ${formatHostPort(to)}`
+    if (isSyn)
+      streams.set(direction, { next: (sequence + 1) >>> 0, tape: createStreamBuffer(MAX_STREAM_BYTES) })
+    const stream = streams.get(direction)
+    // Skip retransmissions, and out-of-order segments, which will be sent again.
+    if (stream === undefined || payload.length === 0 || stream.next !== sequence) return null
+    stream.next = (sequence + payload.length) >>> 0
+    const decoded = stream.tape.add(payload) ? readStream(stream.tape.bytes) : decodeErr('too-much')
+    if (!decoded.ok && decoded.why === 'truncated') return null
+    // Each direction carries one message.
+    streams.delete(direction)
+    return decoded
   }
 }

@@ -1,12 +1,8 @@
 /** Encodes and decodes memberlist datagrams: single or compound, optionally compressed and checksummed. */
-import { crc32 } from './checksum.ts'
 import { decompress } from './decompress.ts'
-import { readFields } from './fields.ts'
-import { CHECKED, COMPOUND, COMPRESSED, type Part } from './part.ts'
-import { readPart } from './read-part.ts'
+import { readFields, readUintAt } from './fields.ts'
+import { CHECKED, COMPOUND, COMPRESSED, concatBytes, type Part, readPart } from './part.ts'
 import { type Decoded, type DecodeError, decodeErr, decodeOk } from './refusal.ts'
-import { readUintAt } from './span.ts'
-import { concatBytes } from './write-part.ts'
 
 const MAX_BYTES = 65_536
 const MAX_PARTS = 1024
@@ -116,4 +112,20 @@ function withChecksum(bytes: Uint8Array): Uint8Array {
     Uint8Array.of(CHECKED, sum >>> 24, (sum >>> 16) & 0xff, (sum >>> 8) & 0xff, sum & 0xff),
     bytes,
   ])
+}
+
+/** The CRC-32 polynomial, bit-reversed. */
+const POLYNOMIAL = 0xedb88320
+
+const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
+  let rest = byte
+  for (let bit = 0; bit < 8; bit++) rest = rest & 1 ? (rest >>> 1) ^ POLYNOMIAL : rest >>> 1
+  return rest
+})
+
+/** Returns the CRC-32 (IEEE 802.3) that memberlist prefixes to datagrams from protocol version 5 on. */
+export function crc32(bytes: Uint8Array): number {
+  let rest = 0xffffffff
+  for (const byte of bytes) rest = (rest >>> 8) ^ (TABLE[(rest ^ byte) & 0xff] as number)
+  return (rest ^ 0xffffffff) >>> 0
 }

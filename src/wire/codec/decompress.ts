@@ -4,12 +4,12 @@
  */
 import { type Decoded, decodeErr, decodeOk } from './refusal.ts'
 
-export const CLEAR = 256
-export const END = 257
+const CLEAR = 256
+const END = 257
 /** The first code that stands for more than one byte. */
-export const FIRST = 258
-export const MIN_CODE_BITS = 9
-export const MAX_CODE_BITS = 12
+const FIRST = 258
+const MIN_CODE_BITS = 9
+const MAX_CODE_BITS = 12
 const CODES = 1 << MAX_CODE_BITS
 const NONE = -1
 
@@ -77,4 +77,55 @@ function grown(output: Uint8Array<ArrayBuffer>, size: number): Uint8Array<ArrayB
   const larger = new Uint8Array(size)
   larger.set(output)
   return larger
+}
+
+/** The last code is never assigned: the table is cleared first. */
+const FULL = (1 << MAX_CODE_BITS) - 1
+
+/** Compresses to the same bytes as Go's compress/lzw. */
+export function compress(input: Uint8Array): Uint8Array {
+  const bytes: number[] = []
+  const table = new Map<number, number>()
+  let width = MIN_CODE_BITS
+  let newest = FIRST - 1
+  let bitBuffer = 0
+  let bits = 0
+  const write = (code: number): void => {
+    bitBuffer |= code << bits
+    for (bits += width; bits >= 8; bits -= 8) {
+      bytes.push(bitBuffer & 0xff)
+      bitBuffer >>>= 8
+    }
+  }
+  const count = (): void => {
+    newest++
+    if (newest === 1 << width) width++
+    if (newest < FULL) return
+    write(CLEAR)
+    table.clear()
+    width = MIN_CODE_BITS
+    newest = FIRST - 1
+  }
+
+  write(CLEAR)
+  let code = input[0]
+  if (code !== undefined) {
+    for (const byte of input.subarray(1)) {
+      const key = code * CLEAR + byte
+      const longer = table.get(key)
+      if (longer !== undefined) {
+        code = longer
+        continue
+      }
+      write(code)
+      code = byte
+      count()
+      if (newest >= FIRST) table.set(key, newest)
+    }
+    write(code)
+    count()
+  }
+  write(END)
+  if (bits > 0) bytes.push(bitBuffer)
+  return Uint8Array.from(bytes)
 }

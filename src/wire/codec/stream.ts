@@ -5,14 +5,25 @@
  */
 import { encode } from '@msgpack/msgpack'
 import type { Address } from '../address.ts'
-import { compress } from './compress.ts'
 import { readCompressed } from './datagram.ts'
-import { type FieldReader, readFields } from './fields.ts'
-import { COMPRESSED, ERROR, type Part, type Profile, PUSH_PULL, USER } from './part.ts'
-import { readIncarnation, readMemberName, readPart, readProfile } from './read-part.ts'
+import { compress } from './decompress.ts'
+import { type FieldReader, msgpackEnd, readFields } from './fields.ts'
+import {
+  COMPRESSED,
+  concatBytes,
+  ERROR,
+  encodeTagged,
+  memberFields,
+  type Part,
+  type Profile,
+  PUSH_PULL,
+  readIncarnation,
+  readMemberName,
+  readPart,
+  readProfile,
+  USER,
+} from './part.ts'
 import { type Decoded, decodeErr, decodeOk } from './refusal.ts'
-import { msgpackEnd } from './span.ts'
-import { concatBytes, encodeTagged, memberFields } from './write-part.ts'
 
 /** The size limit of a stream, both before and after decompression. */
 export const MAX_STREAM_BYTES = 4_194_304
@@ -144,4 +155,36 @@ export function writePushPull({ join, members, user }: Omit<PushPull, 'kind'>): 
 function compressIfShorter(text: Uint8Array): Uint8Array {
   const shorter = encodeTagged(COMPRESSED, { Algo: 0, Buf: compress(text) })
   return shorter.length < text.length ? shorter : text
+}
+
+/** A contiguous buffer for a stream's bytes. It grows by doubling, so appends take amortised linear time. */
+export interface StreamBuffer {
+  /** Appends a chunk. Returns false if that would exceed the size limit. */
+  add(chunk: Uint8Array): boolean
+  readonly bytes: Uint8Array
+}
+
+const FIRST_BYTES = 4096
+
+/** Creates an empty buffer with a size limit. */
+export function createStreamBuffer(maxBytes: number): StreamBuffer {
+  let buffer = new Uint8Array(FIRST_BYTES)
+  let size = 0
+  return {
+    add(chunk) {
+      const needed = size + chunk.length
+      if (needed > maxBytes) return false
+      if (needed > buffer.length) {
+        const longer = new Uint8Array(Math.max(needed, 2 * buffer.length))
+        longer.set(buffer)
+        buffer = longer
+      }
+      buffer.set(chunk, size)
+      size = needed
+      return true
+    },
+    get bytes() {
+      return buffer.subarray(0, size)
+    },
+  }
 }

@@ -5,7 +5,6 @@
  */
 import { type Address, formatHostPort } from '../address.ts'
 import type { Profile } from '../codec/part.ts'
-import { createInternTable } from './numbers.ts'
 
 /** The index of the local node. Its address and profile also have the number 0. */
 export const SELF = 0
@@ -88,4 +87,77 @@ function profileKey({ meta, versions }: Profile): string {
 /** Copies a profile, whose arrays are views into a larger buffer. */
 function copyProfile({ meta, versions }: Profile): Profile {
   return { meta: Uint8Array.from(meta), versions: Uint8Array.from(versions) }
+}
+
+/** Interns values as numbers from 0, because the protocols only compare addresses for equality. */
+export interface InternTable<Value> {
+  /** Returns a value's number, assigning one if it is new. Returns −1 if the table is full. */
+  of(value: Value): number
+  /** Returns a value's number, or −1 if it has none. */
+  find(value: Value): number
+  at(number: number): Value | undefined
+}
+
+/** Creates a table for at most `capacity` values, compared by key. */
+function createInternTable<Value>(keyOf: (value: Value) => string, capacity: number): InternTable<Value> {
+  const numbers = new Map<string, number>()
+  const values: Value[] = []
+  return {
+    of(value) {
+      const key = keyOf(value)
+      const known = numbers.get(key)
+      if (known !== undefined) return known
+      if (values.length === capacity) return -1
+      numbers.set(key, values.length)
+      return values.push(value) - 1
+    },
+    find: (value) => numbers.get(keyOf(value)) ?? -1,
+    at: (number) => values[number],
+  }
+}
+
+/** The number of guests remembered at a time. */
+const GUESTS = 32
+/** The total number of indexes, for members and guests. */
+export const INDEXES = MAX_REAL_MEMBERS + GUESTS
+
+/**
+ * A peer that gets replies without being a known member: one that pings before its alive message has
+ * arrived, or one that opened a stream, which does not name its sender. Guests take the indexes above the
+ * members', round robin.
+ */
+export interface Guest {
+  /** Its name, if known. */
+  readonly name: string
+  readonly address: Address
+  /** Replies on its stream, if it has one. */
+  readonly reply: ((bytes: Uint8Array) => void) | null
+}
+
+export interface Guests {
+  /**
+   * Returns an index for a guest. Reuses that of a datagram guest at the same address, otherwise takes the
+   * next.
+   */
+  assign(guest: Guest): number
+  /** Returns the guest at an index, or undefined for a member's index. */
+  at(index: number): Guest | undefined
+}
+
+export function createGuests(): Guests {
+  const slots: (Guest | undefined)[] = []
+  let next = 0
+  const isAt = (guest: Guest | undefined, address: string): boolean =>
+    guest !== undefined && guest.reply === null && formatHostPort(guest.address) === address
+  return {
+    assign(guest) {
+      const address = formatHostPort(guest.address)
+      const old = guest.reply === null ? slots.findIndex((other) => isAt(other, address)) : -1
+      const seat = old < 0 ? next : old
+      if (old < 0) next = (next + 1) % GUESTS
+      slots[seat] = guest
+      return MAX_REAL_MEMBERS + seat
+    },
+    at: (index) => slots[index - MAX_REAL_MEMBERS],
+  }
 }

@@ -1,10 +1,11 @@
-/** A member's UDP and TCP sockets, bound to the same address and port. */
+/** A member's UDP and TCP sockets, bound to the same address and port, and its outgoing TCP requests. */
 import { createSocket, type Socket as Datagrams } from 'node:dgram'
 import { once } from 'node:events'
-import { createServer, type Server, type Socket as Stream } from 'node:net'
+import { connect, createServer, type Server, type Socket, type Socket as Stream } from 'node:net'
 import { type Address, canonicalIp, formatHostPort } from '../address.ts'
-import type { StreamMessage } from '../codec/stream.ts'
-import { receiveMessage } from './hear.ts'
+import { after } from '../clock.ts'
+import { type Decoded, decodeErr } from '../codec/refusal.ts'
+import { createStreamBuffer, MAX_STREAM_BYTES, readStream, type StreamMessage } from '../codec/stream.ts'
 import { type ConnectionError, type SocketResult, socketErr, socketOk, systemErrorCode } from './trouble.ts'
 
 /** Handlers for incoming messages. */
@@ -114,4 +115,58 @@ function closeQuietly(datagrams: Datagrams): void {
 
 function ignore(): void {
   // The next datagram tries again.
+}
+
+/** memberlist's timeout for a stream. */
+const MAX_MS = 10_000
+
+/** A message, a decoding error or a system error code. */
+export type ReceiveResult = Decoded<StreamMessage> | { readonly ok: false; readonly code: string }
+
+/** Reads the single message that a stream carries. Destroys the socket on timeout. */
+function receiveMessage(socket: Socket): Promise<ReceiveResult> {
+  return new Promise((resolve) => {
+    const tape = createStreamBuffer(MAX_STREAM_BYTES)
+    const cancelTimeout = after(MAX_MS, () => {
+      resolve({ ok: false, code: 'ETIMEDOUT' })
+      socket.destroy()
+    })
+    const finish = (result: ReceiveResult): void => {
+      resolve(result)
+      // Discard any further data, so that it cannot fill the memory.
+      socket.removeAllListeners('data')
+      socket.resume()
+    }
+    socket.on('data', (chunk) => {
+      const decoded = tape.add(chunk) ? readStream(tape.bytes) : decodeErr('too-much')
+      if (decoded.ok || decoded.why !== 'truncated') finish(decoded)
+    })
+    socket.on('end', () =>
+      finish(tape.bytes.length > 0 ? decodeErr('truncated') : { ok: false, code: 'EOF' }),
+    )
+    socket.on('error', (error) => finish({ ok: false, code: systemErrorCode(error) }))
+    socket.on('close', cancelTimeout)
+  })
+}
+
+export interface Reply {
+  readonly message: StreamMessage
+  /** This machine's address on the connection. */
+  readonly localHost: string
+}
+
+/** Opens a TCP connection, sends a request and reads the reply. */
+export async function tcpRequest(to: Address, bytes: Uint8Array): Promise<SocketResult<Reply>> {
+  const address = formatHostPort(to)
+  const socket = connect({ host: to.host, port: to.port })
+  let localHost = ''
+  socket.once('connect', () => {
+    localHost = canonicalIp(socket.localAddress ?? '')
+    socket.write(bytes)
+  })
+  const result = await receiveMessage(socket)
+  socket.destroy()
+  if (result.ok) return socketOk({ message: result.value, localHost })
+  if ('code' in result) return socketErr({ what: 'no-answer', address, code: result.code })
+  return socketErr({ what: 'not-understood', address, why: result.why })
 }

@@ -1,7 +1,6 @@
 /** The fault menu offers only faults that have an effect. */
 import { expect, test } from 'vitest'
-import { appliesToStream, faultChoicesFor } from '../../../src/app/break/choices.ts'
-import type { FaultContext } from '../../../src/app/break/moment.ts'
+import { appliesToStream, type FaultContext, faultChoicesFor } from '../../../src/app/break/choices.ts'
 
 const moment: FaultContext = {
   pace: { roundMs: 250, ticksPerRound: 10 },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { curveStartOf } from '../../../src/app/crowd/account/since.ts'
+import { curveStartOf } from '../../../src/app/crowd/account/account.ts'
 import { newestStamp, stampIndexIn } from '../../../src/app/crowd/counts.ts'
 import { readRoundSample } from '../../../src/fleet/crowd/column.ts'
 import { createCrowdEngine } from '../../../src/fleet/crowd/crowd-fleet.ts'

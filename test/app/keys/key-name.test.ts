@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { keyName } from '../../../src/app/keys/key-name.ts'
+import { keyName } from '../../../src/app/keys/hear-keys.ts'
 
 test.each([
   ['v', 'KeyV', 'v'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fittedValues, logFitsOf } from '../../../src/app/measure/growth.ts'
+import { fittedValues, logFitsOf } from '../../../src/app/measure/expected.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
 import { sweepRows } from '../../../src/lab/sweep/table.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { trialUpdateOf } from '../../../src/app/measure/trial-link.ts'
+import { trialUpdateOf } from '../../../src/app/measure/plan-link.ts'
 import { createFastEngine } from '../../../src/fleet/lean/lean.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { prepareTrial } from '../../../src/lab/sweep/block.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseNumberList } from '../../../src/app/measure/typed-numbers.ts'
+import { parseNumberList } from '../../../src/app/measure/draft.ts'
 
 test('parses a list of numbers with any separator', () => {
   expect(parseNumberList(' 8, 16;32、64 ')).toEqual([8, 16, 32, 64])

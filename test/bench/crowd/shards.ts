@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import type { Browser } from '@playwright/test'
-import { estimateMegabytes } from '../../../src/app/crowd/memory.ts'
+import { estimateMegabytes } from '../../../src/app/crowd/sizes.ts'
 import { readScenario, type Scenario } from '../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { launchBrowser } from '../browser.ts'

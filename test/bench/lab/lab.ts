@@ -1,7 +1,7 @@
 /** Measures trials per second against a special-purpose baseline loop. */
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { prepareTrial } from '../../../src/lab/sweep/block.ts'
-import { spreading } from '../../../src/lab/sweep/finding/spreading.ts'
+import { spreading } from '../../../src/lab/sweep/finding/registry.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { buildIfNeeded } from '../../../scripts/build.mjs'
 import { findProgram } from '../../../scripts/programs.mjs'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { generateFuzzCase } from '../../../src/lab/storm/draw.ts'
+import { generateFuzzCase } from '../../../src/lab/storm/trial.ts'
 import { MENU_VIEWS, VIEW_NAMES } from '../../browser/controls.ts'
 import { cli } from '../../support/cli.ts'
 import { CROWDS, expectAsInOneThread } from '../../support/crowd-agreement.ts'

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/clock.ts'
 import { createTraceWriter } from '../../../src/fleet/conductor/ledger.ts'
-import { initialNodeStatuses } from '../../../src/fleet/conductor/node-account.ts'
 import { createNodeOrders } from '../../../src/fleet/conductor/orders.ts'
-import { createPauses } from '../../../src/fleet/conductor/pauses.ts'
+import { createPauses, initialNodeStatuses } from '../../../src/fleet/conductor/roster.ts'
 import { hear } from '../../support/play.ts'
 
 const start = (node: number) => ({ node, tick: 0, firstSeq: 0 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { headWord, JUDGE, LEARN, SEND, TICK, WAKE } from '../../../src/core/event.ts'
-import { byTickAndNode, segmentsOf } from '../../../src/fleet/conductor/segment.ts'
+import { byTickAndNode, segmentsOf } from '../../../src/fleet/conductor/ledger.ts'
 
 const tick = (at: number) => [headWord(TICK, 0, 0), at]
 const wake = (node: number) => [headWord(WAKE, node, 0)]

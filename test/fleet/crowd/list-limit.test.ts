@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createCrowdEngine } from '../../../src/fleet/crowd/crowd-fleet.ts'
-import { createListLimit } from '../../../src/fleet/crowd/list-limit.ts'
+import { createListLimit } from '../../../src/fleet/crowd/crowd-thread.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { PING, PUSH_PULL } from '../../../src/protocols/swim/wire.ts'
 import { scenarioOf } from '../../support/play.ts'

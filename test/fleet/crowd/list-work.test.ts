@@ -3,8 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import wabt from 'wabt'
 import { inProject } from '../../../scripts/project.mjs'
-import { LIST_WASM_BASE64 } from '../../../src/fleet/crowd/list-code.ts'
-import { createListWork } from '../../../src/fleet/crowd/list-work.ts'
+import { createListWork, LIST_WASM_BASE64 } from '../../../src/fleet/crowd/list-work.ts'
 import {
   createPlainListOps,
   type ListMemory,

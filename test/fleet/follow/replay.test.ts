@@ -4,13 +4,12 @@ import { scriptProtocol } from '../../../src/code/protocol.ts'
 import { TIMESTAMPS } from '../../../src/code/texts/timestamps.ts'
 import { createRng, pickSome } from '../../../src/core/dice.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
-import { followRun } from '../../../src/fleet/follow/follow-calls.ts'
 import {
   type FollowedCall,
   type FollowRequest,
   runFollower,
 } from '../../../src/fleet/follow/follow-thread.ts'
-import { type CallId, createCallReplay } from '../../../src/fleet/follow/replay.ts'
+import { type CallId, createCallReplay, followRun } from '../../../src/fleet/follow/replay.ts'
 import { createLocalEngine } from '../../../src/fleet/local.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { type Call, callBefore, nextCall } from '../../../src/trace/questions/calls.ts'

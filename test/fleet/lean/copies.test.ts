@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createPooledCopier } from '../../../src/fleet/lean/copies.ts'
+import { createPooledCopier } from '../../../src/fleet/lean/lean-host.ts'
 
 test('a copy is unaffected by changes to the list and by later copies', () => {
   const copy = createPooledCopier()

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { createFastEngine } from '../../../src/fleet/lean/lean.ts'
 import type { FastProcess } from '../../../src/fleet/lean/lean-host.ts'
-import { createQuits } from '../../../src/fleet/lean/quits.ts'
+import { createQuits } from '../../../src/fleet/lean/lean-roster.ts'
 import { act, at, type Scene, stage } from '../../support/diary.ts'
 
 const pause = at(5, 'freeze', { forTicks: 5 })

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createSupervisor } from '../../../src/fleet/mesh/crew.ts'
 import { createPlacement } from '../../../src/fleet/mesh/placement.ts'
-import { packReports } from '../../../src/fleet/shard/parcel.ts'
+import { packReports } from '../../../src/fleet/shard/block.ts'
 import { DummyWorker, turn } from '../../support/dummy-worker.ts'
 import { scenarioOf } from '../../support/play.ts'
 

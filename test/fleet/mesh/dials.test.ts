@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { createPortRelay } from '../../../src/fleet/mesh/dials.ts'
-import { callersIn, packWork, unpackWork } from '../../../src/fleet/shard/work-order.ts'
+import { createPortRelay } from '../../../src/fleet/mesh/shard-workers.ts'
+import { callersIn, packWork, unpackWork } from '../../../src/fleet/shard/block.ts'
 
 const work = { window: 7, expect: 3, from: 20, until: 30, starts: [], opens: [{ node: 4 }, { node: 5 }] }
 

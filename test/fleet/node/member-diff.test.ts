@@ -10,7 +10,7 @@ import {
   LEARN,
   NOTE,
 } from '../../../src/core/event.ts'
-import { createMemberDiff } from '../../../src/fleet/node/member-diff.ts'
+import { createMemberDiff } from '../../../src/fleet/node/node-record.ts'
 import { wordsBy } from '../../support/written.ts'
 
 function watched(nodes: number) {

@@ -5,12 +5,18 @@ import { createRng } from '../../../src/core/dice.ts'
 import { MAXIMUM_MEMBERS } from '../../../src/core/event.ts'
 import { nodeScheduleOf } from '../../../src/core/node-plan.ts'
 import { scheduleOf } from '../../../src/core/plan.ts'
-import { corruptRandomStamp, corruptStamp } from '../../../src/fleet/node/garble.ts'
+import { corruptRandomStamp, corruptStamp } from '../../../src/fleet/node/dispatch.ts'
 import { createNodeEnvironment } from '../../../src/fleet/node/world.ts'
-import { blockWindow, packBlock, unpackBlock } from '../../../src/fleet/shard/block.ts'
-import { packReports, unpackReports } from '../../../src/fleet/shard/parcel.ts'
-import { createBufferPool } from '../../../src/fleet/shard/room.ts'
-import { packWork, unpackWork } from '../../../src/fleet/shard/work-order.ts'
+import {
+  blockWindow,
+  createBufferPool,
+  packBlock,
+  packReports,
+  packWork,
+  unpackBlock,
+  unpackReports,
+  unpackWork,
+} from '../../../src/fleet/shard/block.ts'
 import { CASES } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 

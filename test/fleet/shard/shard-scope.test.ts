@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { unpackReports } from '../../../src/fleet/shard/parcel.ts'
+import { unpackReports } from '../../../src/fleet/shard/block.ts'
 import { DummyWorker, turn } from '../../support/dummy-worker.ts'
 import { play, scenarioOf } from '../../support/play.ts'
 

@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { type MessageBlock, packBlock, unpackBlock } from '../../../src/fleet/shard/block.ts'
+import { type MessageBlock, packBlock, unpackBlock, unpackReports } from '../../../src/fleet/shard/block.ts'
 import { DRAIN_MESSAGES } from '../../../src/fleet/shard/last-words.ts'
-import { unpackReports } from '../../../src/fleet/shard/parcel.ts'
 import type { ShardRegistry } from '../../../src/fleet/shard/shard.ts'
 import { runShard } from '../../../src/fleet/shard/shard-thread.ts'
 import { type Scene, stage } from '../../support/diary.ts'

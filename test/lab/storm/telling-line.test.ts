@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { TIMESTAMPS } from '../../../src/code/texts/timestamps.ts'
 import { readScenario } from '../../../src/core/scenario.ts'
-import { followRun } from '../../../src/fleet/follow/follow-calls.ts'
+import { followRun } from '../../../src/fleet/follow/replay.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { checkScriptInvariants } from '../../../src/lab/storm/own-text.ts'
 import { plantBug, TASKS } from '../../../src/lessons/tasks.ts'

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { blocksOf } from '../../../src/lab/sweep/block.ts'
-import { createTrialCollector } from '../../../src/lab/sweep/gathered.ts'
+import { createTrialCollector, pendingBatches } from '../../../src/lab/sweep/gathered.ts'
 import { readPlan } from '../../../src/lab/sweep/plan.ts'
 import { asJson, sweepRows } from '../../../src/lab/sweep/table.ts'
 import { runSweepBlock, runSweepTrial } from '../../../src/lab/sweep/task.ts'
-import { pendingBatches } from '../../../src/lab/sweep/turn.ts'
 
 const planOf = (trials: number) => {
   const across = { name: 'nodes', values: [3, 4, 5] }

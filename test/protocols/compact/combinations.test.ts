@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createRng } from '../../../src/core/dice.ts'
-import { createTupleTable } from '../../../src/protocols/compact/combinations.ts'
+import { createTupleTable } from '../../../src/protocols/compact/rows.ts'
 
 test('a tuple has one id, however it was derived', () => {
   const { below } = createRng(1, 0, 0, 'combinations')

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { createListMemory } from '../../../src/fleet/crowd/assembly.ts'
-import { createBounds } from '../../../src/protocols/compact/bounds.ts'
+import { createListMemory } from '../../../src/fleet/crowd/list-work.ts'
 import { createLists, createPlainListOps, PAGE, pagesFor } from '../../../src/protocols/compact/lists.ts'
-import { createNumbering, regularTimes } from '../../../src/protocols/compact/numbering.ts'
+import { createBounds, createNumbering, regularTimes } from '../../../src/protocols/compact/numbering.ts'
 
 function listsOf(nodes: number, ...contents: number[][]) {
   const memory = createListMemory(pagesFor(nodes))

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createRng } from '../../../src/core/dice.ts'
-import { createTupleTable } from '../../../src/protocols/compact/combinations.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
-import { createRows } from '../../../src/protocols/compact/rows.ts'
+import { createRows, createTupleTable } from '../../../src/protocols/compact/rows.ts'
 import { share } from '../../support/cases.ts'
 
 const MEMBERS = 24

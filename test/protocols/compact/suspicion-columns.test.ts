@@ -6,7 +6,7 @@ import {
   removeSuspicionAt,
   type SuspicionColumns,
   suspicionIndex,
-} from '../../../src/protocols/compact/suspicion-columns.ts'
+} from '../../../src/protocols/compact/suspicions.ts'
 
 function columnsOf(...members: number[]): SuspicionColumns {
   const columns = compactColumns(undefined, 2)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { LIVE, REMOVED, UNKNOWN } from '../../../src/core/belief.ts'
-import { createListMemory } from '../../../src/fleet/crowd/assembly.ts'
+import { createListMemory } from '../../../src/fleet/crowd/list-work.ts'
 import { createLists, createPlainListOps, pagesFor } from '../../../src/protocols/compact/lists.ts'
 import { createNumbering, regularTimes } from '../../../src/protocols/compact/numbering.ts'
 import { createCompactTimestamps } from '../../../src/protocols/compact/timestamps.ts'

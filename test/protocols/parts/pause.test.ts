@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { mayConvict } from '../../../src/protocols/parts/pause.ts'
+import { mayConvict } from '../../../src/protocols/parts/arrivals.ts'
 
 test('a node may convict after the maximum local pause, but not after a longer one', () => {
   const after = (ms: number) => mayConvict({ checkedMs: 0, pausedMs: Number.NEGATIVE_INFINITY }, ms, 50)

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
 import { ABSENT, LIVE, UNKNOWN } from '../../../src/core/belief.ts'
 import { createOrders } from '../../../src/protocols/compact/order.ts'
-import { startConverged } from '../../../src/protocols/swim/acquaint.ts'
-import { startMember } from '../../../src/protocols/swim/begin.ts'
+import { startConverged, startMember } from '../../../src/protocols/swim/begin.ts'
 import { ALIVE, initialSwimState, NOT_LISTED } from '../../../src/protocols/swim/state.ts'
 import { memberOf } from '../../support/member.ts'
 

@@ -1,9 +1,9 @@
 /** Checks the formulas against the figures that memberlist and the papers publish. */
 import { describe, expect, test } from 'vitest'
-import { failureDelta, scoreAfter } from '../../../src/protocols/swim/awareness.ts'
+import { startConflictQuery } from '../../../src/protocols/swim/force-leave.ts'
 import { pushPullScale, retransmitLimit, suspicionBounds } from '../../../src/protocols/swim/limits.ts'
+import { failureDelta, scoreAfter } from '../../../src/protocols/swim/refutation.ts'
 import { timeoutMs } from '../../../src/protocols/swim/suspicion.ts'
-import { startConflictQuery } from '../../../src/protocols/swim/vote.ts'
 import { memberOf } from '../../support/member.ts'
 
 const lan = memberOf({ nodes: 1, params: { dialect: 'memberlist' } }).settings

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { restoreMembers } from '../../../src/protocols/swim/begin.ts'
 import { nameHolder } from '../../../src/protocols/swim/namesakes.ts'
 import { applyUpdate, heldStateOf } from '../../../src/protocols/swim/news.ts'
-import { restoreMembers } from '../../../src/protocols/swim/recall.ts'
 import type { SwimSettings } from '../../../src/protocols/swim/settings.ts'
 import {
   ALIVE,

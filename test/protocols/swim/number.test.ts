@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { hasBit, nextUint32 } from '../../../src/protocols/swim/number.ts'
+import { hasBit, nextUint32 } from '../../../src/protocols/swim/update.ts'
 
 test('counters have 32 bits and wrap to 0', () => {
   const largest = 2 ** 32 - 1

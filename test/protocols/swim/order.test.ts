@@ -1,12 +1,12 @@
 /** Checks the precedence tables against the written rules, cell by cell. */
 import { describe, expect, test } from 'vitest'
-import { updateVerdict } from '../../../src/protocols/swim/order.ts'
-import type {
-  HeldState,
-  IncarnationAge,
-  UpdateType,
-  UpdateVerdict,
-} from '../../../src/protocols/swim/verdict.ts'
+import {
+  type HeldState,
+  type IncarnationAge,
+  type UpdateType,
+  type UpdateVerdict,
+  updateVerdict,
+} from '../../../src/protocols/swim/order.ts'
 
 const WORDS: readonly UpdateType[] = ['alive', 'suspect', 'dead']
 const OTHERS: readonly HeldState[] = ['alive', 'suspect', 'dead', 'left']

@@ -1,7 +1,7 @@
 /** One SWIM member's probes: pings, ping-reqs and timeouts. A tick is a millisecond. */
 import { describe, expect, test } from 'vitest'
 import type { Outgoing } from '../../../src/core/protocol.ts'
-import { sendNacks } from '../../../src/protocols/swim/relay.ts'
+import { sendNacks } from '../../../src/protocols/swim/probe.ts'
 import { ALIVE, HEALTH, STATUS_DEAD, SUSPECTED } from '../../../src/protocols/swim/state.ts'
 import { accusationUpdate, aliveUpdate } from '../../../src/protocols/swim/update.ts'
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { handlePingReq, sendNacks } from '../../../src/protocols/swim/relay.ts'
+import { handlePingReq, sendNacks } from '../../../src/protocols/swim/probe.ts'
 import { messageTo, PING_REQ, type SwimBody } from '../../../src/protocols/swim/wire.ts'
 import { memberOf } from '../../support/member.ts'
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { forceLeave } from '../../../src/protocols/swim/force-leave.ts'
-import { applyUpdate } from '../../../src/protocols/swim/news.ts'
-import { STATUS_DEAD } from '../../../src/protocols/swim/state.ts'
-import { aliveUpdate, conflictQuery } from '../../../src/protocols/swim/update.ts'
 import {
   answerConflictQuery,
   closeVote,
   countVote,
+  forceLeave,
   startConflictQuery,
-} from '../../../src/protocols/swim/vote.ts'
+} from '../../../src/protocols/swim/force-leave.ts'
+import { applyUpdate } from '../../../src/protocols/swim/news.ts'
+import { STATUS_DEAD } from '../../../src/protocols/swim/state.ts'
+import { aliveUpdate, conflictQuery } from '../../../src/protocols/swim/update.ts'
 import { VOTE } from '../../../src/protocols/swim/wire.ts'
 import { knows, memberOf } from '../../support/member.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createCrowd } from '../../../src/run/crowd/crowd.ts'
-import { MAX_CROWD_HISTORY } from '../../../src/run/crowd/history.ts'
+import { MAX_CROWD_HISTORY } from '../../../src/run/crowd/state.ts'
 import { openCrowdHere } from '../../support/crowd.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../src/core/scenario.ts'
 import type { RoundSample } from '../../../src/fleet/crowd/column.ts'
 import type { CrowdRequest } from '../../../src/fleet/crowd/crowd-thread.ts'
 import { type Crowd, createCrowd } from '../../../src/run/crowd/crowd.ts'
-import { replayRoundSamples } from '../../../src/run/crowd/past.ts'
+import { replayRoundSamples } from '../../../src/run/crowd/drive.ts'
 import { PATIENCE_MS, share } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createSpeedMeter } from '../../../src/run/player/pace-meter.ts'
+import { createSpeedMeter } from '../../../src/run/player/playing.ts'
 
 function playedAt(perSecond: number, asked: number) {
   const meter = createSpeedMeter()

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { createBusyTracker } from '../../../src/run/player/patience.ts'
+import { createBusyTracker } from '../../../src/run/player/cursor.ts'
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] })

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import type { SharedRun } from '../../../src/run/share/link.ts'
-import { checkSharedDigest } from '../../../src/run/share/same-digest.ts'
+import { checkSharedDigest, type SharedRun } from '../../../src/run/share/link.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const [here, there] = ['0123456789abcdef', 'fedcba9876543210']

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { afterRevision, comparisonOf, readComparison } from '../../../src/run/twin/comparison.ts'
-import { NO_DIFFERENCE } from '../../../src/run/twin/difference.ts'
+import {
+  afterRevision,
+  comparisonOf,
+  NO_DIFFERENCE,
+  readComparison,
+} from '../../../src/run/twin/comparison.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test('invalid parts of an untrusted comparison are omitted', () => {

@@ -8,7 +8,7 @@ import {
   msPerTick,
   NO_DIFFERENCE,
   twinOf,
-} from '../../../src/run/twin/difference.ts'
+} from '../../../src/run/twin/comparison.ts'
 import { CASES } from '../../support/cases.ts'
 import { drawScenario } from '../../support/drawn.ts'
 import { scenarioOf } from '../../support/play.ts'

@@ -5,8 +5,13 @@ import { WORKER_REGISTRY } from '../../../src/fleet/browser-registry.ts'
 import { createLocalRun } from '../../../src/fleet/local-run.ts'
 import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import type { Run } from '../../../src/run/run.ts'
-import { comparisonOf, readComparison } from '../../../src/run/twin/comparison.ts'
-import { msPerTick, NO_DIFFERENCE, twinOf } from '../../../src/run/twin/difference.ts'
+import {
+  comparisonOf,
+  msPerTick,
+  NO_DIFFERENCE,
+  readComparison,
+  twinOf,
+} from '../../../src/run/twin/comparison.ts'
 import { openTwin, type Twin } from '../../../src/run/twin/twin.ts'
 import { withTwinCommands } from '../../../src/run/twin/twin-commands.ts'
 import { CASES } from '../../support/cases.ts'

@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, UNKNOWN } from '../../../src/core/belief.ts'
 import { LINK_COPY, MANUAL_COPY } from '../../../src/core/event.ts'
-import { adjacentStep, sendingOf, stepNear, stepOf } from '../../../src/trace/questions/lane-walk.ts'
-import { type LocatedStep, lanesOf } from '../../../src/trace/questions/lanes.ts'
+import {
+  adjacentStep,
+  type LocatedStep,
+  lanesOf,
+  sendingOf,
+  stepNear,
+  stepOf,
+} from '../../../src/trace/questions/lanes.ts'
 import { traceBy, WRITTEN_BYTES } from '../../support/written.ts'
 
 const trace = traceBy(

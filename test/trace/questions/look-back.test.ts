@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { LINK_COPY } from '../../../src/core/event.ts'
-import { findLearned, findSent } from '../../../src/trace/questions/look-back.ts'
-import { nodeStepsOf } from '../../../src/trace/questions/node-steps.ts'
+import { findLearned, findSent, nodeStepsOf } from '../../../src/trace/questions/look-back.ts'
 import { isOffsetBefore } from '../../../src/trace/word-place.ts'
 import { traceBy } from '../../support/written.ts'
 

@@ -8,7 +8,7 @@ import {
   sharedBelief,
   tallyOf,
   updateAgreed,
-} from '../../../src/trace/questions/news-tally.ts'
+} from '../../../src/trace/questions/news-fold.ts'
 
 /** Four nodes that believe each other alive. */
 function fourLive() {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { INDEXED_ROUNDS } from '../../../src/trace/derived.ts'
 import { hasSent, sharedDeliveries } from '../../../src/trace/questions/shared.ts'
-import { INDEXED_ROUNDS } from '../../../src/trace/round-index.ts'
 import { type Pen, traceBy } from '../../support/written.ts'
 
 const begin = (pen: Pen): Pen => pen.tick(0).up(0).send(1, 0, 3).up(1).up(2)

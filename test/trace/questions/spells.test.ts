@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { LIVE, REMOVED } from '../../../src/core/belief.ts'
 import { NEVER } from '../../../src/core/clock.ts'
 import type { FoldStart } from '../../../src/trace/fold.ts'
-import { type InfectionIntervals, infectionFoldRules } from '../../../src/trace/questions/spells.ts'
+import { type InfectionIntervals, infectionFoldRules } from '../../../src/trace/questions/infection.ts'
 import { type Pen, traceBy } from '../../support/written.ts'
 
 /** n1 tells n2 its stamp; n2 removes it, is told again, passes it on and ends. Each has a round, and quiet ones follow. */

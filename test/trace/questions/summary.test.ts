@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
-import { runScenario } from '../../../src/lab/run.ts'
+import { runScenario } from '../../../src/lab/run-report.ts'
 import { summarizeRun } from '../../../src/trace/questions/summary.ts'
 import { endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { traceBy } from '../../support/written.ts'

@@ -2,9 +2,8 @@
  * Derived data matches an independent word-by-word reader (the witness) after every round of eventful runs.
  */
 import { describe, expect, test } from 'vitest'
-import { absentNodes } from '../../../src/core/absent.ts'
 import { NEVER } from '../../../src/core/clock.ts'
-import { scheduleOf } from '../../../src/core/plan.ts'
+import { absentNodes, scheduleOf } from '../../../src/core/plan.ts'
 import { findProtocol } from '../../../src/core/protocol.ts'
 import { randomFaults } from '../../../src/core/storm.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Point } from '../../../src/draw/point.ts'
-import { splitByLine } from '../../../src/views/graph/divide.ts'
+import type { Point } from '../../../src/draw/box.ts'
+import { splitByLine } from '../../../src/views/graph/CutLayer.tsx'
 import { CASES } from '../../support/cases.ts'
 
 const at = (...pairs: (readonly [number, number])[]): Point[] => pairs.map(([x, y]) => ({ x, y }))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { kindsInUse } from '../../../src/core/protocol.ts'
 import { DECLARATIONS } from '../../../src/protocols/registry.ts'
-import { needsKindLetters } from '../../../src/views/legend/lettered.ts'
+import { needsKindLetters } from '../../../src/views/legend/muted.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 test.each(DECLARATIONS.map((protocol) => [protocol.name, protocol] as const))(

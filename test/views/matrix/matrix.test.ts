@@ -19,7 +19,7 @@ import {
   marginPx,
   matrixGeometry,
 } from '../../../src/views/matrix/geometry.ts'
-import { sideBorders, sortNodes } from '../../../src/views/matrix/order.ts'
+import { sideBorders, sortNodes } from '../../../src/views/matrix/read-matrix.ts'
 import { fillStyles } from '../../../src/views/matrix/scene.ts'
 
 const rooms: fc.Arbitrary<MatrixViewport> = fc.record({

@@ -3,7 +3,7 @@ import { BELIEFS } from '../../../src/core/belief.ts'
 import { enLazy } from '../../../src/locales/en-later.ts'
 import { zhLazy } from '../../../src/locales/zh-later.ts'
 import type { MinorEvent } from '../../../src/trace/questions/news-lines.ts'
-import { describeTransientEvents } from '../../../src/views/news/news-words.ts'
+import { describeTransientEvents } from '../../../src/views/news/news-feed.ts'
 
 test('many successive suspicions do not read as if no node were believed alive now', () => {
   const doubt = (tick: number, node: number, observer: number): MinorEvent => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { scheduleOf } from '../../../src/core/plan.ts'
 import { FAULTS } from '../../../src/faults/registry.ts'
-import { originalSeq } from '../../../src/trace/message-name.ts'
+import { originalSeq } from '../../../src/trace/reader.ts'
 import { diagramContent } from '../../../src/views/space-time/content.ts'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { some } from '../../support/some.ts'

@@ -4,8 +4,8 @@ import {
   layoutMarks,
   type MarkConstraints,
   type PlacedMark,
-} from '../../../src/views/timeline/mark-places.ts'
-import type { TimelineMark } from '../../../src/views/timeline/marks.ts'
+  type TimelineMark,
+} from '../../../src/views/timeline/marks.ts'
 import { CASES } from '../../support/cases.ts'
 
 const room: MarkConstraints = {

@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { compress } from '../../../src/wire/codec/compress.ts'
-import { decompress } from '../../../src/wire/codec/decompress.ts'
+import { compress, decompress } from '../../../src/wire/codec/decompress.ts'
 import { share } from '../../support/cases.ts'
 
 const folder = new URL('lzw/', import.meta.url)

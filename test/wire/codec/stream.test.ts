@@ -2,16 +2,16 @@ import { encode } from '@msgpack/msgpack'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createRng } from '../../../src/core/dice.ts'
-import { compress } from '../../../src/wire/codec/compress.ts'
+import { compress } from '../../../src/wire/codec/decompress.ts'
+import { writePart } from '../../../src/wire/codec/part.ts'
 import {
+  createStreamBuffer,
   type Member,
   readStream,
   STATES,
   type StreamMessage,
   writePushPull,
 } from '../../../src/wire/codec/stream.ts'
-import { createStreamBuffer } from '../../../src/wire/codec/tape.ts'
-import { writePart } from '../../../src/wire/codec/write-part.ts'
 import { lamportTimeIn } from '../../../src/wire/serf.ts'
 import { CASES, PATIENCE_MS, share } from '../../support/cases.ts'
 import { STREAMS } from '../support/capture.ts'

@@ -1,6 +1,6 @@
 import { encode } from '@msgpack/msgpack'
 import type { Rng } from '../../../src/core/dice.ts'
-import { compress } from '../../../src/wire/codec/compress.ts'
+import { compress } from '../../../src/wire/codec/decompress.ts'
 
 export const packed = (text: Uint8Array) =>
   Buffer.concat([Uint8Array.of(9), encode({ Algo: 0, Buf: compress(text) })])

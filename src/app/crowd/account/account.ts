@@ -1,4 +1,11 @@
-/** Summarises a large cluster at the round on screen: the focus member's state, its detection, and any partition. */
+/**
+ * Summarises a large cluster at the round on screen: the focus member's state, its detection, and any
+ * partition.
+ */
+
+import { isSuspectedOrFailed, SUSPECT } from '../../../core/belief.ts'
+import { affectsTransport } from '../../../core/fault.ts'
+import { inMemberSet } from '../../../core/members.ts'
 import { scheduleOf } from '../../../core/plan.ts'
 import type { Scenario } from '../../../core/scenario.ts'
 import type { ActiveFault } from '../../../core/span.ts'
@@ -9,9 +16,6 @@ import { CONVERGED_FRACTION, type CrowdState, type RoundSample } from '../../../
 import { newestStamp, type SampleCounts, sampleCountsOf, suspectersIn } from '../counts.ts'
 import { timeoutRoundsOf } from '../patience.ts'
 import { type DisplayMode, displayModeOf } from '../telling.ts'
-import { type MemberCondition, memberConditionOf } from './condition.ts'
-import { isFullPartition, type NetworkDivision, networkDivisionOf } from './division.ts'
-import { type CurveStart, curveStartOf } from './since.ts'
 
 /** One round's counts; `rounds` is the time since the last action. */
 export interface CountsPoint extends SampleCounts {
@@ -158,4 +162,114 @@ function detectionIn(columns: readonly RoundSample[], now: RoundSample): Failure
     if (nodes.length > 0) return { round: last.round, doubts, first: { round: column.round, nodes } }
   }
   return { round: last.round, doubts, first: null }
+}
+
+/** The round at which the curve starts, and the round whose newest stamp is followed. */
+interface CurveStart {
+  readonly round: number
+  readonly newsRound: number
+}
+
+/** Finds the last action before a round, or the last request to follow a new update if that is later. */
+export function curveStartOf(
+  { scenario, marks }: CrowdState,
+  { round: shown, member, up }: Pick<RoundSample, 'round' | 'member' | 'up'>,
+): CurveStart {
+  const { ticksPerRound } = scenario.params
+  const mark = marks.findLast((each) => each < shown) ?? 0
+  // A heal does not restart the curve: the user wants to see the blocked update get across.
+  const act = scenario.actions.findLast(({ at, kind }) => kind !== 'heal' && at < shown * ticksPerRound)
+  const round = act ? Math.floor(act.at / ticksPerRound) : 0
+  if (act === undefined || mark >= round) return { round: mark, newsRound: mark + 1 }
+  // An older update may have crossed before a partition. A dead member produces no more, so its last one is followed.
+  return { round, newsRound: up[member] === 1 ? round + 1 : Math.max(1, round) }
+}
+
+/** The focus member's actual state, whatever the others believe. */
+export type MemberCondition = 'up' | 'frozen' | 'down' | 'left'
+
+/** Returns the member's state just before a tick. A round sample only says whether it has a process. */
+function memberConditionOf(
+  spans: readonly ActiveFault[],
+  tick: number,
+  { member, up }: Pick<RoundSample, 'member' | 'up'>,
+): MemberCondition {
+  const own = spans.filter(
+    ({ fault, action, from }) => from < tick && fault.question === 'life' && action.node === member,
+  )
+  const isFrozenAt = (then: number): boolean =>
+    own.some(({ fault, from, until }) => fault.kind === 'freeze' && from <= then && then < until)
+  if (up[member] === 1) return isFrozenAt(tick - 1) ? 'frozen' : 'up'
+  const life = own.slice(own.findLastIndex(({ fault }) => STARTS.has(fault.kind)) + 1)
+  // Only the first stop after a start counts, and a frozen node cannot announce that it leaves.
+  const end = life.find(({ fault, from }) =>
+    fault.kind === 'leave' ? !isFrozenAt(from) : ENDS.has(fault.kind),
+  )
+  return end?.fault.kind === 'leave' ? 'left' : 'down'
+}
+
+const STARTS: ReadonlySet<string> = new Set(['restart', 'join', 'conflict'])
+const ENDS: ReadonlySet<string> = new Set(['kill', 'crash'])
+
+interface NetworkDivision {
+  /** `cut`: nothing gets across. `apart`: healed, but the sides have not met again. `far`: high latency. */
+  readonly kind: 'cut' | 'apart' | 'far'
+  /** The partitions or regions that cause it. */
+  readonly spans: readonly ActiveFault[]
+}
+
+/**
+ * The sides count as apart when the share of running nodes that gave the member up is this much higher on the
+ * other side.
+ */
+const APART_THRESHOLD = 0.2
+
+/** Returns what divides the cluster at a tick, given the faults begun by then; null if nothing does. */
+function networkDivisionOf(
+  begun: readonly ActiveFault[],
+  tick: number,
+  column: Beliefs,
+): NetworkDivision | null {
+  const active = (kind: string): readonly ActiveFault[] =>
+    begun.filter(({ fault, until }) => fault.kind === kind && tick < until)
+  const cuts = active('partition').filter(isFullPartition)
+  if (cuts.length > 0) return { kind: 'cut', spans: cuts }
+  const last = begun.findLast(isFullPartition)
+  if (last && isApart(last, column)) return { kind: 'apart', spans: [last] }
+  const regions = active('region')
+  return regions.length > 0 ? { kind: 'far', spans: regions } : null
+}
+
+/** Whether a fault is a partition that blocks both datagrams and streams. */
+function isFullPartition({ fault, action }: ActiveFault): boolean {
+  return (
+    fault.kind === 'partition' && affectsTransport(action, 'datagram') && affectsTransport(action, 'stream')
+  )
+}
+
+type Beliefs = Pick<RoundSample, 'up' | 'member' | 'beliefs'>
+
+/**
+ * Whether the sides of a healed partition have not met again, in which case only the other side has stopped
+ * contacting the member. Both sides agree about a member that has just restarted.
+ */
+function isApart({ action }: ActiveFault, { up, member, beliefs }: Beliefs): boolean {
+  if (up[member] === 0) return false
+  const isInside = (node: number): boolean => inMemberSet(String(action.members), node)
+  const [own, other] = [
+    { nodes: 0, silent: 0 },
+    { nodes: 0, silent: 0 },
+  ]
+  for (const [node, belief] of beliefs.entries()) {
+    if (up[node] === 0) continue
+    const side = isInside(node) === isInside(member) ? own : other
+    side.nodes++
+    if (isNoLongerProbed(belief)) side.silent++
+  }
+  return other.silent / Math.max(other.nodes, 1) - own.silent / own.nodes > APART_THRESHOLD
+}
+
+/** A suspect is still probed. */
+function isNoLongerProbed(belief: number): boolean {
+  return isSuspectedOrFailed(belief) && belief !== SUSPECT
 }

@@ -4,7 +4,7 @@ import { type CrowdState, crowd, type RoundSample } from '../../../run/crowd/cro
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/words.ts'
-import type { MemberCondition } from '../account/condition.ts'
+import type { MemberCondition } from '../account/account.ts'
 import { NodeInput } from '../node-input.tsx'
 import { displayModeOf } from '../telling.ts'
 import { CrowdFaultMenu } from './crowd-break.tsx'

@@ -1,10 +1,19 @@
-import '../../break/break-dialog.css'
-import { useState } from 'react'
+/** The fault menu of a large cluster, with its target picker. */
+import { useId, useState } from 'react'
+import { scheduleOf } from '../../../core/plan.ts'
 import type { Result } from '../../../core/problem.ts'
+import type { Truth } from '../../../core/truth.ts'
+import { FAULTS } from '../../../faults/registry.ts'
+import { DECLARATIONS } from '../../../protocols/registry.ts'
 import { type CrowdState, crowd, type RoundSample } from '../../../run/crowd/crowd.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/words.ts'
-import { type FaultChoice, faultChoicesFor, type InjectionTarget } from '../../break/choices.ts'
+import {
+  type FaultChoice,
+  type FaultContext,
+  faultChoicesFor,
+  type InjectionTarget,
+} from '../../break/choices.ts'
 import {
   defaultFaultDraft,
   type FaultDraft,
@@ -13,8 +22,9 @@ import {
 } from '../../break/fault-draft.ts'
 import { FaultForm } from '../../break/fault-form.tsx'
 import { FaultList } from '../../break/fault-list.tsx'
-import { CrowdTargetPicker } from './crowd-target.tsx'
-import { crowdFaultContext } from './moment.ts'
+import { NodeInput } from '../node-input.tsx'
+import '../../break/target-picker.css'
+import '../../break/break-dialog.css'
 
 interface Props {
   readonly state: CrowdState
@@ -65,4 +75,86 @@ export function CrowdFaultMenu({ state, now, close }: Props) {
       </FaultForm>
     </div>
   )
+}
+
+interface CrowdTargetPickerProps {
+  readonly nodes: number
+  readonly struck: InjectionTarget
+  choose(struck: InjectionTarget): void
+}
+
+const KINDS = ['node', 'link', 'cluster'] as const
+
+/** Picks a fault's target by node number, since there are too many nodes to list. */
+function CrowdTargetPicker({ nodes, struck, choose }: CrowdTargetPickerProps) {
+  const { pick } = useMessages().acting
+  const id = useId()
+  const { kind } = struck
+  const node = kind === 'node' ? struck.node : 0
+  const chooseKind = (next: (typeof KINDS)[number]): void => {
+    if (next === 'node') choose({ kind: next, node })
+    else if (next === 'link') choose({ kind: next, from: node, to: node === 0 ? 1 : 0 })
+    else choose({ kind: next })
+  }
+  return (
+    <div className="target-picker">
+      <div className="choices" role="radiogroup" aria-label={pick.label}>
+        {KINDS.map((each) => (
+          <label key={each}>
+            <input type="radio" name={id} checked={kind === each} onChange={() => chooseKind(each)} />
+            <span>{pick.kinds[each]}</span>
+          </label>
+        ))}
+      </div>
+      {kind === 'node' && (
+        <NodeInput
+          label={pick.node}
+          nodes={nodes}
+          value={node}
+          choose={(one) => choose({ kind, node: one })}
+        />
+      )}
+      {kind === 'link' && (
+        <span className="ends">
+          <NodeInput
+            label={pick.from}
+            nodes={nodes}
+            value={struck.from}
+            choose={(from) => from !== struck.to && choose({ ...struck, from })}
+          />
+          <NodeInput
+            label={pick.to}
+            nodes={nodes}
+            value={struck.to}
+            choose={(to) => to !== struck.from && choose({ ...struck, to })}
+          />
+        </span>
+      )}
+    </div>
+  )
+}
+
+/** Returns the fault context of a large cluster at the end of the round on screen. */
+function crowdFaultContext({ scenario }: CrowdState, { round, up }: RoundSample): FaultContext {
+  const { nodes, params, protocol } = scenario
+  const tick = round * params.ticksPerRound
+  const inForce = scheduleOf(scenario, FAULTS).activeFaults.filter(
+    ({ from, until }) => from <= tick && tick < until,
+  )
+  const truths: Truth[] = Array.from(up, (isUp) => (isUp ? 'up' : 'down'))
+  for (const { fault, action } of inForce)
+    if (fault.kind === 'freeze' && truths[Number(action.node)] === 'up')
+      truths[Number(action.node)] = 'frozen'
+  const declaration = DECLARATIONS.find(({ name }) => name === protocol)
+  return {
+    // No node can join: every list has a fixed slot for each node from the start.
+    pace: params,
+    nodes,
+    mostNodes: nodes,
+    truths,
+    inForce,
+    streams: declaration?.streams?.(params) === true,
+    removes: declaration?.removes?.(params) === true,
+    names: declaration?.names?.(params) === true,
+  }
 }

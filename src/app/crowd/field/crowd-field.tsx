@@ -1,17 +1,15 @@
+/** The canvas component that draws a large cluster's grid and animates its messages. */
 import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react'
+import type { Size } from '../../../draw/box.ts'
 import { clearCanvas } from '../../../draw/canvas.ts'
 import { type Palette, readPalette } from '../../../draw/palette.ts'
-import type { Size } from '../../../draw/size.ts'
 import { type CanvasRenderer, useCanvasHost } from '../../../draw/use-stage.ts'
 import { crowd, type RoundSample } from '../../../run/crowd/crowd.ts'
 import { REDUCED_MOTION } from '../../../ui/use-media.ts'
 import { gridLayoutOf, gridNodeAt } from './field.ts'
-import { flightsToDraw, type MessageFilter, plotFlights } from './flights.ts'
-import { animateFlight } from './fly.ts'
+import { createFlightPainter, flightsToDraw, type MessageFilter, plotFlights } from './flights.ts'
 import type { PartitionGroups } from './groups.ts'
-import { createSquarePainter } from './paint-field.ts'
-import { createFlightPainter } from './paint-flights.ts'
-import { paintGrid } from './paint-still.ts'
+import { createSquarePainter, paintGrid } from './paint-still.ts'
 
 interface Props extends MessageFilter {
   readonly column: RoundSample
@@ -142,4 +140,26 @@ function contextOf(
 /** Whether the user prefers reduced motion. */
 function prefersReducedMotion(): boolean {
   return matchMedia(REDUCED_MOTION).matches
+}
+
+interface FlightAnimation {
+  readonly durationMs: number
+  /** Paints one frame at a progress from 0 to 1. */
+  paint(done: number): void
+  land(): void
+}
+
+/** Runs an animation and calls `land` at its end. Returns a function that cancels it. */
+function animateFlight({ durationMs, paint, land }: FlightAnimation): () => void {
+  let beganMs: number | null = null
+  const next = (nowMs: number): void => {
+    beganMs ??= nowMs
+    const done = (nowMs - beganMs) / durationMs
+    if (done < 1) {
+      paint(done)
+      frame = requestAnimationFrame(next)
+    } else land()
+  }
+  let frame = requestAnimationFrame(next)
+  return () => cancelAnimationFrame(frame)
 }

@@ -1,15 +1,14 @@
 /**
  * The grid of a large cluster: one square per node, row by row, showing what it believes about one member. A
- * node with the newest stamp is a full square and one with an older stamp a small one. Suspicions look as they
- * do in the matrix.
+ * node with the newest stamp is a full square and one with an older stamp a small one. Suspicions look as
+ * they do in the matrix.
  */
 import { LIVE } from '../../../core/belief.ts'
+import type { Point, Size } from '../../../draw/box.ts'
 import type { Ink, Scene, Shape } from '../../../draw/shape.ts'
-import type { Size } from '../../../draw/size.ts'
 import type { RoundSample } from '../../../run/crowd/crowd.ts'
 import { cellStyle, styleShapes } from '../../../views/matrix/cell-style.ts'
 import { contactsOf, stampIndexIn } from '../counts.ts'
-import { lostLine } from '../lost-line.ts'
 
 /** The grid's geometry, in whole device pixels. */
 export interface GridLayout {
@@ -174,4 +173,14 @@ export function focusRingShapes(
     { ...ring, ink: 'ink', width: 2.5 * scale },
     ...(isSmall ? [dot] : []),
   ]
+}
+
+/** Draws a lost message: a line that ends halfway in a cross. */
+export function lostLine(from: Point, to: Point, scale: number): Shape[] {
+  const [x, y] = [(from.x + to.x) / 2, (from.y + to.y) / 2]
+  const drawn = (ink: 'paper' | 'ink', width: number): Shape[] => [
+    { shape: 'line', x1: from.x, y1: from.y, x2: x, y2: y, ink, width: width * scale, opacity: 1 },
+    { shape: 'cross', x, y, size: 7 * scale, ink, width: width * scale, opacity: 1 },
+  ]
+  return [...drawn('paper', 6), ...drawn('ink', 2)]
 }

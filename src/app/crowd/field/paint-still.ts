@@ -1,10 +1,20 @@
+/**
+ * Paints a large cluster's grid at the end of a round: the squares, the partitions and the highlighted nodes.
+ */
 import { clearCanvas, paintScene } from '../../../draw/canvas.ts'
 import type { Palette } from '../../../draw/palette.ts'
 import type { RoundSample } from '../../../run/crowd/crowd.ts'
-import { contactShapes, focusRingShapes, type GridLayout, squareStylesOf } from './field.ts'
+import { pixelsOf } from '../pixels.ts'
+import {
+  contactShapes,
+  focusRingShapes,
+  type GridLayout,
+  MIN_SQUARE_STYLE,
+  squareShapes,
+  squareStylesOf,
+} from './field.ts'
 import type { MessageFilter } from './flights.ts'
 import { groupShapes, type PartitionGroups, wallShapes } from './groups.ts'
-import type { SquarePainter } from './paint-field.ts'
 import { firstDetectorShapes, tagShapes } from './tags.ts'
 
 /** What the grid shows at the end of a round. */
@@ -41,4 +51,67 @@ export function paintGrid(context: CanvasRenderingContext2D, still: GridState): 
   paintScene(context, firstDetectorShapes(first, places, letters), palette, 1)
   paintScene(context, focusRingShapes(column, isFrozen, places, scale * palette.textScale), palette, 1)
   paintScene(context, tagShapes(column.member, column.up[column.member] === 0, places, letters), palette, 1)
+}
+
+/** The last painted state. */
+interface Painted {
+  readonly places: GridLayout
+  readonly palette: Palette
+  readonly looks: Int8Array
+  readonly picture: ImageData
+  readonly pixels: Uint32Array
+  /** The cached pixels of each square style, indexed from the lowest. */
+  readonly stamps: (Uint32Array | undefined)[]
+}
+
+type SquarePainter = (
+  context: CanvasRenderingContext2D,
+  styles: Int8Array,
+  places: GridLayout,
+  palette: Palette,
+) => void
+
+/**
+ * Creates a painter for thousands of nodes. It renders each style once and copies its pixels, and it repaints only
+ * the nodes whose style changed.
+ */
+export function createSquarePainter(): SquarePainter {
+  let last: Painted | null = null
+  return (context, styles, places, palette) => {
+    const isSame = last?.places === places && last.palette === palette && last.looks.length === styles.length
+    const painted: Painted = last && isSame ? last : startPicture(context, styles.length, places, palette)
+    last = painted
+    for (let node = 0; node < styles.length; node++) {
+      const style = styles[node] as number
+      if (style === painted.looks[node]) continue
+      painted.looks[node] = style
+      painted.stamps[style - MIN_SQUARE_STYLE] ??= pixelsOf(places.cell, (one) =>
+        paintScene(one, squareShapes(style, places.cell), palette, 1),
+      )
+      copySprite(painted, node, painted.stamps[style - MIN_SQUARE_STYLE] as Uint32Array)
+    }
+    context.putImageData(painted.picture, places.left, places.top)
+  }
+}
+
+/** Creates a blank image in which every node needs painting. */
+function startPicture(
+  context: CanvasRenderingContext2D,
+  nodes: number,
+  places: GridLayout,
+  palette: Palette,
+): Painted {
+  const { columns, rows, cell } = places
+  const picture = context.createImageData(columns * cell, rows * cell)
+  const pixels = new Uint32Array(picture.data.buffer)
+  const styles = new Int8Array(nodes).fill(MIN_SQUARE_STYLE - 1)
+  return { places, palette, looks: styles, picture, pixels, stamps: [] }
+}
+
+function copySprite({ pixels, places: { columns, cell } }: Painted, node: number, sprite: Uint32Array): void {
+  const width = columns * cell
+  const row = Math.floor(node / columns)
+  const first = row * cell * width + (node - row * columns) * cell
+  for (let y = 0; y < cell; y++)
+    for (let x = 0; x < cell; x++) pixels[first + y * width + x] = sprite[y * cell + x] as number
 }

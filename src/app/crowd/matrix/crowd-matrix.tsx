@@ -1,13 +1,17 @@
-import './crowd-matrix.css'
-import { useEffect, useMemo, useState } from 'react'
+/** A large cluster's belief matrix: all pairs aggregated into blocks, and one block pair by pair. */
+import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { BELIEFS, LIVE, UNKNOWN } from '../../../core/belief.ts'
-import { blockSide, crowd, type RoundSample } from '../../../run/crowd/crowd.ts'
+import { clearCanvas, paintScene } from '../../../draw/canvas.ts'
+import { readPalette } from '../../../draw/palette.ts'
+import { type CanvasRenderer, useCanvasHost } from '../../../draw/use-stage.ts'
+import { nodeName } from '../../../locales/node-name.ts'
+import { type BlockPosition, blockSide, crowd, type RoundSample } from '../../../run/crowd/crowd.ts'
 import { useMessages } from '../../../ui/words.ts'
 import { SquareLegend, useSquareLabel } from '../crowd-legend.tsx'
 import { NodeInput } from '../node-input.tsx'
 import { beliefsOfProtocol } from '../telling.ts'
-import { BlockPicture } from './block-picture.tsx'
-import { cellsOfPairs, liveShare } from './paint-blocks.ts'
+import { type Cells, cellsOfPairs, liveShare, paintCells } from './paint-blocks.ts'
+import '../crowd-panel.css'
 
 interface Props {
   readonly protocol: string
@@ -73,6 +77,104 @@ export function CrowdMatrix({ protocol, now }: Props) {
         />
       </div>
       <SquareLegend signs={kinds.map((belief) => [belief, inWords(belief)])} />
+    </div>
+  )
+}
+
+interface BlockPictureProps {
+  readonly cells: Cells
+  /** The node ranges along the axes. */
+  readonly rows: AxisRange
+  readonly columns: AxisRange
+  /** The text alternative. */
+  readonly label: string
+  /** The highlighted cell. */
+  readonly marked?: BlockPosition
+  choose?(place: BlockPosition): void
+}
+
+/** Draws a belief matrix as a square of cells. The inputs next to it select a cell by keyboard. */
+function BlockPicture({ cells, rows, columns, label, marked, choose }: BlockPictureProps) {
+  const stage = useRef<HTMLDivElement>(null)
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const [{ side, density, theme }, setStaged] = useState({ side: 1, density: 1, theme: 0 })
+  const staged = useRef<CanvasRenderer>({
+    resize: ({ width }, density) => setStaged((old) => ({ ...old, side: width, density })),
+    repaintTheme: () => setStaged((old) => ({ ...old, theme: old.theme + 1 })),
+  })
+  useCanvasHost(stage, staged)
+  const { across } = cells
+  const cell = Math.max(1, Math.floor((side * density) / across))
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the colours depend on the theme.
+  useEffect(() => {
+    const context = canvas.current?.getContext('2d')
+    if (!context) return
+    context.canvas.width = across * cell
+    context.canvas.height = across * cell
+    clearCanvas(context)
+    const palette = readPalette(context.canvas)
+    paintCells(context, cells, palette, density)
+    if (!marked) return
+    const around = { x: marked.column * cell, y: marked.row * cell, width: cell, height: cell }
+    const frame = { shape: 'rect', ...around, fill: null, opacity: 1 } as const
+    const marks = [
+      { ...frame, ink: 'paper', line: 6 * density } as const,
+      { ...frame, ink: 'ink', line: 2.5 * density } as const,
+    ]
+    paintScene(context, marks, palette, 1)
+  }, [cells, marked, across, cell, density, theme])
+  const click = ({ nativeEvent }: MouseEvent): void => {
+    const at = (offset: number): number =>
+      Math.min(across - 1, Math.max(0, Math.floor((offset * density) / cell)))
+    choose?.({ row: at(nativeEvent.offsetY), column: at(nativeEvent.offsetX) })
+  }
+  const width = (across * cell) / density
+  return (
+    <MatrixAxes rows={rows} columns={columns} width={width}>
+      <div className="crowd-blocks" ref={stage}>
+        <canvas
+          ref={canvas}
+          role="img"
+          aria-label={label}
+          style={{ width }}
+          {...(choose && { onClick: click })}
+        />
+      </div>
+    </MatrixAxes>
+  )
+}
+
+/** The first and last node along an axis. */
+type AxisRange = readonly [number, number]
+
+interface MatrixAxesProps {
+  readonly rows: AxisRange
+  readonly columns: AxisRange
+  /** The painted width of the square. Its container may be slightly wider. */
+  readonly width: number
+  /** The square. */
+  readonly children: ReactNode
+}
+
+/** Labels the observer and member axes. They are hidden from screen readers, since the picture's label covers them. */
+function MatrixAxes({ rows, columns, width, children }: MatrixAxesProps) {
+  const { blocks } = useMessages().crowd
+  const axis = ([first, last]: AxisRange, what: string) => (
+    <>
+      <span>{nodeName(first)}</span>
+      <b>{what}</b>
+      <span>{nodeName(last)}</span>
+    </>
+  )
+  return (
+    <div className="matrix-axes">
+      <span className="across" style={{ width }} aria-hidden>
+        {axis(columns, blocks.ofWhom)}
+      </span>
+      <span className="down" aria-hidden>
+        {axis(rows, blocks.whoBelieves)}
+      </span>
+      {children}
     </div>
   )
 }

@@ -4,8 +4,7 @@ import { useId } from 'react'
 import type { ChoiceForm } from '../../../lessons/lesson.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/words.ts'
-import type { GuessProps } from './guess.ts'
-import { LiveCount } from './tally.tsx'
+import { type GuessProps, LiveCount } from './tally.tsx'
 
 /** Each wrong choice is a common misconception, and gets its own feedback. */
 export function ChoiceGuess(props: GuessProps<ChoiceForm>) {

@@ -6,8 +6,7 @@ import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../run/run.ts'
 import { useMessages } from '../../../ui/words.ts'
 import { useRun, useViewState } from '../../../views/use-run.ts'
-import type { GuessProps } from './guess.ts'
-import { LiveCount } from './tally.tsx'
+import { type GuessProps, LiveCount } from './tally.tsx'
 
 /**
  * The student picks a node here or in the graph. Afterwards it shows the actual node, and each node's share of the

@@ -2,7 +2,7 @@
 import './guess.css'
 import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
 import { useMessages } from '../../../ui/words.ts'
-import type { GuessProps } from './guess.ts'
+import type { GuessProps } from './tally.tsx'
 
 /** The maximum heights of a stack of dots and of one dot. */
 const STACK_PX = 96

@@ -2,8 +2,7 @@
 import './guess.css'
 import type { Answer, OrderForm } from '../../../lessons/lesson.ts'
 import { useMessages } from '../../../ui/words.ts'
-import type { GuessProps } from './guess.ts'
-import { LiveCount } from './tally.tsx'
+import { type GuessProps, LiveCount } from './tally.tsx'
 
 /** The student clicks the events in the expected order. Afterwards they are listed in the actual order. */
 export function OrderGuess(props: GuessProps<OrderForm>) {

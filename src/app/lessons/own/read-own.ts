@@ -1,14 +1,22 @@
 /**
- * Parses a custom lesson: JSON that a teacher wrote, from a file or a link. It is untrusted input. Its scenarios are
- * validated like any other, its end condition comes from a short fixed list, and its texts are never treated as HTML.
+ * Custom lessons: JSON that a teacher wrote, in a file or a link. It is untrusted input. Its scenarios are
+ * validated like any other, its end condition comes from a short fixed list, and its texts are never treated
+ * as HTML.
  */
 import { abbreviateValue, err, ok, type Result } from '../../../core/problem.ts'
 import { isRecord, type Registry, readScenario, type Scenario } from '../../../core/scenario.ts'
 import { endAtTick, tickAfterEvent } from '../../../lessons/evidence.ts'
 import type { Answer, AnswerForm, Lesson, Question, ScenarioTrace } from '../../../lessons/lesson.ts'
 import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
-import { FURTHEST_TICK } from '../../../run/share/link.ts'
+import {
+  FURTHEST_TICK,
+  fromBase64Url,
+  MAXIMUM_CHARACTERS,
+  parseJson,
+  toBase64Url,
+} from '../../../run/share/link.ts'
 import type { ClusterEvent } from '../../../trace/questions/news.ts'
+import { pageUrl } from '../../page-address.ts'
 
 /** A question as it appears in the JSON. */
 export interface QuestionJson {
@@ -46,7 +54,7 @@ export interface LessonJson {
 }
 
 /** A validated custom lesson with its texts. */
-export interface CustomLesson {
+interface CustomLesson {
   readonly title: string
   readonly lesson: Lesson
   readonly texts: LessonText
@@ -188,4 +196,30 @@ function isText(value: unknown): value is string {
 
 function isIntegerIn(value: unknown, min: number, max: number): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
+}
+
+// A custom lesson as a link. The fragment holds the whole lesson, so nothing is sent anywhere.
+
+/** The value of `?lesson=` for a lesson that is in the link itself. */
+export const CUSTOM_LESSON = 'own'
+const FRAGMENT_PREFIX = '#ask='
+
+/** Returns the public URL that opens the lesson. */
+export function customLessonLink(lesson: LessonJson): string {
+  const url = pageUrl()
+  url.search = `?lesson=${CUSTOM_LESSON}`
+  url.hash = customLessonFragment(lesson)
+  return url.href
+}
+
+/** Encodes a lesson as a URL fragment. The whole lesson is in the link, so nothing is sent to a server. */
+export function customLessonFragment(lesson: object): string {
+  return FRAGMENT_PREFIX + toBase64Url(JSON.stringify(lesson))
+}
+
+/** Parses a lesson from a URL fragment. Never throws. */
+export function readCustomLessonFragment(fragment: string, registry: Registry): Result<CustomLesson> {
+  if (fragment.length > MAXIMUM_CHARACTERS) return err('too-long', { maximum: MAXIMUM_CHARACTERS })
+  if (!fragment.startsWith(FRAGMENT_PREFIX)) return err('not-a-lesson', { name: 'lesson' })
+  return readCustomLesson(parseJson(fromBase64Url(fragment.slice(FRAGMENT_PREFIX.length))), registry)
 }

@@ -1,10 +1,16 @@
 /** The state of a lesson in progress, shared by the session and its navigator. */
 import { readScenario, type Scenario } from '../../../core/scenario.ts'
-import type { Answer, Lesson, LessonSetup, Question } from '../../../lessons/lesson.ts'
+import type {
+  Answer,
+  Figures,
+  Lesson,
+  LessonSetup,
+  Question,
+  ScenarioTrace,
+} from '../../../lessons/lesson.ts'
 import type { Run } from '../../../run/run.ts'
 import { createStore, type Store } from '../../../run/store.ts'
 import { isSameScenario } from '../home.ts'
-import type { QuestionOutcome } from '../outcome.ts'
 
 /**
  * The phases of a question: ask for a guess, play the run, reveal the answer, explain it. Classroom mode adds
@@ -68,4 +74,31 @@ function parseScenario({ scenario }: LessonSetup, run: Run): Scenario {
   const read = readScenario(scenario, run.registry)
   if (!read.ok) throw new Error(`invalid lesson scenario: ${read.problem.code}`)
   return read.value
+}
+
+/** The actual answer to a question. */
+interface QuestionOutcome {
+  /** False if the awaited event never occurred, which is possible in a custom lesson. */
+  readonly didHappen: boolean
+  /** The tick of the event, or the tick at which the lesson stopped waiting for it. */
+  readonly tick: number
+  readonly answer: Answer
+  readonly figures: Figures
+  readonly marked: number | null
+}
+
+/** Returns the outcome, or null if the event has not occurred and the run has not reached `lastRound`. */
+export function readQuestionOutcome(question: Question, played: ScenarioTrace): QuestionOutcome | null {
+  const { rounds, ticksPerRound } = played.trace
+  const tick = question.end(played)
+  if (tick !== null)
+    return {
+      didHappen: true,
+      tick,
+      answer: question.answer(played, tick),
+      figures: question.figures(played, tick),
+      marked: question.markedNode?.(played, tick) ?? null,
+    }
+  if (rounds < question.lastRound) return null
+  return { didHappen: false, tick: question.lastRound * ticksPerRound, answer: [], figures: {}, marked: null }
 }

@@ -4,8 +4,7 @@
 import type { Scenario } from '../../../core/scenario.ts'
 import type { Question } from '../../../lessons/lesson.ts'
 import { applyLessonView, openScenarioBranch } from '../home.ts'
-import { readQuestionOutcome } from '../outcome.ts'
-import type { LessonContext } from './stage.ts'
+import { type LessonContext, readQuestionOutcome } from './stage.ts'
 
 export interface LessonNavigator {
   /** Returns whether a run is still being loaded. */

@@ -1,5 +1,5 @@
 /** Builds the plan that compares the timeouts of real systems in an operator's cluster. */
-import { PAUSE_ROUND } from '../../../lab/sweep/measures/weighing.ts'
+import { PAUSE_ROUND } from '../../../lab/sweep/measures/registry.ts'
 import { SYSTEMS, type System } from './systems.ts'
 
 export interface TimeoutQuestion {

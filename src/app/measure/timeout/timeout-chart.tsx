@@ -3,8 +3,8 @@ import { useMessages } from '../../../ui/words.ts'
 import { chartLayout } from '../../../views/spread/chart.tsx'
 import { logChartScale, logTicks } from '../places.ts'
 import { SeriesMarker, seriesClass } from '../series.tsx'
+import type { SettingResult } from './advice.ts'
 import { SYSTEMS } from './systems.ts'
-import type { SettingResult } from './weighed.ts'
 
 interface Props {
   readonly settings: readonly SettingResult[]

@@ -1,8 +1,16 @@
-import { useId } from 'react'
-import { MAX_SETTINGS } from '../../../core/own-protocol.ts'
-import type { InputError } from '../../../core/problem.ts'
+/** The form that declares a custom protocol's stamp kind, message kinds and parameters. */
+import { useId, useState } from 'react'
+import {
+  type CustomDeclaration,
+  type CustomSetting,
+  customDeclarationOf,
+  MAX_SETTINGS,
+  readCustomDeclaration,
+} from '../../../core/own-protocol.ts'
+import type { InputError, Result } from '../../../core/problem.ts'
+import type { Declaration } from '../../../core/protocol.ts'
+import type { Run } from '../../../run/run.ts'
 import { useMessages } from '../../../ui/words.ts'
-import { type DeclarationDraft, NEW_SETTING, type SettingDraft } from './declaring.ts'
 
 interface Props {
   readonly typed: DeclarationDraft
@@ -83,4 +91,79 @@ export function DeclarationForm({ typed, problem, change }: Props) {
       </div>
     </details>
   )
+}
+
+interface SettingDraft {
+  readonly name: string
+  readonly default: string
+  readonly minimum: string
+  readonly maximum: string
+}
+
+interface DeclarationDraft {
+  readonly stamp: CustomDeclaration['stamp']
+  /** Comma-separated. */
+  readonly messages: string
+  readonly settings: readonly SettingDraft[]
+}
+
+const NEW_SETTING: SettingDraft = { name: '', default: '1', minimum: '0', maximum: '100' }
+
+/** Converts a declaration to form state. */
+function toDeclarationDraft({ stamp, messages, settings }: CustomDeclaration): DeclarationDraft {
+  const typed = ({ name, ...numbers }: CustomSetting): SettingDraft => ({
+    name,
+    default: String(numbers.default),
+    minimum: String(numbers.minimum),
+    maximum: String(numbers.maximum),
+  })
+  return { stamp, messages: messages.join(', '), settings: settings.map(typed) }
+}
+
+/** Parses and validates the form state. */
+function parseDeclarationDraft({ stamp, messages, settings }: DeclarationDraft): Result<CustomDeclaration> {
+  return readCustomDeclaration({
+    stamp,
+    messages: messages.split(/[,，、]/).flatMap((name) => name.trim() || []),
+    settings: settings.map(({ name, ...numbers }) => ({
+      name: name.trim(),
+      default: parseNumber(numbers.default),
+      minimum: parseNumber(numbers.minimum),
+      maximum: parseNumber(numbers.maximum),
+    })),
+  })
+}
+
+function parseNumber(typed: string): number {
+  return typed.trim() === '' ? Number.NaN : Number(typed)
+}
+
+export interface DeclarationEditor {
+  /** The declaration that the script is compiled against. */
+  readonly protocol: Declaration
+  /** The custom declaration to store in the run. Undefined for a built-in protocol. */
+  readonly declares: CustomDeclaration | undefined
+  readonly draft: DeclarationDraft | null
+  /** The form's validation error. Until it is fixed, the last valid declaration applies. */
+  readonly problem: InputError | null
+  change(typed: DeclarationDraft): void
+}
+
+/** Holds the declaration form's state and the last valid declaration. */
+export function useDeclarationEditor(run: Run): DeclarationEditor {
+  const [declares, setDeclares] = useState(() => run.store.get().scenario.code?.declares)
+  const [typed, setTyped] = useState(() => declares && toDeclarationDraft(declares))
+  const [problem, setProblem] = useState<InputError | null>(null)
+  return {
+    declares,
+    draft: typed ?? null,
+    problem,
+    protocol: declares ? customDeclarationOf(declares) : run.protocol,
+    change(next) {
+      setTyped(next)
+      const read = parseDeclarationDraft(next)
+      setProblem(read.ok ? null : read.problem)
+      if (read.ok) setDeclares(read.value)
+    },
+  }
 }

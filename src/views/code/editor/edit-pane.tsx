@@ -1,23 +1,24 @@
-import './editing.css'
-import { useEffect, useMemo, useRef, useState } from 'react'
+/**
+ * The script editor's pane: the editor, its diagnostics, the API reference and the buttons that replace the
+ * script.
+ */
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { compile } from '../../../code/program.ts'
 import { protocolListingOf } from '../../../code/texts/registry.ts'
+import type { Diagnostic } from '../../../core/complaint.ts'
 import { CUSTOM_PROTOCOL } from '../../../core/own-protocol.ts'
-import { readDraft, saveDraft, settleDraft } from '../../../run/drafts.ts'
-import { saveOwnCode } from '../../../run/own-code.ts'
+import { readDraft, saveDraft, saveOwnCode, settleDraft } from '../../../run/drafts.ts'
 import type { Run } from '../../../run/run.ts'
 import { useMessages } from '../../../ui/words.ts'
 import { useRun } from '../../use-run.ts'
 import { LineGlossary } from '../line-words.tsx'
 import { TasksButton } from '../tasks-button.tsx'
-import { BLANK_SCRIPT } from './blank.ts'
-import { DiagnosticList } from './complaints.tsx'
-import { DeclarationForm } from './declaration-form.tsx'
-import { ApiReference } from './names.tsx'
-import { ScriptPresets } from './other-texts.tsx'
+import { InlineCode } from '../with-code.tsx'
+import { DeclarationForm, useDeclarationEditor } from './declaration-form.tsx'
+import { BLANK_SCRIPT, savedOrBlankScript } from './own-code.ts'
 import { RunScriptForm } from './run-this.tsx'
-import { focusAt, moveCaret, TextEditor } from './text-editor.tsx'
-import { useDeclarationEditor } from './use-declaring.ts'
+import { applyEdit, focusAt, moveCaret, TextEditor } from './text-editor.tsx'
+import './editing.css'
 
 interface Props {
   readonly run: Run
@@ -114,5 +115,95 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
         <p className="note">{codeView.editorKeys}</p>
       </div>
     </section>
+  )
+}
+
+interface DiagnosticListProps {
+  readonly complaints: readonly Diagnostic[]
+  goTo(complaint: Diagnostic): void
+}
+
+/** Lists a script's diagnostics. Clicking one jumps to its line. */
+function DiagnosticList({ complaints, goTo }: DiagnosticListProps) {
+  const { code, codeView } = useMessages()
+  return (
+    <div className="code-complaints" aria-live="polite">
+      {complaints.length === 0 && <p>{codeView.canRun}</p>}
+      <ul>
+        {complaints.map((complaint) => (
+          <li key={`${complaint.line} ${complaint.column}`}>
+            <button type="button" onClick={() => goTo(complaint)}>
+              <InlineCode>{code.complaint(complaint)}</InlineCode>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+/** The script API reference: the handlers that a script defines and the built-ins that it can call. */
+function ApiReference({ kinds }: { readonly kinds: readonly string[] }) {
+  const { codeNames, codeView } = useMessages()
+  return (
+    <details>
+      <summary>{codeView.names}</summary>
+      <p className="note">{codeView.namesGiven(kinds.map((kind) => `'${kind}'`).join(', '))}</p>
+      <dl className="code-names">
+        {Object.entries(codeNames).map(([name, entry]) => (
+          <div key={name}>
+            <dt>
+              <code>{entry.written}</code>
+            </dt>
+            <dd>{entry.means}</dd>
+          </div>
+        ))}
+      </dl>
+    </details>
+  )
+}
+
+interface ScriptPresetsProps {
+  readonly run: Run
+  readonly field: RefObject<HTMLTextAreaElement | null>
+  readonly text: string
+  /** The source before any edits. */
+  readonly original: string
+  /** The draft saved earlier, if any. */
+  readonly kept: string | null
+  /** Whether the protocol is already a custom one. */
+  readonly isOwn: boolean
+}
+
+/**
+ * Buttons that replace the source with the original, the saved draft or a blank script. Each can be undone.
+ */
+function ScriptPresets({ run, field, text, original, kept, isOwn }: ScriptPresetsProps) {
+  const { codeView } = useMessages()
+  const others = [
+    { label: codeView.takeBack, other: original },
+    { label: codeView.bringBack, other: kept ?? original },
+    { label: codeView.blank, other: BLANK_SCRIPT },
+  ].filter(({ other }, i, all) => other !== text && all.findIndex((one) => one.other === other) === i)
+  const replace = (other: string): void => {
+    if (field.current) applyEdit(field.current, { text: other, from: 0, to: text.length, chosen: [0, 0] })
+  }
+  const makeOwn = (): void => {
+    const { nodes, seed, actions } = run.store.get().scenario
+    void run.load({ protocol: CUSTOM_PROTOCOL, nodes, seed, actions, code: savedOrBlankScript() })
+  }
+  return (
+    <p className="code-others">
+      {others.map(({ label, other }) => (
+        <button key={label} type="button" className="quiet" onClick={() => replace(other)}>
+          {label}
+        </button>
+      ))}
+      {!isOwn && (
+        <button type="button" className="quiet" onClick={makeOwn}>
+          {codeView.makeOwn}
+        </button>
+      )}
+    </p>
   )
 }

@@ -1,9 +1,26 @@
-import type { Code } from '../../../core/code.ts'
-import { readOwnCode } from '../../../run/own-code.ts'
-import { BLANK_SCRIPT } from './blank.ts'
+/** The starting point of a custom protocol: the saved script, or a blank one. */
+import type { Code } from '../../../core/own-protocol.ts'
+import { readOwnCode } from '../../../run/drafts.ts'
 
 /** Returns the custom protocol saved in this browser, or a blank one. */
 export function savedOrBlankScript(): Code {
   const declares = { stamp: 'timestamp', settings: [], messages: ['push'] } as const
   return readOwnCode() ?? { text: BLANK_SCRIPT, members: '', declares }
 }
+
+/** The template of a custom protocol: each node knows only itself and sends nothing. */
+export const BLANK_SCRIPT = `let memberList = perMember(ABSENT)
+let beliefs = perMember(UNKNOWN)
+
+function start() {
+  memberList[self] = now()
+  beliefs[self] = LIVE
+}
+
+function onRound() {
+  memberList[self] = now()
+}
+
+function onMessage(from, kind, list) {
+}
+`

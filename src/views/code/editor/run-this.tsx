@@ -1,8 +1,7 @@
 /** The form that runs the edited script. */
 import { useId, useState } from 'react'
 import { parametersOf } from '../../../core/cluster-parameters.ts'
-import type { Code } from '../../../core/code.ts'
-import { type CustomDeclaration, customDeclarationOf } from '../../../core/own-protocol.ts'
+import { type Code, type CustomDeclaration, customDeclarationOf } from '../../../core/own-protocol.ts'
 import { type Params, readValue } from '../../../core/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../core/scenario.ts'
 import { nodeName } from '../../../locales/node-name.ts'

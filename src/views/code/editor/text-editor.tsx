@@ -3,8 +3,8 @@ import { type KeyboardEvent, type RefObject, useRef } from 'react'
 import type { Diagnostic } from '../../../core/complaint.ts'
 import type { Params } from '../../../core/parameter.ts'
 import { CodeLine } from '../code-line.tsx'
+import { useTokenTooltip } from '../line-words.tsx'
 import { scrollWithin } from '../use-in-sight.ts'
-import { useTokenTooltip } from '../use-word-tip.tsx'
 import { editForKey, editorKeyName, type TextEdit } from './typing.ts'
 
 interface Props {

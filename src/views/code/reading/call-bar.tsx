@@ -1,3 +1,4 @@
+/** The debugger's toolbars, which step between handler calls and between lines. */
 import type { ReactNode } from 'react'
 import { clockAt, roundOf } from '../../../core/clock.ts'
 import type { Run } from '../../../run/run.ts'
@@ -5,8 +6,9 @@ import type { Call } from '../../../trace/questions/calls.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useMessages } from '../../../ui/words.ts'
 import { runTimeBase } from '../../moment.ts'
-import { describeCall } from './call-words.ts'
 import type { CallNavigation } from './use-call.ts'
+import type { Stepper } from './use-walk.ts'
+import { describeCall } from './value-words.ts'
 
 interface Props {
   readonly run: Run
@@ -47,6 +49,36 @@ export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, t
         </p>
       )}
       {children}
+    </div>
+  )
+}
+
+interface StepBarProps {
+  readonly walk: Stepper
+  readonly steps: number
+}
+
+/** Shows the position within the call, with controls to step between lines. */
+export function StepBar({ walk, steps }: StepBarProps) {
+  const { codeView } = useMessages()
+  const positionLabel = codeView.stepOf(walk.at + 1, steps)
+  return (
+    <div className="code-steps">
+      <RoundButton icon="up" label={codeView.lastLine} onClick={() => walk.line(-1)} />
+      <RoundButton icon="down" label={codeView.nextLine} onClick={() => walk.line(1)} />
+      <input
+        type="range"
+        min={0}
+        max={steps - 1}
+        value={walk.at}
+        aria-label={codeView.step}
+        aria-valuetext={positionLabel}
+        onChange={({ currentTarget }) => walk.goTo(currentTarget.valueAsNumber)}
+      />
+      <span className="note figure">{positionLabel}</span>
+      <button type="button" title={codeView.nextChangeTitle} onClick={() => walk.change(1)}>
+        {codeView.nextChange}
+      </button>
     </div>
   )
 }

@@ -1,14 +1,16 @@
+/**
+ * The debugger's listing: the script with its current line highlighted, optionally next to the original Go.
+ */
 import { type KeyboardEvent, type MouseEvent, type RefObject, useId, useMemo, useState } from 'react'
 import type { LineStep } from '../../../code/recording.ts'
 import type { Params } from '../../../core/parameter.ts'
 import { useMessages } from '../../../ui/words.ts'
-import { CodeLine } from '../code-line.tsx'
+import { CodeLine, HighlightedCode } from '../code-line.tsx'
+import { useTokenTooltip } from '../line-words.tsx'
 import { useScrollIntoView } from '../use-in-sight.ts'
-import { useTokenTooltip } from '../use-word-tip.tsx'
-import { isHelperBlock, splitIntoBlocks, type TextBlock } from './blocks.ts'
 import type { OriginalPart } from './original.ts'
-import { GoListing } from './original-text.tsx'
 import type { Stepper } from './use-walk.ts'
+import './original.css'
 
 interface Props {
   readonly text: string
@@ -145,4 +147,66 @@ function Lines({ block: { lines }, isFolded, step, ran }: LinesProps) {
       })}
     </ol>
   )
+}
+
+/** A function of the original Go program, with each bug explained below its line. */
+function GoListing({ part: { scriptFunction, lines, mistakes } }: { readonly part: OriginalPart }) {
+  const { codeView } = useMessages()
+  return (
+    <ol className="code-original">
+      {scriptFunction === '' && <li className="note">{codeView.originalNote}</li>}
+      {lines.map((text, line) => {
+        const mistake = mistakes.find((one) => one.line === line)
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change.
+          <li key={line} className={mistake ? 'mistaken' : undefined}>
+            <code>
+              <HighlightedCode text={text} />
+            </code>
+            {mistake && <p>{codeView.mistakes[mistake.what]}</p>}
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+/** Splits a script into top-level blocks, so that the Go listing can be aligned with each function. */
+interface TextBlock {
+  /** The function's name, or empty for top-level code. */
+  readonly name: string
+  readonly lines: readonly TextLine[]
+}
+
+export interface TextLine {
+  /** 1-based. */
+  readonly number: number
+  /** The line's character offset in the source. */
+  readonly start: number
+  readonly text: string
+}
+
+/** A block starts at an unindented line after a blank line. */
+export function splitIntoBlocks(text: string): readonly TextBlock[] {
+  const blocks: { name: string; lines: TextLine[] }[] = []
+  let start = 0
+  let isAfterBlank = true
+  text.split('\n').forEach((line, i) => {
+    const isBlank = line.trim() === ''
+    if (isAfterBlank && /^[^\s})\]]/.test(line)) blocks.push({ name: '', lines: [] })
+    const block = blocks.at(-1)
+    if (block && !(isBlank && isAfterBlank)) block.lines.push({ number: i + 1, start, text: line })
+    if (block?.name === '') block.name = /^function\s+([\w$]+)/.exec(line)?.[1] ?? ''
+    isAfterBlank = isBlank
+    start += line.length + 1
+  })
+  return blocks.map(({ name, lines }) => ({
+    name,
+    lines: lines.at(-1)?.text.trim() === '' ? lines.slice(0, -1) : lines,
+  }))
+}
+
+/** Whether a block is a multi-line helper function, as opposed to one of the protocol's main functions. */
+export function isHelperBlock({ name, lines }: TextBlock, rule: readonly string[]): boolean {
+  return name !== '' && lines.length > 1 && !rule.includes(name)
 }

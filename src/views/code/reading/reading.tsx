@@ -1,20 +1,25 @@
+/** The script debugger: steps through the nodes' handler calls line by line and describes each step. */
 import { useRef, useState } from 'react'
+import type { ReplayedCall } from '../../../code/follow.ts'
+import type { LineStep } from '../../../code/recording.ts'
 import { protocolListingOf } from '../../../code/texts/registry.ts'
+import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../run/run.ts'
+import type { Call } from '../../../trace/questions/calls.ts'
 import { useMessages } from '../../../ui/words.ts'
 import { useRun } from '../../use-run.ts'
 import { LineGlossary } from '../line-words.tsx'
 import { TasksButton } from '../tasks-button.tsx'
 import { useScrollIntoView } from '../use-in-sight.ts'
-import { CallBar } from './call-bar.tsx'
+import { InlineCode } from '../with-code.tsx'
+import { CallBar, StepBar } from './call-bar.tsx'
 import { Listing } from './code-text.tsx'
 import { ORIGINAL, ORIGINAL_OF } from './original.ts'
-import { StepBar } from './step-bar.tsx'
-import { StepSummary } from './this-line.tsx'
-import { useCall } from './use-call.ts'
-import { useCallReplay } from './use-followed.ts'
+import { useCall, useCallReplay } from './use-call.ts'
 import { useStepper } from './use-walk.ts'
+import { describeCall, formatScriptValue } from './value-words.ts'
 import { Variables } from './values.tsx'
+import { stepEffects } from './walk.ts'
 
 interface Props {
   readonly run: Run
@@ -89,5 +94,61 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
       )}
       {shown && calls.call && steps.length === 0 && <p className="note code-silent">{codeView.silent}</p>}
     </section>
+  )
+}
+
+interface StepSummaryProps {
+  readonly text: string
+  readonly followed: ReplayedCall
+  readonly at: number
+  /** The next call, if known. */
+  readonly next: Call | null
+}
+
+/** Describes the effects of the current line, in a live region. */
+function StepSummary({ text, followed, at, next }: StepSummaryProps) {
+  const words = useMessages()
+  const { codeView } = words
+  const { steps, complaint, isWhole } = followed
+  const step = steps[at] as LineStep
+  const caller = steps[step.caller]
+  const { named, kept, rng, sent, calls, ends } = stepEffects(followed, at)
+  const assigned = [...named, ...kept]
+  const effects = [
+    ...(step.answer === undefined ? [] : [codeView.answered(formatScriptValue(step.answer, '', words))]),
+    ...rng.map(({ result, sides }) => codeView.threw(result, sides)),
+    ...(sent.length > 0 ? [codeView.sends(words.format.list(sent.map(({ to }) => nodeName(to))))] : []),
+    ...(calls === null ? [] : [codeView.thenCalls(calls)]),
+    ...(ends && step.routine !== '' ? [codeView.ends(step.routine)] : []),
+  ]
+  const isLast = at === steps.length - 1
+  return (
+    <div className="code-now" aria-live="polite">
+      <h2>{codeView.lineOf(step.line, step.routine)}</h2>
+      <code className="unseen">{text.slice(step.start, step.end)}</code>
+      <ul>
+        {assigned.map(({ path, value }) => (
+          <li key={path}>
+            <code>
+              {path} = <b>{formatScriptValue(value, path, words)}</b>
+            </code>
+          </li>
+        ))}
+        {effects.map((one) => (
+          <li key={one}>{one}</li>
+        ))}
+        {assigned.length + effects.length === 0 && <li className="note">{codeView.nothing}</li>}
+      </ul>
+      {isLast && complaint && (
+        <p className="refused">
+          <InlineCode>{words.code.complaint(complaint)}</InlineCode>
+        </p>
+      )}
+      {isLast && !isWhole && <p className="note">{codeView.cut(steps.length)}</p>}
+      <p className="note">
+        {caller ? codeView.calledFrom(caller.line, caller.routine) : codeView.calledOutside}
+      </p>
+      {isLast && next && <p className="note">{codeView.next(describeCall(next, words))}</p>}
+    </div>
   )
 }

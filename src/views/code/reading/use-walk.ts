@@ -4,8 +4,7 @@ import type { Scenario } from '../../../core/scenario.ts'
 import type { Run } from '../../../run/run.ts'
 import type { CallStep } from '../../../trace/questions/calls.ts'
 import { usePlayer, useRun, useViewState } from '../../use-run.ts'
-import type { CallNavigation } from './use-call.ts'
-import type { CallReplayState } from './use-followed.ts'
+import type { CallNavigation, CallReplayState } from './use-call.ts'
 import { findChangingStep } from './walk.ts'
 
 export interface Stepper {

@@ -1,8 +1,8 @@
-/** Formats script values in script syntax, with localised numbers. */
-
+/** Formats handler calls and script values for the debugger. */
 import type { Value } from '../../../code/value.ts'
 import { ABSENT, BELIEFS } from '../../../core/belief.ts'
 import type { Messages } from '../../../locales/index.ts'
+import type { Call } from '../../../trace/questions/calls.ts'
 
 /** Longer arrays are truncated. */
 const MAX_ENTRIES = 8
@@ -31,4 +31,11 @@ export function formatScriptValue(value: Value | undefined, path: string, words:
   return `{ ${Object.entries(value)
     .map(([name, field]) => `${name}: ${inside(field)}`)
     .join(', ')} }`
+}
+
+/** Describes a handler call in a few words. */
+export function describeCall({ kind, node, from }: Call, { codeView }: Messages): string {
+  if (kind === 'deliver') return codeView.reads(node, from)
+  if (kind === 'down') return codeView.ended(node)
+  return kind === 'up' ? codeView.starts(node) : codeView.wakes(node)
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { curveStartOf } from '../../../../src/app/crowd/account/since.ts'
+import { curveStartOf } from '../../../../src/app/crowd/account/account.ts'
 import type { CrowdState } from '../../../../src/run/crowd/crowd.ts'
 import { scenarioOf } from '../../../support/play.ts'
 

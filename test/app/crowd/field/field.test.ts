@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { newestStamp, sampleCountsOf } from '../../../../src/app/crowd/counts.ts'
 import { gridLayoutOf, gridNodeAt, squareStylesOf } from '../../../../src/app/crowd/field/field.ts'
-import { estimateMegabytes } from '../../../../src/app/crowd/memory.ts'
-import { crowdSizesFor } from '../../../../src/app/crowd/sizes.ts'
+import { crowdSizesFor, estimateMegabytes } from '../../../../src/app/crowd/sizes.ts'
 import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../../src/core/belief.ts'
 
 test('hit testing finds the node at each position, and all nodes fit in the picture', () => {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
-import { recommendTimeout } from '../../../../src/app/measure/timeout/advice.ts'
+import { recommendTimeout, type SettingResult } from '../../../../src/app/measure/timeout/advice.ts'
 import { SYSTEMS } from '../../../../src/app/measure/timeout/systems.ts'
-import type { SettingResult } from '../../../../src/app/measure/timeout/weighed.ts'
 
 const weighed = (cell: number, noticedMs: number, falseDeaths: number, high: number): SettingResult => {
   const [system] = SYSTEMS

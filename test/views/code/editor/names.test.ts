@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { BUILTINS } from '../../../../src/code/builtins.ts'
-import { METHODS } from '../../../../src/code/methods.ts'
+import { METHODS } from '../../../../src/code/members.ts'
 import { PROTOCOL_LISTINGS } from '../../../../src/code/texts/registry.ts'
 import { HOOKS, predefinedNames, SPECIAL_GLOBALS } from '../../../../src/code/vocabulary.ts'
 import { BELIEFS } from '../../../../src/core/belief.ts'
@@ -9,7 +9,7 @@ import { readScenario } from '../../../../src/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../../src/fleet/registry.ts'
 import { enBuiltins, enKeywords } from '../../../../src/locales/en/code-reference.ts'
 import { enLazy } from '../../../../src/locales/en-later.ts'
-import { meaningOf, meaningsIn } from '../../../../src/views/code/meanings.ts'
+import { meaningOf, meaningsIn } from '../../../../src/views/code/line-words.tsx'
 
 test('the reference documents exactly the functions of the language', () => {
   expect(Object.keys(enBuiltins).sort()).toEqual([...Object.keys(BUILTINS), ...Object.keys(HOOKS)].sort())

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { PROTOCOL_LISTINGS } from '../../../../src/code/texts/registry.ts'
-import { isHelperBlock, splitIntoBlocks } from '../../../../src/views/code/reading/blocks.ts'
+import { isHelperBlock, splitIntoBlocks } from '../../../../src/views/code/reading/code-text.tsx'
 import { ORIGINAL } from '../../../../src/views/code/reading/original.ts'
 import { tokenizeLine } from '../../../../src/views/code/tokens.ts'
 

@@ -1,4 +1,7 @@
-/** The graph's caption: a merge, the phase of a round that is being stepped, or how the focus member stands. */
+/**
+ * The caption below the graph: it describes a merge, the phase of a stepped round, or the focus member's
+ * status.
+ */
 import { ABSENT, LIVE } from '../../core/belief.ts'
 import { LEFT, NOT_YET } from '../../core/event.ts'
 import { detectsFailures } from '../../core/protocol.ts'
@@ -9,9 +12,12 @@ import { isInFlight } from '../../trace/questions/flight.ts'
 import { informedIn } from '../../trace/questions/metrics.ts'
 import { detectionCountsOf } from '../../trace/questions/notice.ts'
 import { readEvents } from '../../trace/reader.ts'
+import { useMessages } from '../../ui/words.ts'
 import { focusMember } from '../lists/focus.ts'
 import { type Merge, mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
+import { useRefresh } from '../use-refresh.ts'
+import { usePlayer } from '../use-run.ts'
 import { recentFlights } from './scene-reader.ts'
 
 export type Phase = 'pick' | 'send' | 'merge' | 'reply'
@@ -127,4 +133,17 @@ function focusInWords(run: Run, words: Messages): string {
   const higher = held.filter((value) => value > own).length
   if (higher > 0) return narration.outdone(focus, stamp, higher, observers)
   return narration.spread(focus, stamp, held.filter((value) => value === own).length, observers)
+}
+
+/** One line under the graph that says what is happening in it. Only a step by message is announced. */
+export function Caption({ run }: { readonly run: Run }) {
+  useRefresh(run)
+  const words = useMessages()
+  const isAnnounced = usePlayer(run, (state) => state.lastMove === 'message')
+  const { phase, text } = graphCaption(run, words)
+  return (
+    <p className="graph-caption" aria-live={isAnnounced ? 'polite' : 'off'}>
+      {phase && <b>{words.narration.phases[phase]}</b>} {text}
+    </p>
+  )
 }

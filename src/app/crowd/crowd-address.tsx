@@ -1,15 +1,18 @@
-import { useEffect } from 'react'
+/** Links to large clusters: writing and opening them, and confirming those that need much memory. */
+import { useEffect, useState } from 'react'
 import type { Registry } from '../../core/scenario.ts'
 import { FAULTS } from '../../faults/registry.ts'
 import { DECLARATIONS } from '../../protocols/registry.ts'
 import { type CrowdState, crowd, type RoundSample } from '../../run/crowd/crowd.ts'
-import { readCrowd, writeCrowd } from '../../run/crowd/link.ts'
+import { readCrowd, type SharedCrowd, writeCrowd } from '../../run/crowd/link.ts'
+import { sameScenario } from '../../run/same.ts'
 import { dialogOf } from '../../run/share/link.ts'
+import { useMessages } from '../../ui/words.ts'
 import { modelledGossipMode } from '../../views/spread/premise.ts'
 import { pageUrl } from '../page-address.ts'
 import { URL_DEBOUNCE_MS } from '../surroundings/address.ts'
 import { defaultShards } from './many.ts'
-import { MAX_CROWD_NODES } from './sizes.ts'
+import { estimateMegabytes, MAX_CROWD_NODES } from './sizes.ts'
 
 const REGISTRY: Registry = { protocols: DECLARATIONS, faults: FAULTS, maximumNodes: MAX_CROWD_NODES }
 
@@ -38,4 +41,38 @@ export function useCrowdUrl(state: CrowdState, now: RoundSample): string {
     return () => clearTimeout(timer)
   }, [address, isAtRest])
   return address
+}
+
+/** A link that needs more memory than this asks for confirmation. */
+const CONFIRM_ABOVE_MEGABYTES = 256
+
+const megabytesOfLink = ({ view: { scenario } }: SharedCrowd): number =>
+  estimateMegabytes(scenario.nodes, scenario, defaultShards(scenario))
+
+/** Whether a linked cluster needs so much memory that the user must confirm it. */
+export function isHeavyLink(shared: SharedCrowd): boolean {
+  return megabytesOfLink(shared) > CONFIRM_ABOVE_MEGABYTES
+}
+
+/** Shows a linked cluster's memory estimate and a button to open it. Renders nothing if it is already open. */
+export function HeavyLink({ shared }: { readonly shared: SharedCrowd }) {
+  const { crowd: words } = useMessages()
+  const { scenario } = shared.view
+  const [isOpen, setOpen] = useState(() => {
+    const { state } = crowd.get()
+    return state !== null && sameScenario(state.scenario, scenario)
+  })
+  if (isOpen) return null
+  const open = (): void => {
+    setOpen(true)
+    openCrowd(shared)
+  }
+  return (
+    <div className="crowd-heavy">
+      <p role="status">{words.heavy(scenario.nodes, megabytesOfLink(shared))}</p>
+      <button type="button" className="prime" onClick={open}>
+        {words.openLink}
+      </button>
+    </div>
+  )
 }
